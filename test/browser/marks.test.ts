@@ -47,17 +47,19 @@ test('students share a computer, the class ends early, and only a confirmation e
   await phone.reload();
   await button(phone, 'Menu').click();
   await button(phone, 'Join as somebody else').click();
+  await button(phone, 'Clear this browser').click();
   await joinAndAnswer(opened, phone, 'Cleo', /Never/);
   await button(phone, 'Menu').click();
   await button(phone, 'Erase my marks and leave').click();
-  await button(phone, 'Keep my marks').click();
+  await button(phone, 'Cancel').click();
   await button(phone, 'Erase my marks and leave').click();
   await button(phone, 'Erase and leave').click();
   await joinAndAnswer(opened, phone, 'Ben', /Certainly/);
   await button(phone, 'Menu').click();
   await button(phone, 'Leave the classroom').click();
-  await button(phone, 'Join').click();
-  await button(phone, 'Menu').waitFor();
+  await button(phone, 'Leave').click();
+  await button(phone, 'Join').waitFor();
+  await join(phone, 'Ben');
 
   const page = await opened.console();
   // Erasing Ben's second seat leaves the answer from his first.

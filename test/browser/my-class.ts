@@ -21,12 +21,19 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
   await phone.getByRole('button', { name: 'Rename' }).click();
   await phone.getByRole('banner').getByText(MARKUP_NAME).first().waitFor();
   await phone.keyboard.press('Escape');
-  await phone.getByRole('button', { name: 'Take my class home' }).click();
   const downloads = [];
   phone.on('download', (download) => downloads.push(download));
-  await phone.getByRole('button', { name: 'Save my class' }).waitFor();
+  const { width, height } = phone.viewportSize();
+  for (const size of [
+    { width: 320, height: 568 },
+    { width, height },
+  ]) {
+    await phone.setViewportSize(size);
+    const box = await phone.getByRole('button', { name: 'Save my class' }).boundingBox();
+    expect(box.y + box.height).toBeLessThanOrEqual(size.height);
+  }
   await phone.getByRole('button', { name: 'Save my class' }).dblclick();
-  await phone.getByText('Your class is in your downloads.').waitFor();
+  await phone.getByRole('dialog', { name: 'Check your downloads' }).waitFor();
   await expect.poll(() => downloads.length).toBe(1);
   await phone.keyboard.press('Escape');
 

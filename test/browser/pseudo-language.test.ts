@@ -68,7 +68,7 @@ test('a small phone joins, votes, uses its menu and sees the class end, with no 
   await check('menu', 'at least one visible character');
   await button(phone, 'Erase my marks and leave').click();
   await check('erase', 'permanently erases');
-  await button(phone, 'Keep my marks').click();
+  await button(phone, 'Cancel').click();
   await button(phone, 'My class').click();
   await check('predictions', 'Your answer:');
   await phone.keyboard.press('Escape');

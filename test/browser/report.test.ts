@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { addForeignStylesheet } from '../support/foreign-stylesheet.ts';
 
 /** A report is a file: it opens from a disk, without a server, and everything is in it. */
 describe('a saved report', () => {
@@ -18,6 +19,7 @@ describe('a saved report', () => {
       .locator('input[type=file]')
       .setInputFiles({ name: 'etcd.jsonl', mimeType: 'application/x-ndjson', buffer });
     await page.getByRole('radio', { name: 'Report' }).check();
+    await addForeignStylesheet(page);
     const save = page.getByRole('button', { name: 'Report (HTML)' });
     const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
     const file = path.join(tmpdir(), `quorum-call-report-${process.pid}.html`);

@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { exportScorm } from '../../server/cli/support/scorm-export.ts';
-import { Stage } from '../support/browser.ts';
+import { ServerProcess, Stage } from '../support/browser.ts';
 import { editorOf, pressTest } from '../support/challenge-page.ts';
+import { envSettingDate } from '../support/set-date.ts';
 import { recordingsIn } from '../upgrade/class-export.ts';
 import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
 import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
@@ -166,6 +167,45 @@ describe('homework begun with version 0.4.0', () => {
     }
   });
 });
+
+test.each(['0.5.0', '0.6.0'])(
+  'a student’s browser of version %s resumes all that it held, and can be given up',
+  async (version) => {
+    const { date, storage, running, ended, homework, sessionStorage } = readJson(
+      fixturesOf(version),
+      'browser/student.json',
+    );
+    const server = new ServerProcess(envSettingDate(date));
+    cpSync(path.join(fixturesOf(version), 'browser/data'), server.dataDir, { recursive: true });
+    await server.start();
+    onTestFinished(() => server.stop());
+    const origin = `http://127.0.0.1:${server.port}`;
+    const page = await (await newProfile(origin, storage)).newPage();
+
+    await page.goto(origin);
+    await page.evaluate((entries) => Object.assign(window.sessionStorage, entries), sessionStorage);
+    await page.getByRole('heading', { name: 'Welcome back, Zoë' }).waitFor();
+    await page.getByRole('link', { name: 'Watch my class' }).waitFor();
+    await page.getByRole('link', { name: 'Back to my class' }).click();
+    await page.getByRole('button', { name: /Certainly/, pressed: true }).waitFor();
+    expect(page.url()).toContain(running.code);
+    await page.goto(`${origin}/j/${ended.code}`);
+    await page.getByText('Your answer: Never').first().waitFor();
+    await page.goto(origin + homework.link);
+    await page.locator(`main[data-slide="${homework.slide}"]`).waitFor();
+    await page.goto(`${origin}/challenge/single`);
+    await editorOf(page).filter({ hasText: 'Zoë’s node' }).waitFor();
+    await page.goto(`${origin}/j`);
+    await expect.poll(() => page.getByLabel('Student ID or email').inputValue()).toBe('s4711');
+
+    await page.getByRole('button', { name: 'Not Zoë?' }).click();
+    await page.getByRole('button', { name: 'Clear this browser' }).click();
+    await expect.poll(() => page.getByLabel('Your name').inputValue()).toBe('');
+    const [left] = (await page.context().storageState({ indexedDB: true })).origins;
+    expect(left.localStorage.map(({ name }) => name)).toEqual(['quorum-call:departure']);
+    expect(left.indexedDB.flatMap(({ stores }) => stores.flatMap(({ records }) => records))).toEqual([]);
+  },
+);
 
 test.each(VERSIONS)(
   'the editor lists the drafts of version %s, and opens each one whole',

@@ -103,7 +103,7 @@ test('a merge interrupts the internals, and a proposal whose reply is lost is se
 
 test.each([
   [{ is: 'closed', mine: 1 }, /^Your answer: Blue$/],
-  [{ is: 'revealed' }, /^You did not vote\.$/],
+  [{ is: 'revealed' }, /^No vote since you joined\.$/],
   [{ is: 'graded', mine: 1, right: [1, 0], isRight: false }, /^Not this time\.\s+Answer: .*Red/],
 ] as const)('a vote that is over (%j) folds to one line above the buttons', async (changes, line) => {
   const phone = await openPhone();

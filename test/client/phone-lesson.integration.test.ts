@@ -163,7 +163,7 @@ test('watching shows whom the node hears, and a pause makes nobody look silent',
 test.each([
   [{}, 'You called it.', 'Your answer: Blue'],
   [{ mine: 'Red', isRight: false }, 'Not this time.', 'Your answer: Red'],
-  [{ mine: null, isRight: null }, 'The result', 'You did not vote.'],
+  [{ mine: null, isRight: null }, 'The result', 'No vote since you joined.'],
   [{ changed: true }, 'You called it.', 'changed the outcome in your cluster'],
 ])('the result %j says “%s”, with the term and the explanation', async (changes, verdict, line) => {
   const phone = await openPhone();

@@ -175,7 +175,7 @@ test('a goal in free play stands above the request form until it is reached', as
   expect(screen.getByRole('button', { name: 'Write red' })).toBeDefined();
   await phone.question({ ...goal, is: 'graded', right: [1] });
   expect(text()).toContain('Goal reached!');
-  expect(text()).not.toContain('You did not vote');
+  expect(text()).not.toContain('No vote since you joined');
 });
 
 test('predictions can be seen in mid-lesson, and loaded again after a failure', async () => {

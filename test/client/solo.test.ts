@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Superseded } from '../../client/src/pages/solo/storage/class-database.ts';
+import { Superseded } from '../../client/src/features/browser-data/class-database.ts';
 import { PhoneRack } from '../../client/src/pages/solo/phone-rack.svelte.ts';
 import { Saver } from '../../client/src/pages/solo/storage/saver.ts';
 

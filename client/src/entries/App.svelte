@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Component } from 'svelte';
   import { unreachable } from '../../../shared/base/assert.ts';
+  import { browserStudent } from '../features/browser-data/browser-student.svelte.ts';
   import SignIn from '../features/sign-in/SignIn.svelte';
   import { t as common } from '../text/messages.ts';
   import { PRODUCT_NAME } from '../text/product.ts';
@@ -24,7 +25,12 @@
     console: 'class',
   };
 
+  /** The pages that show a student's data. They start afresh when that student leaves. */
+  const PERSONAL: ReadonlySet<Route['name']> = new Set(['home', 'join', 'replay', 'challenge']);
+
   const screen = $derived(open(router.route));
+  const departures = $derived(PERSONAL.has(router.route.name) ? browserStudent.departures : 0);
+  $effect(() => browserStudent.follow());
 
   async function open(route: Route): Promise<Screen | null> {
     const [found] = await Promise.all([load(route), language.enter(AUDIENCES[route.name] ?? 'english')]);
@@ -101,7 +107,7 @@
       <Button href={pathOf({ name: 'home' })} tone="primary">{common('toStart')}</Button>
     </Page>
   {:else}
-    {#key found.key}<found.component {...found.props} />{/key}
+    {#key `${found.key} ${departures}`}<found.component {...found.props} />{/key}
   {/if}
 {:catch}
   <Page title={PRODUCT_NAME}>

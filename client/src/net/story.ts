@@ -1,6 +1,9 @@
 import * as v from 'valibot';
 import type { OwnStory, Story } from '../../../shared/story/model.ts';
+import { OwnClass } from '../../../shared/wire/class-list.ts';
+import { Token } from '../../../shared/wire/event.ts';
 import { fetchClassResource } from './membership.ts';
+import type { StoredSeat } from './seat-tokens.ts';
 import { fetchWith } from './sign-in.ts';
 
 /** `none`: there is no such class, or it has no file. `private`: this browser may not read it. */
@@ -8,6 +11,8 @@ export type StoryFailure = 'none' | 'private' | 'unreachable';
 
 const StoryReply = v.looseObject({ id: v.string(), chapters: v.array(v.looseObject({ kind: v.string() })) });
 const OwnReply = v.looseObject({ id: v.string(), parts: v.array(v.unknown()) });
+const LinkedReply = v.object({ story: StoryReply, own: OwnReply });
+const LinkReply = v.object({ id: v.string(), key: v.string() });
 
 /** `token`: a seat token of the class. Without one, any credential of this browser is tried. */
 export function fetchStory(
@@ -19,8 +24,33 @@ export function fetchStory(
   return read(token === null ? fetchClassResource(id, path, mayPrompt) : fetchWith(token, path), StoryReply);
 }
 
-export function fetchOwnStory(code: string, token: string): Promise<OwnStory | StoryFailure> {
-  return read(fetchWith(token, `/api/classrooms/${encodeURIComponent(code)}/own-story`), OwnReply);
+export function fetchOwnStory(seat: StoredSeat): Promise<OwnStory | StoryFailure> {
+  return read(fetchForSeat(seat, 'own-story'), OwnReply);
+}
+
+export function fetchOwnClass(seat: StoredSeat): Promise<OwnClass | StoryFailure> {
+  return read(fetchForSeat(seat, 'own-class'), OwnClass);
+}
+
+/** The class's ID, and the key that opens this student's story in any browser. */
+export function requestStoryKey(seat: StoredSeat): Promise<v.InferOutput<typeof LinkReply> | StoryFailure> {
+  return read(fetchForSeat(seat, 'story-link', { method: 'POST' }), LinkReply);
+}
+
+export async function fetchLinkedStory(
+  id: string,
+  key: string,
+): Promise<{ readonly story: Story; readonly own: OwnStory } | StoryFailure> {
+  if (!v.is(Token, key)) return 'private';
+  return read(fetchWith(key, `/api/classes/${encodeURIComponent(id)}/linked-story`), LinkedReply);
+}
+
+async function fetchForSeat(
+  { code, token }: StoredSeat,
+  route: string,
+  request?: RequestInit,
+): Promise<Response> {
+  return await fetchWith(token, `/api/classrooms/${encodeURIComponent(code)}/${route}`, request);
 }
 
 /** Only the outline is checked, because the rest comes from the same release as this page. */

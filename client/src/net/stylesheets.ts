@@ -17,6 +17,14 @@ export function trackFailedStylesheets(): void {
   });
 }
 
+/** The stylesheets that belong to the page. Reading the rules of another origin's would throw. */
+export function ownStylesheets(): CSSStyleSheet[] {
+  return [...document.styleSheets].filter(({ ownerNode }) =>
+    // Only the development server puts its styles inline.
+    ownerNode instanceof HTMLLinkElement ? isOwnStylesheet(ownerNode) : import.meta.env.DEV,
+  );
+}
+
 /** A translator or an extension may add its own, which the content security policy refuses for good. */
 function isOwnStylesheet({ rel, href }: HTMLLinkElement): boolean {
   return rel === 'stylesheet' && href.startsWith(`${location.origin}/`);

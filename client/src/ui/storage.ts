@@ -49,6 +49,11 @@ export function listStorage(
   }
 }
 
+/** Removes all entries whose names start with `prefix`. */
+export function removeStorage(prefix: string, scope: 'browser' | 'tab' = 'browser'): void {
+  for (const { name } of listStorage(prefix, scope)) writeStorage(name, null, scope);
+}
+
 function isInMemory(name: string, scope: 'browser' | 'tab'): boolean {
   return soloCode !== null && (scope === 'tab' || name.includes(soloCode));
 }

@@ -246,7 +246,7 @@ export const judgeWords = {
   files: 'Report',
   report: 'Report (HTML)',
   preparing: 'Preparing the report…',
-  withoutReplay: 'The report was saved without the replay, which isn’t available on this server.',
+  withoutReplay: 'The report leaves out the replay, which isn’t available on this server.',
   openReplay: 'Open the replay',
   backToReport: '← Back to the report',
   story: 'What happened',

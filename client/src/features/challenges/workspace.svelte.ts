@@ -1,4 +1,5 @@
 import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
+import { browserStudent } from '../browser-data/browser-student.svelte.ts';
 import { Draft } from './draft.svelte.ts';
 import type { EditorSnapshot } from './editor/code-view.ts';
 import { Tester } from './tester.svelte.ts';
@@ -20,9 +21,10 @@ export class Workspace {
   }
 }
 
-const workspaces: Partial<Record<ChallengeId, Workspace>> = {};
+let workspaces: Partial<Record<ChallengeId, Workspace>> = {};
+browserStudent.onDeparture(() => (workspaces = {}));
 
-/** The same workspace for as long as the page is open. */
+/** The same workspace until the page is closed or its student leaves. */
 export function workspaceOf(challenge: ChallengeId): Workspace {
   return (workspaces[challenge] ??= new Workspace(challenge));
 }

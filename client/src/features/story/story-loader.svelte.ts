@@ -4,8 +4,12 @@ import { findMembership } from '../../net/membership.ts';
 import { storedSeats, type StoredSeat } from '../../net/seat-tokens.ts';
 import { fetchOwnStory, fetchStory, type StoryFailure } from '../../net/story.ts';
 
-/** `own`: null for everyone but a student of the class. */
-export type LoadedStory = { readonly story: Story; readonly own: OwnStory | null };
+/** `own`: null for everyone but a student of the class. `seat`: set if it is this browser's student. */
+export type LoadedStory = {
+  readonly story: Story;
+  readonly own: OwnStory | null;
+  readonly seat?: StoredSeat;
+};
 
 export type StoryRequest = () => Promise<LoadedStory | StoryFailure>;
 
@@ -15,11 +19,11 @@ const ENDING_ATTEMPTS = 6;
 const COMPLETE_ATTEMPTS = 120;
 
 /** The story of a student's class. */
-export async function loadForSeat({ code, token }: StoredSeat): Promise<LoadedStory | StoryFailure> {
-  const own = await fetchOwnStory(code, token);
+export async function loadForSeat(seat: StoredSeat): Promise<LoadedStory | StoryFailure> {
+  const own = await fetchOwnStory(seat);
   if (typeof own === 'string') return own;
-  const story = await fetchStory(own.id, token);
-  return typeof story === 'string' ? story : { story, own };
+  const story = await fetchStory(own.id, seat.token);
+  return typeof story === 'string' ? story : { story, own, seat };
 }
 
 /** The story of a class, without anybody's own part. */

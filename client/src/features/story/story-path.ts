@@ -5,6 +5,16 @@ export function storyPath(id: string, step?: string): string {
   return pathOf({ name: 'replay', id }) + (step === undefined ? '' : `?step=${encodeURIComponent(step)}`);
 }
 
+/** The link to one student's story. Browsers send the part after # to no server, so it reaches no log or referrer. */
+export function storyLink(id: string, key: string): string {
+  return `${location.origin}${storyPath(id)}#story=${key}`;
+}
+
+/** The key in the fragment of a `storyLink`; null if it is another address. */
+export function storyKeyIn(fragment: string): string | null {
+  return new URLSearchParams(fragment.slice(1)).get('story');
+}
+
 /** The tools for one recording. `at`: virtual milliseconds. `back`: the step of the story that they return to. */
 export function toolsPath(recording: string, place: { at?: number | undefined; back?: string } = {}): string {
   const given = Object.entries(place).flatMap(([name, value]) =>

@@ -2,7 +2,7 @@
   import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
   import { liveClassLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
-  import ReturningStudent from '../../features/story/saving/ReturningStudent.svelte';
+  import ReturningStudent from '../../features/shared-browser/ReturningStudent.svelte';
   import { t as common } from '../../text/messages.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
   import { isStaticSite } from '../../ui/site.ts';

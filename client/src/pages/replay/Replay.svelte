@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { storyKeyIn } from '../../features/story/story-path.ts';
   import { t as common } from '../../text/messages.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { router } from '../../ui/router.svelte.ts';
+  import LinkedStory from './story/LinkedStory.svelte';
   import StoryPage from './story/StoryPage.svelte';
 
   /** `/replay/ID` tells a class's story, and with `?tools` analyses one of its recordings. `/replay` opens a file. */
@@ -10,7 +12,21 @@
   const loadTools = () => import('./Tools.svelte');
   /** Phones up to release 0.5.0 linked to their node's view. */
   const wantsTools = $derived(router.query.has('tools') || router.query.has('node'));
+
+  /** The key of a student's link lives only in this page, so that neither Back nor a reload shows it to the next person. */
+  let storyKey = $state(takeStoryKey());
+
+  function takeStoryKey(): string | null {
+    const key = storyKeyIn(location.hash);
+    if (key !== null) router.remember(location.pathname + location.search);
+    return key;
+  }
 </script>
+
+<svelte:window
+  onhashchange={() => (storyKey = takeStoryKey() ?? storyKey)}
+  onpageshow={({ persisted }) => persisted && (storyKey = null)}
+/>
 
 {#snippet tools()}
   {#await loadTools()}
@@ -22,7 +38,13 @@
   {/await}
 {/snippet}
 
-{#if id === null || wantsTools}{@render tools()}{:else}<StoryPage recording={id} fallback={tools} />{/if}
+{#if id === null || wantsTools}
+  {@render tools()}
+{:else if storyKey !== null}
+  {#key storyKey}<LinkedStory {id} {storyKey} />{/key}
+{:else}
+  <StoryPage recording={id} fallback={tools} />
+{/if}
 
 <style>
   p {

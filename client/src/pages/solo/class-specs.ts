@@ -1,6 +1,7 @@
 import { digest } from '../../../../shared/base/digest.ts';
 import { READY_SETUPS, readyForm } from '../../../../shared/canvas/ready-setups.ts';
 import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
+import { HOMEWORK_KEYS } from '../../features/browser-data/homework-data.ts';
 import type { LessonSource } from '../../features/lesson-picker/links.ts';
 import type { ClassSpec } from './solo-class.svelte.ts';
 
@@ -30,8 +31,6 @@ export function singlePlayerClass(lesson: LessonSource): ClassSpec {
     ? { key, opening: readyForm(READY_SETUPS[0], 1), view: 'live-class', isDisposable: true }
     : { key, opening: { lesson }, view: 'lesson', isDisposable: true };
 }
-
-export const HOMEWORK_KEYS = 'homework:';
 
 export function homeworkClass(lesson: LessonSource): ClassSpec {
   return { ...singlePlayerClass(lesson), key: HOMEWORK_KEYS + lessonKey(lesson), isDisposable: false };

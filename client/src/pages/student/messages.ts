@@ -139,17 +139,8 @@ export const t = defineMessages({
   'studentId.save': 'Save',
   'studentId.saved': 'Saved {id}.',
   leave: 'Leave the classroom',
-  leaveText: 'A bot takes over your node.',
-  marksKept:
-    'Your instructor keeps your marks. To add to them, join again with the same name and student ID.',
   switchStudent: 'Join as somebody else',
-  switchText: 'Not <name>{name}</name>? Their marks will be kept.',
   'erase.open': 'Erase my marks and leave',
-  'erase.title': 'Erase your marks?',
-  'erase.text':
-    'This permanently erases your name, your student ID and the marks that you have earned since you last joined. To erase earlier marks too, ask your instructor.',
-  'erase.cancel': 'Keep my marks',
-  'erase.confirm': 'Erase and leave',
   keepAwake: 'This browser can’t keep the screen on. Set it to stay on, or touch it now and then.',
   myClass: 'My class',
 

@@ -8,6 +8,7 @@ import {
   myClass,
   ownStage,
   proposalForm,
+  seatMenu,
 } from './node/cards.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';
@@ -48,7 +49,8 @@ export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
     return !isStopped;
   };
   const run = async (): Promise<void> => {
-    for (const load of LOADS[mode]) {
+    // The menu comes first, because a student must be able to leave without a connection.
+    for (const load of [seatMenu, ...LOADS[mode]]) {
       if (!(await takeTurn(PAUSE_MIN_MS, PAUSE_SPREAD_MS))) return;
       // Separates these downloads from those that a student waits for.
       performance.mark('prefetch');

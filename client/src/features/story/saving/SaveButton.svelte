@@ -1,59 +1,80 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { StoredSeat } from '../../../net/seat-tokens.ts';
   import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
   import { saveText } from '../../../ui/download.ts';
-  import { t } from './messages.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
   import { isComplete, loadComplete, type LoadedStory, type StoryRequest } from '../story-loader.svelte.ts';
+  import { t } from './messages.ts';
+  import StoryLink from './StoryLink.svelte';
 
-  /** Saves a story as one file. The browser writes it, so the server only sends the story. */
+  /**
+   * Saves a story as one file, which the browser writes. A page cannot know whether a download arrived, so a dialog asks
+   * the reader to look, and offers their link as a second way.
+   */
   type Props = {
     /** Loads the latest story. */
     readonly request: StoryRequest;
     /** What this page already has, which still serves when the server is gone. */
-    readonly loaded: LoadedStory;
+    readonly loaded?: LoadedStory | null | undefined;
+    readonly size?: 'm' | 'l';
   };
-  const { request, loaded }: Props = $props();
+  const { request, loaded = null, size = 'l' }: Props = $props();
 
-  let status = $state<'idle' | 'saving' | 'saved' | 'saveFailed'>('idle');
+  type Outcome = { readonly kind: 'started'; readonly file: string } | { readonly kind: 'empty' | 'failed' };
+
+  let isSaving = $state(false);
+  let isOpen = $state(false);
+  let outcome = $state.raw<Outcome>({ kind: 'failed' });
+  let seat = $state.raw<StoredSeat>();
 
   async function latestStory(): Promise<LoadedStory | null> {
-    if (loaded.story.isOver && isComplete(loaded)) return loaded;
+    const complete = loaded !== null && isComplete(loaded) ? loaded : null;
+    if (complete?.story.isOver === true) return complete;
     const result = await loadComplete(request);
-    if (typeof result !== 'string') return result;
-    return isComplete(loaded) ? loaded : null;
+    return typeof result === 'string' ? complete : result;
+  }
+
+  async function download(): Promise<Outcome> {
+    const latest = await latestStory();
+    seat = latest?.seat;
+    if (latest === null) return { kind: 'failed' };
+    if (latest.story.chapters.length === 0) return { kind: 'empty' };
+    const { name, html } = await (await import('./story-file.ts')).storyFile(latest);
+    saveText(name, 'text/html', html);
+    return { kind: 'started', file: name };
   }
 
   async function save(): Promise<void> {
-    if (status === 'saving') return;
-    status = 'saving';
-    try {
-      const [story, { storyFile }] = await Promise.all([latestStory(), import('./story-file.ts')]);
-      const file = story && (await storyFile(story));
-      if (file !== null) saveText(file.name, 'text/html', file.html);
-      status = file === null ? 'saveFailed' : 'saved';
-    } catch {
-      status = 'saveFailed';
-    }
+    if (isSaving) return;
+    isSaving = true;
+    outcome = await download().catch((): Outcome => ({ kind: 'failed' }));
+    isSaving = false;
+    isOpen = true;
   }
 
   // While the server is still there.
-  void import('./story-file.ts').catch(() => undefined);
+  if (untrack(() => loaded) !== null) void import('./story-file.ts').catch(() => undefined);
 </script>
 
-<div>
-  <Button tone="primary" size="l" wide aria-disabled={status === 'saving'} onclick={() => void save()}>
-    {t(status === 'saving' ? 'saving' : loaded.own === null ? 'saveClass' : 'save')}
-  </Button>
-  <p role="status" class={status}>{status === 'saved' || status === 'saveFailed' ? t(status) : ''}</p>
-</div>
+<Button tone="primary" {size} wide aria-disabled={isSaving} onclick={() => void save()}>
+  {t(isSaving ? 'saving' : loaded?.own === null ? 'saveClass' : 'save')}
+</Button>
+{#if isOpen}
+  <Dialog bind:open={isOpen} title={t(`${outcome.kind}.title`)}>
+    {#if outcome.kind === 'started'}
+      <p><Sentence parts={t.parts('started.text', { file: outcome.file })} /></p>
+      <p class="text-s text-soft">{t('started.missing')}</p>
+    {:else}
+      <p>{t(`${outcome.kind}.text`)}</p>
+    {/if}
+    {#if seat !== undefined && outcome.kind !== 'empty'}<StoryLink {seat} />{/if}
+  </Dialog>
+{/if}
 
 <style>
-  p:not(:empty) {
-    margin-top: var(--space-1);
-    color: var(--ok);
-    font-size: var(--text-s);
-    line-height: 1.25;
-  }
-  .saveFailed:not(:empty) {
-    color: var(--fail);
+  p {
+    overflow-wrap: anywhere;
   }
 </style>

@@ -5,11 +5,24 @@ export const t = defineMessages({
   save: 'Save my class',
   saveClass: 'Save the class',
   saving: 'Preparing the file…',
-  saved: 'Your class is in your downloads. It opens without a network.',
-  saveFailed: 'Couldn’t prepare the file. Check your connection, then try again.',
-  'returning.title': 'Welcome back, <name>{name}</name>',
-  'returning.text': 'Your class has your strokes, answers and marks.',
   footer: 'Saved from Quorum Call. This file needs no network.',
   watch: 'Watch my class',
   watchClass: 'Watch the class',
+  'started.title': 'Check your downloads',
+  'started.text': 'Look for <name>{file}</name>. It opens without a network.',
+  'started.missing':
+    'No file? Browsers inside apps such as WeChat may block downloads. Use your usual browser.',
+  'empty.title': 'Nothing to save yet',
+  'empty.text': 'Each round and lesson is added after its result.',
+  'failed.title': 'Couldn’t prepare the file',
+  'failed.text': 'Nothing was saved. Check your connection, then try again.',
+  'link.get': 'Get a link for another browser',
+  'link.label': 'Link to your class',
+  'link.text':
+    'Open it in the other browser and save your class there, while your teacher’s server is still running. Anybody with this link can see your name, answers and marks, but cannot vote as you.',
+  'link.failed': 'Couldn’t get the link. Check your connection, then try again.',
+  'link.invalid':
+    'This link doesn’t work. Check that you copied all of it. A link stops working when its student is erased or its class expires.',
+  earlierAnswers:
+    'Any answers from before you last joined aren’t shown here. Your instructor keeps their marks.',
 });

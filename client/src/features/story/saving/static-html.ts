@@ -1,4 +1,5 @@
 import { flushSync, mount, unmount } from 'svelte';
+import { ownStylesheets } from '../../../net/stylesheets.ts';
 import type { Section } from '../step.ts';
 import StoryDocument from './StoryDocument.svelte';
 import { inlineSvgAttributes } from './svg-attributes.ts';
@@ -21,6 +22,8 @@ export async function renderStatic(sections: readonly Section[]): Promise<Static
   // Files are light, whatever the page's theme.
   host.dataset['theme'] = 'light';
   host.inert = true;
+  // A browser's translator would rewrite some of the text before it is copied.
+  host.translate = false;
   document.body.append(host);
   const story = mount(StoryDocument, { target: host, props: { sections } });
   try {
@@ -47,7 +50,7 @@ export async function renderStatic(sections: readonly Section[]): Promise<Static
 
 /** The page's global rules, and those of the components that were used. */
 function styleFor(scopes: ReadonlySet<string>): string {
-  return [...document.styleSheets]
+  return ownStylesheets()
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule) => rule instanceof CSSStyleRule || rule instanceof CSSGroupingRule)
     .map(({ cssText }) => cssText)

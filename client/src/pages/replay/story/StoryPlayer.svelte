@@ -15,8 +15,14 @@
   import { findPlace, momentOf, nextLabel, placesOf } from './places.ts';
 
   /** A story, one step at a time. It fills the screen, and Next is always in view. */
-  type Props = { readonly loaded: LoadedStory; readonly start: string; readonly request: StoryRequest };
-  const { loaded, start, request }: Props = $props();
+  type Props = {
+    readonly loaded: LoadedStory;
+    readonly start: string;
+    readonly request: StoryRequest;
+    /** A student's link opens no recording, and its reader came to save the file. */
+    readonly isLinked?: boolean;
+  };
+  const { loaded, start, request, isLinked = false }: Props = $props();
 
   const FORWARD = ['ArrowRight', 'PageDown'];
   const BACKWARD = ['ArrowLeft', 'PageUp'];
@@ -66,7 +72,9 @@
           {#each sections as { id, title, lang } (id)}<option value={id} {lang}>{title}</option>{/each}
         </select>
       </h1>
-      {#if chapter !== null && chapter.state !== 'gone'}
+      {#if isLinked}
+        <div class="keep"><SaveButton {loaded} {request} size="m" /></div>
+      {:else if chapter !== null && chapter.state !== 'gone'}
         <a
           href={toolsPath(section.own?.recording ?? chapter.recording, {
             at: momentOf(place),
@@ -95,7 +103,7 @@
         {#if step.figure?.kind === 'cut' || step.figure?.kind === 'moment'}
           <button class="again" type="button" onclick={() => showing++}>{t('again')}</button>
         {:else if chapter === null}
-          <div class="save"><SaveButton {loaded} {request} /></div>
+          {#if !isLinked}<div class="save"><SaveButton {loaded} {request} /></div>{/if}
           <nav aria-label={t('title.ending')}>
             <a href={pathOf({ name: 'revision' })}>{t('revision')}</a>
             <a href={pathOf({ name: 'home' })}>{common('toStart')}</a>
@@ -194,6 +202,10 @@
     color: var(--accent);
     text-decoration: underline;
     text-underline-offset: 0.18em;
+  }
+  .keep {
+    max-width: 50vw;
+    padding-block: 4px;
   }
   .progress {
     display: flex;

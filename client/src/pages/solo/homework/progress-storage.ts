@@ -1,36 +1,25 @@
 import * as v from 'valibot';
+import { classKeys, storedSites } from '../../../features/browser-data/class-database.ts';
+import { HOMEWORK_ENTRIES, HOMEWORK_KEYS } from '../../../features/browser-data/homework-data.ts';
 import { serverPath } from '../../../ui/server-path.ts';
 import { listStorage, readStorage, writeStorage } from '../../../ui/storage.ts';
-import { HOMEWORK_KEYS } from '../class-specs.ts';
-import { classKeys, deleteClasses, storedSites } from '../storage/class-database.ts';
-import { deleteBacklogs } from '../storage/class-storage.svelte.ts';
 import { LessonResult } from './result-file.ts';
 
-/** Every entry of every site and release starts with this. */
-const PREFIX = 'homework';
 /** Release 0.3 shared these entries among all sites of a host. */
-const SHARED = `${PREFIX}:`;
+const SHARED = `${HOMEWORK_ENTRIES}:`;
 const SHARED_RESULT = `${SHARED}result:`;
 
 const StoredResult = v.pipe(v.string(), v.parseJson(), LessonResult);
 
 /** The name of an entry in local storage that belongs to this site's homework. */
 export function homeworkStorageName(name: string): string {
-  return `${PREFIX}@${serverPath('/')}:${name}`;
+  return `${HOMEWORK_ENTRIES}@${serverPath('/')}:${name}`;
 }
 
 /** False if the browser has not stored the text. */
 export function storeText(name: string, text: string): boolean {
   if (readStorage(name) !== text) writeStorage(name, text);
   return readStorage(name) === text;
-}
-
-/** Deletes the homework of every site on this host, since the next student may open any. Rejects if some is left. */
-export async function deleteAllHomework(): Promise<void> {
-  for (const site of await storedSites()) await deleteClasses(site, HOMEWORK_KEYS);
-  deleteBacklogs();
-  for (const { name } of listStorage(PREFIX)) writeStorage(name, null);
-  if (listStorage(PREFIX).length > 0) throw new Error('local storage kept an entry');
 }
 
 /**

@@ -1,14 +1,13 @@
 import type { Chunk, FileChange } from '../../../../../shared/wire/solo.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { serverPath } from '../../../ui/server-path.ts';
-import { listStorage, readStorage, writeStorage } from '../../../ui/storage.ts';
-import { ClassDatabase } from './class-database.ts';
+import { readStorage, writeStorage } from '../../../ui/storage.ts';
+import { ClassDatabase } from '../../../features/browser-data/class-database.ts';
+import { BACKLOG_ENTRIES } from '../../../features/browser-data/homework-data.ts';
 import { Saver, type SaveState } from './saver.ts';
 
 /** `blocked`: nothing could be read either. */
 export type StorageState = Exclude<SaveState, 'superseded'> | 'blocked';
-
-const BACKLOG = 'unsaved:';
 
 /** Changes that a tab could not write before it left the class. */
 type Backlog = { readonly tab: string; readonly changes: readonly FileChange[] };
@@ -31,7 +30,7 @@ export class ClassStorage {
     onSuperseded: () => void,
   ) {
     this.#key = key;
-    this.#backlogName = `${BACKLOG}${serverPath('/')}${key}`;
+    this.#backlogName = `${BACKLOG_ENTRIES}${serverPath('/')}${key}`;
     this.#database = new ClassDatabase(key, this.#tab, isDisposable);
     this.#saver = new Saver(this.#database, (state) => {
       if (state === 'superseded') return onSuperseded();
@@ -83,8 +82,4 @@ export class ClassStorage {
     await earlier.write(changes).catch(() => undefined);
     earlier.close();
   }
-}
-
-export function deleteBacklogs(): void {
-  for (const { name } of listStorage(BACKLOG, 'tab')) writeStorage(name, null, 'tab');
 }

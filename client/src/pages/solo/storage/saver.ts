@@ -1,5 +1,9 @@
 import type { FileChange } from '../../../../../shared/wire/solo.ts';
-import { isStorageFull, Superseded, type ClassDatabase } from './class-database.ts';
+import {
+  isStorageFull,
+  Superseded,
+  type ClassDatabase,
+} from '../../../features/browser-data/class-database.ts';
 
 const RETRY_MS = 3000;
 /** A connection that the browser has dropped may also leave a write unanswered. */

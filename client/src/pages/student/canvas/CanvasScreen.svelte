@@ -16,7 +16,7 @@
   import VoteScreen from './VoteScreen.svelte';
 
   /** The shared canvas on a phone. It draws its own node's copy, and learns the rest only at the reveal. */
-  const { student, nodeView, onnode, onclass }: ScreenProps = $props();
+  const { student, nodeView, onnode }: ScreenProps = $props();
 
   const { view } = $derived(student.painting);
   const phase = $derived(view?.phase ?? 'lobby');
@@ -46,14 +46,7 @@
         <LoadFailed />
       {:else}
         {#key view.picture.number}
-          <Screen
-            {student}
-            {nodeView}
-            {view}
-            cells={cellsIn([nodeView.view], view.picture)}
-            {inside}
-            {onclass}
-          />
+          <Screen {student} {nodeView} {view} cells={cellsIn([nodeView.view], view.picture)} {inside} />
         {/key}
       {/if}
     {/if}

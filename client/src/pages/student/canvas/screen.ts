@@ -13,6 +13,4 @@ export type PhaseScreenProps = {
   readonly cells: Cells;
   /** The button that opens "Inside your node". */
   readonly inside: Snippet;
-  /** Opens "My class". */
-  readonly onclass: () => void;
 };

@@ -1,9 +1,15 @@
 <script lang="ts" module>
+  import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { PlotEntry } from './plot-entry.svelte.ts';
 
   /** A poll replaces this screen, which must not stop a run on its way to the wall. */
   let latest: { readonly key: string; readonly entry: PlotEntry } | null = null;
+
+  browserStudent.onDeparture(() => {
+    latest?.entry.cancel();
+    latest = null;
+  });
 
   function entryOf(student: StudentState, { challenge }: OwnResult['round']): PlotEntry {
     const key = `${student.token} ${challenge}`;
@@ -21,6 +27,7 @@
   import Workbench from '../../../features/challenges/Workbench.svelte';
   import { workspaceOf } from '../../../features/challenges/workspace.svelte.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';
+  import NotMeButton from '../../../features/shared-browser/NotMeButton.svelte';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import { entryWords as words } from './words.ts';
@@ -53,6 +60,7 @@
     {plotWords.partition(round)}
     {status}
   </p>
+  <NotMeButton name={student.seat.summary?.name} release={() => student.leave({ keepMarks: true })} />
 </Workbench>
 
 <style>

@@ -1,9 +1,11 @@
 <script lang="ts">
   import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import NotMeButton from '../../../features/shared-browser/NotMeButton.svelte';
   import { t as storyText } from '../../../features/story/messages.ts';
-  import { scoreOf } from '../../../features/story/questions.ts';
+  import { mayHaveEarlierAnswer, scoreOf } from '../../../features/story/questions.ts';
   import { t as savingText } from '../../../features/story/saving/messages.ts';
   import SaveButton from '../../../features/story/saving/SaveButton.svelte';
+  import StoryLink from '../../../features/story/saving/StoryLink.svelte';
   import {
     loadForSeat,
     loadPublic,
@@ -22,9 +24,11 @@
   /** This student's class so far, with the ways to keep it. Somebody who never joined gets the class's own story. */
   const { code, isOver }: { readonly code: string; readonly isOver: boolean } = $props();
 
+  const token = $derived(new SeatToken(code, location.search).value);
+  const seat = $derived(token === null ? undefined : { code, token });
+
   async function load(room: string): ReturnType<StoryRequest> {
-    const token = new SeatToken(room, location.search).value;
-    const loaded = token === null ? 'private' : await loadForSeat({ code: room, token });
+    const loaded = seat === undefined ? 'private' : await loadForSeat(seat);
     const recording = loaded === 'private' ? await recordingOf(room) : null;
     return recording === null ? loaded : loadPublic(classroomOf(recording));
   }
@@ -35,22 +39,28 @@
     () => isOver,
   );
   const { loaded } = $derived(loader);
-  const score = $derived(loaded?.own == null ? null : scoreOf(loaded.own));
+  const own = $derived(loaded?.own ?? null);
+  const score = $derived(own && scoreOf(own));
   /** A student who follows a link in mid-class must not leave their node. */
   const target = $derived(isOver ? undefined : '_blank');
 </script>
 
 <div class="class">
+  {#if isOver && seat !== undefined}<NotMeButton name={own?.name} {seat} {loaded} />{/if}
   {#if loaded === null}
     <StoryStatus {loader} />
   {:else}
     {#if loaded.story.chapters.length > 0}
-      <SaveButton {loaded} request={() => load(code)} />
+      <div class={{ pinned: isOver }}><SaveButton {loaded} request={() => load(code)} /></div>
       <Button wide href={storyPath(loaded.story.id)} {target}>
-        {savingText(loaded.own === null ? 'watchClass' : 'watch')}
+        {savingText(own === null ? 'watchClass' : 'watch')}
       </Button>
+      {#if loaded.seat !== undefined}<StoryLink seat={loaded.seat} />{/if}
     {/if}
     {#if score !== null && score.total > 0}<p class="score">{storyText('score', score)}</p>{/if}
+    {#if own?.questions.some((question) => mayHaveEarlierAnswer(question, own))}
+      <p class="text-s text-soft">{savingText('earlierAnswers')}</p>
+    {/if}
     <StorySummary {loaded} {target} />
   {/if}
   {#if isOver}<Button wide href={pathOf({ name: 'interview', code })}>{questionText('interview')}</Button
@@ -66,6 +76,18 @@
     color: var(--ink);
     font-size: 1rem;
     text-align: start;
+  }
+  /* After class, saving stays in view. A dialog has it at its top. */
+  .pinned:not(:global(dialog) *) {
+    position: fixed;
+    inset: auto 0 0;
+    z-index: 10;
+    padding: var(--space-2) max(var(--space-3), 50vw - 15rem) max(var(--space-2), env(safe-area-inset-bottom));
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  :global(body):has(.pinned) {
+    padding-bottom: 5rem;
   }
   .score {
     font-weight: 700;

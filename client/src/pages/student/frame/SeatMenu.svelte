@@ -1,18 +1,19 @@
 <script lang="ts">
+  import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
+  import LeaveDialog from '../../../features/shared-browser/LeaveDialog.svelte';
+  import SaveButton from '../../../features/story/saving/SaveButton.svelte';
+  import { loadForSeat } from '../../../features/story/story-loader.svelte.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import StudentIdForm from '../join/StudentIdForm.svelte';
   import { t } from '../messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
-  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
-  import { writeStorage } from '../../../ui/storage.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import { isSolo } from '../../../ui/site.ts';
   import ThemeSwitch from '../../../ui/ThemeSwitch.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
-  import Sentence from '../../../ui/Sentence.svelte';
 
   /** Settings of the person rather than of the node. */
   type Props = {
@@ -23,23 +24,14 @@
   };
   let { open = $bindable(), student, awake, onclass }: Props = $props();
 
-  const eraseWords = $derived({
-    open: t('erase.open'),
-    title: t('erase.title'),
-    text: t('erase.text'),
-    cancel: t('erase.cancel'),
-    confirm: t('erase.confirm'),
-  });
-
   let name = $state('');
   let error = $state<string | null>(null);
-  let leaveError = $state<string | null>(null);
+  let exit = $state<'leave' | 'erase' | 'clear' | null>(null);
 
   $effect(() => {
     if (!open) return;
     name = student.seat.summary?.name ?? '';
     error = null;
-    leaveError = null;
   });
 
   async function rename(event: SubmitEvent): Promise<void> {
@@ -57,52 +49,43 @@
     open = false;
     onclass();
   }
-
-  async function leave(exit: 'leave' | 'switch' | 'erase'): Promise<void> {
-    // The join form must not offer this name and ID to the next person.
-    if (exit !== 'leave') for (const key of ['name', 'student-id']) writeStorage(key, null);
-    const answer = await student.leave({ keepMarks: exit !== 'erase' });
-    if (!answer.ok) leaveError = failureText(answer);
-  }
 </script>
 
 <Dialog bind:open title={t('menuTitle')}>
-  <Button onclick={showClass}>{t('myClass')}</Button>
+  <div class="v-stack contained">
+    <SaveButton request={() => loadForSeat(student.storedSeat)} size="m" />
+    <Button onclick={showClass}>{t('myClass')}</Button>
+  </div>
   <form onsubmit={rename}>
     <Field label={t('rename')} bind:value={name} {error} autocomplete="nickname" maxlength={100}>
       {#snippet aside()}<Button type="submit">{t('renameDo')}</Button>{/snippet}
     </Field>
   </form>
-  {#if !isSolo}<StudentIdForm {student} />{/if}
-  <div class="leave">
-    {#if !isSolo}
-      <p class="hint">
-        <Sentence parts={t.parts('switchText', { name: student.seat.summary?.name ?? '' })} />
-      </p>
-      <Button onclick={() => leave('switch')}>{t('switchStudent')}</Button>
-    {/if}
-    {#if leaveError !== null}<p role="alert">{leaveError}</p>{/if}
-    <p class="hint">{t('leaveText')} {isSolo ? '' : t('marksKept')}</p>
-    <Button onclick={() => leave('leave')}>{t('leave')}</Button>
-    {#if !isSolo}<ConfirmButton words={eraseWords} onconfirm={() => void leave('erase')} />{/if}
-  </div>
-  {#if !isSolo}<LanguageChooser />{/if}
+  {#if !isSolo}
+    <StudentIdForm {student} />
+    <div class="leave v-stack">
+      {#if !browserStudent.isExtraSeat}<Button onclick={() => (exit = 'clear')}>{t('switchStudent')}</Button
+        >{/if}
+      <Button onclick={() => (exit = 'leave')}>{t('leave')}</Button>
+      {#if !student.ended}<Button tone="danger" onclick={() => (exit = 'erase')}>{t('erase.open')}</Button
+        >{/if}
+    </div>
+    <LanguageChooser />
+  {/if}
   <ThemeSwitch />
-  {#if !awake}<p class="hint">{t('keepAwake')}</p>{/if}
+  {#if !awake}<p class="text-s text-soft">{t('keepAwake')}</p>{/if}
 </Dialog>
+{#if exit !== null}
+  <LeaveDialog
+    {exit}
+    seat={student.storedSeat}
+    release={() => student.leave({ keepMarks: exit !== 'erase' })}
+    onclose={() => (exit = null)}
+  />
+{/if}
 
 <style>
-  .hint {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-  [role='alert'] {
-    color: var(--fail);
-    font-weight: 600;
-  }
   .leave {
-    display: grid;
-    gap: var(--space-2);
     padding-block: var(--space-4);
     border-block: 1px solid var(--line);
   }

@@ -12,6 +12,7 @@
   import { arrowLeft, crown, menu } from '../../../ui/icons.ts';
   import { lessonWords } from '../lesson/words.ts';
   import type { RoleBadge } from '../modes/mode.ts';
+  import { seatMenu } from '../node/cards.ts';
   import LostVoteNotice from '../question/LostVoteNotice.svelte';
 
   /** The student's node, name and group: always in sight. */
@@ -45,10 +46,9 @@
       : []),
   ]);
 
-  /** Most people never open it: it is fetched then. */
   async function openMenu(): Promise<void> {
     try {
-      Menu ??= (await import('./SeatMenu.svelte')).default;
+      Menu ??= (await seatMenu()).default;
       menuOpen = true;
       hasFailed = false;
     } catch {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import NotMeButton from '../../../features/shared-browser/NotMeButton.svelte';
   import { t as common } from '../../../text/messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { goneText } from '../../../text/refusals/refusal-text.ts';
@@ -41,6 +42,7 @@
     {:else}
       <Button tone="primary" size="l" wide href={pathOf({ name: 'home' })}>{t('gone.toStart')}</Button>
     {/if}
+    {#if reason !== 'ended'}<NotMeButton name={student.seat.summary?.name} />{/if}
   </div>
 </Page>
 

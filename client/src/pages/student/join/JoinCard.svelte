@@ -1,10 +1,10 @@
 <script lang="ts">
   import { formatRoomCode, parseRoomCode, type RoomCode } from '../../../../../shared/classroom/room-code.ts';
   import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
+  import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
   import { t } from '../../../text/join/messages.ts';
   import { t as common } from '../../../text/messages.ts';
-  import { myClass } from '../node/cards.ts';
-  import { readStorage, writeStorage } from '../../../ui/storage.ts';
+  import { myClass, sharedBrowser } from '../node/cards.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -30,8 +30,11 @@
 
   // svelte-ignore state_referenced_locally
   let entered = $state(typed);
-  let name = $state(readStorage('name') ?? '');
-  let studentId = $state(readStorage('student-id') ?? '');
+  const { identity: known, isKnown } = browserStudent;
+  let name = $state(known.name);
+  let studentId = $state(known.studentId);
+  let isAskingWho = $state(false);
+  let hasSaidWho = $state(false);
   let wrongCode = $state(false);
   let nameField = $state<HTMLInputElement>();
   /** A remembered ID is always in view, because it may be somebody else's. */
@@ -47,8 +50,19 @@
     event.preventDefault();
     wrongCode = code === null && parseRoomCode(entered) === null;
     if (wrongCode) return;
-    writeStorage('name', name.trim() === '' ? null : name.trim());
-    writeStorage('student-id', studentId.trim() === '' ? null : studentId.trim());
+    isAskingWho = isKnown && !hasSaidWho && browserStudent.mayBeSomebodyElse({ name, studentId });
+    if (!isAskingWho) join();
+  }
+
+  function joinAs(who: 'same' | 'other'): void {
+    hasSaidWho = true;
+    // The form was filled in with the earlier student's ID.
+    if (who === 'other' && studentId === known.studentId) studentId = '';
+    join();
+  }
+
+  function join(): void {
+    browserStudent.remember({ name, studentId });
     onjoin(code ?? entered, name, studentId);
   }
 
@@ -136,6 +150,14 @@
         >{/if}
     </Button>
     <p class="small">{t('recorded')} <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a></p>
+  {/if}
+  {#if isKnown && !hasSaidWho}
+    {#await sharedBrowser() then { NotMeButton, TakeoverDialog }}
+      <NotMeButton />
+      <TakeoverDialog bind:open={isAskingWho} onanswer={joinAs} />
+    {:catch}
+      <p class="error" role="alert">{common('loadFailed')}</p>
+    {/await}
   {/if}
 </form>
 

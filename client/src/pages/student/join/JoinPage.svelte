@@ -19,6 +19,7 @@
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Page from '../../../ui/Page.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
+  import { sharedBrowser } from '../node/cards.ts';
   import JoinCard from './JoinCard.svelte';
 
   /** `/j` and `/j/CODE`: the join form, then the student's own node. */
@@ -27,17 +28,14 @@
   const loadGone = () => retryLoad(async () => (await import('./Gone.svelte')).default);
   const room = $derived(code === null ? null : parseRoomCode(code));
   let student = $state.raw<StudentState | null>(null);
-  const hasLeft = $derived(student?.hasLeft === true);
   let joining = $state(false);
   let refused = $state<string | null>(null);
 
   // A classroom is entered when its code is known: the connection is up before the name is typed.
   $effect(() => {
     const entered = room;
-    // Whoever joins next must not inherit a vote or request that is still being retried.
-    const startsAfresh = hasLeft;
     untrack(() => {
-      if (student?.code === entered && !startsAfresh) return;
+      if (student?.code === entered) return;
       student?.stop();
       student = entered === null ? null : new StudentState(entered, new SeatToken(entered, location.search));
     });
@@ -130,6 +128,9 @@
   {@const text = codeError ?? (student.seat.changedAct ? t('nextAct') : t('finding'))}
   <div class="wait">
     <p><Sentence {text} /></p>
+    {#if codeError !== null}
+      {#await sharedBrowser() then { NotMeButton }}<NotMeButton />{/await}
+    {/if}
     <!-- Seen only by somebody who waits for long. -->
     <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a>
   </div>
@@ -140,12 +141,14 @@
     padding: var(--space-3) var(--space-4) 0;
   }
   .wait {
+    display: grid;
+    gap: var(--space-3);
+    justify-items: center;
     padding: var(--space-7) var(--space-4);
     color: var(--ink-soft);
     text-align: center;
   }
   a {
-    display: inline-block;
     padding: var(--space-4);
     animation: appear 1ms 8s backwards;
   }

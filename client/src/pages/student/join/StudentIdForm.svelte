@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
+  import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
   import { t as joinText } from '../../../text/join/messages.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
-  import { writeStorage } from '../../../ui/storage.ts';
   import { t as phoneText } from '../messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
 
@@ -27,7 +27,7 @@
     const answer = await student.identify(studentId);
     error = answer.ok ? null : failureText(answer);
     if (!answer.ok) return;
-    writeStorage('student-id', answer.studentId === '' ? null : answer.studentId);
+    browserStudent.remember({ studentId: answer.studentId });
     status =
       answer.studentId === ''
         ? phoneText('studentId.deleted')

@@ -10,4 +10,8 @@ export const myClass = () => retryLoad(() => import('../frame/MyClass.svelte'));
 
 export const ownStage = () => retryLoad(() => import('../picture/OwnStage.svelte'));
 
+export const seatMenu = () => import('../frame/SeatMenu.svelte');
+
+export const sharedBrowser = () => retryLoad(() => import('../join/shared-browser.ts'));
+
 export const proposalForm = () => retryLoad(() => import('../merge/ProposalForm.svelte'));

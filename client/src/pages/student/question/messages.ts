@@ -12,7 +12,7 @@ export const t = defineMessages({
   offline: 'You are offline. Your answer will be sent when you reconnect.',
   received: 'Your answer is in. You can change it until voting closes.',
   final: 'Your answer is in. Look at the wall.',
-  noAnswer: 'You did not vote. Look at the wall.',
+  noAnswer: 'No vote since you joined. Look at the wall.',
   'lost.not-sent': 'Your answer was not sent before voting closed.',
   'lost.unconfirmed': 'The connection dropped as you voted. Your answer may not have been counted.',
   dismiss: 'Dismiss',
@@ -31,7 +31,7 @@ export const t = defineMessages({
   'goalVerdict.right': 'Goal reached.',
   'goalVerdict.wrong': 'Goal not reached.',
   notGraded: 'The run did not decide it, so no answer is right or wrong.',
-  didNotVote: 'You did not vote.',
+  didNotVote: 'No vote since you joined.',
   why: 'Why',
   changed:
     'Extra requests or faults changed the outcome in your cluster. Answers are graded on the question as it was asked.',

@@ -4,6 +4,7 @@ import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
 import { STUDENT_EVENTS } from '../../../../../shared/wire/student.ts';
 import { openConnection, type RequestResult, type Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
+import type { StoredSeat } from '../../../net/seat-tokens.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import { Painting } from '../canvas/painting.svelte.ts';
@@ -43,8 +44,6 @@ export class StudentState {
   readonly painting: Painting;
   /** Null unless the class is doing a programming challenge. */
   challenge: OwnResult | null = $state.raw(null);
-  /** The student gave up the seat, so the page should start afresh. */
-  hasLeft = $state(false);
   readonly #connection: Connection;
   readonly #token: Token;
   readonly #tab: SeatTab | null;
@@ -111,6 +110,11 @@ export class StudentState {
 
   get token(): string | null {
     return this.#token.value;
+  }
+
+  /** What the server needs to tell this student's story. */
+  get storedSeat(): StoredSeat {
+    return { code: this.code, token: this.token ?? '' };
   }
 
   get ended(): boolean {
@@ -199,13 +203,9 @@ export class StudentState {
     return this.#connection.request('identify', studentId === undefined ? {} : { studentId });
   }
 
-  /** Gives the seat up for good. */
-  async leave(options: { keepMarks: boolean }): Promise<RequestResult<'leave'>> {
-    const answer = await this.#connection.request('leave', options);
-    if (!answer.ok) return answer;
-    this.forget();
-    this.hasLeft = true;
-    return answer;
+  /** Frees the seat on the server. `browserStudent` forgets it here. */
+  leave(options: { keepMarks: boolean }): Promise<RequestResult<'leave'>> {
+    return this.#connection.request('leave', options);
   }
 
   /** Comes back after having been sent away: another tab had the seat, or the server was offended. */

@@ -1,8 +1,10 @@
+import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
 import { rememberLatestSeat } from '../../../net/seat-tokens.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
 /** Tokens that the browser refused to store. They still let this page reconnect. */
 const unstored = new Map<string, string>();
+browserStudent.onDeparture(() => unstored.clear());
 
 /** Where the token that keeps a seat is remembered: for each classroom, in the browser or in this tab alone. */
 export class SeatToken {
@@ -12,6 +14,7 @@ export class SeatToken {
 
   /** `?seat=new` in the address opens one more seat in this tab: for rehearsals with many tabs. */
   constructor(code: string, search: string) {
+    browserStudent.checkTab();
     this.#code = code;
     this.#name = `seat:${code}`;
     this.#scope = new URLSearchParams(search).get('seat') === 'new' ? 'tab' : 'browser';

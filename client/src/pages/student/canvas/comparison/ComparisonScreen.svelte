@@ -4,7 +4,8 @@
   import { policyName } from '../../../../features/canvas/comparison/comparison-text.ts';
   import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
   import UseVotes from '../../../../features/canvas/comparison/UseVotes.svelte';
-  import Button from '../../../../ui/Button.svelte';
+  import SaveButton from '../../../../features/story/saving/SaveButton.svelte';
+  import { loadForSeat } from '../../../../features/story/story-loader.svelte.ts';
   import { vibrate } from '../../state/attention.ts';
   import CanvasFrame from '../CanvasFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
@@ -12,7 +13,7 @@
   import SystemCard from './SystemCard.svelte';
 
   /** This student's strokes on the three systems. During a closing vote, each system is a button. */
-  const { student, view, onclass }: PhaseScreenProps = $props();
+  const { student, view }: PhaseScreenProps = $props();
 
   const { voting, painting } = $derived(student);
   const { comparison } = $derived(painting);
@@ -45,13 +46,7 @@
   });
 </script>
 
-{#snippet keep()}<Button tone="primary" wide onclick={onclass}>{t('keep')}</Button>{/snippet}
-
-<CanvasFrame
-  {heading}
-  tapKey={voteNumber}
-  buttons={comparison === null || vote !== null || student.ended ? undefined : keep}
->
+<CanvasFrame {heading} tapKey={voteNumber}>
   {#if comparison !== null}
     {@const { size } = comparison.picture}
     <ul>
@@ -74,6 +69,9 @@
       {/each}
     </ul>
     <p role="status">{note}</p>
+    {#if !student.ended}
+      <div class="save"><SaveButton request={() => loadForSeat(student.storedSeat)} size="m" /></div>
+    {/if}
   {/if}
 </CanvasFrame>
 
@@ -111,6 +109,13 @@
   }
   p {
     font-weight: 700;
+  }
+  .save {
+    position: sticky;
+    bottom: 0;
+    margin-top: auto;
+    padding-block: 4px max(4px, env(safe-area-inset-bottom));
+    background: var(--ground);
   }
   @media (min-aspect-ratio: 5/4) {
     ul {

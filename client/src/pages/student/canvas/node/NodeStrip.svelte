@@ -9,7 +9,7 @@
   import { workText } from './work-text.ts';
 
   /** The node at work. Its height is fixed, so that the picture beside it never moves. */
-  type Props = Omit<PhaseScreenProps, 'inside' | 'onclass'> & {
+  type Props = Omit<PhaseScreenProps, 'inside'> & {
     readonly strokes: readonly ToldStroke[];
     /** The first line. */
     readonly children: Snippet;

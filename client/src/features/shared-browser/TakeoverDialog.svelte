@@ -1,0 +1,38 @@
+<script lang="ts">
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Sentence from '../../ui/Sentence.svelte';
+  import { guardTaps } from '../../ui/tap-guard.ts';
+  import { browserStudent } from '../browser-data/browser-student.svelte.ts';
+  import ClearButton from './ClearButton.svelte';
+  import { t } from './messages.ts';
+
+  /** Asks somebody who joins under a new name whose browser this is. Guessing would either expose or delete their work. */
+  type Props = { open: boolean; readonly onanswer: (who: 'same' | 'other') => void };
+  let { open = $bindable(), onanswer }: Props = $props();
+
+  const { name } = browserStudent.identity;
+
+  function answer(who: 'same' | 'other'): void {
+    if (who === 'other') browserStudent.takeOver();
+    open = false;
+    onanswer(who);
+  }
+</script>
+
+<Dialog bind:open title={t('takeover.title')}>
+  <p>
+    {#if name !== ''}<b><Sentence parts={t.parts('takeover.last', { name })} /></b>{/if}
+    {t('takeover.text')}
+  </p>
+  <div class="v-stack contained" use:guardTaps>
+    <Button wide onclick={() => answer('same')}>{t('takeover.same')}</Button>
+    <ClearButton label={t('takeover.other')} deletesHomework onconfirm={() => answer('other')} />
+  </div>
+</Dialog>
+
+<style>
+  p {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { StoredSeat } from '../../../net/seat-tokens.ts';
+  import { requestStoryKey } from '../../../net/story.ts';
+  import Button from '../../../ui/Button.svelte';
+  import CopyText from '../../../ui/CopyText.svelte';
+  import { isSolo } from '../../../ui/site.ts';
+  import { storyLink } from '../story-path.ts';
+  import { t } from './messages.ts';
+
+  /** Gets the link that opens a student's story in another browser. A class that runs in this tab has none. */
+  const { seat }: { readonly seat: StoredSeat } = $props();
+
+  let link = $state<string | null>(null);
+  let hasFailed = $state(false);
+
+  async function getLink(): Promise<void> {
+    hasFailed = false;
+    const reply = await requestStoryKey(seat);
+    if (typeof reply === 'string') hasFailed = true;
+    else link = storyLink(reply.id, reply.key);
+  }
+</script>
+
+{#if !isSolo}
+  <div class="v-stack contained">
+    {#if link === null}
+      <Button wide onclick={() => void getLink()}>{t('link.get')}</Button>
+      {#if hasFailed}<p class="text-fail" role="alert">{t('link.failed')}</p>{/if}
+    {:else}
+      <CopyText text={link} label={t('link.label')} />
+      <p class="text-s text-soft" role="status">{t('link.text')}</p>
+    {/if}
+  </div>
+{/if}

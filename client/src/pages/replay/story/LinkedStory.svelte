@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { t } from '../../../features/story/messages.ts';
+  import { t as savingText } from '../../../features/story/saving/messages.ts';
+  import { StoryLoader } from '../../../features/story/story-loader.svelte.ts';
+  import StoryStatus from '../../../features/story/StoryStatus.svelte';
+  import { fetchLinkedStory } from '../../../net/story.ts';
+  import Page from '../../../ui/Page.svelte';
+  import StoryPlayer from './StoryPlayer.svelte';
+
+  /** One student's story, opened by their link. It uses nothing that this browser has stored, and stores nothing. */
+  const { id, storyKey }: { readonly id: string; readonly storyKey: string } = $props();
+
+  const request = () => fetchLinkedStory(id, storyKey);
+  const loader = new StoryLoader(() => id, request);
+  const { loaded, failure } = $derived(loader);
+</script>
+
+{#if loaded !== null && loaded.story.chapters.length > 0}
+  <StoryPlayer {loaded} start="1" {request} isLinked />
+{:else}
+  <Page title={t('myClass')}>
+    {#if loaded !== null}
+      <p>{t('empty')}</p>
+    {:else if failure === 'private' || failure === 'none'}
+      <p role="alert">{savingText('link.invalid')}</p>
+    {:else}
+      <StoryStatus {loader} />
+    {/if}
+  </Page>
+{/if}

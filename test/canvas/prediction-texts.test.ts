@@ -7,7 +7,7 @@ import { fullRule } from '../../shared/canvas/rule-statements.ts';
 import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
-import { premiseOf } from '../../shared/teaching/guidance/canvas-question.ts';
+import { canvasQuestion, premiseOf } from '../../shared/teaching/guidance/canvas-question.ts';
 import { reasonText, statementText } from '../../shared/teaching/guidance/canvas-words.ts';
 
 const STORED = {
@@ -39,6 +39,13 @@ test.each(READY_SETUPS)(
     );
   },
 );
+
+test.each(READY_SETUPS)('the prediction of $id is stored in the words that students see', ({ system }) => {
+  const { rule, question, choices } = textsOf(start(system));
+  const stored = canvasQuestion(start(system), 1);
+  expect(stored.text).toBe([...rule, question].join(' '));
+  expect(stored.choices.map(({ text }) => text)).toEqual(choices);
+});
 
 test('a prediction counts voters, not nodes', () => {
   expect(textsOf(start('etcd', { knobs: { learners: 2 } })).rule.at(-1)).toBe(

@@ -2,7 +2,7 @@ import type { Outcome, Reason } from '../../canvas/prediction.ts';
 import type { Statement } from '../../canvas/rule-statements.ts';
 
 // The English that a canvas prediction is stored with, for exports and released pages. Current pages word its facts
-// from their catalogues, which shared code cannot import, so a test keeps the rule and the reason identical.
+// from their catalogues, which shared code cannot import, so a test keeps the two identical.
 
 type Values = Readonly<Record<string, string | number>>;
 
@@ -25,10 +25,10 @@ const noMajority =
 export const QUESTION_TEXT = 'During the cut, both sides paint the same cell. What happens?';
 
 export const CHOICE_TEXTS: Readonly<Record<Outcome, string>> = {
-  taken: 'The second painter is told “taken” at once',
-  unavailable: 'At least one of them waits or gets an error',
-  lost: 'One stroke vanishes, after both were told “yours”',
-  conflict: 'Two versions remain, after both were told “yours”',
+  taken: 'One is told “taken” at once',
+  unavailable: 'Somebody waits or gets an error',
+  lost: 'Both get it, then one loses it',
+  conflict: 'Both get it, and both keep it',
 };
 
 const STATEMENTS: Readonly<Record<Statement['key'], string | ((values: Values) => string)>> = {

@@ -86,10 +86,12 @@ function totalsOf({ strokes }: Panel, twice: ReadonlySet<number>, now: number): 
     strokes.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])),
   );
   // Every stroke is on its way for an instant, which would make its row flicker.
-  return countStrokes(
+  const totals = countStrokes(
     strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now)),
     ownTwice.size,
   );
+  // “Taken” is the correct answer with or without a partition, so it says nothing about the round.
+  return totals.filter(({ kind }) => kind !== 'taken');
 }
 
 /** The figures for one side's strokes. A stroke that waited counts there, and also under its answer. */

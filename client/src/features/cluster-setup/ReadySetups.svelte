@@ -1,6 +1,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { READY_SETUPS, type ReadySetup } from '../../../../shared/canvas/ready-setups.ts';
+  import { roundName } from '../canvas/round-title/round-title.ts';
   import { t } from './messages.ts';
 
   /** One button for each ready set-up. */
@@ -28,12 +29,12 @@
     <li>
       <button
         type="button"
-        aria-label={t(`ready.${setup.id}.title`)}
+        aria-label={roundName(setup.id)}
         aria-describedby="{id}-{setup.id}"
         aria-disabled={isStarting}
         onclick={() => void start(setup)}
       >
-        <b><Play size={16} aria-hidden="true" />{t(`ready.${setup.id}.title`)}</b>
+        <b><Play size={16} aria-hidden="true" />{roundName(setup.id)}</b>
         <span id="{id}-{setup.id}">{t(`ready.${setup.id}.text`)}</span>
       </button>
     </li>

@@ -2,11 +2,8 @@ import { defineMessages } from '../../text/define-messages.ts';
 
 /** The form that sets up a cluster. */
 export const t = defineMessages({
-  'ready.quorum-loss.title': 'Losing the quorum',
   'ready.quorum-loss.text': 'Only the larger side can keep painting.',
-  'ready.split-brain.title': 'Split brain',
   'ready.split-brain.text': 'Both sides paint, and some strokes vanish.',
-  'ready.merge.title': 'Merging a conflict',
   'ready.merge.text': 'Two pictures meet, and the class merges them.',
 
   advanced: 'Advanced',

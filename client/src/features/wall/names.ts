@@ -7,7 +7,10 @@ import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
 /** A system as people call it; its id where this page does not know it. */
 export function systemName(id: string): string {
   const title = currentEngine.systems.find((system) => system.id === id)?.title;
-  return title === undefined ? id : capitalize(shortSystemTitle(title));
+  if (title === undefined) return id;
+  const name = shortSystemTitle(title);
+  // A product keeps its own spelling, such as “etcd”.
+  return title.startsWith(name) ? name : capitalize(name);
 }
 
 /** What tells each of these clusters from the others: its system, or where that is not enough its number. */

@@ -1,4 +1,5 @@
 import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../../shared/canvas/ready-setups.ts';
+import { roundName } from '../../features/canvas/round-title/round-title.ts';
 import { t as setupText } from '../../features/cluster-setup/messages.ts';
 import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
 import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';
@@ -22,7 +23,7 @@ export async function openFreePlay(
 
 export function openRound({ id, system, workload }: ReadySetup): Promise<string | null> {
   const form = { system, workload, nodes: OPENING_NODES, spares: 0, knobs: {} };
-  return openFreePlay({ ...form, overflow: 'share' }, setupText(`ready.${id}.title`));
+  return openFreePlay({ ...form, overflow: 'share' }, roundName(id));
 }
 
 export function openLiveClass(): Promise<string | null> {

@@ -5,6 +5,11 @@ import { t } from './messages.ts';
 export function roundTitle(id: ReadySetup['id']): string {
   return t('round', {
     number: READY_SETUPS.findIndex((setup) => setup.id === id) + 1,
-    title: t(`round.${id}`),
+    title: roundName(id),
   });
+}
+
+/** The title without its number, for a button. */
+export function roundName(id: ReadySetup['id']): string {
+  return t(`round.${id}`);
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import type { HeadlineText } from '../../canvas/headline-text.ts';
-  import { policyName } from '../../canvas/comparison/comparison-text.ts';
+  import { roundTitle } from '../../canvas/round-title/round-title.ts';
   import Fitted from '../../slides/Fitted.svelte';
   import { typedAddress } from '../../slides/join-details.ts';
   import QrCode from '../../../ui/QrCode.svelte';
@@ -11,7 +12,7 @@
   import { t } from './messages.ts';
   import SoundSwitch from './sound/SoundSwitch.svelte';
 
-  /** One strip for all words, so that the rest of the wall is the picture's: the headline, the system and how to join. */
+  /** One strip for all words, so that the rest of the wall is the picture's: the headline, the round and how to join. */
   type Props = WallModeProps & {
     /** `held`: everybody looks up. */
     readonly headline: Omit<HeadlineText, 'tone'> & { readonly tone: HeadlineText['tone'] | 'held' };
@@ -20,8 +21,10 @@
 
   const { text, tone, term, detail } = $derived(headline);
   const system = $derived.by(() => {
-    const { id = '', title = '' } = wall.live.simulation?.plan.system ?? {};
-    const name = policyName(id) ?? title;
+    const { simulation } = wall.live;
+    if (simulation === null) return '';
+    const setup = readySetupOf(simulation.header);
+    const name = setup === null ? simulation.plan.system.title : roundTitle(setup.id);
     return wall.place === null
       ? name
       : t('systemAt', { place: wallText('clusterOf', wall.place), system: name });
@@ -106,7 +109,7 @@
     --address-size: 0.72em;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, auto);
-    max-width: 12em;
+    max-width: 14em;
     line-height: 1.1;
     text-align: end;
   }

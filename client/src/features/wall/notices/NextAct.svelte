@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import { roundTitle } from '../../canvas/round-title/round-title.ts';
   import { systemName } from '../names.ts';
   import { t } from '../messages.ts';
 
@@ -9,13 +11,18 @@
   /** Beyond it, names would be too small to read from the last row. */
   const NAMES_MAX = 4;
   const names = $derived([...new Set(clusters.map(({ system }) => systemName(system)))].slice(0, NAMES_MAX));
+  const round = $derived(names.length === 1 && clusters[0] !== undefined ? readySetupOf(clusters[0]) : null);
 </script>
 
 <main>
-  <p>{t('now')}</p>
-  <h1 class={{ several: names.length > 1 }}>
-    {#each names as name (name)}<span lang="en">{name}</span>{/each}
-  </h1>
+  {#if round === null}
+    <p>{t('now')}</p>
+    <h1 class={{ several: names.length > 1 }}>
+      {#each names as name (name)}<span lang="en">{name}</span>{/each}
+    </h1>
+  {:else}
+    <h1 class="several">{roundTitle(round.id)}</h1>
+  {/if}
 </main>
 
 <style>

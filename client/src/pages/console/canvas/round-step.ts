@@ -5,7 +5,7 @@ import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/canvas/
 import { nextSetupAfter, readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
-import { t as setupText } from '../../../features/cluster-setup/messages.ts';
+import { roundName } from '../../../features/canvas/round-title/round-title.ts';
 import { controlsOf } from '../controls/controls.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move } from '../modes/mode.ts';
@@ -158,7 +158,7 @@ function nextRound({ clusterConsole: { classroom }, simulation }: Context): Roun
   const next = nextSetupAfter(simulation.header);
   if (next === null) return null;
   return {
-    label: guideText('nextSetup', { title: setupText(`ready.${next.id}.title`) }),
+    label: guideText('nextSetup', { title: roundName(next.id) }),
     hint: t('discuss'),
     press: () => classroom.startSetup(next),
   };

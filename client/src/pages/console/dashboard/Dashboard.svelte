@@ -1,6 +1,6 @@
 <script lang="ts">
   import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
-  import { t as setupText } from '../../../features/cluster-setup/messages.ts';
+  import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
   import Button from '../../../ui/Button.svelte';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import { pathOf } from '../../../ui/router.ts';
@@ -50,7 +50,7 @@
     const header = clusterConsole.live.simulation?.header;
     const setup = header === undefined ? null : readySetupOf(header);
     return (
-      lesson?.slide.lesson.title ?? (setup === null ? t('freePlay') : setupText(`ready.${setup.id}.title`))
+      lesson?.slide.lesson.title ?? (setup === null ? t('freePlay') : roundTitle(setup.id))
     );
   });
 

@@ -3,6 +3,7 @@ import { UNITS } from '../../shared/lessons/courses.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectFewControls, expectSameAsWall } from '../support/dashboard.ts';
 import { expectTranslatable } from '../support/pseudo-language.ts';
 import { LiveClass } from './live-class.ts';
 import { readStory, replayAfterClass, saveBeforeTheEnd } from './my-class.ts';
@@ -18,7 +19,7 @@ const NAMES = [
   'Textbook: vector clocks',
 ];
 
-test('a new teacher leads a class from the start page to the theorem, and a student learns the fate of each stroke', async () => {
+test('a new teacher with one screen leads a class from the start page to the theorem, and a student learns the fate of each stroke', async () => {
   const live = await LiveClass.open(stage, {
     students: 30,
     phone: { viewport: { width: 390, height: 664 } },
@@ -30,7 +31,12 @@ test('a new teacher leads a class from the start page to the theorem, and a stud
     'vote on concert seats': [live.phone],
     choices: [live.phone, live.wall],
   };
+  await live.press('Present on this screen');
   await playThreeRounds(live, async (screen) => {
+    if (screen !== 'clear') {
+      await expectSameAsWall(live.console, live.wall, screen);
+      await expectFewControls(live.console, screen);
+    }
     for (const page of audited[screen] ?? []) await expectAccessible(page);
     if (screen === 'choices') await saveBeforeTheEnd(live);
   });
@@ -40,7 +46,12 @@ test('a new teacher leads a class from the start page to the theorem, and a stud
 test('the whole class can be played in a longer language, on a small phone, with no text outside the catalogues', async () => {
   const phone = { viewport: { width: 320, height: 568 } };
   const live = await LiveClass.open(stage, { students: 12, phone, isPseudoLanguage: true });
+  const oneScreen = await live.openOneScreen();
   await playThreeRounds(live, async (screen) => {
+    await expectSameAsWall(oneScreen, live.wall, screen);
+    await expectTranslatable(oneScreen, `${screen}: one screen`, NAMES);
+    if (screen !== 'clear') await expectFewControls(live.console, screen);
+    if (screen === 'partition 2') await expectAccessible(live.console);
     for (const page of ['phone', 'wall', 'console'])
       await expectTranslatable(live[page], `${screen}: ${page}`, NAMES);
   });

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { nextButton } from '../support/browser-next.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { fromMenu } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -48,7 +49,7 @@ test('a clicker moves the lesson whatever has the focus', async () => {
 
   await press(wall, 'PageDown', 1);
 
-  await button('Present on this screen').click();
+  await fromMenu(consolePage, 'Present on this screen');
   await consolePage.keyboard.press('F5');
   await consolePage.waitForFunction(() => document.fullscreenElement !== null);
 

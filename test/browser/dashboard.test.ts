@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../client/src/features/cluster-setup/messages.ts';
+import { formatRoomCode } from '../../shared/classroom/room-code.ts';
 import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { type BrowserClass, join as joinOnPhone, PHONE } from '../support/browser.ts';
@@ -8,7 +9,15 @@ import { join, newRef, type Seated } from '../support/browser-line.ts';
 import { nextButton, pressNextUnless } from '../support/browser-next.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
-import { cutNetwork, healNetwork } from '../support/dashboard.ts';
+import {
+  cutNetwork,
+  endClass,
+  expectFewControls,
+  expectSameAsWall,
+  fromMenu,
+  healNetwork,
+  showAllControls,
+} from '../support/dashboard.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const stage = new SteppedStage();
@@ -27,6 +36,7 @@ async function open(form: object): Promise<BrowserClass> {
 }
 
 async function changeSystem(page: Page, title: string, workload?: string): Promise<void> {
+  await showAllControls(page);
   await button(page, 'Change system').click();
   const dialog = page.getByRole('dialog', { name: 'Change system' });
   const system = dialog.getByRole('radio', { name: title });
@@ -36,14 +46,7 @@ async function changeSystem(page: Page, title: string, workload?: string): Promi
   if (workload !== undefined) await dialog.getByRole('radio', { name: workload }).press('Space');
   await button(page, 'Start this system').click();
   await page.getByText(`${title} · `).waitFor();
-}
-
-/** Everything that can be pressed or typed into, apart from the picture. */
-function countControls(page: Page): Promise<number> {
-  return page
-    .locator(':is(button, a[href], input, select, textarea, summary, [role=slider]):not([data-stage] *)')
-    .filter({ visible: true })
-    .count();
+  await button(page, 'All controls').click();
 }
 
 test.each([
@@ -98,7 +101,7 @@ test.each([
         });
         expect(await sent).toMatchObject({ ok: true });
       }
-      await expectNow(countControls(page)).toBeLessThanOrEqual(14);
+      await expectFewControls(page);
     }
 
     await cutAndSend('write', 'colour', ['blue', 'green']);
@@ -136,7 +139,7 @@ test.each([
       ),
     );
     await wall.getByText(`${size} of ${size} proposed`).waitFor();
-    await expectNow(countControls(page)).toBeLessThanOrEqual(14);
+    await expectFewControls(page);
     for (const screen of [phone, wall]) await expectAccessible(screen);
     await teacher.press(button(page, 'Write the class’s choice'));
     await wall.getByRole('row', { name: 'Confirmed writes lost “Add cheese” “Add bread” none' }).waitFor();
@@ -194,6 +197,8 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await guideSays('One side overwrites what the other confirmed: 1 of 3 predicted it.');
   await guideSays(/“Write green” from B replaced “Write red” from A/);
 
+  await expectFewControls(page);
+  await showAllControls(page);
   const slider = page.getByRole('slider', { name: 'Look back' });
   const diverged = await page.getByTitle('Diverged').boundingBox();
   await slider.hover();
@@ -203,7 +208,6 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await slider.press('ArrowRight');
   await guideSays(SPLIT);
   await wall.getByRole('img', { name: /red[^]*green/ }).waitFor();
-  await expectNow(countControls(page)).toBeLessThanOrEqual(14);
   await expectAccessible(page);
   for (const { line } of students) {
     expect(line.all('moment')).toEqual([]);
@@ -232,6 +236,7 @@ test('a finger drags, crashes and cuts off single nodes, and Undo takes each bac
   });
   const teacher = await Teacher.at(page);
   const undo = () => teacher.press(button(page, 'Undo'));
+  await showAllControls(page);
   await teacher.drag('n1', 'n5');
   await button(page, /^n1, .*Group B/).waitFor();
   await undo();
@@ -256,11 +261,10 @@ test('a finger drags, crashes and cuts off single nodes, and Undo takes each bac
   await teacher.press(button(page, 'Inspect'));
   await page.getByRole('tabpanel', { name: 'Node' }).waitFor();
   await page.keyboard.press('Escape');
-  await teacher.press(button(page, 'Menu'));
-  await teacher.press(button(page, 'Present on this screen'));
+  await fromMenu(page, 'Present on this screen');
   await page.reload();
   await teacher.node('n1').waitFor();
-  await page.getByText('Students join at').waitFor();
+  await page.getByText(formatRoomCode(opened.room.code)).waitFor();
   await expectNow(page.content()).not.toMatch(new RegExp(`Zelda|${opened.room.secret}`));
   expect(opened.errors).toEqual([]);
 });
@@ -276,7 +280,7 @@ test('in a lesson, a what-if shows on the wall and leaves the slide and the vote
   await ana.line.request('answer', { question: 1, choice: 3 });
   await wall.getByText('1 of 1 answered').waitFor();
 
-  await teacher.press(button(page, 'What if we cut here?'));
+  await fromMenu(page, 'What if we cut here?');
   await teacher.swipeBetween('A', 'B');
   for (const screen of [page, wall]) await says(screen, 'SPLIT BRAIN');
   await expectAccessible(page);
@@ -298,5 +302,76 @@ test('in a lesson, a what-if shows on the wall and leaves the slide and the vote
   await playUntil(/^Another lesson/);
   const graded = ana.line.all('question').find(({ question }) => question?.is === 'graded');
   expect(graded?.question).toMatchObject({ text: bothSaidYes.question, mine: 3, right: [0, 0, 0, 1] });
+  expect(opened.errors).toEqual([]);
+});
+
+test('one screen has the wall’s text in free play, a lesson and a challenge, and takes gestures and keys', async () => {
+  const opened = await open({ system: 'last-write-wins', workload: 'key-value', nodes: 5 });
+  const [page, wall] = [
+    await opened.page(opened.room.consoleUrl, LAPTOP),
+    await opened.page(opened.room.screenUrl, LAPTOP),
+  ];
+  const ana = await stage.clock.during('Ana to join', join(opened.origin, opened.room.code, 'Ana'));
+  const teacher = await Teacher.at(page);
+  async function check(screen: string, text: string | RegExp): Promise<void> {
+    await wall.getByText(text).first().waitFor();
+    await expectSameAsWall(page, wall, screen);
+    await expectFewControls(page, screen);
+  }
+  await button(page, 'Present on this screen').click();
+  await check('lobby', 'Join this classroom');
+
+  await button(page, 'Put to the vote').click();
+  await wall.getByText('0 of 1 answered').waitFor();
+  await ana.line.request('answer', { question: 1, choice: 0 });
+  await check('question', '1 of 1 answered');
+  await button(page, 'Close the vote').click();
+  await check('closed question', 'Join this classroom');
+  await button(page, 'Withdraw the question').click();
+  await button(page, 'Withdraw the question').waitFor({ state: 'detached' });
+  await page.keyboard.press('j');
+  await teacher.node('n1').waitFor();
+  await teacher.swipeBetween('A', 'B');
+  await button(page, 'Write on both sides').click();
+  await check('split brain', 'each without asking the other');
+  await expectAccessible(page);
+  await teacher.tapCut();
+  await wall.locator('[data-partition]').waitFor({ state: 'detached' });
+  await teacher.press(teacher.node('n1'));
+  await teacher.press(button(page, 'Crash, keep disk'));
+  await button(page, /^n1, .*crashed/).waitFor();
+  await page.keyboard.press('Escape');
+  await showAllControls(page);
+  await button(page, 'Undo').click();
+  await button(page, /^n1, .*crashed/).waitFor({ state: 'detached' });
+  await button(page, 'All controls').click();
+
+  await fromMenu(page, 'Set a coding challenge');
+  await check('challenge', 'Press Test on your device');
+  await showAllControls(page);
+  await button(page, 'End the challenge').click();
+  await button(page, 'All controls').click();
+
+  await fromMenu(page, 'Give a lesson');
+  await button(page, /^Writing on both sides/).click();
+  await check('lesson’s lobby', 'already in');
+  await stage.until('the question', async () =>
+    (await pressNextUnless(page, [/^Close the vote/])).startsWith('Close the vote'),
+  );
+  await ana.line.request('answer', { question: ana.line.all('question').at(-1).question.number, choice: 3 });
+  await check('lesson’s question', '1 of 1 answered');
+  await fromMenu(page, 'What if we cut here?');
+  await teacher.node('n1').waitFor();
+  await teacher.swipeBetween('A', 'B');
+  await check('what if', 'SPLIT BRAIN');
+  await button(page, 'Back to the lesson').click();
+
+  await endClass(page);
+  await button(page, 'Presenter view').waitFor();
+  await Promise.all([page.reload(), wall.reload()]);
+  await wall.getByRole('link', { name: /Watch it again|Open the replay/ }).waitFor();
+  await expectSameAsWall(page, wall, 'ending');
+  await button(page, 'Presenter view').click();
+  await page.getByRole('link', { name: 'Results, export and deletion' }).waitFor();
   expect(opened.errors).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { nextButton, pressNextUnless } from '../support/browser-next.ts';
-import { endClass, fromMenu, openTab } from '../support/dashboard.ts';
+import { endClass, expectFewControls, fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -42,14 +42,6 @@ async function doubleClick(target: Locator): Promise<void> {
   });
 }
 
-/** Everything in view that can be pressed or typed into. */
-function countControls(page: Page): Promise<number> {
-  return page
-    .locator('button, a[href], input, select, textarea, summary, [role=tab], [tabindex="0"]')
-    .filter({ visible: true })
-    .count();
-}
-
 /** Presses Next, and has students tap their cards, until Next has the label. Returns the number of cards tapped. */
 async function playUntil(consolePage: Page, phones: readonly Page[], label: RegExp): Promise<number> {
   let cards = 0;
@@ -62,7 +54,7 @@ async function playUntil(consolePage: Page, phones: readonly Page[], label: RegE
     }
     const text = await pressNextUnless(consolePage, phones.length === 0 ? [label] : [label, /without them/]);
     if (label.test(text)) return true;
-    await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
+    await expectFewControls(consolePage);
     return false;
   });
   return cards;
@@ -96,7 +88,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await consolePage.getByText('The class is split.').waitFor();
   await button(consolePage, 'Show votes and expected answer').click();
   await consolePage.getByText('Expected answer: An error').waitFor();
-  await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
+  await expectFewControls(consolePage);
   await expectAccessible(consolePage);
   await button(consolePage, 'Discuss and vote again').click();
   await ana.getByText('vote again').waitFor();
@@ -115,7 +107,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await button(consolePage, 'Ask everybody').click();
   await button(ben, /Slow down/).click();
   await wall.getByText('Too fast?').waitFor();
-  await expectNow(countControls(consolePage)).toBeLessThanOrEqual(12);
+  await expectFewControls(consolePage);
   await consolePage.reload();
   await button(consolePage, 'Dismiss').click();
   await wall.getByText('Too fast?').waitFor({ state: 'detached' });
@@ -145,7 +137,8 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await expectAccessible(consolePage);
   await button(consolePage.getByRole('dialog'), /^Writing on both sides/).click();
   await button(consolePage, 'Start the lesson').waitFor();
-  await button(consolePage, 'Show votes and expected answer').waitFor();
+  await consolePage.getByRole('region', { name: 'Your notes' }).waitFor();
+  await expectFewControls(consolePage);
   await endClass(consolePage);
   await ben.getByText('1 of 2 right').waitFor();
   await ana.reload();

@@ -70,6 +70,26 @@ export class LiveClass {
     await this.teacher.press(this.button(this.console, name));
   }
 
+  /** Presses a button behind “All controls”, and leaves them closed. `then` answers a dialog that it opens. */
+  async pressInAllControls(name: string, then?: () => Promise<void>): Promise<void> {
+    await this.press('All controls');
+    await this.press(name);
+    await then?.();
+    await this.press('All controls');
+  }
+
+  /** A second console of the class, which presents on its own screen. */
+  async openOneScreen(): Promise<Page> {
+    const storageState = await this.console.context().storageState();
+    const address = new URL(this.console.url()).pathname;
+    const page = await this.opened.page(this.#isPseudoLanguage ? inPseudoLanguage(address) : address, {
+      ...LAPTOP,
+      storageState,
+    });
+    await this.button(page, 'Present on this screen').click();
+    return page;
+  }
+
   /** The other students answer the open question with these choices in turn. */
   async othersVote(...choices: number[]): Promise<void> {
     const questionOf = ({ line }: Seated) => line.all('question').at(-1)?.question;

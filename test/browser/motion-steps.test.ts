@@ -22,7 +22,8 @@ test.each([
   );
   for (const outcome of outcomes) await outcome.waitFor();
 
-  await page.getByRole('button', { name: 'Later step (S)' }).click();
+  await page.getByRole('button', { name: question }).click({ trial: true });
+  await page.keyboard.press('s');
   for (const outcome of outcomes) await outcome.waitFor({ state: 'detached' });
   // Back from the first step is the last.
   await page.getByRole('button', { name: question }).click({ trial: true });

@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { UNITS } from '../../shared/lessons/courses.ts';
 import { english } from '../../shared/lessons/english/index.ts';
+import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { expectFewControls } from '../support/dashboard.ts';
 import { LiveClass } from './live-class.ts';
 
 const stage = new SteppedStage();
@@ -21,6 +23,7 @@ test('the live class leads to the first lesson with the same students, also afte
   const { title } = english[UNITS.core[0]];
   await page.locator('.button.primary').getByText(`Next lesson: ${title}`).waitFor();
   await live.button(page, 'End class').waitFor();
+  for (const screen of [page, wall]) await live.shows(screen, 'tap “Save my class”');
 
   await page.route('**/lesson', (route) => route.abort(), { times: 1 });
   await live.press(`Next lesson: ${title}`);
@@ -28,12 +31,31 @@ test('the live class leads to the first lesson with the same students, also afte
   await live.press(`Next lesson: ${title}`);
   await live.button(page, 'Start the lesson').waitFor();
   for (const screen of [wall, phone]) await live.shows(screen, title);
+  await live.shows(wall, '3 students are already in.');
+  await expectNow(wall.getByText('Room code').count()).toBe(0);
 
   await live.press('Menu');
   await live.press('Another lesson');
   await live.button(page, `Next lesson: ${english[UNITS.core[1]].title}`).waitFor();
   await live.press('The live class: Teach');
-  await live.button(page, 'Change system').waitFor();
-  await live.shows(phone, 'Losing the quorum');
+  for (const screen of [page, wall, phone]) await live.shows(screen, 'Round 1: Losing the quorum');
   expect(live.opened.errors.filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
+});
+
+test('without students, the console prompts no class, states the rule, and offers to play alone', async () => {
+  const opened = await stage.open({ system: 'etcd', workload: 'canvas', nodes: 5 });
+  onTestFinished(() => opened.close());
+  const page = await opened.page(opened.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
+  const guide = page.getByRole('region', { name: 'Guide' });
+  const rounds = ['Begin the round', 'Cut the network', 'Heal the network', 'Reveal', 'Switch nodes off'];
+  for (const name of ['Start with bots', ...rounds, 'Switch a bot off']) {
+    await page.getByRole('button', { name, exact: true }).waitFor();
+    await expectNow(guide.innerText()).not.toMatch(/\bAsk\b|everybody|hands|somebody/);
+    await expectNow(guide.getByRole('link').getAttribute('href')).toBe('/solo.html#live');
+    await expectFewControls(page, name);
+    if (name === 'Cut the network') await guide.getByText('a majority of all nodes').waitFor();
+    if (name === 'Heal the network') await stage.clock.pass(5000);
+    await page.getByRole('button', { name, exact: true }).click();
+  }
+  expect(opened.errors).toEqual([]);
 });

@@ -53,6 +53,7 @@ test('free play has no text outside the catalogues on the wall or the console', 
     await check(name, page);
     await page.keyboard.press('Escape');
   }
+  await button(page, 'All controls').click();
   await button(page, 'Change system').click();
   await button(page, 'Start this system').waitFor();
   await check('change system', page);

@@ -38,7 +38,7 @@ describe('a server with an instructor password', () => {
     const opened = await open();
     const { code, secret } = opened.room;
     const page = await opened.page(`/console/${code}#${secret}`, DESKTOP);
-    await page.getByRole('button', { name: 'More faults' }).waitFor();
+    await page.getByRole('button', { name: 'All controls' }).waitFor();
     const hasLink = () => page.evaluate((text) => Object.values(localStorage).includes(text), secret);
     for (const [choice, isKept] of [
       ['Keep them', true],
@@ -81,7 +81,7 @@ describe('a server with an instructor password', () => {
     await page.getByRole('button', { name: 'Recover the private link' }).click();
     await page.getByRole('button', { name: 'Create a new link' }).click();
     await signIn(page);
-    await page.getByRole('button', { name: 'More faults' }).waitFor();
+    await page.getByRole('button', { name: 'All controls' }).waitFor();
     await expectNow(page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
     await opened.close();
   });

@@ -117,7 +117,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     const consolePage = await lesson.console();
     await consolePage.goto(`${lesson.origin}/console/${lesson.room.code}`);
     await consolePage.reload();
-    await consolePage.getByRole('button', { name: 'Pause time' }).waitFor();
+    await consolePage.getByRole('button', { name: 'Cut the network' }).waitFor();
     await consolePage.keyboard.press('Space');
     await consolePage.getByRole('button', { name: 'Resume time' }).waitFor();
   });

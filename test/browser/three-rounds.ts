@@ -19,7 +19,7 @@ export async function playThreeRounds(live: LiveClass, reached: Checkpoint): Pro
 
 async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall } = live;
-  await live.press('Show names on the wall');
+  await live.pressInAllControls('Show names on the wall');
   await wall.getByText('Student 0').first().waitFor();
   await reached('lobby');
   await live.press('Start painting');
@@ -27,9 +27,9 @@ async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.tap(live.button(phone, 'Pick for me'));
   await live.shows(phone, '1 cell confirmed as yours.');
   await reached('warm-up');
-  await live.press('Hide picture');
+  await live.pressInAllControls('Hide picture');
   await live.shows(phone, 'Your teacher has hidden the picture');
-  await live.press('Clear picture');
+  await live.pressInAllControls('Clear picture');
   await wall.getByRole('img', { name: live.text('The picture: 0 of') }).waitFor();
 }
 
@@ -82,10 +82,11 @@ async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void
   await live.shows(phone, 'You predicted it.');
   await live.shows(wall, 'predicted it.');
   await reached('reveal 1');
-  await live.press('Clear picture');
-  await live.heading(live.console, 'Clear the picture?');
-  await reached('clear');
-  await live.press('Keep the round');
+  await live.pressInAllControls('Clear picture', async () => {
+    await live.heading(live.console, 'Clear the picture?');
+    await reached('clear');
+    await live.press('Keep the round');
+  });
 }
 
 /** Switches off one node fewer than it takes, and then the phone's. */
@@ -115,7 +116,7 @@ async function dropOut(live: LiveClass, reached: Checkpoint): Promise<void> {
 async function splitBrain(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall, teacher } = live;
   await live.press('Next: Split brain');
-  await predictCutAndPaint(live, reached, 2);
+  await predictCutAndPaint(live, reached, 2, () => live.console.keyboard.press('c'));
   await live.heading(wall, 'cells are promised to two');
   await reached('partition 2');
   await teacher.tapCut();
@@ -130,6 +131,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall, students, stage } = live;
   await live.press('Next: Merging a conflict');
   await predictCutAndPaint(live, reached, 3);
+  await live.shows(wall, 'Neither includes the other');
   await reached('partition 3');
   // Long enough for strokes to time out when the comparison replays this round on etcd.
   await stage.clock.pass(8000);
@@ -188,7 +190,7 @@ async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
   await reached('choices');
   await live.press('End class');
   await live.press('End the class');
-  await live.heading(live.console, 'The class has ended');
+  await wall.getByRole('link', { name: live.text('Watch it again') }).waitFor();
   await wall.reload();
   await live.heading(wall, 'CAP: ');
   await live.shows(wall, `${students.length + 1} votes`);

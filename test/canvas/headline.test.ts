@@ -118,7 +118,6 @@ describe('at the reveal', () => {
     expect(a.totals).toEqual([
       { kind: 'waited', count: 2 },
       { kind: 'kept', count: 1 },
-      { kind: 'taken', count: 1 },
     ]);
     expect(b.totals).toEqual([{ kind: 'kept', count: 2 }]);
     expect(a.marks.map(({ cell, kind }) => [cell, kind])).toEqual([

@@ -1,6 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { Wall } from '../../client/src/features/wall/state/wall-state.svelte.ts';
 import Views from '../../client/src/pages/console/shell/Views.svelte';
 import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
 import { ClusterConsole } from '../../client/src/pages/console/state/cluster-console.svelte.ts';
@@ -42,6 +43,9 @@ function voting(changes: Partial<SlideQuestion>): Partial<Slide> {
 }
 
 let connection: FakeConnection;
+/** The wall's own socket, for presenting on this screen. */
+let screenConnection: FakeConnection;
+let wall: Wall;
 let clusterConsole: ClusterConsole;
 
 function open(): void {
@@ -50,8 +54,18 @@ function open(): void {
   classroom.listen(connection);
   clusterConsole = new ClusterConsole(classroom, connection, HEADER.id);
   clusterConsole.live.simulation = new Run().simulation;
+  screenConnection = new FakeConnection();
+  wall = new Wall(CODE, () => screenConnection);
   show();
-  render(Views, { clusterConsole, key: new InstructorKey(CODE), secret: SECRET, onrotated: () => undefined });
+  render(Views, {
+    clusterConsole,
+    get wall() {
+      return classroom.isPresenting ? wall : null;
+    },
+    key: new InstructorKey(CODE),
+    secret: SECRET,
+    onrotated: () => undefined,
+  });
 }
 
 function show(changes: Partial<Slide> = {}, notes: Partial<PresenterNotes> = {}): void {
@@ -60,11 +74,13 @@ function show(changes: Partial<Slide> = {}, notes: Partial<PresenterNotes> = {})
     ...{ index: 3, count: 9, section: 'run', isReview: false, hasPoll: false, content: SCENE, ...changes },
   };
   connection.say('slide', { slide, notes: { ...NOTES, ...notes } });
+  screenConnection.say('slide', { slide, notes: null });
   flushSync();
 }
 
 function poll(changes: object = {}): void {
   connection.say('question', { question: { ...POLL, ...changes } as never });
+  screenConnection.say('question', { question: { ...POLL, counts: null, ...changes } as never });
   flushSync();
 }
 
@@ -96,6 +112,7 @@ beforeEach(() => {
 afterEach(() => {
   cleanup();
   clusterConsole.stop();
+  wall.close();
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
@@ -202,6 +219,7 @@ describe('Next and Back', () => {
       await key(name);
       await acknowledge(0);
     }
+    await press('All controls');
     await press('Later step (S)');
     await acknowledge(0);
     await key('PageDown');
@@ -211,13 +229,15 @@ describe('Next and Back', () => {
   test('R or a button plays a picture again, and Next does not wait for it', async () => {
     await key('r');
     await acknowledge(0);
-    await press('Play again');
+    await press('Menu');
+    await press('Play again', dialog());
     await acknowledge(0);
     await key('PageDown');
     await acknowledge();
     show(voting({}));
     await key('r');
     expect(sent()).toEqual(['play-again', 'play-again', 'next']);
+    await press('Menu');
     expect(screen.queryByRole('button', { name: 'Play again' })).toBeNull();
   });
 
@@ -281,11 +301,14 @@ describe('a mirrored screen', () => {
   test('shows no notes, answer, poll counts or private link, also after a reload', async () => {
     history.replaceState(null, '', `#${SECRET}`);
     await press('Show votes and expected answer');
-    await press('Present on this screen');
+    await press('Menu');
+    await press('Present on this screen', dialog());
     expect(location.hash).toBe('');
     cleanup();
     clusterConsole.stop();
+    wall.close();
     open();
+    await vi.dynamicImportSettled();
     await key('Escape');
     expect(pageText()).toContain('n4 writes green.');
     await key('ArrowRight');
@@ -305,6 +328,7 @@ describe.each([
   ['a mirrored screen', 'Menu', 'Present on this screen'],
 ])('in %s', (_name, menu, view) => {
   beforeEach(async () => {
+    if (view === 'Present on this screen') await press(menu);
     if (view !== null) await press(view);
   });
 

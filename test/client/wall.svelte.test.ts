@@ -4,6 +4,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import Clusters from '../../client/src/features/wall/clusters/Clusters.svelte';
 import { outcomeText, totalsOf } from '../../client/src/features/wall/clusters/cluster-outcomes.ts';
 import { Wall } from '../../client/src/features/wall/state/wall-state.svelte.ts';
+import { Sight } from '../../client/src/features/wall/state/sight.svelte.ts';
+import { systemName } from '../../client/src/features/wall/names.ts';
+import { LiveCluster } from '../../client/src/live/live-cluster.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import type { ActClusterSummary } from '../../shared/wire/classroom.ts';
@@ -249,4 +252,45 @@ test('a lesson has the wall from its first slide, and J shows how to join until 
   expect(wall.view).toBe('slide');
   line?.say('slide', { slide: null, notes: null });
   expect(wall.view).toBe('act');
+});
+
+test('a wall on the console uses the console’s replay of the same cluster, and its own for another', () => {
+  const consoles = new LiveCluster({ resync: () => undefined });
+  const connection = new FakeConnection();
+  const sight = new Sight(
+    'K7M2QD',
+    () => null,
+    () => connection,
+    () => consoles,
+  );
+  const ticks = vi.spyOn(LiveCluster.prototype, 'tick');
+  consoles.takeRecording(recording(ID));
+  connection.say('recording', recording(ID));
+  connection.say('names', { names: { n1: 'Ada' }, joinUrls: [], instructorHere: true });
+  sight.tick(0);
+  expect(sight.live).toBe(consoles);
+  expect(sight.live.names).toEqual({ n1: 'Ada' });
+  expect(ticks).not.toHaveBeenCalled();
+
+  consoles.takeRecording(recording(`${ID}-1-2`));
+  sight.tick(16);
+  expect(sight.shows).toBe(ID);
+  ticks.mockRestore();
+  sight.close();
+});
+
+test('the wall’s keys do nothing while the teacher types', async () => {
+  const { wall } = open();
+  const field = document.body.appendChild(document.createElement('input'));
+  document.body.onkeydown = (event) => wall.onKey(event);
+  await fireEvent.keyDown(field, { key: 'j' });
+  expect(wall.view).toBe('join');
+  await fireEvent.keyDown(document.body, { key: 'J' });
+  expect(wall.view).toBe('one');
+  document.body.onkeydown = null;
+  field.remove();
+});
+
+test('a product’s name keeps its spelling', () => {
+  expect(['etcd', 'vector-clock'].map(systemName)).toEqual(['etcd', 'Vector clocks']);
 });

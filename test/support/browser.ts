@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import type { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
 import type { Seated } from './browser-line.ts';
 import { launchBrowser, limitFrameRate } from './chromium.ts';
+import { showAllControls } from './dashboard.ts';
 
 /** How long a test waits for a page, in real time. Only a failing test reaches it. */
 export const WAIT_TIMEOUT_MS = 90_000;
@@ -237,12 +238,13 @@ export class BrowserClass {
     for (const context of this.#contexts.splice(0)) await context.close();
   }
 
+  /** The dashboard, with all its controls shown. */
   async console(reducedMotion: Motion = 'reduce'): Promise<Page> {
     const page = await this.page(this.room.consoleUrl, {
       viewport: { width: 1440, height: 900 },
       reducedMotion,
     });
-    await page.getByRole('button', { name: 'More faults' }).waitFor();
+    await showAllControls(page);
     return page;
   }
 

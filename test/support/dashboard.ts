@@ -1,4 +1,5 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
 
 type Console = Page | FrameLocator;
 
@@ -11,9 +12,50 @@ const DRAWER_OF = {
   Requests: 'Check this run',
 } as const;
 
+/** Opens the dashboard's second level, unless it is open. `name` is the button's label in the page's language. */
+export async function showAllControls(page: Console, name: string | RegExp = 'All controls'): Promise<void> {
+  const button = page.getByRole('button', { name }).and(page.locator('[aria-expanded]'));
+  await button.waitFor();
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+}
+
+/** The first level has the large button and at most five other controls. Gestures on the picture are not counted. */
+export async function expectFewControls(page: Page, screen = ''): Promise<void> {
+  const controls = page
+    .locator(':is(button, a[href], input, select, textarea, summary):not([data-stage] *, [data-wall] *)')
+    .filter({ visible: true });
+  const names = await controls.allInnerTexts();
+  expect(names.length, `${screen}: ${names.join(', ')}`).toBeLessThanOrEqual(6);
+}
+
+/** A console that presents on its own screen has the wall's text, and beside it only the labels of its buttons. */
+export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = ''): Promise<void> {
+  const textOf = (page: Page) => page.locator('[data-wall]').innerText();
+  const difference = async () => {
+    const [own, walls] = await Promise.all([textOf(oneScreen), textOf(wall)]);
+    return own === walls && own !== '' ? null : { own, walls };
+  };
+  await expect.poll(difference, { message: screen, timeout: 15_000 }).toBeNull();
+  const prose = await oneScreen
+    .locator('body :not([data-wall] *, button, button *, .unseen, .unseen *, dialog, dialog *)')
+    .filter({ visible: true })
+    .evaluateAll((elements) =>
+      elements.flatMap(({ childNodes }) =>
+        [...childNodes].flatMap((node) => (node instanceof Text && node.data.trim()) || []),
+      ),
+    );
+  expect(prose, screen).toEqual([]);
+}
+
 /** Opens a tab of one of the dashboard's drawers, and returns its panel. */
 export async function openTab(page: Console, tab: keyof typeof DRAWER_OF): Promise<Locator> {
   const drawer = page.getByRole('button', { name: DRAWER_OF[tab], exact: true });
+  await drawer
+    .or(page.getByRole('button', { name: 'All controls' }))
+    .first()
+    .waitFor();
+  // The console of a class that has ended has only one level.
+  if (!(await drawer.isVisible())) await showAllControls(page);
   await drawer.waitFor();
   if ((await drawer.getAttribute('aria-expanded')) === 'false') await drawer.click();
   await page.getByRole('tab', { name: tab, exact: true }).click();

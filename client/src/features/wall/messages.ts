@@ -65,6 +65,9 @@ export const t = defineMessages({
   openCluster: 'Enlarge {name}',
   allClusters: 'All clusters',
   now: 'Now',
+  nextLesson: 'Next lesson',
+  stillJoined:
+    '{count, plural, one {# student is} other {# students are}} already in. Your phone shows your new node.',
   paused: 'EYES UP',
   pausedText: 'Time is paused.',
   deciding: 'Time is paused while {nodes} {count, plural, one {decides} other {decide}}.',

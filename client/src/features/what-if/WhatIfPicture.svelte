@@ -7,7 +7,7 @@
   import { whatIfWords as words } from './words.ts';
 
   /** What the teacher's last step did to the copy of the cluster. */
-  type Props = { readonly run: WhatIf['run']; readonly overlay?: Snippet<[Layout]> };
+  type Props = { readonly run: WhatIf['run']; readonly overlay?: Snippet<[Layout]> | undefined };
   const { run, overlay }: Props = $props();
 </script>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import type { ClusterCommand } from '../../../../shared/sim/command.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import Frame from '../slides/Frame.svelte';
@@ -8,13 +9,13 @@
   import { whatIfWords as words } from './words.ts';
 
   /** The wall while the teacher tries faults on a copy of the lesson's cluster. */
-  type Props = {
+  type Props = Pick<ComponentProps<typeof WhatIfPicture>, 'overlay'> & {
     readonly live: LiveCluster;
     readonly steps: readonly ClusterCommand[];
     readonly title: string;
     readonly join: JoinDetails;
   };
-  const { live, steps, title, join }: Props = $props();
+  const { live, steps, title, join, overlay }: Props = $props();
 
   const whatIf = new WhatIf(
     () => live,
@@ -22,4 +23,6 @@
   );
 </script>
 
-<Frame section={words.title} {title} progress={null} {join}><WhatIfPicture run={whatIf.run} /></Frame>
+<Frame section={words.title} {title} progress={null} {join}
+  ><WhatIfPicture run={whatIf.run} {overlay} /></Frame
+>

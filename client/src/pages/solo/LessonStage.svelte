@@ -1,6 +1,6 @@
 <script lang="ts">
+  import SlideView from '../../features/slides/SlideView.svelte';
   import Notes from '../console/presenter/Notes.svelte';
-  import WallView from '../console/presenter/WallView.svelte';
   import type { LessonProps } from '../console/presenter/props.ts';
   import { soloWords as t } from './words.ts';
 
@@ -25,7 +25,7 @@
         <p>{t.about(slide.lesson.minutes)}</p>
       </div>
     {:else}
-      <WallView {classroom} {slide} joinUrl="" />
+      <SlideView {slide} code="" joinUrl="" poll={classroom.foreground === 'poll' ? classroom.poll : null} />
     {/if}
   </section>
   {#if slide.content.kind !== 'lobby'}

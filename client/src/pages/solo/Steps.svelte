@@ -21,7 +21,9 @@
 
 {#if due === null || onphone === null}
   {#if due !== null}<p class="hint" role="status">{t.hint[due]}</p>{/if}
-  <section><StepButtons {classroom} {slide} {notes} variant="bar" /></section>
+  <section>
+    <StepButtons {classroom} {slide} {notes} variant="bar"><PlayAgainButton {controls} /></StepButtons>
+  </section>
 {:else}
   <div role="group" aria-label={t.label}>
     <Button

@@ -26,7 +26,7 @@
     readonly staging?: Partial<SceneOptions> | null;
     /** Students' names by node, where they may be shown. */
     readonly names?: Readonly<Record<string, string>>;
-    readonly children?: Snippet<[Layout]>;
+    readonly children?: Snippet<[Layout]> | undefined;
   };
   const { simulation, trace, revision, view = null, staging = null, names = {}, children }: Props = $props();
 

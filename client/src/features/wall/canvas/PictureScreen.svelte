@@ -2,6 +2,7 @@
   import type { ComponentProps, Snippet } from 'svelte';
   import type { HeadlineText } from '../../canvas/headline-text.ts';
   import RoundStage from '../../canvas/RoundStage.svelte';
+  import { useGestures } from '../state/gestures.ts';
   import type { PhaseProps } from './phase-props.ts';
   import RoundFrame from './RoundFrame.svelte';
 
@@ -21,10 +22,19 @@
     beside = aside === undefined ? 'both' : 'totals',
     counted = null,
   }: Props = $props();
+
+  const gestures = useGestures();
 </script>
 
 <RoundFrame {wall} {join} {headline} isCounting={counted !== null}>
-  <RoundStage live={wall.live} round={canvas} names={wall.live.names} {beside} {counted} />
+  <RoundStage
+    live={wall.live}
+    round={canvas}
+    names={wall.live.names}
+    {beside}
+    {counted}
+    children={gestures()}
+  />
   {#if aside !== undefined}<div>{@render aside()}</div>{/if}
 </RoundFrame>
 

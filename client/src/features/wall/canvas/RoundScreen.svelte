@@ -1,5 +1,6 @@
 <script lang="ts">
   import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/canvas/headline.ts';
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import { isRevealed } from '../../../../../shared/canvas/round.ts';
   import { headlineText, type HeadlineText } from '../../canvas/headline-text.ts';
   import { t } from './messages.ts';
@@ -8,6 +9,7 @@
   import PredictionResult from './prediction/PredictionResult.svelte';
   import { RevealPlayer } from './reveal-player.svelte.ts';
   import { SOUND_KEY, sounds } from './sound/sounds.svelte.ts';
+  import StrokeClocks from './vector-clocks/StrokeClocks.svelte';
 
   /** A round from the warm-up to the reveal. A click or a key skips the reveal's motion. */
   const { wall, canvas, join }: PhaseProps = $props();
@@ -45,6 +47,11 @@
       ? question
       : null;
   });
+  const showsClocks = $derived.by(() => {
+    const { simulation } = wall.live;
+    if (simulation === null || canvas.phase !== 'paint' || isLookingBack) return false;
+    return readySetupOf(simulation.header)?.system === 'vector-clock';
+  });
 
   $effect(() => {
     if (counted !== null && counted > 0) sounds.play('drop');
@@ -61,8 +68,16 @@
 
 <svelte:window onclick={skip} onkeydown={skip} />
 
-{#snippet votes()}
+{#snippet aside()}
+  {#if showsClocks}<StrokeClocks live={wall.live} picture={canvas.picture} />{/if}
   {#if prediction !== null}<PredictionResult question={prediction} {isAnswerShown} />{/if}
 {/snippet}
 
-<PictureScreen {wall} {canvas} {join} {headline} {counted} aside={prediction === null ? undefined : votes} />
+<PictureScreen
+  {wall}
+  {canvas}
+  {join}
+  {headline}
+  {counted}
+  aside={showsClocks || prediction !== null ? aside : undefined}
+/>

@@ -3,6 +3,7 @@ import { defineMessages } from '../../../text/define-messages.ts';
 export const t = defineMessages({
   suspense: 'What became of your strokes?',
   systemAt: '{place}: {system}',
+  save: 'Save your story now: tap “{button}” on your phone.',
   sound: 'Sound',
   'soundHint.on': 'Sound is on. Press S to switch it off.',
   'soundHint.off': 'Sound is off. Press S to switch it on.',
@@ -14,4 +15,10 @@ export const t = defineMessages({
   rule: 'The system’s rule',
   predictions: 'Your predictions',
   wereRight: '{count} of {voters} predicted it.',
+  'clocks.title': 'New: each stroke carries what its node had seen.',
+  'clocks.waiting': 'Waiting for both sides to paint the same cell…',
+  'clocks.cell': 'Both sides painted row {row}, column {column}:',
+  'clocks.stroke': '{node} had seen only its own stroke.',
+  'clocks.term': 'VECTOR CLOCKS',
+  'clocks.concurrent': 'Neither includes the other, so neither stroke counts as later.',
 });

@@ -8,6 +8,7 @@
   import { t } from '../messages.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import Notice from '../notices/Notice.svelte';
+  import { useGestures } from '../state/gestures.ts';
   import Pair from './Pair.svelte';
   import WholeScreen from '../WholeScreen.svelte';
 
@@ -20,6 +21,7 @@
   const { wall, join, headlineOf, picture, alone }: Props = $props();
 
   const { view, classroom, live } = $derived(wall);
+  const gestures = useGestures();
   const address = $derived(typedAddress(join.url));
   const open = (cluster: string): void => wall.enlarge(cluster);
 </script>
@@ -54,8 +56,10 @@
 {:else}
   {@render alone(live.simulation)}
   {#if wall.isLarge}
-    <button type="button" class="back" onclick={() => wall.enlarge(null)}
-      ><span>{t('allClusters')}</span></button
+    <button
+      type="button"
+      class={['back', { aside: gestures() !== undefined }]}
+      onclick={() => wall.enlarge(null)}><span>{t('allClusters')}</span></button
     >
   {/if}
 {/if}
@@ -73,6 +77,12 @@
     font-size: var(--wall-small);
     font-weight: 700;
     cursor: pointer;
+  }
+  /* The teacher's gestures need the picture. */
+  .aside {
+    inset: 15vh auto auto 1.6vh;
+    z-index: 5;
+    padding: 0;
   }
   .back span {
     padding: 0.4vh 1.6vh;

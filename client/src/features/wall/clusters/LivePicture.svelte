@@ -1,10 +1,12 @@
 <script lang="ts">
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import { useGestures } from '../state/gestures.ts';
 
   /** A cluster as it runs, or at the past moment that the instructor shows. */
   const { live }: { readonly live: LiveCluster } = $props();
 
+  const gestures = useGestures();
   const simulation = $derived(live.pastView?.simulation ?? live.simulation);
 </script>
 
@@ -14,5 +16,6 @@
     trace={live.pastView === null ? live.trace : null}
     revision={live.situation}
     names={live.names}
+    children={gestures()}
   />
 {/if}

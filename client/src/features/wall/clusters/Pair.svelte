@@ -2,6 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import { isSolo } from '../../../ui/site.ts';
   import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import { clusterNames } from '../names.ts';
   import Pane from './Pane.svelte';
@@ -29,7 +30,7 @@
 </script>
 
 <div class="pair">
-  <Totals {clusters} {outcomeGroups} aside={`${code}\n${address}`} />
+  <Totals {clusters} {outcomeGroups} aside={isSolo ? '' : `${code}\n${address}`} />
   <main>
     {#each clusters as cluster, index (cluster.id)}
       <Pane

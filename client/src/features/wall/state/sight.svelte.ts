@@ -3,28 +3,48 @@ import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';
+import { everyFrame } from '../../../ui/frames.ts';
+
+/** A cluster that the page around the wall already replays. Reactive. */
+export type PageReplay = () => LiveCluster | undefined;
 
 /** A socket of the wall and the cluster that it is shown: a socket looks at one. */
 export class Sight {
   readonly socket: Connection;
   readonly connection: ConnectionState;
-  readonly live: LiveCluster;
+  readonly #own: LiveCluster;
+  readonly #pageReplay: PageReplay | undefined;
   readonly #ends: readonly (() => void)[];
 
   /** `cluster`: the recording of the one to look at; null: whichever the wall shows first. Asked before each connection. */
-  constructor(code: string, cluster: () => string | null, open = openConnection) {
+  constructor(code: string, cluster: () => string | null, open = openConnection, pageReplay?: PageReplay) {
     this.socket = open(code, WATCHER_EVENTS, () => {
       const chosen = cluster();
       return { wire: WIRE_VERSION, role: 'screen', ...(chosen === null ? {} : { cluster: chosen }) };
     });
     this.connection = new ConnectionState(this.socket);
-    this.live = new LiveCluster({ resync: () => this.socket.reconnect() });
-    this.#ends = [this.live.listen(this.socket), this.live.start()];
+    this.#own = new LiveCluster({ resync: () => this.socket.reconnect() });
+    this.#pageReplay = pageReplay;
+    this.#ends = [this.#own.listen(this.socket), everyFrame((realNow) => this.tick(realNow))];
+  }
+
+  /** The page's replay if it is of the same recording, so that no tab simulates a large class twice. */
+  get live(): LiveCluster {
+    const shared = this.#pageReplay?.();
+    const id = this.#own.simulation?.header.id;
+    return id !== undefined && shared?.simulation?.header.id === id ? shared : this.#own;
   }
 
   /** The recording that is shown; null until it has come and there is a picture of it. */
   get shows(): string | null {
     return this.live.networkView === null ? null : (this.live.simulation?.header.id ?? null);
+  }
+
+  /** Advances by one frame. Public so that tests can supply the time. */
+  tick(realNow: number): void {
+    if (this.live === this.#own) this.#own.tick(realNow);
+    // Only a screen's socket is told which names the class may see.
+    else this.live.names = this.#own.names;
   }
 
   close(): void {

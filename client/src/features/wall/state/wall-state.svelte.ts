@@ -10,7 +10,8 @@ import { openConnection } from '../../../net/connection.ts';
 import { toggleFullScreen } from '../../../ui/full-screen.ts';
 import { isSolo } from '../../../ui/site.ts';
 import { hasActivityStarted } from '../modes/lobby.ts';
-import { Sight } from './sight.svelte.ts';
+import { Sight, type PageReplay } from './sight.svelte.ts';
+import { wallKeyOf } from './wall-key.ts';
 
 /** How long the cursor stays after it was moved. */
 const CURSOR_MS = 3000;
@@ -23,6 +24,7 @@ type View =
 
 /** The wall: a watched classroom, and what its keys and the mouse do. */
 export class Wall {
+  readonly code: string;
   readonly classroom = new ClassroomState();
   cursorHidden = $state(false);
   /** The cluster that somebody has pressed on, to see it large. */
@@ -38,8 +40,8 @@ export class Wall {
   /** What the classroom was like when it was heard of last. */
   #known: { readonly act: number; readonly wall: string; readonly ended: boolean } | null = null;
   #slideIndex: number | undefined;
-  readonly #code: string;
   readonly #open: typeof openConnection;
+  readonly #pageReplay: PageReplay | undefined;
   readonly #first: Sight;
   #cursorTimer: ReturnType<typeof setTimeout> | undefined;
   #actTimer: ReturnType<typeof setTimeout> | undefined;
@@ -74,10 +76,11 @@ export class Wall {
   });
 
   /** `open` makes connections; tests give their own. */
-  constructor(code: string, open = openConnection) {
-    this.#code = code;
+  constructor(code: string, open = openConnection, pageReplay?: PageReplay) {
+    this.code = code;
+    this.#pageReplay = pageReplay;
     this.#open = open;
-    this.#first = new Sight(code, () => this.#large, open);
+    this.#first = new Sight(code, () => this.#large, open, pageReplay);
     this.#first.socket.on('challenge-plot', ({ plot }) => {
       // A new round takes the join card away. This runs before the classroom's own listener.
       if (plot?.round.seed !== this.classroom.challengePlot?.round.seed) this.#turned = false;
@@ -145,14 +148,14 @@ export class Wall {
     if (other === this.#secondOf) return;
     this.#secondOf = other;
     untrack(() => this.#second?.close());
-    this.#second = other === null ? null : new Sight(this.#code, () => other, this.#open);
+    this.#second = other === null ? null : new Sight(this.code, () => other, this.#open, this.#pageReplay);
   }
 
   onKey(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-    if (event.key === 'j' || event.key === 'J') this.#turned = !this.#turned;
-    else if (event.key === 'f' || event.key === 'F') void toggleFullScreen();
-    else if (event.key === 'Escape') this.enlarge(null);
+    const key = wallKeyOf(event);
+    if (key === 'j') this.#turned = !this.#turned;
+    else if (key === 'f') void toggleFullScreen();
+    else if (key === 'escape') this.enlarge(null);
   }
 
   onPointer(): void {

@@ -2,21 +2,18 @@
   import { closingVotesOf } from '../../../../../shared/canvas/votes.ts';
   import ComparisonBoard from '../../../features/canvas/comparison/ComparisonBoard.svelte';
   import RoundStage from '../../../features/canvas/RoundStage.svelte';
-  import PollView from '../../../features/slides/PollView.svelte';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
 
-  /** The class's picture or the comparison and, where this screen stands in for the wall, the poll that covers them. */
-  const { clusterConsole, isMirrored, join, labels, gestures }: PictureProps = $props();
+  /** The class's picture, or the comparison. */
+  const { clusterConsole, labels, gestures }: PictureProps = $props();
 
   const { classroom, live } = $derived(clusterConsole);
-  const { poll, canvas } = $derived(classroom);
+  const { canvas } = $derived(classroom);
   const foreground = $derived(classroom.wallForeground(live));
 </script>
 
-{#if foreground === 'poll' && poll !== null && isMirrored}
-  <PollView {poll} {join} />
-{:else if foreground === 'comparison' && canvas !== null}
+{#if foreground === 'comparison' && canvas !== null}
   <ComparisonBoard
     comparison={canvas.comparison}
     isHidden={canvas.isHidden}

@@ -1,26 +1,36 @@
 <script lang="ts">
   import { isRevealed } from '../../../../../shared/canvas/round.ts';
-  import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
+  import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
-  import type { Cues } from '../state/cues.svelte.ts';
+  import { controlsOf } from '../controls/controls.ts';
+  import type { ModeProps } from '../modes/mode.ts';
   import { t } from './messages.ts';
 
-  /** Hides or clears the picture. Clearing asks first where it would cost the class a round. */
-  const { canvas, cues }: { readonly canvas: CanvasView; readonly cues: Cues } = $props();
+  /** Shows names, and hides or clears the picture. Clearing asks first where it would cost the class a round. */
+  const { clusterConsole }: ModeProps = $props();
 
-  const { phase, picture, isHidden, skipsMotion = false } = $derived(canvas);
+  const { canvas, cues } = $derived(clusterConsole.classroom);
+  const phase = $derived(canvas?.phase ?? 'lobby');
+  const isHidden = $derived(canvas?.isHidden === true);
+  const skipsMotion = $derived(canvas?.skipsMotion === true);
   const isRoundAtStake = $derived(phase === 'paint' || phase === 'catch-up' || isRevealed(phase));
+  const controls = controlsOf(() => clusterConsole);
 
   function send(move: CanvasCue['move'], event?: MouseEvent): void {
-    if ((event?.detail ?? 0) <= 1) void cues.canvas(move, picture.number);
+    if (canvas !== null && (event?.detail ?? 0) <= 1) void cues.canvas(move, canvas.picture.number);
   }
 </script>
 
-<div role="group" aria-label={t('picture')}>
-  <Button size="s" onclick={(event) => send(isHidden ? 'show' : 'hide', event)}
-    >{isHidden ? t('show') : t('hide')}</Button
+<div class="h-stack h-wrap" role="group" aria-label={t('picture')}>
+  <Button size="s" onclick={controls.names}
+    >{clusterConsole.live.namesShown ? t('hideNames') : t('showNames')}</Button
   >
+  {#if phase !== 'lobby'}
+    <Button size="s" onclick={(event) => send(isHidden ? 'show' : 'hide', event)}
+      >{isHidden ? t('show') : t('hide')}</Button
+    >
+  {/if}
   {#if isRoundAtStake}
     <ConfirmButton
       size="s"
@@ -33,10 +43,10 @@
       }}
       onconfirm={() => send('clear')}
     />
-  {:else if phase !== 'predict'}
+  {:else if phase !== 'predict' && phase !== 'lobby'}
     <Button size="s" onclick={(event) => send('clear', event)}>{t('clear')}</Button>
   {/if}
-  <label>
+  <label class="h-stack text-s">
     <input
       type="checkbox"
       bind:checked={() => skipsMotion, (skips: boolean) => send(skips ? 'skip-motion' : 'play-motion')}
@@ -44,18 +54,3 @@
     {t('skipMotion')}
   </label>
 </div>
-
-<style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  label {
-    display: flex;
-    flex-basis: 100%;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-s);
-  }
-</style>

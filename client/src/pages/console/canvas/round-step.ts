@@ -6,6 +6,7 @@ import { nextSetupAfter, readySetupOf } from '../../../../../shared/canvas/ready
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
 import { roundName } from '../../../features/canvas/round-title/round-title.ts';
+import { t as savingText } from '../../../features/story/saving/messages.ts';
 import { controlsOf } from '../controls/controls.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move } from '../modes/mode.ts';
@@ -13,6 +14,7 @@ import { t as presenterText } from '../presenter/messages.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
+import { wordsAlone } from './words-alone.ts';
 
 /** What the large button does on the canvas, what to say before pressing it, and what else the teacher can do now. */
 export type RoundStep = Move & { readonly hint: string; readonly options?: readonly Move[] };
@@ -32,6 +34,13 @@ type Context = {
 };
 
 export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
+  const found = classStepOf(clusterConsole);
+  return clusterConsole.classroom.summary?.students === 0
+    ? { ...found, ...wordsAlone(clusterConsole) }
+    : found;
+}
+
+function classStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { classroom, live } = clusterConsole;
   const { canvas, poll, cues } = classroom;
   const { simulation, situation } = live;
@@ -116,7 +125,8 @@ function resultStep(context: Context): RoundStep {
   });
   if (merging !== null) return merging;
   const compare = step('compare', cue('compare'));
-  const dropOut = allowsDropOut(simulation) ? [{ label: t('dropOut'), press: cue('drop-out') }] : [];
+  const label = t(context.clusterConsole.classroom.summary?.students === 0 ? 'alone.dropOut' : 'dropOut');
+  const dropOut = allowsDropOut(simulation) ? [{ label, press: cue('drop-out') }] : [];
   const next = nextRound(context);
   return next === null ? { ...compare, options: dropOut } : { ...next, options: [...dropOut, compare] };
 }
@@ -143,7 +153,7 @@ function comparisonStep(context: Context): RoundStep {
 /** The core course continues with a lesson. If the console does not know which, the teacher chooses. */
 function lessonStep({ clusterConsole: { classroom } }: Context): RoundStep {
   const { next } = classroom.course;
-  const hint = t('lesson.hint');
+  const hint = t('lesson.hint', { button: savingText('save') });
   return next === null
     ? { label: t('lesson.choose'), hint, press: () => (classroom.overlay = 'lessons') }
     : {

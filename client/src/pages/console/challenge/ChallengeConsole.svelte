@@ -11,20 +11,23 @@
   import { nextAtSpot } from '../../../features/class-challenge/spots.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';
   import Canvas from '../../../features/slides/Canvas.svelte';
+  import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
-  import { pathOf } from '../../../ui/router.ts';
   import Crowd from '../acts/Crowd.svelte';
-  import { t } from '../presenter/messages.ts';
+  import OneScreen from '../one-screen/OneScreen.svelte';
   import HealthAlerts from '../shell/HealthAlerts.svelte';
   import Layout from '../shell/Layout.svelte';
+  import MenuButton from '../shell/MenuButton.svelte';
   import Refused from '../shell/Refused.svelte';
   import SideSection from '../shell/SideSection.svelte';
+  import WallLinks from '../shell/WallLinks.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import PartitionEditor from './PartitionEditor.svelte';
   import { challengeConsoleWords as words } from './words.ts';
 
   /** The dashboard during a challenge: what the wall shows, beside the choice of challenge and partition. */
-  const { clusterConsole, plot }: { readonly clusterConsole: ClusterConsole; readonly plot: Plot } = $props();
+  type Props = { readonly clusterConsole: ClusterConsole; readonly wall: Wall | null; readonly plot: Plot };
+  const { clusterConsole, wall, plot }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
   const { code, cues, summary } = $derived(classroom);
@@ -61,63 +64,81 @@
   }
 </script>
 
-<Layout title={plotWords.name} facts={words.facts(points.length, summary?.students ?? 0)}>
-  {#snippet links()}
-    <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code })} target="_blank"
-      >{t('openWall')}</Button
-    >
-    <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}
-      >{t('menu.open')}</Button
-    >
-  {/snippet}
-  {#snippet alerts()}
-    <HealthAlerts {clusterConsole} />
-    {#if (summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
-    <Refused commands={cues} control="act" />
-  {/snippet}
-  <Canvas>
-    {#if playback === null}
-      <ProgramPlot {plot} onchoose={play} />
-    {:else}
-      {@const { point } = playback}
-      {#key point.run}
-        <ChosenRun {code} {round} {point} seek={playback} onseek={(step) => play(point, step)} />
-      {/key}
+{#snippet alerts()}
+  <HealthAlerts {clusterConsole} />
+  {#if (summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
+  <Refused commands={cues} control="act" />
+{/snippet}
+
+{#snippet side()}
+  <div class="side" data-scrolls>
+    <SideSection title={words.challenge}>
+      <select
+        aria-label={words.challenge}
+        value={round.challenge}
+        onchange={(event) => void chooseChallenge(event.currentTarget)}
+      >
+        {#each CLASS_CHALLENGES as id (id)}<option value={id}>{TASKS[id].title}</option>{/each}
+      </select>
+    </SideSection>
+    <SideSection title={words.partition}>
+      <PartitionEditor cutOff={round.cutOff} onchange={(cutOff) => void change({ cutOff })} />
+      <p class="soft">{words.howToCut}</p>
+    </SideSection>
+    {#if wall === null}
+      <SideSection title={words.next}>
+        <p>{advice}</p>
+        <p class="soft">{words.ungraded}</p>
+      </SideSection>
     {/if}
-  </Canvas>
-  {#snippet side()}
-    <div class="side" data-scrolls>
-      <SideSection title={words.challenge}>
-        <select
-          aria-label={words.challenge}
-          value={round.challenge}
-          onchange={(event) => void chooseChallenge(event.currentTarget)}
-        >
-          {#each CLASS_CHALLENGES as id (id)}<option value={id}>{TASKS[id].title}</option>{/each}
-        </select>
-      </SideSection>
-      <SideSection title={words.partition}>
-        <PartitionEditor cutOff={round.cutOff} onchange={(cutOff) => void change({ cutOff })} />
-        <p class="soft">{words.howToCut}</p>
-      </SideSection>
-      {#if classroom.view !== 'mirror'}
-        <SideSection title={words.next}>
-          <p>{advice}</p>
-          <p class="soft">{words.ungraded}</p>
-        </SideSection>
+  </div>
+{/snippet}
+
+{#snippet buttons()}
+  <Button onclick={() => void cues.challenge({ kind: 'challenge', setup: null })}>{words.end}</Button>
+  {#if another !== undefined}<Button onclick={() => play(another)}>{words.another}</Button>{/if}
+{/snippet}
+{#snippet mainButton()}
+  <Button size={wall === null ? 'l' : 's'} tone="primary" onclick={makeMove}>
+    {playback !== null ? plotWords.back : isCut ? words.heal : words.cut}
+  </Button>
+{/snippet}
+
+{#if wall === null}
+  <Layout
+    title={plotWords.name}
+    facts={words.facts(points.length, summary?.students ?? 0)}
+    {alerts}
+    {side}
+    {buttons}
+    {mainButton}
+  >
+    {#snippet links()}
+      {#if points.length === 0}<WallLinks {classroom} />{/if}
+      <MenuButton {classroom} />
+    {/snippet}
+    <Canvas>
+      {#if playback === null}
+        <ProgramPlot {plot} onchoose={play} />
+      {:else}
+        {@const { point } = playback}
+        {#key point.run}
+          <ChosenRun {code} {round} {point} seek={playback} onseek={(step) => play(point, step)} />
+        {/key}
       {/if}
-    </div>
-  {/snippet}
-  {#snippet buttons()}
-    <Button onclick={() => void cues.challenge({ kind: 'challenge', setup: null })}>{words.end}</Button>
-    {#if another !== undefined}<Button onclick={() => play(another)}>{words.another}</Button>{/if}
-  {/snippet}
-  {#snippet mainButton()}
-    <Button size="l" tone="primary" onclick={makeMove}>
-      {playback !== null ? plotWords.back : isCut ? words.heal : words.cut}
-    </Button>
-  {/snippet}
-</Layout>
+    </Canvas>
+  </Layout>
+{:else}
+  <OneScreen
+    {classroom}
+    {wall}
+    {alerts}
+    allControls={buttons}
+    card={classroom.showsAllControls ? side : undefined}
+  >
+    {@render mainButton()}
+  </OneScreen>
+{/if}
 
 <style>
   .side {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { isTunnelUrl, TUNNEL_STUDENTS_MAX } from '../../../../../shared/wire/tunnel.ts';
   import Button from '../../../ui/Button.svelte';
   import { isSolo } from '../../../ui/site.ts';
@@ -11,8 +12,10 @@
     readonly joinUrl: string;
     /** Only the button, for a toolbar. */
     readonly isCompact?: boolean;
+    /** Shown while there is no such trouble. */
+    readonly children?: Snippet;
   };
-  let { classroom, joinUrl, isCompact = false }: Props = $props();
+  let { classroom, joinUrl, isCompact = false, children }: Props = $props();
 
   const HELP_AFTER_MS = 60_000;
 
@@ -37,6 +40,8 @@
       {t('title')}
     </Button>
   </div>
+{:else}
+  {@render children?.()}
 {/if}
 
 <style>

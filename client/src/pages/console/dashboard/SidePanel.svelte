@@ -12,14 +12,12 @@
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly mode: ConsoleMode;
-    /** The class sees this screen instead of a wall. */
-    readonly isMirrored: boolean;
     readonly joinUrl: string;
   };
-  let { clusterConsole, mode, isMirrored, joinUrl }: Props = $props();
+  let { clusterConsole, mode, joinUrl }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
-  const showsCode = $derived(!isSolo && (isMirrored || mode.awaitsStudents(clusterConsole)));
+  const showsCode = $derived(!isSolo && mode.awaitsStudents(clusterConsole));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -30,7 +28,10 @@
   {#if showsCode}<JoinCode code={classroom.code} url={joinUrl} />{/if}
   <Decisions {classroom} canSkip />
   <mode.Guide {clusterConsole} {joinUrl} />
-  {#if !isMirrored}<GestureHints />{/if}
+  {#if classroom.showsAllControls}
+    <mode.Controls {clusterConsole} />
+    <GestureHints />
+  {/if}
 </section>
 
 <style>

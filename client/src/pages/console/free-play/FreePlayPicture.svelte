@@ -1,23 +1,19 @@
 <script lang="ts">
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import MergeBoard from '../../../features/merge/MergeBoard.svelte';
-  import PollView from '../../../features/slides/PollView.svelte';
   import { isSolo } from '../../../ui/site.ts';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
 
-  /** The cluster or, where this screen stands in for the wall, the poll or merge that covers it. */
-  const { clusterConsole, isMirrored, join, labels, gestures }: PictureProps = $props();
+  /** The cluster. A class that runs in this tab has no wall, so its merge shows here. */
+  const { clusterConsole, join, labels, gestures }: PictureProps = $props();
 
   const { classroom, live } = $derived(clusterConsole);
-  const { poll, merge } = $derived(classroom);
+  const { merge } = $derived(classroom);
   const { simulation, situation } = $derived(live.pastView ?? live);
-  const foreground = $derived(isMirrored || isSolo ? classroom.wallForeground(live) : 'cluster');
 </script>
 
-{#if foreground === 'poll' && poll !== null && isMirrored}
-  <PollView {poll} {join} />
-{:else if foreground === 'merge' && merge !== null}
+{#if isSolo && merge !== null && classroom.wallForeground(live) === 'merge'}
   <MergeBoard {merge} {join} />
 {:else}
   <ClusterFrame {clusterConsole}>

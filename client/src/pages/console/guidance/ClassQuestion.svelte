@@ -6,7 +6,7 @@
   import Refused from '../shell/Refused.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { askedIn, suggestionFor } from './suggested-question.ts';
+  import { askedIn, questionMoveOf, suggestionFor } from './suggested-question.ts';
   import { t } from './messages.ts';
 
   /** The class's current question, or one to put to the vote. */
@@ -15,8 +15,8 @@
   const { classroom } = $derived(clusterConsole);
   const { cues } = $derived(classroom);
   const asked = $derived(askedIn(clusterConsole));
-  const suggested = $derived(suggestionFor(clusterConsole));
-  const text = $derived((asked ?? suggested)?.text);
+  const text = $derived((asked ?? suggestionFor(clusterConsole))?.text);
+  const move = $derived(questionMoveOf(clusterConsole));
 
   function statusOf({ is, answered, choices, right, counts }: QuestionView): string {
     if (is === 'open')
@@ -29,23 +29,17 @@
       ? questionText('undecided')
       : t('right', { answer: choices[place] ?? '', right: votes[place] ?? 0, of: voters });
   }
-
-  /** One button takes the question through all its states, and so keeps the keyboard's focus. */
-  function advance({ detail }: MouseEvent): void {
-    if (detail > 1 || cues.isPending('ask') || cues.isPending('question')) return;
-    if (asked !== null) void cues.question(asked.is === 'open' ? 'close' : 'dismiss');
-    else if (suggested !== null) void cues.ask(suggested);
-  }
 </script>
 
 {#if asked === null && classroom.poll !== null}
   <QuestionBar {classroom} question={classroom.poll} />
-{:else if text !== undefined}
+{:else if move !== null}
   <SideSection title={t('ask')}>
     <p lang="en">{text}</p>
     {#if asked !== null}<p class="status tabular" role="status">{statusOf(asked)}</p>{/if}
     {#if asked !== null && asked.why !== null}<p lang="en">{asked.why}</p>{/if}
-    <Button wide onclick={advance}>{t(`advance.${asked?.is ?? 'suggested'}`)}</Button>
+    <!-- One button takes the question through all its states, and so keeps the keyboard's focus. -->
+    <Button wide onclick={({ detail }) => detail <= 1 && move.press()}>{move.label}</Button>
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>
 {/if}

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
   import { t as mergeText } from '../../../features/merge/messages.ts';
-  import Button from '../../../ui/Button.svelte';
+  import MoveButtons from '../controls/MoveButtons.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { discardedWrites, endMerge, startMerge } from './merge-moves.ts';
+  import { mergeOptionsOf } from './merge-moves.ts';
   import { t } from './messages.ts';
   import { mergeResultText } from '../../../features/merge/merge-text.ts';
 
@@ -12,13 +12,6 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const { merge } = $derived(clusterConsole.classroom);
-  const discarded = $derived(discardedWrites(clusterConsole));
-
-  function toggleLoss({ detail }: MouseEvent): void {
-    if (detail > 1) return;
-    if (merge !== null) endMerge(clusterConsole, 'nothing');
-    else if (discarded !== null) startMerge(clusterConsole, discarded.subject);
-  }
 </script>
 
 {#if merge?.phase === 'open'}
@@ -31,23 +24,13 @@
       <p>{t('merge.choice', { kept: valueText(choice.keep) })}</p>
     {/if}
     <p>{t('merge.hint')}</p>
-    <Button wide disabled={merge.proposed === 0} onclick={() => endMerge(clusterConsole, 'own')}
-      >{t('merge.own')}</Button
-    >
-    <Button wide tone="quiet" onclick={() => endMerge(clusterConsole, 'nothing')}>{t('merge.cancel')}</Button>
   </SideSection>
 {:else if merge?.phase === 'written'}
   <SideSection title={mergeText('section')}>
     <p>{mergeResultText(merge)}</p>
-    <Button wide onclick={toggleLoss}>{t('merge.hideLoss')}</Button>
   </SideSection>
-{:else if merge !== null || discarded !== null}
-  <Button wide onclick={toggleLoss}
-    >{merge === null
-      ? t(discarded?.areLost === true ? 'merge.showLost' : 'merge.showReplaced')
-      : t('merge.hideLoss')}</Button
-  >
 {/if}
+<MoveButtons {clusterConsole} moves={mergeOptionsOf(clusterConsole)} />
 
 <style>
   p {

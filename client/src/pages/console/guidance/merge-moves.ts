@@ -1,7 +1,9 @@
 import { lostSince, replacementsIn } from '../../../../../shared/analysis/narrative/outcome.ts';
 import { MERGE_ITEMS_MAX } from '../../../../../shared/sim/operation.ts';
 import { isMergeable } from '../../../../../shared/teaching/merge/conflict.ts';
+import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import { t } from './messages.ts';
 
 type Subject = { readonly key: string; readonly writes?: string[] };
 
@@ -13,7 +15,7 @@ export function mergeableKey({ live: { simulation, situation }, classroom }: Clu
 }
 
 /** The confirmed writes that the last heal lost or, after a split brain, replaced, if any. */
-export function discardedWrites({
+function discardedWrites({
   live: { simulation },
   narrative,
   classroom,
@@ -32,6 +34,7 @@ export function discardedWrites({
 
 /** Puts a merge, or a loss, on the wall. */
 export function startMerge({ classroom, rewinder, recording }: ClusterConsole, subject: Subject): void {
+  if (classroom.cues.isPending('merge')) return;
   rewinder.show(null);
   void classroom.cues.merge({ kind: 'start-merge', cluster: recording, ...subject });
 }
@@ -43,4 +46,20 @@ export function endMerge(
   if (merge === null || cues.isPending('merge')) return;
   rewinder.show(null);
   void cues.merge({ kind: 'end-merge', merge: merge.number, write });
+}
+
+/** The ways to end a merge or to show a loss that the large button does not offer. */
+export function mergeOptionsOf(clusterConsole: ClusterConsole): Move[] {
+  const { merge } = clusterConsole.classroom;
+  const dismiss = (): void => endMerge(clusterConsole, 'nothing');
+  if (merge?.phase === 'open')
+    return [
+      { label: t('merge.own'), ...(merge.proposed > 0 && { press: () => endMerge(clusterConsole, 'own') }) },
+      { label: t('merge.cancel'), press: dismiss },
+    ];
+  if (merge !== null) return [{ label: t('merge.hideLoss'), press: dismiss }];
+  const discarded = discardedWrites(clusterConsole);
+  if (discarded === null) return [];
+  const label = t(discarded.areLost ? 'merge.showLost' : 'merge.showReplaced');
+  return [{ label, press: () => startMerge(clusterConsole, discarded.subject) }];
 }

@@ -1,5 +1,6 @@
 import { nextMove } from '../../../../../shared/teaching/guidance/next-move.ts';
 import { isSolo } from '../../../ui/site.ts';
+import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { askedIn } from './suggested-question.ts';
 import { t } from './messages.ts';
@@ -10,7 +11,7 @@ export const MOVE_CONTROL = 'next-move';
 /** The next move as the dashboard offers it. It has a button only if no other control makes the move. */
 export type NextStep = {
   readonly hint: string;
-  readonly button?: { readonly label: string; readonly press: () => Promise<boolean> };
+  readonly button?: Required<Move>;
 };
 
 /** Null while a lesson, a merge or the teacher's own question leads the class. */
@@ -31,7 +32,10 @@ export function nextStepOf(clusterConsole: ClusterConsole): NextStep | null {
   if ('commands' in move)
     return {
       hint,
-      button: { label: moveLabel(move), press: () => commands.send(MOVE_CONTROL, ...move.commands) },
+      button: {
+        label: moveLabel(move),
+        press: () => commands.isPending(MOVE_CONTROL) || commands.send(MOVE_CONTROL, ...move.commands),
+      },
     };
   return { hint };
 }

@@ -2,7 +2,9 @@ import { suggestQuestion } from '../../../../../shared/teaching/guidance/questio
 import { isSuggested } from '../../../../../shared/teaching/guidance/topic.ts';
 import type { Question } from '../../../../../shared/teaching/questions/question.ts';
 import type { QuestionView } from '../../../text/questions.ts';
+import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import { t } from './messages.ts';
 
 /** The question that the teacher could ask now. A lesson has its own. */
 export function suggestionFor(clusterConsole: ClusterConsole): Question | null {
@@ -17,4 +19,21 @@ export function suggestionFor(clusterConsole: ClusterConsole): Question | null {
 /** The class's current question, if it is a suggested one. */
 export function askedIn({ classroom: { poll } }: ClusterConsole): QuestionView | null {
   return poll?.gradable === true && isSuggested(poll.text, poll.choices) ? poll : null;
+}
+
+/** Takes a suggested question to its next state. Null if there is none, or the teacher has asked their own. */
+export function questionMoveOf(clusterConsole: ClusterConsole): Required<Move> | null {
+  const { cues, poll } = clusterConsole.classroom;
+  const asked = askedIn(clusterConsole);
+  const suggested = poll === null ? suggestionFor(clusterConsole) : null;
+  if (asked === null && suggested === null) return null;
+  return {
+    label: t(`advance.${asked?.is ?? 'suggested'}`),
+    press() {
+      if (cues.isPending('ask') || cues.isPending('question')) return;
+      void (suggested === null
+        ? cues.question(asked?.is === 'open' ? 'close' : 'dismiss')
+        : cues.ask(suggested));
+    },
+  };
 }

@@ -2,6 +2,7 @@ import CanvasBots from '../canvas/CanvasBots.svelte';
 import CanvasGuide from '../canvas/CanvasGuide.svelte';
 import CanvasHeadline from '../canvas/CanvasHeadline.svelte';
 import CanvasPicture from '../canvas/CanvasPicture.svelte';
+import PictureControls from '../canvas/PictureControls.svelte';
 import { roundStepOf } from '../canvas/round-step.ts';
 import type { ConsoleMode } from './mode.ts';
 
@@ -9,6 +10,7 @@ export const mode: ConsoleMode = {
   Headline: CanvasHeadline,
   Picture: CanvasPicture,
   Guide: CanvasGuide,
+  Controls: PictureControls,
   Bots: CanvasBots,
   mainMove(clusterConsole) {
     const { label, press } = roundStepOf(clusterConsole);
@@ -22,5 +24,6 @@ export const mode: ConsoleMode = {
       },
     };
   },
+  options: (clusterConsole) => roundStepOf(clusterConsole).options ?? [],
   awaitsStudents: ({ classroom }) => classroom.canvas?.phase === 'lobby',
 };

@@ -1,7 +1,7 @@
 import FreePlayGuide from '../free-play/FreePlayGuide.svelte';
 import FreePlayHeadline from '../free-play/FreePlayHeadline.svelte';
 import FreePlayPicture from '../free-play/FreePlayPicture.svelte';
-import { mainMoveOf } from '../free-play/main-move.ts';
+import { mainMoveOf, optionsOf } from '../free-play/moves.ts';
 import BotsChoice from '../people/BotsChoice.svelte';
 import type { ConsoleMode } from './mode.ts';
 
@@ -11,5 +11,6 @@ export const mode: ConsoleMode = {
   Guide: FreePlayGuide,
   Bots: BotsChoice,
   mainMove: mainMoveOf,
+  options: optionsOf,
   awaitsStudents: ({ classroom }) => classroom.summary?.students === 0,
 };

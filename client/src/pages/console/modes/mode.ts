@@ -8,8 +8,6 @@ export type ModeProps = { readonly clusterConsole: ClusterConsole };
 export type GuideProps = ModeProps & { readonly joinUrl: string };
 
 export type PictureProps = ModeProps & {
-  /** The class sees this screen instead of a wall. */
-  readonly isMirrored: boolean;
   readonly join: JoinDetails;
   /** The names to draw at the nodes. */
   readonly labels: Readonly<Record<string, string>>;
@@ -26,10 +24,14 @@ export type ConsoleMode = {
   readonly Picture: Component<PictureProps>;
   /** The column beside the picture. */
   readonly Guide: Component<GuideProps>;
+  /** The activity's own part of “All controls”. */
+  readonly Controls?: Component<ModeProps>;
   /** The setting for bots, under People. */
   readonly Bots: Component<ModeProps>;
   /** The large button. */
   readonly mainMove: (clusterConsole: ClusterConsole) => Move;
+  /** The guide's buttons, for a screen that does not show the guide. The most useful come first. */
+  readonly options: (clusterConsole: ClusterConsole) => readonly Move[];
   /** Whether the class is still joining, so that the guide shows the room code. */
   readonly awaitsStudents: (clusterConsole: ClusterConsole) => boolean;
 };

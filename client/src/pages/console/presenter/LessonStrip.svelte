@@ -1,6 +1,7 @@
 <script lang="ts">
   import { t as questionText } from '../../../text/questions/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import PlayAgainButton from './PlayAgainButton.svelte';
   import StepButtons from './StepButtons.svelte';
   import type { LessonProps } from './props.ts';
   import { waitingLines } from './waiting.ts';
@@ -25,7 +26,9 @@
   <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t('presenter')}</Button>
   <p title={status}><b>{sectionTitle(slide.section)}:</b> <bdi>{status}</bdi></p>
   <div>
-    <StepButtons {classroom} {slide} {notes} variant="compact" />
+    <StepButtons {classroom} {slide} {notes} variant="compact">
+      <PlayAgainButton controls={classroom.lessonControls} size="s" />
+    </StepButtons>
   </div>
 </section>
 

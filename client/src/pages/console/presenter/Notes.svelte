@@ -24,10 +24,10 @@
   </section>
 {/if}
 {#if slide.fork !== undefined && poll === null}
-  <section>
-    <h2>{t('fork.title')}</h2>
+  <details>
+    <summary>{t('fork.playOption')}</summary>
     <ForkOptions fork={slide.fork} controls={classroom.lessonControls} />
-  </section>
+  </details>
 {/if}
 {#if advice !== null}
   <section>
@@ -48,12 +48,14 @@
       {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi translate="no">{names}</bdi></p>{/each}
     </section>
   {/if}
-  <section>
-    <h2>{t('question')}</h2>
-    <!-- The answer is hidden again for each new question, also when the same lesson is restarted. -->
-    {#key `${notes.act} ${notes.question.text}`}<QuestionNotes question={notes.question} />{/key}
-  </section>
-  <!-- The projector may still mirror this screen in the lobby, and these answers can give the lesson away. -->
+  <!-- The projector may still mirror this screen in the lobby, and the answers would give the lesson away. -->
+  {#if slide.section !== 'lobby'}
+    <section>
+      <h2>{t('question')}</h2>
+      <!-- The answer is hidden again for each new question, also when the same lesson is restarted. -->
+      {#key `${notes.act} ${notes.question.text}`}<QuestionNotes question={notes.question} />{/key}
+    </section>
+  {/if}
   {#if notes.faq.length > 0 && slide.section !== 'lobby'}
     <section>
       <h2>{t('faq')}</h2>

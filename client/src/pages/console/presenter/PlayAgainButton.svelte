@@ -9,15 +9,13 @@
   type Props = {
     readonly controls: LessonControls;
     readonly size?: 's' | 'm';
-    readonly tone?: 'plain' | 'quiet';
   };
-  let { controls, size = 'm', tone = 'plain' }: Props = $props();
+  let { controls, size = 'm' }: Props = $props();
 </script>
 
 {#if controls.canPlayAgain}
   <Button
     {size}
-    {tone}
     title={t('playAgainHint')}
     aria-label={t('playAgain')}
     aria-keyshortcuts="R"
@@ -32,7 +30,6 @@
   <span class="stepping">
     <Button
       {size}
-      {tone}
       title={t('stepHint')}
       aria-label={t('stepForward')}
       aria-keyshortcuts="S"

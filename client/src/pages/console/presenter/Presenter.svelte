@@ -1,27 +1,27 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import WallSlide from '../../../features/wall/lesson/WallSlide.svelte';
   import Button from '../../../ui/Button.svelte';
-  import { pathOf } from '../../../ui/router.ts';
   import LobbyHint from '../connection-help/LobbyHint.svelte';
   import ConsoleFrame from '../shell/ConsoleFrame.svelte';
+  import MenuButton from '../shell/MenuButton.svelte';
+  import WallLinks from '../shell/WallLinks.svelte';
   import Notes from './Notes.svelte';
   import Progress from './Progress.svelte';
   import StepButtons from './StepButtons.svelte';
-  import WallView from './WallView.svelte';
   import type { LessonProps } from './props.ts';
   import { t } from './messages.ts';
 
   /** The console during a lesson: the wall, the teacher's notes, Back and Next. */
   type Props = LessonProps & {
     readonly joinUrl: string;
-    readonly isLinkSaved: boolean;
     /** Problems of the server or the class. */
     readonly alerts: Snippet;
   };
-  let { classroom, slide, notes, joinUrl, isLinkSaved, alerts }: Props = $props();
+  let { classroom, slide, notes, joinUrl, alerts }: Props = $props();
 
-  const { code } = $derived(classroom);
+  const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
   const index = $derived(slide.index);
   let main = $state<HTMLElement>();
   let notesPane = $state<HTMLElement>();
@@ -38,66 +38,47 @@
   facts={t('facts', {
     count: classroom.summary?.students ?? 0,
     minutes: slide.lesson.minutes,
-    code: formatRoomCode(code),
+    code: join.code,
   })}
   {alerts}
 >
   {#snippet links()}
-    <span class="wide">
-      <Button size="s" tone="quiet" href={pathOf({ name: 'screen', code })} target="_blank">
-        {t('openWall')}
-      </Button>
-      <Button size="s" tone="quiet" onclick={() => (classroom.view = 'mirror')}>{t('mirror')}</Button>
-      {#if classroom.foreground !== 'poll'}<Button
-          size="s"
-          tone="quiet"
-          onclick={() => classroom.lessonControls.whatIf([])}>{t('whatIf')}</Button
-        >{/if}
-    </span>
+    {#if slide.section === 'lobby'}<WallLinks {classroom} />{/if}
     <Button size="s" tone="quiet" onclick={() => (classroom.view = 'controls')}>{t('allControls')}</Button>
-    <Button size="s" aria-haspopup="dialog" onclick={() => (classroom.overlay = 'menu')}>
-      {t('menu.open')}
-    </Button>
+    <MenuButton {classroom} />
   {/snippet}
   <main bind:this={main}>
     <div class="stage">
-      <section class="wall" aria-label={t('wall')}><WallView {classroom} {slide} {joinUrl} /></section>
+      <section class="wall" aria-label={t('wall')}>
+        <WallSlide
+          {classroom}
+          {slide}
+          {join}
+          poll={classroom.foreground === 'poll' ? classroom.poll : null}
+        />
+      </section>
       <Progress sections={notes.sections} current={slide.section} isByHand={classroom.deciding !== null} />
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <section class="notes" bind:this={notesPane} aria-label={t('notes')} tabindex="0" data-scrolls>
       {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} />{/if}
       <Notes {classroom} {slide} {notes} />
-      {#if !isLinkSaved && slide.section === 'lobby' && classroom.foreground !== 'poll'}
-        <div>
-          <Button size="s" onclick={() => (classroom.overlay = 'private-link')}
-            >{t('menu.privateLink')}</Button
-          >
-        </div>
-      {/if}
     </section>
   </main>
   {#snippet footer()}
     <StepButtons {classroom} {slide} {notes} variant="bar">
-      <span class="wide leave">
-        {#if notes.next.does === 'end'}
+      {#if notes.next.does === 'end'}
+        <span class="leave">
           <Button onclick={() => void classroom.lessonControls.leave('free-play')}
             >{t('menu.freePlay')}</Button
           >
-        {:else if classroom.foreground !== 'poll'}
-          <Button onclick={() => void classroom.lessonControls.leave('restart')}>{t('menu.restart')}</Button>
-        {/if}
-      </span>
+        </span>
+      {/if}
     </StepButtons>
   {/snippet}
 </ConsoleFrame>
 
 <style>
-  .wide {
-    display: flex;
-    flex: none;
-    gap: var(--space-1);
-  }
   main {
     display: grid;
     grid-template-columns: minmax(0, 13fr) minmax(0, 7fr);
@@ -152,11 +133,6 @@
     }
     .notes {
       overflow-y: visible;
-    }
-  }
-  @media (max-width: 44rem) {
-    .wide {
-      display: none;
     }
   }
 </style>

@@ -4,14 +4,13 @@
   import type { Snippet } from 'svelte';
   import Button from '../../../ui/Button.svelte';
   import { nextLabel } from './next-label.ts';
-  import PlayAgainButton from './PlayAgainButton.svelte';
   import type { LessonProps } from './props.ts';
   import { t } from './messages.ts';
 
   /** Back and Next, with whatever the teacher must read before pressing again. */
   type Props = LessonProps & {
-    /** `bar`: the foot of the presenter view. `quiet`: on a screen that the class sees. */
-    readonly variant: 'bar' | 'compact' | 'quiet';
+    /** `bar`: the foot of the presenter view. */
+    readonly variant: 'bar' | 'compact';
     /** Further buttons, after Back. */
     readonly children?: Snippet;
   };
@@ -19,9 +18,8 @@
 
   const { lessonControls: controls, cues } = $derived(classroom);
   const size = $derived(variant === 'bar' ? 'm' : 's');
-  const tone = $derived(variant === 'quiet' ? 'quiet' : 'plain');
   const action = $derived(controls.nextAction);
-  const isMain = $derived(variant !== 'quiet' && action !== 'wait' && action !== 'skip-cards');
+  const isMain = $derived(action !== 'wait' && action !== 'skip-cards');
   const message = $derived.by(() => {
     const { content } = slide;
     if (controls.isConfirmingClose && content.kind === 'question')
@@ -29,8 +27,7 @@
         cues.refusal('slide') ??
         t('sparseVote', { answered: content.question.answered, of: content.question.students })
       );
-    // The other views show a poll's errors in the poll's own bar.
-    return cues.refusal('slide') ?? (variant === 'quiet' ? cues.refusal('question') : null);
+    return cues.refusal('slide');
   });
 
   function next(): void {
@@ -41,25 +38,25 @@
 
 <!-- `aria-disabled`, not `disabled`: a disabled button would lose the keyboard focus after every press. -->
 <div class={['steps', variant]} role="group" aria-label={t('steps')}>
-  <span class={['back', { idle: !controls.hasPrevious }]}>
-    <Button
-      {size}
-      {tone}
-      aria-disabled={!controls.isConfirmingClose && (controls.isBusy || !controls.hasPrevious)}
-      onclick={() => controls.back()}
-    >
-      {#snippet icon()}<ArrowLeft size={18} aria-hidden="true" />{/snippet}
-      {controls.isConfirmingClose ? t('keepVoting') : t('back')}
-    </Button>
-  </span>
-  <PlayAgainButton {controls} {size} {tone} />
+  {#if (controls.hasPrevious && classroom.foreground !== 'poll') || controls.isConfirmingClose}
+    <span>
+      <Button
+        {size}
+        aria-disabled={!controls.isConfirmingClose && controls.isBusy}
+        onclick={() => controls.back()}
+      >
+        {#snippet icon()}<ArrowLeft size={18} aria-hidden="true" />{/snippet}
+        {controls.isConfirmingClose ? t('keepVoting') : t('back')}
+      </Button>
+    </span>
+  {/if}
   {@render children?.()}
   <div class="message">
     {#if message !== null}<p role="alert">{message}</p>{/if}
   </div>
   {#if notes.canVoteAgain && classroom.foreground !== 'poll' && !controls.isConfirmingClose}
     <span class="again">
-      <Button {size} {tone} aria-disabled={controls.isBusy} onclick={() => controls.voteAgain()}>
+      <Button {size} aria-disabled={controls.isBusy} onclick={() => controls.voteAgain()}>
         {t('voteAgain')}
       </Button>
     </span>
@@ -67,7 +64,7 @@
   <span class={['next', { idle: action === 'wait' }]}>
     <Button
       size={variant === 'bar' ? 'l' : 's'}
-      tone={isMain ? 'primary' : tone}
+      tone={isMain ? 'primary' : 'plain'}
       aria-disabled={!controls.canGoNext}
       onclick={next}
     >
@@ -118,14 +115,7 @@
     width: 26rem;
   }
   .compact .next {
-    min-width: 13rem;
-  }
-  .quiet :global(.button.button) {
-    color: var(--ink-faint);
-    font-weight: 500;
-  }
-  .quiet .idle :global(.button.button) {
-    border-color: transparent;
+    min-width: 18rem;
   }
   @media (max-width: 64rem) {
     .steps {

@@ -2,8 +2,10 @@
   import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { WHAT_IF_STEPS_MAX } from '../../../../../shared/teaching/slide.ts';
+  import type { Layout as StageLayout } from '../../../diagrams/stage/layout/arrange.ts';
   import { cutOff } from '../../../diagrams/stage/live/gesture-commands.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
+  import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import { WhatIf } from '../../../features/what-if/what-if.svelte.ts';
   import WhatIfPicture from '../../../features/what-if/WhatIfPicture.svelte';
   import { whatIfWords as words } from '../../../features/what-if/words.ts';
@@ -12,16 +14,20 @@
   import NodeFaults from '../node/NodeFaults.svelte';
   import NodeState from '../node/NodeState.svelte';
   import { inspect } from '../node/inspect.ts';
+  import OneScreen from '../one-screen/OneScreen.svelte';
   import GestureHints from '../shell/GestureHints.svelte';
   import Layout from '../shell/Layout.svelte';
-  import { prepareForMirror } from '../shell/mirrored-screen.ts';
   import Refused from '../shell/Refused.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { t } from '../messages.ts';
 
   /** Lets the teacher try faults on a copy of the lesson's cluster, with the dashboard's gestures. The wall follows. */
-  type Props = { readonly clusterConsole: ClusterConsole; readonly steps: readonly ClusterCommand[] };
-  let { clusterConsole, steps }: Props = $props();
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    readonly wall: Wall | null;
+    readonly steps: readonly ClusterCommand[];
+  };
+  let { clusterConsole, wall, steps }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
   const whatIf = new WhatIf(
@@ -31,9 +37,8 @@
   const { run } = $derived(whatIf);
   const isFull = $derived(steps.length >= WHAT_IF_STEPS_MAX);
   const isCut = $derived(run?.simulation.world.faults.some(({ kind }) => kind !== 'link') ?? false);
+  const size = $derived(wall === null ? 'm' : 's');
   let selected = $state<NodeId | null>(null);
-
-  $effect(() => (classroom.view === 'mirror' ? prepareForMirror() : undefined));
 
   function add(step: ClusterCommand): void {
     if (!isFull) classroom.lessonControls.whatIf([...steps, step]);
@@ -50,51 +55,75 @@
   }
 </script>
 
-<Layout title={words.title} facts={classroom.slide?.lesson.title ?? ''}>
-  {#snippet alerts()}
-    <Refused commands={classroom.cues} control="slide" />
-    {#if isFull}<p role="status">{words.full}</p>{/if}
-  {/snippet}
-  <WhatIfPicture {run}>
-    {#snippet overlay(layout)}
-      {#if run !== null}
-        <Gestures
-          {layout}
-          networkView={run.networkView}
-          {selected}
-          onselect={(node) => (selected = node)}
-          oncommand={add}
-        />
-      {/if}
-    {/snippet}
-  </WhatIfPicture>
-  {#snippet side()}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <section aria-label={dashboardText('guide')} tabindex="0" data-scrolls>
-      {#if run !== null && selected !== null}
-        {@const found = inspect(run.simulation, selected)}
-        <h2>{selected}</h2>
-        <NodeFaults node={selected} machine={found.machine} oncommand={add} />
-        <NodeState {found} others={run.networkView.nodes.length - 1} agrees={null} />
-      {:else}
-        <p>{words.copy}</p>
-        <p>{words.writes}</p>
-        <GestureHints />
-      {/if}
-    </section>
-  {/snippet}
-  {#snippet buttons()}
-    <Button disabled={steps.length === 0} onclick={() => classroom.lessonControls.whatIf(steps.slice(0, -1))}>
-      {t('undo.button')}
-    </Button>
-    <Button disabled={isFull} onclick={cutOrHeal}
-      >{isCut ? dashboardText('heal') : dashboardText('cut')}</Button
-    >
-  {/snippet}
-  {#snippet mainButton()}
-    <Button size="l" tone="primary" onclick={() => classroom.lessonControls.endWhatIf()}>{words.back}</Button>
-  {/snippet}
-</Layout>
+{#snippet alerts()}
+  <Refused commands={classroom.cues} control="slide" />
+  {#if isFull}<p role="status">{words.full}</p>{/if}
+{/snippet}
+
+{#snippet gestures(layout: StageLayout)}
+  {#if run !== null}
+    <Gestures
+      {layout}
+      networkView={run.networkView}
+      {selected}
+      onselect={(node) => (selected = node)}
+      oncommand={add}
+    />
+  {/if}
+{/snippet}
+
+{#snippet side()}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <section aria-label={dashboardText('guide')} tabindex="0" data-scrolls>
+    {#if run !== null && selected !== null}
+      {@const found = inspect(run.simulation, selected)}
+      <h2>{selected}</h2>
+      <NodeFaults node={selected} machine={found.machine} isCompact={wall !== null} oncommand={add} />
+      {#if wall === null}<NodeState {found} others={run.networkView.nodes.length - 1} agrees={null} />{/if}
+    {:else}
+      <p>{words.copy}</p>
+      <p>{words.writes}</p>
+      <GestureHints />
+    {/if}
+  </section>
+{/snippet}
+
+{#snippet buttons()}
+  <Button
+    {size}
+    disabled={steps.length === 0}
+    onclick={() => classroom.lessonControls.whatIf(steps.slice(0, -1))}
+  >
+    {t('undo.button')}
+  </Button>
+  <Button {size} disabled={isFull} onclick={cutOrHeal}
+    >{isCut ? dashboardText('heal') : dashboardText('cut')}</Button
+  >
+{/snippet}
+
+{#snippet mainButton()}
+  <Button size={wall === null ? 'l' : 's'} tone="primary" onclick={() => classroom.lessonControls.endWhatIf()}
+    >{words.back}</Button
+  >
+{/snippet}
+
+{#if wall === null}
+  <Layout
+    title={words.title}
+    facts={classroom.slide?.lesson.title ?? ''}
+    {alerts}
+    {side}
+    {buttons}
+    {mainButton}
+  >
+    <WhatIfPicture {run} overlay={gestures} />
+  </Layout>
+{:else}
+  <OneScreen {classroom} {wall} {gestures} {alerts} card={selected === null ? undefined : side}>
+    {@render buttons()}
+    {@render mainButton()}
+  </OneScreen>
+{/if}
 
 <style>
   section {

@@ -21,8 +21,7 @@
   let { clusterConsole, isLinkSaved }: Props = $props();
 
   const { classroom, recording } = $derived(clusterConsole);
-  const { code, lesson } = $derived(classroom);
-  const isMirrored = $derived(classroom.view === 'mirror');
+  const { code, lesson, isPresenting } = $derived(classroom);
   const hasTimeLimits = $derived(lesson !== null || classroom.deciding !== null);
 
   function leave(move: 'restart' | 'free-play'): void {
@@ -33,6 +32,11 @@
   function whatIf(): void {
     classroom.overlay = null;
     classroom.lessonControls.whatIf([]);
+  }
+
+  function playAgain(): void {
+    classroom.overlay = null;
+    classroom.lessonControls.playAgain();
   }
 
   function startChallenge(): void {
@@ -73,18 +77,21 @@
       {@render opens('lessons', presenterText('menu.another'))}
       <Button onclick={() => leave('free-play')}>{presenterText('menu.freePlay')}</Button>
       {#if classroom.foreground !== 'poll'}<Button onclick={whatIf}>{presenterText('whatIf')}</Button>{/if}
+      {#if classroom.lessonControls.canPlayAgain}
+        <Button onclick={playAgain} aria-keyshortcuts="R">{presenterText('playAgain')}</Button>
+      {/if}
     {/if}
     {@render opens('ask', presenterText('menu.ask'))}
   </div>
   <div>
     <Button href={pathOf({ name: 'screen', code })} target="_blank">{presenterText('openWall')}</Button>
-    {#if isMirrored}
+    {#if isPresenting}
       <Button onclick={() => show('presenter')}>{presenterText('presenter')}</Button>
     {:else}
       <Button onclick={() => show('mirror')}>{presenterText('mirror')}</Button>
     {/if}
     {#if !isSolo}{@render opens('join', presenterText('menu.join'))}{/if}
-    {#if !isMirrored}
+    {#if !isPresenting}
       {#if lesson !== null}
         <Button href={pathOf({ name: 'interview', code })} target="_blank"
           >{presenterText('menu.interview')}</Button
@@ -97,7 +104,7 @@
       {#if !isLinkSaved}{@render opens('private-link', presenterText('menu.privateLink'))}{/if}
       {#if !isSolo}{@render opens('links', t('links.title'))}{/if}
     {/if}
-    {#if classroom.shownView === 'controls'}{@render opens('keys', t('keys.title'))}{/if}
+    {#if lesson === null || classroom.shownView === 'controls'}{@render opens('keys', t('keys.title'))}{/if}
     <Button href={serverPath('/manual/teaching/first-class.html')} target="_blank"
       >{presenterText('menu.guide')}</Button
     >

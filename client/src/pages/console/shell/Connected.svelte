@@ -1,11 +1,13 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { connectWall } from '../../../features/wall/state/connect-wall.svelte.ts';
   import { t } from '../messages.ts';
   import type { InstructorKey } from '../../../net/instructor-key.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { connectConsole } from '../state/connect.svelte.ts';
   import { followClassLanguage } from '../../../live/class-language.svelte.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
+  import PresentedEnding from '../one-screen/PresentedEnding.svelte';
   import AccessError from './AccessError.svelte';
   import Views from './Views.svelte';
   import Gone from './Gone.svelte';
@@ -27,6 +29,12 @@
     () => secret,
   );
   onDestroy(() => connected.close());
+  // The instructor's socket gets votes before they are revealed, so the wall has a socket of its own.
+  const presented = connectWall(
+    () => (connected.classroom.isPresenting ? code : null),
+    () => connected.clusterConsole?.live,
+  );
+  const { wall } = $derived(presented);
   followClassLanguage(() => connected.classroom);
 
   const { connection } = connected.classroom;
@@ -34,10 +42,15 @@
   const { status } = $derived(connection);
   const { ending, cues } = $derived(connected.classroom);
   const clusterConsole = $derived(connected.clusterConsole);
-  /** A slide needs no cluster, so it stays on screen while the next act's recording loads. */
+  /** A slide or the wall stays on screen while the next act's recording loads. */
   const isSlideView = $derived(connected.classroom.shownView !== 'controls');
   const isReady = $derived(
     clusterConsole !== null && (isSlideView || clusterConsole.live.simulation !== null),
+  );
+  const isOver = $derived(
+    status.kind === 'refused'
+      ? status.reason === 'ended' && status.closed?.obstacle === null
+      : connected.classroom.summary?.ended === true,
   );
 
   $effect(() => {
@@ -59,9 +72,11 @@
   }
 </script>
 
-<div class={{ fill: status.kind !== 'refused' }}>
+<div class={{ fill: status.kind !== 'refused' || (wall !== null && isOver) }}>
   <SystemBanner {connection} />
-  {#if status.kind === 'refused'}
+  {#if wall !== null && isOver}
+    <PresentedEnding classroom={connected.classroom} {wall} />
+  {:else if status.kind === 'refused'}
     {#if status.reason === 'not-allowed'}
       <AccessError why="wrong-key" {code} {onkey} />
     {:else if status.reason === 'no-room' || status.reason === 'ended' || status.reason === 'reload'}
@@ -87,7 +102,7 @@
         {secret}
         isShown={ending.podium !== null}
       />{/if}
-    {#if clusterConsole !== null && isReady}<Views {clusterConsole} {key} {secret} {onrotated} />{/if}
+    {#if clusterConsole !== null && isReady}<Views {clusterConsole} {wall} {key} {secret} {onrotated} />{/if}
   {/if}
 </div>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
+  import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import type { InstructorKey } from '../../../net/instructor-key.ts';
   import CopyText from '../../../ui/CopyText.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
@@ -23,7 +24,6 @@
   import ExtraTimeDialog from '../presenter/ExtraTimeDialog.svelte';
   import LessonDialog from '../presenter/LessonDialog.svelte';
   import ClassMenu from './ClassMenu.svelte';
-  import Mirror from '../presenter/Mirror.svelte';
   import Presenter from '../presenter/Presenter.svelte';
   import SlideKeys from '../presenter/SlideKeys.svelte';
   import WhatIfView from '../presenter/WhatIfView.svelte';
@@ -33,11 +33,13 @@
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
+    /** Null unless the teacher presents on this screen. */
+    readonly wall: Wall | null;
     readonly key: InstructorKey;
     readonly secret: string;
     readonly onrotated: (secret: string) => void;
   };
-  let { clusterConsole, key, secret, onrotated }: Props = $props();
+  let { clusterConsole, wall, key, secret, onrotated }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
   const { lesson, shownView, foreground } = $derived(classroom);
@@ -60,22 +62,22 @@
 
 {#if lesson !== null}<SlideKeys {classroom} />{/if}
 
-{#if classroom.summary?.ended === true}
+{#if classroom.isPresenting && wall === null}
+  <!-- Nothing of the teacher's may show while the wall connects. -->
+{:else if classroom.summary?.ended === true}
   <Ended {clusterConsole} />
 {:else if foreground === 'challenge' && classroom.challengePlot !== null}
   {#await loadChallenge() then { default: ChallengeConsole }}
-    <ChallengeConsole {clusterConsole} plot={classroom.challengePlot} />
+    <ChallengeConsole {clusterConsole} {wall} plot={classroom.challengePlot} />
   {:catch}
     <LoadFailed />
   {/await}
 {:else if foreground === 'what-if' && lesson?.slide.whatIf !== undefined}
-  <WhatIfView {clusterConsole} steps={lesson.slide.whatIf} />
-{:else if lesson === null || shownView === 'controls'}
-  <Dashboard {clusterConsole} {joinUrl} />
-{:else if shownView === 'mirror'}
-  <Mirror {classroom} {...lesson} {joinUrl} />
+  <WhatIfView {clusterConsole} {wall} steps={lesson.slide.whatIf} />
+{:else if lesson === null || shownView !== 'presenter'}
+  <Dashboard {clusterConsole} {wall} {joinUrl} />
 {:else}
-  <Presenter {classroom} {...lesson} {joinUrl} {isLinkSaved}>
+  <Presenter {classroom} {...lesson} {joinUrl}>
     {#snippet alerts()}<HealthAlerts {clusterConsole} />{/snippet}
   </Presenter>
 {/if}

@@ -26,7 +26,7 @@ export type Overlay =
   | 'lessons'
   | 'private-link';
 
-/** How the console shows a lesson: with notes, as the class may see it, or on the dashboard. */
+/** A lesson with its notes, the wall for a screen that the projector mirrors, or the dashboard. */
 const VIEWS = ['presenter', 'mirror', 'controls'] as const;
 export type View = (typeof VIEWS)[number];
 
@@ -39,6 +39,8 @@ export class ConsoleClassroom extends ClassroomState {
   readonly lessonControls: LessonControls;
   readonly drawer = new Drawer();
   overlay: Overlay | null = $state(null);
+  /** Whether the teacher has opened the controls that most classes do not need. */
+  showsAllControls = $state(false);
   /** Whether commands go to all clusters or only to the one in view. */
   reach: 'all' | 'one' = $state('all');
   /** The lesson being given; null in free play and after the class. */
@@ -69,11 +71,19 @@ export class ConsoleClassroom extends ClassroomState {
 
   set view(view: View) {
     this.#view = view;
+    // The class must not see what the teacher had open, and a lesson's dashboard is there for its controls.
+    this.showsAllControls = view === 'controls';
+    this.drawer.panel = null;
     writeStorage(`view:${this.code}`, view, 'tab');
   }
 
   get shownView(): View {
-    return this.lesson === null ? 'controls' : this.#view;
+    return this.lesson === null && !this.isPresenting ? 'controls' : this.#view;
+  }
+
+  /** The class sees this screen, so it shows the wall. */
+  get isPresenting(): boolean {
+    return this.#view === 'mirror';
   }
 
   /** A dialog's close event arrives late, possibly after another dialog has opened. */

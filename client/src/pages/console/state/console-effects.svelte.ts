@@ -49,6 +49,7 @@ export function startConsoleEffects(clusterConsole: ClusterConsole): void {
     const line = clusterConsole.narrative.current.lines.at(-1);
     const narration = line === undefined ? null : lineReader.read(spokenLineOf(line), now);
     if (narration !== null) texts.push(narration);
-    if (texts.length > 0) announce(texts.join(' '));
+    // A wall on this screen speaks for itself.
+    if (texts.length > 0 && !clusterConsole.classroom.isPresenting) announce(texts.join(' '));
   });
 }

@@ -1,11 +1,12 @@
 <script lang="ts">
   import Volume2 from '@lucide/svelte/icons/volume-2';
   import VolumeX from '@lucide/svelte/icons/volume-x';
+  import { wallKeyOf } from '../../state/wall-key.ts';
   import { t } from '../messages.ts';
   import { SOUND_KEY, sounds } from './sounds.svelte.ts';
 
-  function onkeydown({ key, ctrlKey, metaKey, altKey, repeat }: KeyboardEvent): void {
-    if (key.toLowerCase() === SOUND_KEY && !(ctrlKey || metaKey || altKey || repeat)) sounds.toggle();
+  function onkeydown(event: KeyboardEvent): void {
+    if (wallKeyOf(event) === SOUND_KEY) sounds.toggle();
   }
 </script>
 

@@ -1,7 +1,9 @@
 import { isCut } from '../../../moments/faults.ts';
 import { controlsOf } from '../controls/controls.ts';
 import { t } from '../dashboard/messages.ts';
-import { endMerge, mergeableKey, startMerge } from '../guidance/merge-moves.ts';
+import { endMerge, mergeableKey, mergeOptionsOf, startMerge } from '../guidance/merge-moves.ts';
+import { nextStepOf } from '../guidance/next-step.ts';
+import { questionMoveOf } from '../guidance/suggested-question.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
@@ -17,4 +19,12 @@ export function mainMoveOf(clusterConsole: ClusterConsole): Move {
   return key === null
     ? { label: t('cut'), press: controls.cut }
     : { label: t('merge'), press: () => startMerge(clusterConsole, { key }) };
+}
+
+export function optionsOf(clusterConsole: ClusterConsole): Move[] {
+  return [
+    nextStepOf(clusterConsole)?.button ?? [],
+    questionMoveOf(clusterConsole) ?? [],
+    mergeOptionsOf(clusterConsole),
+  ].flat();
 }

@@ -1,8 +1,8 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { READY_SETUPS, type ReadySetup } from '../../../../shared/canvas/ready-setups.ts';
-  import { roundName } from '../canvas/round-title/round-title.ts';
-  import { t } from './messages.ts';
+  import { READY_SETUPS, type ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
+  import { t } from '../../cluster-setup/messages.ts';
+  import { roundName } from './round-title.ts';
 
   /** One button for each ready set-up. */
   type Props = {

@@ -1,0 +1,153 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
+  import { formatRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { fetchEnding } from '../../net/ending.ts';
+  import { t as questionText } from '../../text/questions/messages.ts';
+  import { connectionRefusalText, goneText } from '../../text/refusals/refusal-text.ts';
+  import Button from '../../ui/Button.svelte';
+  import LoadFailed from '../../ui/LoadFailed.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { isSolo } from '../../ui/site.ts';
+  import { storyPath } from '../story/story-path.ts';
+  import Ending from './ending/Ending.svelte';
+  import JoinCard from './joining/JoinCard.svelte';
+  import { NewAddress } from './joining/new-address.svelte.ts';
+  import { t } from './messages.ts';
+  import { modeOf } from './modes/modes.ts';
+  import NewOwner from './notices/NewOwner.svelte';
+  import NextAct from './notices/NextAct.svelte';
+  import Notice from './notices/Notice.svelte';
+  import { provideGestures, type Gestures } from './state/gestures.ts';
+  import type { Wall } from './state/wall-state.svelte.ts';
+  import WholeScreen from './WholeScreen.svelte';
+
+  /** What the class sees, on a screen of its own or on the teacher's. Nothing on it is private. It fills its box. */
+  const { wall, gestures }: { readonly wall: Wall; readonly gestures?: Gestures | undefined } = $props();
+
+  provideGestures(() => gestures);
+
+  const { live, classroom, view } = $derived(wall);
+  const { summary, slide, question, owner } = $derived(classroom);
+  const { status } = $derived(wall.connection);
+  const mode = $derived(modeOf(wall));
+
+  const newAddress = new NewAddress();
+  $effect(() => newAddress.see(live.joinUrls[0] ?? null));
+  onDestroy(() => newAddress.close());
+
+  const url = $derived(live.joinUrls[0] ?? location.origin + pathOf({ name: 'join', code: wall.code }));
+  const join = $derived({ code: formatRoomCode(wall.code), url, isNewAddress: newAddress.isNew });
+  const origin = $derived(new URL(url).origin);
+  /** A goal in free play stays in sight while the class tries to reach it. In a lesson, the slide shows it. */
+  const goal = $derived(
+    slide === null && question?.is === 'closed' && question.kind === 'goal' ? question.text : null,
+  );
+  const stopped = $derived.by(() => {
+    if (live.failure !== null) return t('failed', { why: live.failure });
+    if (status.kind === 'refused') return connectionRefusalText(status);
+    return status.kind === 'gone' ? goneText(status.reason) : null;
+  });
+  const replay = $derived(status.kind === 'refused' ? (status.closed?.recording ?? null) : null);
+  /** A class that cannot be resumed is refused too, with an obstacle. */
+  const hasEnded = $derived(status.kind === 'refused' && status.closed?.obstacle === null);
+</script>
+
+<svelte:window onkeydown={(event) => wall.onKey(event)} onpointermove={() => wall.onPointer()} />
+
+<div class={['screen', { still: wall.cursorHidden, one: view === 'one' }]} data-wall>
+  {#if stopped !== null}
+    {#await replay === null || !hasEnded ? null : fetchEnding(wall.code)}
+      <Notice><p>{stopped}</p></Notice>
+    {:then ending}
+      {#if replay !== null && ending !== null}
+        <Ending id={classroomOf(replay)} {ending} {origin} />
+      {:else}
+        <Notice>
+          <p>{stopped}</p>
+          {#if replay !== null}<Button size="l" href={storyPath(classroomOf(replay))}>{t('replay')}</Button
+            >{/if}
+        </Notice>
+      {/if}
+    {/await}
+  {:else}
+    {#if view === 'results' && wall.endedClass !== null}
+      <Ending id={wall.endedClass} ending={classroom.ending} {origin} />
+    {:else if view === 'act' && summary !== null}
+      <NextAct clusters={summary.clusters} />
+    {:else if view === 'join' && live.simulation !== null}
+      <WholeScreen code={join.code}><JoinCard {join} joined={wall.students} names={live.names} /></WholeScreen
+      >
+    {:else if mode === 'failed'}
+      <LoadFailed />
+    {:else if mode !== null && view !== 'join'}
+      <mode.Screen {wall} {join} />
+    {:else}
+      <Notice><p>{t('waiting')}</p></Notice>
+    {/if}
+    {#if owner?.before}
+      {#key owner}<NewOwner {...owner} />{/key}
+    {/if}
+    {#if goal !== null}
+      <p class="goal" role="status"><b class="text-accent">{questionText('goal')}:</b> <bdi>{goal}</bdi></p>
+    {/if}
+    {#if live.simulation !== null && status.kind !== 'online'}
+      <p class="strip" role="status">{t('offline')}</p>
+    {:else if !live.instructorHere && !isSolo && summary?.ended !== true}
+      <p class="strip mild" role="status">{t('instructorAway')}</p>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .screen {
+    --wall-text: clamp(24px, 3.2vh, 48px);
+    --wall-small: clamp(20px, 2.6vh, 36px);
+    position: relative;
+    height: 100%;
+    display: grid;
+    /* Trouble with the connection has a row of its own: it must not lie over the legend. */
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    grid-auto-rows: auto;
+    overflow: hidden;
+    isolation: isolate;
+    background: var(--ground);
+  }
+  .still {
+    cursor: none;
+  }
+  .goal {
+    padding: 0.8vh 1.6vh;
+    border-top: 0.4vh solid var(--accent);
+    background: var(--surface);
+    font-size: var(--wall-text);
+    line-height: 1.15;
+    text-wrap: balance;
+  }
+  .strip {
+    display: grid;
+    place-items: center;
+    min-height: max(5.6vh, 42px);
+    padding: 0.6vh 2vw;
+    background: repeating-linear-gradient(-45deg, var(--system) 0 18px, var(--system-stripe) 18px 36px);
+    color: var(--on-system);
+    font-size: var(--wall-text);
+    font-weight: 700;
+    text-align: center;
+  }
+  /* Over the footer's free corner: a row of its own would move every node. */
+  .one > .strip {
+    position: absolute;
+    grid-area: 1 / 1 / 2 / 2;
+    inset: auto 0 0 auto;
+    max-width: 50%;
+    min-height: 4.8vh;
+    padding-block: 0;
+  }
+  .mild {
+    justify-self: start;
+    min-height: 0;
+    padding: 0.4vh 1.6vh;
+    font-size: var(--wall-small);
+  }
+</style>

@@ -1,0 +1,48 @@
+import { untrack } from 'svelte';
+import { openConnection } from '../../../net/connection.ts';
+import { theme } from '../../../ui/theme.svelte.ts';
+import { ScreenWakeLock } from '../../../ui/wake-lock.svelte.ts';
+import type { PageReplay } from './sight.svelte.ts';
+import { Wall } from './wall-state.svelte.ts';
+
+/**
+ * Keeps a wall connected, and the page fit for a projector, while `room` returns a code. Call it while a component
+ * initialises.
+ */
+export function connectWall(
+  room: () => string | null,
+  pageReplay?: PageReplay,
+): { readonly wall: Wall | null } {
+  const code = $derived(room());
+  let wall = $state.raw<Wall | null>(null);
+
+  $effect(() => {
+    if (code === null) return;
+    const opened = untrack(() => new Wall(code, openConnection, pageReplay));
+    const wakeLock = untrack(() => new ScreenWakeLock());
+    wall = opened;
+    return () => {
+      wall = null;
+      opened.close();
+      wakeLock.stop();
+    };
+  });
+  $effect(() => {
+    // A projector washes dark pages out, so the wall is light unless somebody has chosen otherwise.
+    if (code === null || theme.choice !== 'auto') return;
+    document.documentElement.dataset.theme = 'light';
+    return () => (document.documentElement.dataset.theme = theme.shown);
+  });
+  $effect(() => {
+    void wall?.live.now;
+    void wall?.live.networkView;
+    void wall?.classroom.summary;
+    wall?.notice();
+  });
+
+  return {
+    get wall() {
+      return wall;
+    },
+  };
+}

@@ -1,0 +1,20 @@
+<script lang="ts">
+  import { CONTROL } from '../controls/controls.ts';
+  import type { ModeProps } from '../modes/mode.ts';
+  import HealthAlerts from '../shell/HealthAlerts.svelte';
+  import Refused from '../shell/Refused.svelte';
+  import { NEXT_LESSON } from '../state/course-progress.svelte.ts';
+
+  /** Failures of the server, and why a button, key or gesture had no effect. */
+  const { clusterConsole }: ModeProps = $props();
+
+  const { classroom, commands } = $derived(clusterConsole);
+  const { cues } = $derived(classroom);
+</script>
+
+<HealthAlerts {clusterConsole} />
+<Refused {commands} control={CONTROL} />
+<Refused commands={cues} control="merge" />
+<Refused commands={cues} control="canvas" />
+<Refused commands={classroom.course} control={NEXT_LESSON} />
+{#if classroom.overlay !== 'act'}<Refused commands={cues} control="act" />{/if}

@@ -1,0 +1,32 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import { CONTROL } from '../controls/controls.ts';
+  import type { ConsoleMode } from '../modes/mode.ts';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+
+  /** The large button. */
+  const { clusterConsole, mode }: { readonly clusterConsole: ClusterConsole; readonly mode: ConsoleMode } =
+    $props();
+
+  /** The controls through which it sends its cues. */
+  const STEP_CUES = ['act', 'merge', 'canvas', 'question'];
+
+  const { classroom, commands } = $derived(clusterConsole);
+  const { lesson, cues, isPresenting } = $derived(classroom);
+  const move = $derived(mode.mainMove(clusterConsole));
+
+  /** The button changes its meaning with each press, so the second half of a double click is ignored. */
+  function makeMove({ detail }: MouseEvent): void {
+    if (detail <= 1 && !commands.isPending(CONTROL) && !STEP_CUES.some((cue) => cues.isPending(cue)))
+      move.press?.();
+  }
+</script>
+
+<Button
+  size={isPresenting ? 's' : 'l'}
+  tone={lesson === null ? 'primary' : 'plain'}
+  disabled={move.press === undefined}
+  onclick={makeMove}
+>
+  {move.label}
+</Button>

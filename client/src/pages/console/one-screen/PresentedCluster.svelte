@@ -1,0 +1,121 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+  import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
+  import LoadFailed from '../../../ui/LoadFailed.svelte';
+  import Crowd from '../acts/Crowd.svelte';
+  import LobbyHint from '../connection-help/LobbyHint.svelte';
+  import type { Controls } from '../controls/controls.ts';
+  import MoveButtons from '../controls/MoveButtons.svelte';
+  import type { Shortcuts } from '../controls/shortcuts.svelte.ts';
+  import ClusterGestures from '../dashboard/ClusterGestures.svelte';
+  import ClusterTools from '../dashboard/ClusterTools.svelte';
+  import Failures from '../dashboard/Failures.svelte';
+  import LookBack from '../dashboard/LookBack.svelte';
+  import MainButton from '../dashboard/MainButton.svelte';
+  import { t } from '../dashboard/messages.ts';
+  import Drawer from '../drawers/Drawer.svelte';
+  import { MOVE_CONTROL } from '../guidance/next-step.ts';
+  import { askedIn } from '../guidance/suggested-question.ts';
+  import type { ConsoleMode, Move } from '../modes/mode.ts';
+  import TappedNode from '../node/TappedNode.svelte';
+  import Absent from '../people/Absent.svelte';
+  import { ownPollOf, pollMovesOf } from '../poll/poll-moves.ts';
+  import Decisions from '../presenter/Decisions.svelte';
+  import ForkOptions from '../presenter/ForkOptions.svelte';
+  import PlayAgainButton from '../presenter/PlayAgainButton.svelte';
+  import StepButtons from '../presenter/StepButtons.svelte';
+  import Refused from '../shell/Refused.svelte';
+  import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+  import OneScreen from './OneScreen.svelte';
+
+  /** The live class, free play or a lesson on one screen: the dashboard's buttons and gestures, without its text. */
+  type Props = {
+    readonly clusterConsole: ClusterConsole;
+    readonly wall: Wall;
+    readonly mode: ConsoleMode | 'failed' | null;
+    readonly controls: Controls;
+    readonly shortcuts: Shortcuts;
+    readonly joinUrl: string;
+  };
+  const { clusterConsole, wall, mode: loaded, controls, shortcuts, joinUrl }: Props = $props();
+
+  /** With the bar's own three buttons, that makes five beside the large one. */
+  const OPTIONS_IN_BAR = 2;
+
+  const { classroom, commands, live } = $derived(clusterConsole);
+  const { lesson, drawer, cues, lessonControls } = $derived(classroom);
+  const mode = $derived(loaded === 'failed' ? null : loaded);
+  const options = $derived.by((): Move[] => {
+    const poll = askedIn(clusterConsole) === null ? ownPollOf(classroom) : null;
+    const isPaused = clusterConsole.class?.held === true && lesson === null && !classroom.showsAllControls;
+    return [
+      ...(isPaused ? [{ label: t('resume'), press: controls.hold }] : []),
+      ...(poll === null ? [] : pollMovesOf(poll, cues)),
+      ...(lesson === null ? (mode?.options(clusterConsole) ?? []) : []),
+    ];
+  });
+  const inBar = $derived(lesson === null ? OPTIONS_IN_BAR : 0);
+  const shownAlone = $derived(wall.view === 'one' ? wall.live.simulation?.header.id : undefined);
+
+  // Commands go to the console's cluster, so the console follows the wall to the one that it shows.
+  $effect(() => {
+    const cluster = shownAlone;
+    untrack(() => {
+      if (cluster !== undefined && classroom.isMany && cluster !== clusterConsole.recording)
+        void cues.look(cluster);
+    });
+  });
+</script>
+
+{#snippet gestures(layout: Layout)}<ClusterGestures {clusterConsole} {layout} names={live.names} />{/snippet}
+
+{#snippet card()}
+  {#if drawer.panel !== null}
+    <Drawer {clusterConsole} {controls} />
+  {:else}
+    {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
+  {/if}
+{/snippet}
+
+<OneScreen
+  {classroom}
+  {wall}
+  gestures={shownAlone === clusterConsole.recording ? gestures : undefined}
+  card={drawer.panel !== null || clusterConsole.isNodeTapped ? card : undefined}
+>
+  {#snippet alerts()}
+    {#if loaded === 'failed'}<LoadFailed />{/if}
+    <Failures {clusterConsole} />
+    <Refused {commands} control={MOVE_CONTROL} />
+    <Refused commands={cues} control="question" />
+    {#if classroom.overlay !== 'ask'}<Refused commands={cues} control="ask" />{/if}
+    <LookBack {clusterConsole} />
+  {/snippet}
+  {#snippet allControls()}
+    <ClusterTools {clusterConsole} {controls} {shortcuts} />
+    {#if mode !== null}
+      {#if lesson !== null}<MainButton {clusterConsole} {mode} />{/if}
+      <mode.Controls {clusterConsole} />
+    {/if}
+    <MoveButtons {clusterConsole} moves={options.slice(inBar)} />
+    <PlayAgainButton controls={lessonControls} />
+    {#if lesson?.slide.fork !== undefined && classroom.foreground !== 'poll'}
+      <ForkOptions fork={lesson.slide.fork} controls={lessonControls} isCompact />
+    {/if}
+    <Decisions {classroom} canSkip={lesson === null} />
+    <Absent {clusterConsole} />
+    {#if (classroom.summary?.waiting ?? 0) > 0}<Crowd {classroom} />{/if}
+  {/snippet}
+  {#if wall.view === 'join' || lesson?.slide.section === 'lobby'}<LobbyHint
+      {classroom}
+      {joinUrl}
+      isCompact
+    />{/if}
+  {#if lesson !== null}
+    <StepButtons {classroom} {...lesson} variant="compact" />
+  {:else if mode !== null}
+    <MoveButtons {clusterConsole} moves={options.slice(0, inBar)} />
+    <MainButton {clusterConsole} {mode} />
+  {/if}
+</OneScreen>

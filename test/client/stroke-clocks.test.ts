@@ -1,0 +1,38 @@
+import { cleanup, render } from '@testing-library/svelte';
+import { afterEach, expect, test } from 'vitest';
+import StrokeClocks from '../../client/src/features/wall/canvas/vector-clocks/StrokeClocks.svelte';
+import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
+import { Played, SIDES } from './wall-support.ts';
+
+const picture = { number: 1, size: 7 };
+afterEach(cleanup);
+
+/** Paints these cells during a cut, all at one instant. */
+function paint(...strokes: [node: string, cell: number][]) {
+  const played = new Played('vector-clock', 'canvas').cut(1000);
+  for (const [node, cell] of strokes) {
+    const value = strokeValue(SIDES.A.some((one) => one === node) ? 'A' : 'B', node);
+    played.request(node, { kind: 'reserve', key: cellKey(picture, cell), value }, 0);
+  }
+  played.simulation.advance(played.simulation.now + 1000);
+  const { container } = render(StrokeClocks, { live: { simulation: played.simulation } as never, picture });
+  return { container, world: played.simulation.world };
+}
+
+test('the wall shows the clocks that the store gave to the first two rivals across the cut', () => {
+  const { container, world } = paint(['n4', 3], ['n4', 9], ['n2', 9], ['n1', 3]);
+  expect(container.textContent).toContain('row 2, column 3');
+  const shown = [...container.querySelectorAll('.clock')].map(({ textContent }) =>
+    textContent.match(/n\d:\d/g),
+  );
+  expect(shown).toEqual([
+    ['n2:1', 'n4:0'],
+    ['n2:0', 'n4:1'],
+  ]);
+  const stored = ['n2', 'n4'].map((node) => [world.view(node).data[cellKey(picture, 9)].version]);
+  expect(stored).toEqual(shown.map((clock) => clock.filter((entry) => !entry.endsWith(':0'))));
+});
+
+test('rivals on one side are no example of what the cut does', () => {
+  expect(paint(['n3', 3], ['n4', 3]).container.textContent).toContain('Waiting for both sides');
+});

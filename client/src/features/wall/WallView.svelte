@@ -92,9 +92,9 @@
       <p class="goal" role="status"><b class="text-accent">{questionText('goal')}:</b> <bdi>{goal}</bdi></p>
     {/if}
     {#if live.simulation !== null && status.kind !== 'online'}
-      <p class="strip" role="status">{t('offline')}</p>
+      <p class="strip centered" role="status">{t('offline')}</p>
     {:else if !live.instructorHere && !isSolo && summary?.ended !== true}
-      <p class="strip mild" role="status">{t('instructorAway')}</p>
+      <p class="strip mild centered" role="status">{t('instructorAway')}</p>
     {/if}
   {/if}
 </div>
@@ -125,8 +125,6 @@
     text-wrap: balance;
   }
   .strip {
-    display: grid;
-    place-items: center;
     min-height: max(5.6vh, 42px);
     padding: 0.6vh 2vw;
     background: repeating-linear-gradient(-45deg, var(--system) 0 18px, var(--system-stripe) 18px 36px);

@@ -91,7 +91,7 @@
   }
   h1 {
     color: var(--tone);
-    font-size: 1.8em;
+    font-size: var(--type-2xl);
     font-variant-numeric: tabular-nums;
     font-weight: 850;
     letter-spacing: -0.02em;
@@ -115,12 +115,12 @@
   }
   .system {
     color: var(--accent);
-    font-size: 0.85em;
+    font-size: var(--type-s);
     font-weight: 750;
   }
   .code {
     font-family: var(--font-mono);
-    font-size: 1.35em;
+    font-size: var(--type-l);
     font-weight: 850;
   }
   .qr {

@@ -76,7 +76,6 @@
     background: none;
     font-size: var(--wall-small);
     font-weight: 700;
-    cursor: pointer;
   }
   /* The teacher's gestures need the picture. */
   .aside {

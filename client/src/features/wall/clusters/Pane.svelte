@@ -28,7 +28,9 @@
 
 <section aria-label={name}>
   <h2>
-    <button type="button" aria-label={t('openCluster', { name })} onclick={onopen}>{name}</button>
+    <button class="truncate" type="button" aria-label={t('openCluster', { name })} onclick={onopen}
+      >{name}</button
+    >
     {#if headline.length > 0}
       <p>
         {#each headline as { text, tone }, index (index)}<span class={tone}>{text}</span>{/each}
@@ -72,13 +74,9 @@
   h2 button {
     min-width: 0;
     padding: 0;
-    overflow: hidden;
     border: 0;
     background: none;
     font-weight: inherit;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    cursor: pointer;
   }
   h2 p {
     flex: 1 1 0;

@@ -83,7 +83,6 @@
     font-size: var(--tile-text);
     line-height: 1.15;
     text-align: left;
-    cursor: pointer;
   }
   .ok {
     --tone: var(--ok);
@@ -111,7 +110,7 @@
     gap: 0.3em;
   }
   .top b {
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   .fate {
     display: flex;
@@ -151,7 +150,7 @@
     border-radius: 0.6vh;
     background: var(--group-tint, var(--sunken));
     color: var(--ink);
-    font-size: 0.9em;
+    font-size: var(--type-s);
     line-height: 1;
     white-space: nowrap;
   }

@@ -30,7 +30,7 @@
         </span>
       {/each}
     </h1>
-    {#if aside !== ''}<p translate="no">{aside}</p>{/if}
+    {#if aside !== ''}<p class="text-soft text-strong" translate="no">{aside}</p>{/if}
   </header>
 {/if}
 
@@ -73,9 +73,7 @@
   }
   p {
     flex: none;
-    color: var(--ink-soft);
     font-size: var(--wall-text);
-    font-weight: 650;
     text-align: right;
     white-space: pre-line;
   }

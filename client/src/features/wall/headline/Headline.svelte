@@ -41,7 +41,7 @@
       </h1>
       <p>
         {#if pause !== null}
-          <b class="pause">{pause}</b>
+          <b class="pause text-accent">{pause}</b>
         {:else}
           {#if availability.term !== ''}<b translate="no">{availability.term}</b>{/if}
           {availability.why}
@@ -141,8 +141,5 @@
   b {
     margin-right: 0.4em;
     font-weight: 850;
-  }
-  .pause {
-    color: var(--accent);
   }
 </style>

@@ -6,7 +6,7 @@
   let { address, isNew }: Props = $props();
 </script>
 
-<p class={{ isNew }}>
+<p class={['text-strong break-anywhere', { isNew }]}>
   {#if isNew}<b>{t('newAddress')}</b>{/if}
   <span translate="no">{address}</span>
 </p>
@@ -14,9 +14,7 @@
 <style>
   p {
     font-size: var(--address-size, var(--wall-text));
-    font-weight: 650;
     line-height: 1.15;
-    overflow-wrap: anywhere;
   }
   b {
     padding: 0 0.4em;

@@ -46,6 +46,6 @@
     font-weight: 600;
   }
   .many {
-    font-size: 0.85em;
+    font-size: var(--type-s);
   }
 </style>

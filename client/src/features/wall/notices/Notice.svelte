@@ -5,14 +5,12 @@
   const { children }: { readonly children: Snippet } = $props();
 </script>
 
-<main>{@render children()}</main>
+<main class="centered">{@render children()}</main>
 
 <style>
   main {
-    display: grid;
     gap: 4vh;
     place-content: center;
-    place-items: center;
     height: 100%;
     padding: 4vw;
     font-size: 6vh;

@@ -32,7 +32,7 @@
 </script>
 
 <section aria-label={t('clusters.title')}>
-  <div class="choices">
+  <div class="choices v-stack gap-1">
     <Segmented
       compact
       label={t('clusters.reach')}
@@ -49,7 +49,7 @@
       bind:value={() => wallChoice, showOnWall}
     />
   </div>
-  <ul class={{ many: clusters.length > 8 }}>
+  <ul class={['v-stack gap-1', { many: clusters.length > 8 }]}>
     {#each clusters as cluster, i (cluster.id)}
       <li>
         <ClusterTile
@@ -74,10 +74,6 @@
     align-items: flex-start;
     gap: var(--space-1) var(--space-3);
   }
-  .choices {
-    display: grid;
-    gap: var(--space-1);
-  }
   .choices :global(fieldset) {
     display: flex;
     align-items: center;
@@ -91,10 +87,8 @@
     font-size: var(--text-xs);
   }
   ul {
-    display: grid;
     flex: 1 1 24rem;
     grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
-    gap: var(--space-1);
     padding: 2px;
   }
   .many {

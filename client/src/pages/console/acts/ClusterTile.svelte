@@ -41,12 +41,14 @@
     <span class="unseen">{t('clusters.number', { number })}</span>
     <b class="tabular" aria-hidden="true">{number}</b>
     {#if summary !== null}
-      <strong class={headlineTones[summary.headline]}>{statusText(`headline.${summary.headline}`)}</strong>
+      <strong class={['truncate', headlineTones[summary.headline]]}
+        >{statusText(`headline.${summary.headline}`)}</strong
+      >
     {/if}
     {#if isOnWall}<MonitorUp size={14} aria-label={t('clusters.onWall')} />{/if}
   </span>
-  {#if showsSystem}<span class="system">{shortSystemTitle(system)}</span>{/if}
-  <span class="writes tabular">
+  {#if showsSystem}<span class="system truncate">{shortSystemTitle(system)}</span>{/if}
+  <span class="writes tabular text-soft">
     {#if state !== null}<em>{state}</em>{/if}
     {#each writes as { kind, count, word } (kind)}<span class={kind}>{count} {word}</span>{/each}
   </span>
@@ -66,7 +68,6 @@
     font-size: var(--text-xs);
     line-height: 1.3;
     text-align: left;
-    cursor: pointer;
   }
   button:hover {
     background: var(--sunken);
@@ -90,13 +91,7 @@
   }
   .system,
   strong {
-    overflow: hidden;
     font-weight: 600;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .writes {
-    color: var(--ink-soft);
   }
   em {
     font-style: normal;

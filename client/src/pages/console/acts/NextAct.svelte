@@ -27,7 +27,7 @@
   title={t('next')}
   bind:open={() => classroom.overlay === 'act', (open: boolean) => classroom.setOverlay('act', open)}
 >
-  <p>{t('text')}</p>
+  <p class="text-soft">{t('text')}</p>
   {#if summary !== null && clusterConsole.live.simulation !== null}
     <ReadySetups onstart={(setup) => start(() => classroom.startSetup(setup))} />
     <h3>{t('custom')}</h3>
@@ -38,14 +38,8 @@
       onsubmit={({ forms, overflow }) => start(() => cues.act(forms, overflow))}
     >
       {#snippet seatingPreview({ forms, overflow }: SetupDraft)}
-        <p role="status">{seatingText(seatingPreviewOf(forms, overflow, summary))}</p>
+        <p class="text-soft" role="status">{seatingText(seatingPreviewOf(forms, overflow, summary))}</p>
       {/snippet}
     </ClusterForm>
   {/if}
 </Dialog>
-
-<style>
-  p {
-    color: var(--ink-soft);
-  }
-</style>

@@ -34,7 +34,7 @@
 <style>
   strong {
     display: block;
-    font-size: 1.4em;
+    font-size: var(--type-xl);
   }
   .fail strong {
     color: var(--fail);

@@ -71,7 +71,7 @@
 {/snippet}
 
 {#snippet side()}
-  <div class="side" data-scrolls>
+  <div class="side v-stack contained gap-4" data-scrolls>
     <SideSection title={words.challenge}>
       <select
         aria-label={words.challenge}
@@ -142,10 +142,7 @@
 
 <style>
   .side {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
-    gap: var(--space-4);
     overflow-y: auto;
   }
   select {

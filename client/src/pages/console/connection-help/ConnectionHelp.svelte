@@ -63,7 +63,6 @@
 
 <style>
   ul {
-    margin: 0;
     padding-left: var(--space-5);
     font-size: var(--text-s);
     list-style: disc;

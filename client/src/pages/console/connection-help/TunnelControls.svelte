@@ -37,13 +37,13 @@
 </script>
 
 <h3>{t('sharing')}</h3>
-{#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
+{#if failure !== null}<p class="failure break-anywhere" role="alert">{failure}</p>{/if}
 {#if reply !== null}
   {@const { status, canControl } = reply}
   {#if status.state === 'unavailable'}
-    <p>{status.message}</p>
+    <p class="break-anywhere">{status.message}</p>
   {:else}
-    <p role="status" class={{ failure: status.state === 'failed' }}>
+    <p role="status" class={['break-anywhere', { failure: status.state === 'failed' }]}>
       {#if status.state === 'on'}{t('on')} <b translate="no">{status.url}</b>
       {:else if status.state === 'starting'}{t('starting')}
       {:else if status.state === 'failed' && status.isBusy === true}{t('busy')}
@@ -51,9 +51,9 @@
       {:else if status.state === 'failed'}{status.message}
       {:else}{t('offer')}{/if}
     </p>
-    <p class="terms"><b>{t('carrier')}</b> {t('limits', { max: TUNNEL_STUDENTS_MAX })}</p>
+    <p class="terms break-anywhere"><b>{t('carrier')}</b> {t('limits', { max: TUNNEL_STUDENTS_MAX })}</p>
     {#if !canControl}
-      <p>{t('localOnly')}</p>
+      <p class="break-anywhere">{t('localOnly')}</p>
     {:else if status.state === 'starting' || sharedUrlOf(status) !== null}
       <ConfirmButton
         words={{
@@ -72,9 +72,6 @@
 {/if}
 
 <style>
-  p {
-    overflow-wrap: anywhere;
-  }
   .terms {
     color: var(--ink-soft);
     font-size: var(--text-s);

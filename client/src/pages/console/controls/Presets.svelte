@@ -19,9 +19,9 @@
   const id = $props.id();
 </script>
 
-<ul class:compact={isCompact}>
+<ul class="v-stack gap-3" class:compact={isCompact}>
   {#each presets as preset (preset.id)}
-    <li>
+    <li class="v-stack gap-1">
       <Button
         size="s"
         {disabled}
@@ -38,18 +38,12 @@
 </ul>
 
 <style>
-  ul {
-    display: grid;
-    gap: var(--space-3);
-  }
   .compact {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-1);
   }
   li {
-    display: grid;
-    gap: var(--space-1);
     justify-items: start;
   }
   p {

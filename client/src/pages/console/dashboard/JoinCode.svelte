@@ -9,7 +9,7 @@
   let { code, url }: { readonly code: string; readonly url: string } = $props();
 </script>
 
-<div>
+<div class="v-stack">
   <QrCode text={url} label={consoleText('joinCard.qr', { url })} />
   <p>
     {t('joinAt')} <b translate="no">{typedAddress(url)}</b>
@@ -19,10 +19,8 @@
 
 <style>
   div {
-    display: grid;
     grid-template-columns: min(45%, 9rem) minmax(0, 1fr);
     align-items: center;
-    gap: var(--space-2);
   }
   p {
     display: grid;

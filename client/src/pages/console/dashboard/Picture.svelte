@@ -24,7 +24,7 @@
 
 {#snippet gestures(layout: Layout)}<ClusterGestures {clusterConsole} {layout} {names} />{/snippet}
 
-<div class="picture">
+<div class="picture v-stack gap-1">
   <div class="headline"><mode.Headline {clusterConsole} /></div>
   <section aria-label={t('picture')}>
     <mode.Picture {clusterConsole} {join} {labels} {gestures} />
@@ -34,9 +34,7 @@
 
 <style>
   .picture {
-    display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-    gap: var(--space-1);
   }
   /* Room for a second line, so that the nodes do not move under a finger. */
   .headline {

@@ -21,7 +21,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label={t('guide')} tabindex="0" data-scrolls>
+<section class="v-stack gap-4 break-anywhere" aria-label={t('guide')} tabindex="0" data-scrolls>
   {#if clusterConsole.isNodeTapped}
     {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
   {/if}
@@ -36,13 +36,10 @@
 
 <style>
   section {
-    display: grid;
     /* Below the picture of an upright tablet, the parts stand side by side. */
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 14rem), 1fr));
     align-items: start;
     align-content: start;
-    gap: var(--space-4);
     overflow-y: auto;
-    overflow-wrap: anywhere;
   }
 </style>

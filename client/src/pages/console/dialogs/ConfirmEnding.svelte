@@ -34,46 +34,35 @@
 </script>
 
 {#if unmarked.length > 0}
-  <div class="offer">
+  <div class="offer v-stack break-anywhere">
     <p>{t('marking.unmarked')}</p>
     <ul>
       {#each unmarked as { number, text } (number)}<li dir="auto">{text}</li>{/each}
     </ul>
-    <label><input type="checkbox" bind:checked={shouldMark} /> {t('marking.mark')}</label>
+    <label class="h-stack text-strong"
+      ><input type="checkbox" bind:checked={shouldMark} /> {t('marking.mark')}</label
+    >
     <p aria-live="polite">{shouldMark ? t('marking.ifMarked') : t('marking.ifNotMarked')}</p>
   </div>
 {/if}
 <Refused commands={cues} control="mark" />
-<div class="buttons">
+<div class="buttons h-wrap">
   <Button onclick={oncancel}>{labels.cancel}</Button>
   <Button tone="danger" disabled={cues.isPending('mark')} onclick={confirm}>{labels.confirm}</Button>
 </div>
 
 <style>
   .offer {
-    display: grid;
-    gap: var(--space-2);
     padding: var(--space-3);
     border-radius: var(--radius-s);
     background: var(--sunken);
     font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
   ul {
-    margin: 0;
     padding-inline-start: var(--space-5);
     list-style: disc;
   }
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-weight: 600;
-  }
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: flex-end;
-    gap: var(--space-2);
   }
 </style>

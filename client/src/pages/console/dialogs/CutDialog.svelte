@@ -28,7 +28,7 @@
   }
 >
   <p>{t('cutting.text')}</p>
-  <div class="groups">
+  <div class="h-wrap">
     {#each names as name (name)}
       {@const others = names.filter((other) => other !== name)}
       <Button tone="danger" onclick={() => cut(others.map((other) => [name, other]))}>
@@ -40,11 +40,3 @@
   </div>
   <Refused commands={clusterConsole.commands} control="cut-off" />
 </Dialog>
-
-<style>
-  .groups {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-</style>

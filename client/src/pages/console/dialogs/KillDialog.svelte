@@ -30,7 +30,7 @@
   </ul>
   <p>{t('kill.others')}</p>
   <Refused commands={clusterConsole.commands} control="kill" />
-  <div class="row">
+  <div class="row h-wrap">
     <Button onclick={() => (clusterConsole.classroom.overlay = null)}>{t('kill.cancel')}</Button>
     <Button tone="danger" onclick={kill}>{t('kill.confirm')}</Button>
   </div>
@@ -42,9 +42,6 @@
     list-style: disc;
   }
   .row {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: flex-end;
-    gap: var(--space-2);
   }
 </style>

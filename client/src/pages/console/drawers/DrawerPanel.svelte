@@ -35,7 +35,7 @@
 {#if panel === 'cut' || panel === 'quality'}
   <FaultPanel {clusterConsole} kind={panel} />
 {:else if panel === 'advanced'}
-  <div class="stack">
+  <div class="stack v-stack contained gap-3">
     <TimeControls {clusterConsole} {controls} />
     <FaultPanel {clusterConsole} kind={panel} />
   </div>
@@ -44,8 +44,8 @@
 {:else if panel === 'groups'}
   <GroupsPanel {clusterConsole} />
 {:else if panel === 'people'}
-  <div class="stack">
-    <div class="row">
+  <div class="stack v-stack contained gap-3">
+    <div class="row h-wrap">
       <Button size="s" aria-pressed={live.namesShown} onclick={controls.names}>{words.showNames}</Button>
       <Button
         size="s"
@@ -64,7 +64,7 @@
 {:else if panel === 'moments'}
   <MomentsPanel {clusterConsole} />
 {:else if panel === 'operations'}
-  <div class="stack">
+  <div class="stack v-stack contained gap-3">
     <Totals sides={clusterConsole.tallies} since={clusterConsole.talliedSince} />
     <OperationList operations={clusterConsole.operations} onselect={(node) => clusterConsole.select(node)} />
   </div>
@@ -83,16 +83,6 @@
 {/if}
 
 <style>
-  .stack {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   .row :global(.button[aria-pressed='true']) {
     border-color: var(--accent);
     background: var(--accent-tint);

@@ -45,9 +45,9 @@
   }
 </script>
 
-<div class="live">
+<div class="live v-stack gap-1">
   <View {diagram} groups={networkView.groups} {at} onseek={lookAt} onseeksoon={lookAt} explained={false} />
-  <p class={['state', { back: !diagram.following }]}>
+  <p class={['state text-ok text-strong', { back: !diagram.following }]}>
     {#if diagram.following}
       {words.live}
     {:else}
@@ -60,9 +60,7 @@
 
 <style>
   .live {
-    display: grid;
     grid-template-rows: minmax(0, 1fr) auto;
-    gap: var(--space-1);
     height: 100%;
     min-height: 0;
   }
@@ -73,8 +71,6 @@
     gap: 0 var(--space-3);
     min-height: 2.25rem;
     font-size: var(--text-s);
-    font-weight: 650;
-    color: var(--ok);
   }
   .back {
     color: var(--info);

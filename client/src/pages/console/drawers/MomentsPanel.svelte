@@ -26,15 +26,15 @@
   }
 </script>
 
-<section aria-label={momentText('title')}>
-  <p class="note">{isOver ? momentText('over') : momentText('text')}</p>
+<section class="v-stack" aria-label={momentText('title')}>
+  <p class="text-soft">{isOver ? momentText('over') : momentText('text')}</p>
   <Refused commands={clusterConsole.commands} {control} />
   {#if newestFirst.length === 0}<p>{momentText('none')}</p>{/if}
   <ol>
     {#each newestFirst as moment, index (newestFirst.length - index)}
       {@const at = Math.floor(moment.at)}
       <MomentItem sign={moment.sign} isCurrent={at === shownAt}>
-        <div>
+        <div class="v-stack">
           <span class="tabular">{clockTime(moment.at)}</span>
           <span class="text" title={moment.text}>{moment.text}</span>
           {#if at === shownAt}
@@ -66,22 +66,15 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-2);
     font-size: var(--text-s);
-  }
-  .note {
-    color: var(--ink-soft);
   }
   ol {
     display: grid;
     gap: 2px;
   }
   div {
-    display: grid;
     grid-template-columns: 3.6rem minmax(0, 1fr) auto;
     align-items: center;
-    gap: var(--space-2);
     min-height: 2.75rem;
     padding: var(--space-1) var(--space-2);
   }

@@ -27,6 +27,7 @@
 <div role="tablist" aria-label={label}>
   {#each tabs as tab, index (tab.value)}
     <button
+      class="text-soft text-strong"
       bind:this={buttons[index]}
       type="button"
       role="tab"
@@ -58,10 +59,7 @@
     border: 0;
     border-bottom: 3px solid transparent;
     background: none;
-    color: var(--ink-soft);
     font-size: var(--text-s);
-    font-weight: 650;
-    cursor: pointer;
   }
   button:focus-visible {
     outline-offset: -3px;

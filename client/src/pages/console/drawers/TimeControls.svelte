@@ -15,9 +15,9 @@
   const { now } = $derived(clusterConsole.live);
 </script>
 
-<section>
+<section class="v-stack">
   <h3>{words.title} <span class="tabular">{isPaused ? exactTime(now) : clockTime(now)}</span></h3>
-  <div role="group" aria-label={words.pace}>
+  <div class="h-stack" role="group" aria-label={words.pace}>
     <Button size="s" disabled={slower(pace) === undefined} onclick={controls.slower}>{words.slower}</Button>
     <output class="tabular" aria-label={words.paceText(paceText(pace))}>{paceText(pace)}</output>
     <Button size="s" disabled={faster(pace) === undefined} onclick={controls.faster}>{words.faster}</Button>
@@ -27,10 +27,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
   h3 {
     font-size: var(--text-s);
   }
@@ -39,11 +35,6 @@
     color: var(--ink-soft);
     font-size: var(--text-xs);
     font-weight: 400;
-  }
-  div {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
   output {
     min-width: 2.6rem;

@@ -17,8 +17,8 @@
   }
 </script>
 
-<section aria-labelledby="standing-title">
-  <header>
+<section class="v-stack" aria-labelledby="standing-title">
+  <header class="h-stack">
     <h3 id="standing-title">
       {faultWords.activeFaults}{clusterConsole.faults.length > 0 ? ` · ${clusterConsole.faults.length}` : ''}
     </h3>
@@ -36,7 +36,7 @@
   {#if newestFirst.length === 0}
     <p class="none">{faultWords.none}</p>
   {:else}
-    <ul>
+    <ul class="v-stack gap-1">
       {#each newestFirst as fault (fault.key)}
         {@const text = faultText(fault.what)}
         <li>
@@ -56,15 +56,8 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
   header {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-2);
     min-height: 2.25rem;
   }
   h3 {
@@ -75,8 +68,6 @@
     font-size: var(--text-s);
   }
   ul {
-    display: grid;
-    gap: var(--space-1);
     max-height: 17rem;
     overflow-y: auto;
   }

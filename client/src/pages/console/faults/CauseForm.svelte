@@ -49,9 +49,9 @@
   </label>
 {/snippet}
 
-<div class="form">
+<div class="v-stack gap-3">
   <p class="intro">{words.intro}</p>
-  <section>
+  <section class="v-stack gap-3">
     <h3>{words.atTitle}</h3>
     {@render place(words.at, groups, from?.name ?? '', (name) => (chosen.from = name))}
     <Presets
@@ -60,7 +60,7 @@
       onpress={strike}
     />
   </section>
-  <section>
+  <section class="v-stack gap-3">
     <h3>{words.betweenTitle}</h3>
     {#if to === undefined}
       <p class="intro">{words.needTwo}</p>
@@ -77,11 +77,6 @@
 </div>
 
 <style>
-  .form,
-  section {
-    display: grid;
-    gap: var(--space-3);
-  }
   h3 {
     font-size: var(--text-s);
   }

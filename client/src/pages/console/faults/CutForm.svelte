@@ -71,7 +71,7 @@
   }
 </script>
 
-<div class="form">
+<div class="v-stack gap-3">
   {#if groups.length < 2}
     <p class="note">{words.needMoreGroups}</p>
   {:else}
@@ -93,10 +93,10 @@
         bind:value={mode}
       />
     {/if}
-    <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
+    <label class="check h-stack"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
     <details>
       <summary>{words.advanced}</summary>
-      <label class="traffic">
+      <label class="traffic h-stack h-wrap">
         {words.traffic}
         <select value={traffic} onchange={(event) => setTraffic(event.currentTarget.value)}>
           {#each TRAFFIC as each (each)}
@@ -107,7 +107,7 @@
       <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
     </details>
     {#if oneWay && chosen.length === 2}
-      <p class="direction">
+      <p class="direction h-stack h-wrap">
         {words.direction} <strong>{what}</strong>
         <Button
           size="s"
@@ -118,7 +118,7 @@
         </Button>
       </p>
     {/if}
-    <div class="actions">
+    <div class="h-wrap">
       <Button tone="danger" size="s" disabled={between.length === 0} onclick={cut}>
         {#snippet icon()}<Scissors size={16} />{/snippet}
         {between.length === 0 ? words.chooseFirst : words.doCut(what)}
@@ -137,14 +137,7 @@
     font-size: var(--text-s);
     font-weight: 600;
   }
-  .form {
-    display: grid;
-    gap: var(--space-3);
-  }
   .check {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     width: fit-content;
     min-height: 2rem;
     font-size: var(--text-s);
@@ -156,23 +149,10 @@
     accent-color: var(--ink);
   }
   .traffic {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
   }
   .direction {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .models,
   .note {

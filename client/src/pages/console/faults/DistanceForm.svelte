@@ -16,7 +16,7 @@
   }
 </script>
 
-<section aria-labelledby="distances-title">
+<section class="v-stack gap-3" aria-labelledby="distances-title">
   <h3 id="distances-title">{words.title}</h3>
   <p>{words.intro}</p>
   <Presets {presets} onpress={set} />
@@ -24,10 +24,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-3);
-  }
   h3 {
     font-size: var(--text-s);
   }

@@ -38,7 +38,7 @@
     <hr />
     <section>
       <h3>{words.isolate.title}</h3>
-      <div class="row">
+      <div class="row v-stack">
         <NodePicker
           label={words.isolate.node}
           hideLabel
@@ -106,9 +106,7 @@
     border-top: 1px solid var(--line);
   }
   .row {
-    display: grid;
     grid-template-columns: 1fr auto;
-    gap: var(--space-2);
     width: 100%;
   }
   .models {

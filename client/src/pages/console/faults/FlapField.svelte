@@ -16,7 +16,7 @@
 </script>
 
 <div class="flap">
-  <label class="check">
+  <label class="check h-stack">
     <input
       type="checkbox"
       checked={flap !== undefined}
@@ -25,7 +25,7 @@
   </label>
   {#if flap !== undefined}
     {#each ['down', 'up'] as const as field (field)}
-      <label>
+      <label class="h-stack">
         {words[field]}
         <input
           type="number"
@@ -51,9 +51,6 @@
     gap: var(--space-1) var(--space-3);
   }
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 2rem;
     font-size: var(--text-s);
   }

@@ -59,7 +59,7 @@
   }
 </script>
 
-<section aria-label={words.title}>
+<section class="v-stack gap-3" aria-label={words.title}>
   <p class="models">{words.models}</p>
   <p>{words.now(voters)}</p>
   <NodePicker
@@ -78,7 +78,7 @@
   />
   {#each options as option (option.name)}
     {#if option.kind === 'choice'}
-      <label>
+      <label class="v-stack gap-1 text-strong">
         <span>{option.name}</span>
         <select
           aria-describedby="members-{option.name}"
@@ -91,7 +91,7 @@
       <p class="models" id="members-{option.name}">{option.text}</p>
     {/if}
   {/each}
-  <div class="row">
+  <div class="row h-wrap">
     <Button size="s" disabled={node === null || via === null} onclick={() => requestChange('join')}>
       {words.join(node ?? '')}
     </Button>
@@ -109,23 +109,13 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-3);
     justify-items: start;
   }
   section > :global(*) {
     width: 100%;
   }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   label {
-    display: grid;
-    gap: var(--space-1);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   select {
     font-weight: 400;

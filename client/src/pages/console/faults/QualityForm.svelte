@@ -73,8 +73,8 @@
   </optgroup>
 {/snippet}
 
-<form onsubmit={set}>
-  <div class="sides">
+<form class="v-stack gap-3" onsubmit={set}>
+  <div class="sides v-stack">
     <label
       >{words.from}<select value={first} onchange={(event) => (from = event.currentTarget.value)}
         >{@render sides()}</select
@@ -91,7 +91,7 @@
     {#each fields as { name, label, text, unit, max } (name)}
       <label title={text}>
         <span>{label}</span>
-        <span class="number">
+        <span class="number v-stack gap-1 text-faint">
           <input
             type="number"
             min="0"
@@ -108,22 +108,18 @@
   </div>
   <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
   <Button type="submit" size="s">{words.set}</Button>
-  {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+  {#if problem !== null}<p class="problem text-fail text-strong" role="alert">{problem}</p>{/if}
   <Refused commands={clusterConsole.commands} control="link" />
   <p class="models">{words.models}</p>
 </form>
 
 <style>
   form {
-    display: grid;
-    gap: var(--space-3);
     justify-items: start;
   }
   .sides {
-    display: grid;
     grid-template-columns: 1fr auto 1fr;
     align-items: end;
-    gap: var(--space-2);
     width: 100%;
   }
   .sides > span {
@@ -148,11 +144,8 @@
     width: 100%;
   }
   .number {
-    display: grid;
     grid-template-columns: 1fr 1.6rem;
     align-items: center;
-    gap: var(--space-1);
-    color: var(--ink-faint);
   }
   .check {
     display: flex;
@@ -172,8 +165,6 @@
     font-weight: 400;
   }
   .problem {
-    color: var(--fail);
     font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

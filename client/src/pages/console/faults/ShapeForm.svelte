@@ -38,7 +38,7 @@
   }
 </script>
 
-<div class="form">
+<div class="v-stack gap-3">
   <NodePicker
     label={words.first}
     nodes={clusterConsole.nodes}
@@ -46,7 +46,7 @@
     value={first}
     onchange={(node: string) => (chosen = node)}
   />
-  <label for={id}>
+  <label class="h-stack text-strong" for={id}>
     {words.sides}
     <input {id} type="number" min="2" max="26" step="1" required bind:value={sides} />
   </label>
@@ -56,16 +56,8 @@
 </div>
 
 <style>
-  .form {
-    display: grid;
-    gap: var(--space-3);
-  }
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   input {
     width: 4.5rem;

@@ -21,7 +21,7 @@
 
 <fieldset>
   <legend>{legend}</legend>
-  <div class="chips">
+  <div class="h-wrap">
     {#each groups as group (group.name)}
       <label data-group={groupStyle(group.name).hue}>
         <input type="checkbox" checked={chosen.includes(group.name)} onchange={() => toggle(group.name)} />
@@ -39,11 +39,6 @@
     margin-bottom: var(--space-1);
     font-size: var(--text-s);
     font-weight: 600;
-  }
-  .chips {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   label {
     position: relative;

@@ -20,15 +20,15 @@
 </script>
 
 {#if links.length > 0}
-  <section aria-labelledby="links-title">
+  <section class="v-stack" aria-labelledby="links-title">
     <h3 id="links-title">{groupWords.links}</h3>
     <ul>
       {#each links as { a, b, state } (`${a} ${b}`)}
-        <li>
+        <li class="h-stack">
           <span class="pair"
             ><GroupShape group={a} size={20} />{a} – <GroupShape group={b} size={20} />{b}</span
           >
-          <span class="state" class:cut={state !== 'up'}>{groupWords.pair[state]}</span>
+          <span class="state text-ok text-strong" class:cut={state !== 'up'}>{groupWords.pair[state]}</span>
           {#if state !== 'cut'}
             <Button
               size="s"
@@ -53,17 +53,10 @@
 {/if}
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
   h3 {
     font-size: var(--text-s);
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     padding: 2px 0;
     border-bottom: 1px solid var(--line);
   }
@@ -75,9 +68,7 @@
     font-weight: 600;
   }
   .state {
-    color: var(--ok);
     font-size: var(--text-s);
-    font-weight: 650;
   }
   .cut {
     color: var(--fail);

@@ -28,10 +28,10 @@
   }
 </script>
 
-<div class="groups">
-  <section>
+<div class="v-stack gap-3">
+  <section class="v-stack gap-3">
     <h3>{groupWords.arrange}</h3>
-    <div class="row">
+    <div class="row h-wrap">
       {#each ARRANGEMENTS as arrangement (arrangement)}
         <Button
           size="s"
@@ -47,11 +47,11 @@
     </div>
     <Refused commands={clusterConsole.commands} control="arrange" />
   </section>
-  <section>
+  <section class="v-stack gap-3">
     <h3>{groupWords.title}</h3>
     <ul>
       {#each clusterConsole.shownGroups as group (group.name)}
-        <li>
+        <li class="h-stack">
           <GroupShape group={group.name} size={24} />
           <strong>{group.name}</strong>
           {#if group.nodes.length === 0}
@@ -75,7 +75,7 @@
             </Button>
           {:else}
             <span class="note">{groupWords.count(group.nodes.length)}</span>
-            <span class="members">{group.nodes.join(' ')}</span>
+            <span class="members truncate text-soft">{group.nodes.join(' ')}</span>
           {/if}
         </li>
       {/each}
@@ -87,7 +87,7 @@
       </label>
       <Button size="s" type="submit">{groupWords.createButton}</Button>
     </form>
-    {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+    {#if problem !== null}<p class="problem text-fail text-strong" role="alert">{problem}</p>{/if}
     <Refused commands={clusterConsole.commands} control="group" />
     <p class="note">{groupWords.hint}</p>
   </section>
@@ -95,27 +95,14 @@
 </div>
 
 <style>
-  .groups,
-  section {
-    display: grid;
-    gap: var(--space-3);
-  }
   h3 {
     font-size: var(--text-s);
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   ul {
     display: grid;
     gap: 2px;
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 2.25rem;
     border-bottom: 1px solid var(--line);
   }
@@ -130,12 +117,8 @@
     flex: 1;
   }
   .members {
-    overflow: hidden;
     min-width: 0;
-    color: var(--ink-soft);
     font-size: var(--text-xs);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   form {
     display: flex;
@@ -158,8 +141,6 @@
     opacity: 1;
   }
   .problem {
-    color: var(--fail);
     font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

@@ -18,9 +18,9 @@
 </script>
 
 {#if others.length > 0}
-  <div class="move">
-    <span id="move-label">{groupWords.moveTo}</span>
-    <div class="row" role="group" aria-labelledby="move-label">
+  <div class="move v-stack gap-1">
+    <span class="text-strong" id="move-label">{groupWords.moveTo}</span>
+    <div class="row h-wrap" role="group" aria-labelledby="move-label">
       {#each others as group (group.name)}
         <Button
           size="s"
@@ -37,16 +37,6 @@
 
 <style>
   .move {
-    display: grid;
-    gap: var(--space-1);
     font-size: var(--text-s);
-  }
-  span {
-    font-weight: 600;
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
 </style>

@@ -36,7 +36,7 @@
 {:else if move !== null}
   <SideSection title={t('ask')}>
     <p lang="en">{text}</p>
-    {#if asked !== null}<p class="status tabular" role="status">{statusOf(asked)}</p>{/if}
+    {#if asked !== null}<p class="status tabular text-strong" role="status">{statusOf(asked)}</p>{/if}
     {#if asked !== null && asked.why !== null}<p lang="en">{asked.why}</p>{/if}
     <!-- One button takes the question through all its states, and so keeps the keyboard's focus. -->
     <Button wide onclick={({ detail }) => detail <= 1 && move.press()}>{move.label}</Button>
@@ -47,8 +47,5 @@
 <style>
   p {
     font-size: var(--text-s);
-  }
-  .status {
-    font-weight: 650;
   }
 </style>

@@ -51,9 +51,9 @@
       {/each}
     </div>
   </div>
-  <div class="state">
+  <div class="state h-stack">
     {#if rewinder.at === null}
-      <span>{t('rewindHint')}</span>
+      <span class="text-soft">{t('rewindHint')}</span>
     {:else}
       <b role="status"
         >{t((clusterConsole.class?.held ?? false) ? 'pastPaused' : 'past', { at: clockTime(rewinder.at) })}</b
@@ -105,20 +105,14 @@
   }
   /* Both states have the same width, so that the slider keeps its length during a drag. */
   .state {
-    display: flex;
     flex: 0 1 min(21rem, 50%);
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-2);
     min-height: 2.5rem;
     font-size: var(--text-s);
     line-height: 1.15;
   }
   b {
     flex: 1 1 0;
-  }
-  span {
-    color: var(--ink-soft);
   }
   @media (max-width: 44rem) {
     .state {

@@ -31,7 +31,7 @@
   }
 </script>
 
-<form onsubmit={setClock}>
+<form class="v-stack" onsubmit={setClock}>
   <label>
     <span>{words.skew}</span>
     <input type="number" step="1" min="-86400000" max="86400000" bind:value={offset} />
@@ -46,7 +46,7 @@
   <p>{words.models.drift}</p>
   <Button size="s" type="submit">{words.skewSet}</Button>
 </form>
-<form onsubmit={jumpClock}>
+<form class="v-stack" onsubmit={jumpClock}>
   <label>
     <span>{words.jump}</span>
     <input type="number" step="1" min="-86400000" max="86400000" required bind:value={jump} />
@@ -58,8 +58,6 @@
 
 <style>
   form {
-    display: grid;
-    gap: var(--space-2);
     justify-items: start;
   }
   label {

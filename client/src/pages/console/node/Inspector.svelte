@@ -18,7 +18,7 @@
   const row = $derived(clusterConsole.roster.find((candidate) => candidate.node === clusterConsole.selected));
 </script>
 
-<div class="inspector">
+<div class="v-stack gap-3">
   <NodePicker
     label={nodeWords.choose}
     nodes={clusterConsole.nodes}
@@ -37,12 +37,12 @@
       <span class="note" translate={row?.name ? 'no' : 'yes'}>{row?.name ?? rosterWords.bot}</span>
     </p>
     {#key found.node}
-      <section aria-labelledby="node-faults-title">
+      <section class="v-stack gap-3" aria-labelledby="node-faults-title">
         <h3 id="node-faults-title">{nodeWords.faults}</h3>
         <NodeActions {clusterConsole} node={found.node} />
         <MoveTo {clusterConsole} node={found.node} />
       </section>
-      <section aria-labelledby="operate-title">
+      <section class="v-stack gap-3" aria-labelledby="operate-title">
         <h3 id="operate-title">{nodeWords.operate}</h3>
         <OperateForm {clusterConsole} node={found.node} />
         {#if found.operations.length > 0}
@@ -55,11 +55,6 @@
 </div>
 
 <style>
-  .inspector,
-  section {
-    display: grid;
-    gap: var(--space-3);
-  }
   section {
     padding-top: var(--space-3);
     border-top: 1px solid var(--line);

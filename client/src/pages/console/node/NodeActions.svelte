@@ -13,17 +13,10 @@
   const control = $derived(`node ${node}`);
 </script>
 
-<div class="actions">
+<div class="v-stack gap-3">
   <NodeFaults {node} {machine} oncommand={(command) => void clusterConsole.commands.send(control, command)} />
   <Refused commands={clusterConsole.commands} {control} />
   {#if machine !== 'down'}
     <ClockForm {clusterConsole} {node} {control} />
   {/if}
 </div>
-
-<style>
-  .actions {
-    display: grid;
-    gap: var(--space-3);
-  }
-</style>

@@ -34,7 +34,7 @@
   ]);
 </script>
 
-<section aria-labelledby="data-title">
+<section class="v-stack" aria-labelledby="data-title">
   <h3 id="data-title">{nodeWords.data}</h3>
   {#if found.data.length === 0}
     <p class="note">{nodeWords.noData}</p>
@@ -52,7 +52,9 @@
           <tr class:siblings={values.length > 1}>
             <th scope="row">{key}</th>
             <td>
-              {#if values.length > 1}<span class="count">{nodeWords.siblings(values.length)}</span>{/if}
+              {#if values.length > 1}<span class="count text-info text-strong"
+                  >{nodeWords.siblings(values.length)}</span
+                >{/if}
               {#each values as value, index (index)}<span class="value">{valueText(value)}</span>{/each}
             </td>
             <td class="mono">{version}</td>
@@ -62,12 +64,12 @@
     </table>
   {/if}
 </section>
-<section aria-labelledby="facts-title">
+<section class="v-stack" aria-labelledby="facts-title">
   <h3 id="facts-title">{nodeWords.facts}</h3>
   <dl>
     {#each rows as [label, text] (label)}
-      <dt>{label}</dt>
-      <dd class="tabular">{text}</dd>
+      <dt class="text-faint">{label}</dt>
+      <dd class="tabular break-anywhere">{text}</dd>
     {/each}
   </dl>
   <p class="note">{nodeWords.truth} {nodeWords.knowsText}</p>
@@ -75,8 +77,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-2);
     padding-top: var(--space-3);
     border-top: 1px solid var(--line);
   }
@@ -113,9 +113,7 @@
   }
   .count {
     display: block;
-    color: var(--info);
     font-size: var(--text-xs);
-    font-weight: 650;
   }
   .value {
     display: inline-block;
@@ -134,11 +132,5 @@
     grid-template-columns: auto 1fr;
     gap: 2px var(--space-3);
     font-size: var(--text-s);
-  }
-  dt {
-    color: var(--ink-faint);
-  }
-  dd {
-    overflow-wrap: anywhere;
   }
 </style>

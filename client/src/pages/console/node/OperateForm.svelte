@@ -86,17 +86,18 @@
   </label>
 {/snippet}
 
-<form onsubmit={run}>
+<form class="v-stack" onsubmit={run}>
   <div class="kinds" role="group" aria-label={nodeWords.kind}>
     {#each kinds as candidate (candidate)}
       <button
+        class="text-soft text-strong"
         type="button"
         aria-pressed={candidate === kind}
         onclick={() => change({ kind: candidate, value: '' })}>{requestWords[candidate].verb}</button
       >
     {/each}
   </div>
-  <div class="fields">
+  <div class="fields v-stack">
     {@render keyField(has(kind, 'to') ? nodeWords.from : nodeWords.key, key, (chosen) =>
       change({ key: chosen, value: '' }),
     )}
@@ -133,10 +134,6 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-2);
-  }
   .kinds {
     display: flex;
     flex-wrap: wrap;
@@ -153,9 +150,7 @@
     border: 1.5px solid transparent;
     border-radius: calc(var(--radius-m) - 3px);
     background: none;
-    color: var(--ink-soft);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   .kinds button[aria-pressed='true'] {
     border-color: var(--line-strong);
@@ -163,10 +158,8 @@
     color: var(--ink);
   }
   .fields {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr));
     align-items: end;
-    gap: var(--space-2);
   }
   label {
     display: grid;

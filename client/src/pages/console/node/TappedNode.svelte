@@ -38,7 +38,7 @@
 {#if inspection !== null}
   {@const { node, machine, role } = inspection}
   {@const control = `node ${node}`}
-  <section aria-label={t('title')} tabindex="-1" bind:this={element}>
+  <section class="v-stack gap-1" aria-label={t('title')} tabindex="-1" bind:this={element}>
     <header>
       <h2>
         <span translate="no">{node}</span>: {machine === 'up' ? roleLabel(role) : t(`machine.${machine}`)}
@@ -53,8 +53,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-1);
     padding-bottom: var(--space-3);
     border-bottom: 1px solid var(--line);
     outline: none;

@@ -39,16 +39,18 @@
         <tr>
           <td class="at tabular">{seconds(operation.invoked)}</td>
           {#if !hideNode}
-            <td class="node">
+            <td class="node text-strong">
               {#if onselect === undefined}{operation.node}{:else}
                 <button type="button" onclick={() => onselect(operation.node)}>{operation.node}</button>
               {/if}
             </td>
           {/if}
-          <td class="asked" title={request}>{request}</td>
+          <td class="asked text-strong truncate" title={request}>{request}</td>
           <td class="outcome"><Outcome {kind} /></td>
-          <td class="answer" class:error={operation.error !== null} title={outcomeWords[kind].meaning}
-            >{answer}</td
+          <td
+            class="answer text-soft break-anywhere"
+            class:error={operation.error !== null}
+            title={outcomeWords[kind].meaning}>{answer}</td
           >
           <td class="latency tabular">
             {operation.returned === null ? '' : latency(operation.returned - operation.invoked)}
@@ -90,10 +92,6 @@
     text-align: right;
     padding-right: 0;
   }
-  .node,
-  .asked {
-    font-weight: 600;
-  }
   .node button {
     min-height: 1.5rem;
     padding: 0 0.35rem;
@@ -101,7 +99,6 @@
     border-radius: var(--radius-s);
     background: var(--surface);
     font: inherit;
-    cursor: pointer;
   }
   .outcome {
     vertical-align: middle;
@@ -109,9 +106,6 @@
   .asked {
     width: 1%;
     max-width: 15rem;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .outcome,
   .node {
@@ -120,8 +114,6 @@
   }
   .answer {
     width: auto;
-    color: var(--ink-soft);
-    overflow-wrap: anywhere;
   }
   .error {
     font-family: var(--font-mono);

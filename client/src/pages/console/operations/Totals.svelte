@@ -14,7 +14,7 @@
 <div class="totals">
   <ul>
     {#each sides as side (side.key)}
-      <li>
+      <li class="h-stack">
         <span class="side">
           {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
           <span>{side.name}</span>
@@ -29,7 +29,9 @@
       </li>
     {/each}
   </ul>
-  <p>{since === null || since === 0 ? listWords.sinceStart : listWords.sinceSides(seconds(since))}</p>
+  <p class="text-faint">
+    {since === null || since === 0 ? listWords.sinceStart : listWords.sinceSides(seconds(since))}
+  </p>
 </div>
 
 <style>
@@ -44,11 +46,6 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-1) var(--space-4);
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
   .side {
     display: inline-flex;
@@ -67,8 +64,5 @@
   }
   .open {
     color: var(--pending);
-  }
-  p {
-    color: var(--ink-faint);
   }
 </style>

@@ -16,17 +16,13 @@
   }
 </script>
 
-<div class="bots">
+<div class="bots v-stack gap-1">
   <Segmented label={words.title} compact {options} bind:value={() => load, choose} />
   <p>{words.text}</p>
   <Refused commands={clusterConsole.commands} control="bots" />
 </div>
 
 <style>
-  .bots {
-    display: grid;
-    gap: var(--space-1);
-  }
   p {
     color: var(--ink-faint);
     font-size: var(--text-xs);

@@ -16,17 +16,13 @@
   }
 </script>
 
-<div class="policy">
+<div class="v-stack gap-1">
   <Segmented label={words.title} compact {options} bind:value={() => policy, choose} />
   <p>{words[policy][1]}</p>
   <Refused commands={clusterConsole.commands} control="policy" />
 </div>
 
 <style>
-  .policy {
-    display: grid;
-    gap: var(--space-1);
-  }
   p {
     color: var(--ink-faint);
     font-size: var(--text-xs);

@@ -19,14 +19,14 @@
 </script>
 
 {#if seated.length > 0}
-  <section aria-label={words.title}>
+  <section class="v-stack gap-1" aria-label={words.title}>
     <p>{words.count(ready, seated.length)}</p>
     <ul>
       {#each shown as { node, name, is } (node)}
         <li>
           <button
             type="button"
-            class={is}
+            class={['centered text-soft', is]}
             title={`${name ?? node}: ${words.states[is]}`}
             aria-label={`${node}: ${words.states[is]}`}
             onclick={() => clusterConsole.select(node)}>{words.signs[is]}</button
@@ -38,10 +38,6 @@
 {/if}
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-1);
-  }
   p {
     font-size: var(--text-s);
     font-weight: 650;
@@ -52,19 +48,15 @@
     gap: 3px;
   }
   button {
-    display: grid;
-    place-items: center;
     width: 1.5rem;
     height: 1.5rem;
     padding: 0;
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-s);
     background: var(--surface);
-    color: var(--ink-soft);
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     font-weight: 800;
     line-height: 1;
-    cursor: pointer;
   }
   .ready,
   .polls {

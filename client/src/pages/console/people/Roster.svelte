@@ -36,7 +36,7 @@
   });
 </script>
 
-<div class="roster">
+<div class="v-stack">
   <Readiness {clusterConsole} />
   {#if clusterConsole.nodes.length > MANY}
     <input
@@ -78,10 +78,6 @@
 </div>
 
 <style>
-  .roster {
-    display: grid;
-    gap: var(--space-2);
-  }
   input {
     width: 100%;
     min-height: 2.5rem;

@@ -45,7 +45,7 @@
       class:lost={row.presence === 'away'}
       onclick={() => clusterConsole.select(row.node)}
     >
-      <span class="seat">
+      <span class="seat h-stack gap-1">
         <GroupShape group={row.group} size={20} />
         <strong>{row.node}</strong>
         {#if row.leads}<Crown size={15} aria-hidden="true" /><span class="unseen">{rosterWords.leads}</span
@@ -55,19 +55,24 @@
       <span class={['presence', row.presence, { slow: row.slow }]} title={presenceText}>
         <span class="dot" aria-hidden="true"></span><span class="tabular">{presence}</span>
       </span>
-      <span class="last" hidden={!hasStatus}>
+      <span class="last h-stack" hidden={!hasStatus}>
         {#if row.machine !== 'up'}
-          <span class="machine">{row.machine === 'down' ? rosterWords.down : rosterWords.paused}</span>
+          <span class="text-fail text-strong"
+            >{row.machine === 'down' ? rosterWords.down : rosterWords.paused}</span
+          >
         {:else if row.agrees === false}
-          <span class="machine" title={rosterWords.disagreesText}>{rosterWords.disagrees}</span>
+          <span class="text-fail text-strong" title={rosterWords.disagreesText}>{rosterWords.disagrees}</span>
         {:else if row.lastOutcome !== null}
-          <span class="asked">{row.lastKind} {row.lastKey}</span><Outcome kind={row.lastOutcome} bare />
+          <span class="asked truncate text-soft">{row.lastKind} {row.lastKey}</span><Outcome
+            kind={row.lastOutcome}
+            bare
+          />
         {/if}
       </span>
     </button>
     <button
       type="button"
-      class="menu"
+      class="menu centered text-soft"
       aria-label={rosterWords.menu(who)}
       aria-expanded={open}
       onclick={ontoggle}
@@ -97,7 +102,6 @@
   button {
     border: 0;
     background: none;
-    cursor: pointer;
   }
   button:hover {
     background: var(--sunken);
@@ -111,11 +115,6 @@
     min-height: 2.4rem;
     padding: 2px var(--space-1);
     text-align: left;
-  }
-  .seat {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
   }
   .tall .seat {
     grid-row: 1 / 3;
@@ -179,11 +178,8 @@
     background: none;
   }
   .last {
-    display: flex;
     grid-column: 2 / 4;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-2);
     min-height: 1.2rem;
     min-width: 0;
     font-size: var(--text-xs);
@@ -205,22 +201,9 @@
   .last[hidden] {
     display: none;
   }
-  .asked {
-    overflow: hidden;
-    color: var(--ink-soft);
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .machine {
-    color: var(--fail);
-    font-weight: 650;
-  }
   .menu {
-    display: grid;
-    place-items: center;
     width: 2.5rem;
     height: 2.4rem;
     border-radius: var(--radius-s);
-    color: var(--ink-soft);
   }
 </style>

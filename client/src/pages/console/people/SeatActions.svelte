@@ -67,9 +67,9 @@
   }
 </script>
 
-<div class="actions">
+<div class="actions v-stack">
   {#if renaming}
-    <form onsubmit={rename}>
+    <form class="h-wrap" onsubmit={rename}>
       <label>
         <span class="unseen">{rosterWords.renameLabel}</span>
         <!-- svelte-ignore a11y_autofocus -->
@@ -89,7 +89,7 @@
         </select>
       </label>
     {/if}
-    <div class="row">
+    <div class="row h-wrap">
       <Button size="s" onclick={() => clusterConsole.select(row.node)}>{rosterWords.inspect}</Button>
       {#if isPerson}
         <Button size="s" onclick={startRenaming}>{rosterWords.rename}</Button>
@@ -110,17 +110,9 @@
 
 <style>
   .actions {
-    display: grid;
-    gap: var(--space-2);
     padding: var(--space-2);
     border-radius: var(--radius-s);
     background: var(--sunken);
-  }
-  .row,
-  form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   label {
     flex: 1;

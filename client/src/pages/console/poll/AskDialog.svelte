@@ -57,7 +57,7 @@
   title={t('ask')}
   bind:open={() => classroom.overlay === 'ask', (open: boolean) => (classroom.overlay = open ? 'ask' : null)}
 >
-  <form bind:this={form} onsubmit={send}>
+  <form class="v-stack contained gap-3" bind:this={form} onsubmit={send}>
     <p>{t('askText')}</p>
     <Segmented
       label={t('kind')}
@@ -71,7 +71,7 @@
       bind:value={kind}
     />
     {#if kind === 'goal'}
-      <label>
+      <label class="v-stack contained gap-3">
         <span>{t('goalIs')}</span>
         <select bind:value={goal}>
           {#each goalNames as name (name)}<option value={name}>{t(`goals.${name}`)}</option>{/each}
@@ -96,13 +96,13 @@
         <Button tone="quiet" onclick={() => choices.push('')}>{t('another')}</Button>
       {/if}
     {:else if kind === 'number'}
-      <label>
+      <label class="v-stack contained gap-3">
         <span>{t('measure')}</span>
         <select bind:value={measure}>
           {#each measureNames as name (name)}<option value={name}>{t(`measures.${name}`)}</option>{/each}
         </select>
       </label>
-      <div class="numbers">
+      <div class="numbers v-stack gap-3">
         <Field label={t('min')} bind:value={min} inputmode="numeric" error={errorOf('min', min)} />
         <Field label={t('max')} bind:value={max} inputmode="numeric" error={errorOf('max', max)} />
         {#if measure !== 'none'}
@@ -121,12 +121,6 @@
 </Dialog>
 
 <style>
-  form,
-  label {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
   label {
     gap: var(--space-1);
     font-weight: 650;
@@ -137,9 +131,7 @@
     border-radius: var(--radius-m);
   }
   .numbers {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
     align-items: start;
-    gap: var(--space-3);
   }
 </style>

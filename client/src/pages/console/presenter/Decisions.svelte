@@ -32,7 +32,7 @@
 
 {#if deciding !== null}
   <section class={{ strip: canSkip }} aria-label={t('decisions.title')}>
-    <label>
+    <label class="h-stack text-strong">
       {t('decisions.limit')}
       <select value={String(deciding.seconds ?? '')} onchange={(event) => void setLimit(event.currentTarget)}>
         {#each new Set([...LIMITS, deciding.seconds ?? LIMITS[0]]) as seconds (seconds)}
@@ -70,12 +70,6 @@
     border-radius: var(--radius-m);
     background: var(--pending-tint);
     font-size: var(--text-s);
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-weight: 650;
   }
   select {
     width: auto;

@@ -30,7 +30,7 @@
   {#if students.length === 0}
     <p>{t('extraTime.nobody')}</p>
   {:else}
-    <div class="row">
+    <div class="row v-stack break-anywhere">
       <select
         aria-label={t('extraTime.student')}
         bind:value={() => chosen, (person: string) => (selected = person)}
@@ -46,7 +46,7 @@
   <!-- Between the buttons, so that a double click on Give cannot hit a new Take back. -->
   <p>{t('extraTime.effect', { factor: EXTRA_TIME_FACTOR })}</p>
   {#each students.filter(({ isGiven }) => isGiven) as { person, name } (person)}
-    <div class="row" role="group" aria-label={name}>
+    <div class="row v-stack break-anywhere" role="group" aria-label={name}>
       <p><Sentence parts={t.parts('extraTime.given', { name })} /></p>
       <Button size="s" onclick={() => void classroom.cues.extraTime(person, false)}
         >{t('extraTime.takeBack')}</Button
@@ -58,10 +58,7 @@
 
 <style>
   .row {
-    display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-    gap: var(--space-2);
-    overflow-wrap: anywhere;
   }
 </style>

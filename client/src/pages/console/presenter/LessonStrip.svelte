@@ -24,7 +24,7 @@
 
 <section aria-label={t('lesson')}>
   <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t('presenter')}</Button>
-  <p title={status}><b>{sectionTitle(slide.section)}:</b> <bdi>{status}</bdi></p>
+  <p class="truncate" title={status}><b>{sectionTitle(slide.section)}:</b> <bdi>{status}</bdi></p>
   <div>
     <StepButtons {classroom} {slide} {notes} variant="compact">
       <PlayAgainButton controls={classroom.lessonControls} size="s" />
@@ -45,10 +45,7 @@
   }
   p {
     flex: 1 1 8rem;
-    overflow: hidden;
     font-size: var(--text-s);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   @media (max-width: 64rem) {
     div {

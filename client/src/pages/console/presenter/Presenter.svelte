@@ -48,7 +48,7 @@
     <MenuButton {classroom} />
   {/snippet}
   <main bind:this={main}>
-    <div class="stage">
+    <div class="stage v-stack gap-4">
       <section class="wall" aria-label={t('wall')}>
         <WallSlide
           {classroom}
@@ -60,7 +60,13 @@
       <Progress sections={notes.sections} current={slide.section} isByHand={classroom.deciding !== null} />
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <section class="notes" bind:this={notesPane} aria-label={t('notes')} tabindex="0" data-scrolls>
+    <section
+      class="notes v-stack contained gap-4"
+      bind:this={notesPane}
+      aria-label={t('notes')}
+      tabindex="0"
+      data-scrolls
+    >
       {#if slide.section === 'lobby'}<LobbyHint {classroom} {joinUrl} />{/if}
       <Notes {classroom} {slide} {notes} />
     </section>
@@ -87,10 +93,8 @@
     padding: var(--space-4) var(--gutter);
   }
   .stage {
-    display: grid;
     align-content: start;
     justify-items: center;
-    gap: var(--space-4);
     container-type: size;
   }
   .stage > :global(*) {
@@ -104,10 +108,7 @@
     border-radius: var(--radius-m);
   }
   .notes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
-    gap: var(--space-4);
     overflow-y: auto;
   }
   @media (max-width: 64rem) {

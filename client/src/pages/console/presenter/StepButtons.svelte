@@ -37,7 +37,7 @@
 </script>
 
 <!-- `aria-disabled`, not `disabled`: a disabled button would lose the keyboard focus after every press. -->
-<div class={['steps', variant]} role="group" aria-label={t('steps')}>
+<div class={['steps h-stack', variant]} role="group" aria-label={t('steps')}>
   {#if (controls.hasPrevious && classroom.foreground !== 'poll') || controls.isConfirmingClose}
     <span>
       <Button
@@ -75,11 +75,6 @@
 </div>
 
 <style>
-  .steps {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
   span {
     display: grid;
     flex: none;

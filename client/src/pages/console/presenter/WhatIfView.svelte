@@ -74,7 +74,7 @@
 
 {#snippet side()}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <section aria-label={dashboardText('guide')} tabindex="0" data-scrolls>
+  <section class="v-stack contained gap-4" aria-label={dashboardText('guide')} tabindex="0" data-scrolls>
     {#if run !== null && selected !== null}
       {@const found = inspect(run.simulation, selected)}
       <h2>{selected}</h2>
@@ -127,10 +127,7 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
-    gap: var(--space-4);
     overflow-y: auto;
   }
   h2 {

@@ -66,14 +66,14 @@
 </script>
 
 <Page {title}>
-  <div class="access-error card">
+  <div class="card v-stack gap-4">
     <h1><Sentence text={title} /></h1>
-    <p>{text}</p>
-    {#if resumeError !== null}<p>
+    <p class="break-anywhere">{text}</p>
+    {#if resumeError !== null}<p class="break-anywhere">
         {t('accessError.comesBack')}
       </p>{:else if why === 'ended' && replay !== null}<ClassSummary id={classroomOf(replay)} isOver />{/if}
     {#if asksKey && onkey !== undefined}
-      <form onsubmit={enter}>
+      <form class="v-stack gap-4" onsubmit={enter}>
         <Field
           label={t('accessError.paste')}
           type="password"
@@ -100,15 +100,7 @@
 </Page>
 
 <style>
-  .access-error,
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
   h1 {
     font-size: var(--text-xl);
-  }
-  p {
-    overflow-wrap: anywhere;
   }
 </style>

@@ -64,7 +64,7 @@
   title={presenterText('menu.open')}
   bind:open={() => classroom.overlay === 'menu', (open: boolean) => classroom.setOverlay('menu', open)}
 >
-  <div data-clicker-closes>
+  <div class="v-stack" data-clicker-closes>
     {#if lesson === null}
       {@render opens('lessons', presenterText('menu.give'))}
       {#if !isSolo && classroom.challengePlot === null}<Button onclick={startChallenge}
@@ -83,7 +83,7 @@
     {/if}
     {@render opens('ask', presenterText('menu.ask'))}
   </div>
-  <div>
+  <div class="v-stack">
     <Button href={pathOf({ name: 'screen', code })} target="_blank">{presenterText('openWall')}</Button>
     {#if isPresenting}
       <Button onclick={() => show('presenter')}>{presenterText('presenter')}</Button>
@@ -119,9 +119,7 @@
 
 <style>
   div {
-    display: grid;
     grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr));
-    gap: var(--space-2);
   }
   div + div {
     padding-top: var(--space-4);

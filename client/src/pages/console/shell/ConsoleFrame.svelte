@@ -17,9 +17,9 @@
 </script>
 
 <div class="frame">
-  <header>
+  <header class="h-stack">
     <div class="title">
-      <h1 dir="auto">{title}</h1>
+      <h1 class="truncate" dir="auto">{title}</h1>
       <p><span lang="en">{setupNames.map((name) => `${name} · `).join('')}</span><Sentence text={facts} /></p>
     </div>
     <nav aria-label={t('views')}>{@render links?.()}</nav>
@@ -39,10 +39,7 @@
     background: var(--surface);
   }
   header {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-2);
     padding: var(--space-2) var(--gutter);
     border-bottom: 1px solid var(--line);
   }
@@ -55,11 +52,8 @@
   }
   h1 {
     max-width: 100%;
-    overflow: hidden;
     font-size: var(--text-m);
     line-height: 1.3;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   p {
     color: var(--ink-faint);

@@ -4,15 +4,13 @@
 </script>
 
 <SideSection title={t('title')}>
-  <ul>
+  <ul class="v-stack gap-1">
     {#each ['cut', 'heal', 'move', 'node'] as const as hint (hint)}<li>{t(`hint.${hint}`)}</li>{/each}
   </ul>
 </SideSection>
 
 <style>
   ul {
-    display: grid;
-    gap: var(--space-1);
     font-size: var(--text-s);
   }
 </style>

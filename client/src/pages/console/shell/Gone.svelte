@@ -17,7 +17,7 @@
   const text = $derived(reason === 'removed' || reason === 'blocked' ? t('gone.other') : t(`gone.${reason}`));
 </script>
 
-<div class="gone" role="alert">
+<div class="gone h-stack h-wrap gap-3 text-strong" role="alert">
   <Plug size={22} aria-hidden="true" />
   <p>{text}</p>
   {#if reason === 'ended' && recording !== null}
@@ -32,13 +32,8 @@
     position: sticky;
     z-index: 30;
     top: 0;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-4);
     background: repeating-linear-gradient(-45deg, var(--system) 0 14px, var(--system-stripe) 14px 28px);
     color: var(--on-system);
-    font-weight: 650;
   }
 </style>

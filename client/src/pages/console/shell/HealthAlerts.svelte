@@ -6,10 +6,10 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 </script>
 
-{#if clusterConsole.live.problem !== null}<p role="alert">
+{#if clusterConsole.live.problem !== null}<p class="text-fail text-strong" role="alert">
     {t('problem', { why: clusterConsole.live.problem })}
   </p>{/if}
-{#if clusterConsole.live.failure !== null}<p role="alert">
+{#if clusterConsole.live.failure !== null}<p class="text-fail text-strong" role="alert">
     {t('stopped', { why: clusterConsole.live.failure })}
   </p>{/if}
 
@@ -19,7 +19,5 @@
     border: 2px solid var(--fail);
     border-radius: var(--radius-m);
     background: var(--fail-tint);
-    color: var(--fail);
-    font-weight: 650;
   }
 </style>

@@ -33,11 +33,11 @@
     <p>{t('joinCard.noAddress')}</p>
   {:else}
     <div class="qr" data-clicker-closes><QrCode text={url} label={t('joinCard.qr', { url })} /></div>
-    <p translate="no" class="address">{address}</p>
+    <p translate="no" class="address text-strong break-anywhere">{address}</p>
     <p translate="no" class="code mono">{formatRoomCode(clusterConsole.classroom.code)}</p>
     {#if isOnlyHere}<p class="only">{t('joinCard.onlyHere')}</p>{/if}
     {#if clusterConsole.live.joinUrls.length > 1}
-      <label>
+      <label class="v-stack gap-1 text-strong">
         {t('joinCard.address')}
         <select translate="no" value={url} onchange={(event) => void choose(event.currentTarget)}>
           {#each clusterConsole.live.joinUrls as each (each)}<option value={each}>{each}</option>{/each}
@@ -66,9 +66,7 @@
   }
   .address {
     font-size: var(--text-l);
-    font-weight: 650;
     text-align: center;
-    overflow-wrap: anywhere;
   }
   .code {
     font-size: var(--text-3xl);
@@ -81,10 +79,7 @@
     font-size: var(--text-s);
   }
   label {
-    display: grid;
-    gap: var(--space-1);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   select {
     width: 100%;

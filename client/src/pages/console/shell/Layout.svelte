@@ -31,13 +31,13 @@
 </script>
 
 <ConsoleFrame {title} {setupNames} {facts} {links} {alerts}>
-  <main class={sideWidth}>
+  <main class={['v-stack gap-4', sideWidth]}>
     {#if sideWidth !== 'full'}<div class="picture">{@render children()}</div>{/if}
     <div class="side">{@render side()}</div>
   </main>
   {#snippet footer()}
-    <div class="bar">
-      <div class="buttons">{@render buttons()}</div>
+    <div class="bar h-stack">
+      <div class="buttons h-wrap">{@render buttons()}</div>
       {#if mainButton}<div class="main-button">{@render mainButton()}</div>{/if}
     </div>
   {/snippet}
@@ -49,9 +49,7 @@
     --side: 21rem;
   }
   main {
-    display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr) var(--side);
-    gap: var(--space-4);
     padding: var(--space-3) var(--gutter);
   }
   .wide {
@@ -68,15 +66,7 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .bar {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-2);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .main-button {
     display: grid;

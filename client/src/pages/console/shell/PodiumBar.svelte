@@ -15,7 +15,7 @@
   const { cues, isShown, code, secret }: Props = $props();
 </script>
 
-<section aria-label={t('podium.title')}>
+<section class="h-stack h-wrap gap-3" aria-label={t('podium.title')}>
   <p role="status">{isShown ? t('podium.shown') : t('podium.hidden')}</p>
   <Button size="s" onclick={() => cues.podium(!isShown)}
     >{isShown ? t('podium.hide') : t('podium.show')}</Button
@@ -26,10 +26,6 @@
 
 <style>
   section {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-2) var(--space-4);
     background: var(--accent-tint);
   }

@@ -7,7 +7,7 @@
   const text = $derived(commands.refusal(control));
 </script>
 
-{#if text !== null}<p role="alert">{text}</p>{/if}
+{#if text !== null}<p class="text-fail text-strong" role="alert">{text}</p>{/if}
 
 <style>
   p {
@@ -15,8 +15,6 @@
     border-left: 4px solid var(--fail);
     border-radius: var(--radius-s);
     background: var(--fail-tint);
-    color: var(--fail);
     font-size: var(--text-xs);
-    font-weight: 600;
   }
 </style>

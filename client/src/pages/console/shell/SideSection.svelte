@@ -5,16 +5,13 @@
   const { title, children }: { readonly title: string; readonly children: Snippet } = $props();
 </script>
 
-<section aria-label={title}>
+<section class="v-stack contained gap-1" aria-label={title}>
   <h2>{title}</h2>
   {@render children()}
 </section>
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
     line-height: 1.3;
   }
   section > :global(.button) {

@@ -13,6 +13,7 @@
 <svelte:window {onkeydown} />
 
 <button
+  class="centered text-faint"
   type="button"
   aria-label={t('sound')}
   aria-pressed={sounds.isOn}
@@ -28,16 +29,13 @@
   button {
     /* Above the button that covers an enlarged cluster. */
     z-index: 2;
-    display: grid;
     gap: 0.15em;
     place-content: center;
-    place-items: center;
     width: 1.5em;
     padding: 0;
     border: 0;
     border-radius: 0.3em;
     background: none;
-    color: var(--ink-faint);
   }
   [aria-pressed='true'] {
     background: var(--accent-tint);

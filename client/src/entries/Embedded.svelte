@@ -17,7 +17,7 @@
   provideReader(() => ({ painter: null, node: null, hiddenPictures }));
 </script>
 
-<div class="page">
+<div class="page v-stack">
   <header><a href="#report">{words.backToReport}</a></header>
   {#if errorMessage !== null}<p role="alert">{errorMessage}</p>{/if}
   {#if run !== null}<main><Player {run} {lesson} /></main>{/if}
@@ -25,9 +25,7 @@
 
 <style>
   .page {
-    display: grid;
     grid-template-rows: auto minmax(0, 1fr);
-    gap: var(--space-2);
     height: 100vh;
     height: 100dvh;
     padding: var(--space-2) var(--space-4) var(--space-3);

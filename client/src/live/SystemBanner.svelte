@@ -12,7 +12,7 @@
 </script>
 
 {#if connection.banner === 'lost'}
-  <div class="banner lost">
+  <div class="banner lost h-stack gap-3 text-strong">
     <Icon path={plug} size={22} />
     <p>
       {connection.status.kind === 'lost' && connection.status.because === 'draining'
@@ -21,7 +21,7 @@
     </p>
   </div>
 {:else if connection.banner === 'back'}
-  <div class="banner back">
+  <div class="banner back h-stack gap-3 text-strong">
     <Icon path={plugZap} size={22} />
     <p>{common('connection.back')}</p>
   </div>
@@ -32,12 +32,8 @@
     position: sticky;
     top: 0;
     z-index: 30;
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-4);
     font-size: var(--text-s);
-    font-weight: 650;
   }
   .lost {
     background: repeating-linear-gradient(-45deg, var(--system) 0 14px, var(--system-stripe) 14px 28px);

@@ -33,21 +33,15 @@
 
 <Button {size} tone="danger" aria-haspopup="dialog" onclick={() => (isOpen = true)}>{words.open}</Button>
 <Dialog title={words.title} bind:open={isOpen}>
-  <p><Sentence text={words.text} name={words.name} /></p>
-  <div>
+  <p class="break-anywhere"><Sentence text={words.text} name={words.name} /></p>
+  <div class="h-wrap">
     <Button onclick={() => (isOpen = false)}>{words.cancel}</Button>
     <Button tone="danger" disabled={!canConfirm} onclick={confirm}>{words.confirm}</Button>
   </div>
 </Dialog>
 
 <style>
-  p {
-    overflow-wrap: anywhere;
-  }
   div {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: flex-end;
-    gap: var(--space-2);
   }
 </style>

@@ -37,10 +37,10 @@
   onclose={closed}
   onclick={(event) => event.target === dialog && dialog.close()}
 >
-  <div class="sheet">
-    <header>
+  <div class="sheet v-stack gap-4">
+    <header class="h-stack gap-3">
       <h2 id="{id}-title">{title}</h2>
-      <button type="button" aria-label={t('close')} onclick={() => dialog?.close()}
+      <button class="centered" type="button" aria-label={t('close')} onclick={() => dialog?.close()}
         ><Icon path={x} size={22} /></button
       >
     </header>
@@ -66,29 +66,21 @@
     background: rgb(8 12 22 / 55%);
   }
   .sheet {
-    display: grid;
-    gap: var(--space-4);
     padding: var(--space-4) var(--space-5) var(--space-5);
   }
   header {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-3);
   }
   h2 {
     font-size: var(--text-l);
   }
   header button {
-    display: grid;
-    place-items: center;
     width: var(--target);
     height: var(--target);
     margin-right: calc(-1 * var(--space-3));
     border: 0;
     border-radius: var(--radius-pill);
     background: transparent;
-    cursor: pointer;
   }
   header button:hover {
     background: var(--sunken);

@@ -32,7 +32,7 @@
   );
 </script>
 
-<div class="field">
+<div class="v-stack contained gap-1">
   <label for={id}>{label}</label>
   <div class="row">
     <input
@@ -46,16 +46,11 @@
     />
     {@render aside?.()}
   </div>
-  {#if error !== null}<p class="error" id="{id}-error" role="alert">{error}</p>{/if}
+  {#if error !== null}<p class="error text-fail text-strong" id="{id}-error" role="alert">{error}</p>{/if}
   {#if hint !== undefined}<p class="hint" id="{id}-hint">{hint}</p>{/if}
 </div>
 
 <style>
-  .field {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-  }
   label {
     font-size: var(--text-s);
     font-weight: 600;
@@ -81,9 +76,7 @@
     background: var(--fail-tint);
   }
   .error {
-    color: var(--fail);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   .hint {
     color: var(--ink-faint);

@@ -18,7 +18,7 @@
 </script>
 
 <section>
-  <label for={id}>{label ?? common('language')}</label>
+  <label class="text-strong" for={id}>{label ?? common('language')}</label>
   <select {id} aria-describedby="{id}-note" bind:value onchange={() => void choose(value)}>
     {#each OFFERED_LANGUAGES as { tag, name } (tag)}
       <option value={tag} lang={tag} translate="no">{name}</option>
@@ -35,9 +35,6 @@
     align-items: center;
     gap: var(--space-1) var(--space-3);
     font-size: var(--text-s);
-  }
-  label {
-    font-weight: 600;
   }
   select {
     width: auto;

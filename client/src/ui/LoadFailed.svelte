@@ -4,16 +4,14 @@
 </script>
 
 <!-- In place of a screen whose script did not arrive. -->
-<main>
+<main class="v-stack gap-4">
   <p role="alert">{common('loadFailed')}</p>
   <Button tone="primary" onclick={() => location.reload()}>{common('tryAgain')}</Button>
 </main>
 
 <style>
   main {
-    display: grid;
     place-content: center;
-    gap: var(--space-4);
     padding: var(--space-6);
   }
 </style>

@@ -33,7 +33,7 @@
           bind:group={value}
           onchange={() => onchange?.(option.value)}
         />
-        <span>{option.label}</span>
+        <span class="centered text-soft text-strong">{option.label}</span>
       </label>
     {/each}
   </div>
@@ -69,15 +69,11 @@
     cursor: pointer;
   }
   span {
-    display: grid;
-    place-items: center;
     min-height: calc(var(--target) - 6px);
     padding: 0 var(--space-3);
     border: 1.5px solid transparent;
     border-radius: calc(var(--radius-m) - 3px);
     font-size: var(--text-s);
-    font-weight: 600;
-    color: var(--ink-soft);
     transition: background-color var(--quick);
   }
   .compact span {

@@ -9,7 +9,7 @@
   /** Shows toasts for sighted users. The live region has already announced them. */
 </script>
 
-<section class="toasts" aria-label={common('notifications')}>
+<section class="toasts v-stack" aria-label={common('notifications')}>
   {#each toasts.list as toast (toast.number)}
     <div class="toast {toast.tone}">
       <p><Sentence text={toast.text} name={toast.name} /></p>
@@ -35,9 +35,7 @@
     position: fixed;
     z-index: 40;
     inset: auto 0 0;
-    display: grid;
     justify-items: center;
-    gap: var(--space-2);
     padding: var(--space-3) var(--space-3) calc(var(--space-3) + env(safe-area-inset-bottom));
     pointer-events: none;
   }

@@ -57,9 +57,9 @@
     {@const isRight = right.includes(index)}
     <li class={{ right: isRight, mine: index === own, highlighted: highlighted.includes(index) }}>
       {#if isRight}
-        <b class="number" aria-hidden="true">✓</b> <span class="unseen">{t('rightAnswer')}</span>
+        <b class="number centered" aria-hidden="true">✓</b> <span class="unseen">{t('rightAnswer')}</span>
       {:else if isNumbered}
-        <b class="number">{index + 1}</b>
+        <b class="number centered">{index + 1}</b>
       {/if}
       <span class="choice">
         <bdi {lang}>{choice}</bdi>
@@ -119,9 +119,7 @@
     fill-opacity: 0.8;
   }
   .number {
-    display: grid;
     flex: none;
-    place-items: center;
     width: 1.4em;
     height: 1.4em;
     border-radius: 50%;

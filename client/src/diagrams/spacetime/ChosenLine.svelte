@@ -38,10 +38,10 @@
     {#if item === null && diagram.bin !== null}
       {@const { bin } = diagram}
       <strong>{words.bin(scene.rows.list[bin.row]?.name ?? '', bin)}</strong>
-    {:else if item === null}<span class="none">{words.nothingChosen}</span>{:else}
+    {:else if item === null}<span class="none text-soft">{words.nothingChosen}</span>{:else}
       <strong>{diagram.teller.item(item)}</strong>
       {#if operation !== null && item.kind === 'message'}
-        <span>{words.ofOperation(`${operation.node}: ${operationText(operation)}`)}</span>
+        <span class="text-soft">{words.ofOperation(`${operation.node}: ${operationText(operation)}`)}</span>
       {/if}
     {/if}
   </p>
@@ -82,10 +82,6 @@
     max-height: 2.7em;
     overflow: hidden auto;
     overflow-wrap: anywhere;
-  }
-  .what span,
-  .none {
-    color: var(--ink-soft);
   }
   .state {
     flex: 0 1 auto;

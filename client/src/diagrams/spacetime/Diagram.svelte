@@ -67,7 +67,7 @@
   }
 </script>
 
-<section class="diagram" aria-label={words.title}>
+<section class="diagram v-stack gap-1" aria-label={words.title}>
   <Toolbar {diagram} bind:asTable bind:withLegend {at} />
   <div class="field">
     {#if asTable}
@@ -102,9 +102,7 @@
 
 <style>
   .diagram {
-    display: grid;
     grid-template-rows: auto minmax(0, 1fr) auto auto;
-    gap: var(--space-1);
     height: 100%;
     min-height: 0;
   }

@@ -23,16 +23,16 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section tabindex="0" aria-label={words.tableCaption(from, until)}>
   {#if all.length === 0}<p>{words.noEvents}</p>{:else}
-    <table>
+    <table class="data-table">
       <caption>
         {words.tableCaption(from, until)}
         {all.length > SHOWN ? words.tableCut(SHOWN, all.length) : ''}
       </caption>
       <thead>
         <tr>
-          <th scope="col">{words.columns.at}</th>
-          <th scope="col">{words.columns.node}</th>
-          <th scope="col">{words.columns.what}</th>
+          <th class="text-soft text-strong" scope="col">{words.columns.at}</th>
+          <th class="text-soft text-strong" scope="col">{words.columns.node}</th>
+          <th class="text-soft text-strong" scope="col">{words.columns.what}</th>
         </tr>
       </thead>
       <tbody>
@@ -57,10 +57,6 @@
     padding: 0 var(--space-3);
     font-size: var(--text-s);
   }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-  }
   caption {
     padding: var(--space-2) 0;
     font-weight: 600;
@@ -68,15 +64,7 @@
   }
   th,
   td {
-    padding: 0.2rem 0.6rem 0.2rem 0;
-    border-bottom: 1px solid var(--line);
-    text-align: left;
-    vertical-align: top;
     overflow-wrap: anywhere;
-  }
-  th {
-    color: var(--ink-soft);
-    font-weight: 600;
   }
   td:first-child,
   td:nth-child(2) {

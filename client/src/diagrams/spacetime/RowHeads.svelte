@@ -18,6 +18,7 @@
     <li style:top={`${row.y}px`}>
       {#if isFirst}
         <button
+          class="centered text-faint"
           aria-label={row.kind === 'group' ? words.expand(group) : words.collapse(group)}
           title={row.kind === 'group' ? words.expand(group) : words.collapse(group)}
           aria-expanded={row.kind === 'node'}
@@ -27,10 +28,12 @@
         </button>
       {:else}<span class="room"></span>{/if}
       <GroupShape group={row.group === '' ? null : row.group} size={20} />
-      <strong title={group}>{row.kind === 'group' ? `${group} · ${row.nodes.length}` : row.name}</strong>
+      <strong class="truncate" title={group}
+        >{row.kind === 'group' ? `${group} · ${row.nodes.length}` : row.name}</strong
+      >
       {#if row.kind === 'node'}
         <button
-          class="hide"
+          class="hide centered text-faint"
           aria-label={words.hide(row.name)}
           title={words.hide(row.name)}
           onclick={() => diagram.toggleHidden(row.name)}
@@ -60,9 +63,6 @@
   strong {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   button,
   .room {
@@ -71,13 +71,10 @@
     height: 1.5rem;
   }
   button {
-    display: grid;
-    place-items: center;
     padding: 0;
     border: 1px solid transparent;
     border-radius: var(--radius-s);
     background: none;
-    color: var(--ink-faint);
   }
   button:hover {
     border-color: var(--line-strong);

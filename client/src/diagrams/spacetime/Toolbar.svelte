@@ -46,7 +46,9 @@
     {#if finds !== null}
       {@render button(LEFT, words.previous, () => diagram.goToFind(-1))}
       {@render button(RIGHT, words.next, () => diagram.goToFind(1))}
-      <output>{finds.isCut ? words.foundMany(finds.items.length) : words.found(finds.items.length)}</output>
+      <output class="text-soft"
+        >{finds.isCut ? words.foundMany(finds.items.length) : words.found(finds.items.length)}</output
+      >
     {/if}
   </span>
   {#if diagram.hidden.size > 0}
@@ -117,8 +119,5 @@
     min-width: 5rem;
     max-width: 15rem;
     font-size: var(--text-s);
-  }
-  output {
-    color: var(--ink-soft);
   }
 </style>

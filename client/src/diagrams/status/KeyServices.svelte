@@ -31,7 +31,7 @@
 {#if served.length > 0}
   <ul aria-label={t('keys')}>
     {#each served as { service, keys: all } (service)}
-      <li data-service={service}>
+      <li class="break-anywhere" data-service={service}>
         <svg viewBox="-11 -11 22 22" aria-hidden="true">
           <circle r="8" /><path d={SIGNS[service]} />
         </svg>
@@ -47,9 +47,6 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0 0.8em;
-  }
-  li {
-    overflow-wrap: anywhere;
   }
   svg {
     width: 0.85em;

@@ -62,7 +62,7 @@
       ? situationText(situation)
       : t('namedSide', { side: sideName(minority), state: sideStateText(minority) })}
   </p>
-  <ul>
+  <ul class="h-wrap">
     {#each shown as side (side.nodes.join(' '))}
       {@const SideMark = markOf(side)}
       <!-- The engine's own account has more detail, but only in English. -->
@@ -70,10 +70,10 @@
         <div lang={currentLanguage()}>
           {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
           <span class="name" translate="no">{sideName(side)}</span>
-          <span class="count tabular">{t('status.nodes', { count: side.nodes.length })}</span>
+          <span class="count tabular text-soft">{t('status.nodes', { count: side.nodes.length })}</span>
           <span class="state"><SideMark size={15} aria-hidden="true" />{t(`headline.${side.state}`)}</span>
           {#if side.leader !== null}
-            <span class="leader"
+            <span class="leader text-soft"
               ><Crown size={14} aria-hidden="true" />{t('status.leads', { node: side.leader })}</span
             >
           {/if}
@@ -115,11 +115,6 @@
     font-size: 1em;
     line-height: 1.3;
   }
-  .situation > ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   .situation > ul > li {
     display: inline-flex;
     flex-wrap: wrap;
@@ -136,10 +131,6 @@
   }
   .name {
     font-weight: 700;
-  }
-  .count,
-  .leader {
-    color: var(--ink-soft);
   }
   .state,
   .leader {

@@ -58,7 +58,7 @@
       textKey('core', bar.id),
       textKey('details', bar.id),
     ]}
-    <div style={place(label)}><div class="label" data-text={label}>{bar.label}</div></div>
+    <div style={place(label)}><div class="label text-strong" data-text={label}>{bar.label}</div></div>
     <div class={['bar', bar.mark]} style={place(core)}>
       <div class="inside" data-text={core}><Outcome {bar} part="core" /></div>
     </div>
@@ -75,11 +75,11 @@
       {/if}
     {/each}
   {/if}
-  <div class="time" style={place('axis')}>
+  <div class="time text-faint" style={place('axis')}>
     <div data-text="axis">{timeline.hasTimestamps ? words.trueTime : words.time}</div>
   </div>
   {#each layout?.axis ?? [] as { x, y, text } (text)}
-    <div class="time moment" style="left:{x}em;top:{y}em">{text}</div>
+    <div class="time moment text-faint" style="left:{x}em;top:{y}em">{text}</div>
   {/each}
   <div style={place('summary')}>
     <div class="summary" data-text="summary">
@@ -108,9 +108,6 @@
   .name {
     display: block;
     font-weight: 700;
-  }
-  .label {
-    font-weight: 650;
   }
   .summary {
     gap: 1em;
@@ -192,9 +189,6 @@
     justify-content: center;
     border-left: 0.1em solid var(--ink);
     background: var(--line);
-  }
-  .time {
-    color: var(--ink-faint);
   }
   .moment {
     padding-left: 0.2em;

@@ -214,7 +214,6 @@
   }
   button.line {
     min-height: 2rem;
-    cursor: pointer;
   }
   button.line:hover {
     background: var(--accent-tint);

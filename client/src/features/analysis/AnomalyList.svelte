@@ -25,7 +25,7 @@
     {#each anomalies as anomaly, index (index)}
       <li>
         <details>
-          <summary>
+          <summary class="break-anywhere">
             <span class="tabular">{clockTime(anomaly.at)}</span>
             <strong>{words.anomaly[anomaly.kind]}</strong>
             <span>{name(anomaly.story)}</span>
@@ -44,7 +44,6 @@
 <style>
   p,
   ul {
-    margin: 0;
     padding: 0;
     font-size: var(--text-s);
     list-style: none;
@@ -52,10 +51,6 @@
   li {
     padding: var(--space-1) 0;
     border-bottom: 1px solid var(--line);
-  }
-  summary {
-    cursor: pointer;
-    overflow-wrap: anywhere;
   }
   strong {
     margin: 0 var(--space-1);

@@ -18,7 +18,7 @@
   const turns = $derived(moments.filter(({ sign }) => sign !== null).slice(0, OFFERED));
 </script>
 
-<fieldset>
+<fieldset class="h-stack h-wrap">
   <legend>{words.differentFrom}</legend>
   <output class="tabular">{from === 0 ? words.theBeginning : clockTime(from)}</output>
   <Button size="s" disabled={Math.floor(at) === from} onclick={() => onchange(Math.floor(at))}>
@@ -44,12 +44,7 @@
 
 <style>
   fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     min-width: 0;
-    margin: 0;
     padding: 0;
     border: 0;
     font-size: var(--text-s);

@@ -10,9 +10,9 @@
   let { analysis, script }: Props = $props();
 </script>
 
-<div class="form">
+<div class="form v-stack contained gap-3">
   <p>{words.compareText}</p>
-  <div class="buttons">
+  <div class="h-wrap">
     <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.compare(script)}>
       {words.compare}
     </Button>
@@ -21,30 +21,19 @@
     {/if}
   </div>
   {#if analysis.work !== null && analysis.work.kind !== 'live'}
-    <p class="note">{words.working(Math.floor(analysis.work.share * 100))}</p>
+    <p class="text-soft">{words.working(Math.floor(analysis.work.share * 100))}</p>
   {/if}
   {#if analysis.rows.length > 0}
     {#if analysis.rows.some((row) => row.error === null && row.bots !== null)}
-      <p class="note">{words.compareBots}</p>
+      <p class="text-soft">{words.compareBots}</p>
     {/if}
     <SystemTable rows={analysis.rows} />
-    <p class="note">{words.available}</p>
+    <p class="text-soft">{words.available}</p>
   {/if}
 </div>
 
 <style>
   .form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     font-size: var(--text-s);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  .note {
-    color: var(--ink-soft);
   }
 </style>

@@ -8,7 +8,7 @@
   let { comparison }: { readonly comparison: Comparison } = $props();
 </script>
 
-<div class="both">
+<div class="both v-stack gap-3">
   {#each comparison.pictures as { title, scene }, i (i)}
     <figure>
       <figcaption>
@@ -22,16 +22,13 @@
 
 <style>
   .both {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
-    gap: var(--space-3);
     min-height: 0;
   }
   figure {
     display: grid;
     grid-template-rows: auto minmax(0, 1fr);
     min-height: 0;
-    margin: 0;
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
     background: var(--surface);

@@ -13,33 +13,25 @@
 <ul>
   {#each findings as finding (finding.id)}
     {@const { moment } = finding}
-    <li>
-      <p><strong>{describeDamage(finding)}</strong> {words.cause(finding)}</p>
+    <li class="v-stack gap-1 break-anywhere">
+      <p><strong class="text-fail">{describeDamage(finding)}</strong> {words.cause(finding)}</p>
       {#if moment !== null}
         <Button onclick={() => onreplay(moment)}>{words.replayMove(moment)}</Button>
       {/if}
     </li>
   {:else}
-    <li>{words.noDamage}</li>
+    <li class="v-stack gap-1 break-anywhere">{words.noDamage}</li>
   {/each}
 </ul>
 
 <style>
   ul {
-    margin: 0;
     padding: 0;
     font-size: var(--text-s);
-    list-style: none;
   }
   li {
-    display: grid;
     justify-items: start;
-    gap: var(--space-1);
     padding: var(--space-2) 0;
     border-bottom: 1px solid var(--line);
-    overflow-wrap: anywhere;
-  }
-  strong {
-    color: var(--fail);
   }
 </style>

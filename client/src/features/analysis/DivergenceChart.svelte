@@ -30,7 +30,7 @@
 {/snippet}
 
 <figure>
-  <figcaption>{words.timeChart}</figcaption>
+  <figcaption class="text-strong">{words.timeChart}</figcaption>
   <svg viewBox="0 0 {WIDTH} {HEIGHT + 14}" role="img" aria-label={words.timeChart}>
     {@render bands(scorecard.withoutQuorum, 'without', words.withoutQuorum)}
     {@render bands(scorecard.splitBrain, 'split', words.splitBrain)}
@@ -41,19 +41,19 @@
   </svg>
   <dl>
     <div class="split">
-      <dt>{words.splitBrain}</dt>
+      <dt class="text-soft">{words.splitBrain}</dt>
       <dd>{words.times(timeOf(scorecard.splitBrain), scorecard.splitBrain.length)}</dd>
     </div>
     <div class="without">
-      <dt>{words.withoutQuorum}</dt>
+      <dt class="text-soft">{words.withoutQuorum}</dt>
       <dd>{words.times(timeOf(scorecard.withoutQuorum), scorecard.withoutQuorum.length)}</dd>
     </div>
     <div>
-      <dt>{words.longestDivergence}</dt>
+      <dt class="text-soft">{words.longestDivergence}</dt>
       <dd>{words.latency(scorecard.longestDivergence)}</dd>
     </div>
     <div>
-      <dt>{words.conflicts}</dt>
+      <dt class="text-soft">{words.conflicts}</dt>
       <dd>{words.conflictsText(scorecard.conflicts.opened, scorecard.conflicts.merged)}</dd>
     </div>
   </dl>
@@ -72,11 +72,7 @@
 
 <style>
   figure {
-    margin: 0;
     font-size: var(--text-xs);
-  }
-  figcaption {
-    font-weight: 650;
   }
   svg {
     width: 100%;
@@ -121,11 +117,7 @@
     border-left-style: dashed;
     border-color: var(--info);
   }
-  dt {
-    color: var(--ink-soft);
-  }
   dd {
-    margin: 0;
     font-weight: 700;
   }
   th,

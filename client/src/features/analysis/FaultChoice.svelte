@@ -37,8 +37,8 @@
     {@const move = moveOf(entry, moves)}
     {@const text = move === undefined ? describeCommand(entry.command) : words.choiceAt(move)}
     {@const isOut = change.without.includes(entry.seq)}
-    <li class={{ out: isOut }}>
-      <label>
+    <li class={['h-stack', { out: isOut }]}>
+      <label class="h-stack">
         <input
           type="checkbox"
           checked={isOut}
@@ -65,16 +65,11 @@
   ul {
     display: grid;
     max-height: 14rem;
-    margin: 0;
     padding: 0;
     overflow: auto;
-    list-style: none;
   }
   li,
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 2.25rem;
   }
   label {

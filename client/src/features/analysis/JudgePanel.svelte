@@ -48,7 +48,7 @@
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="judge" aria-label={words.title} tabindex="0">
-  <div class="content">
+  <div class="v-stack contained gap-3">
     {#if analysis.failure !== null}
       <p class="failure" role="alert">{words.failed(analysis.failure)}</p>
     {/if}
@@ -83,11 +83,6 @@
     min-height: 0;
     overflow: auto;
     overscroll-behavior: contain;
-  }
-  .content {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
   }
   .judge :global(h3) {
     margin-top: var(--space-2);

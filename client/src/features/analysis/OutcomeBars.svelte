@@ -47,15 +47,12 @@
       {/each}
     {/each}
   </svg>
-  <p aria-hidden="true">
+  <p class="h-wrap gap-3 text-strong" aria-hidden="true">
     {#each KINDS as kind (kind)}<span class={kind}>{words.legend[kind]}</span>{/each}
   </p>
 </figure>
 
 <style>
-  figure {
-    margin: 0;
-  }
   figcaption {
     font-size: var(--text-xs);
     font-weight: 650;
@@ -92,11 +89,7 @@
     fill: var(--line-strong);
   }
   p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-3);
     font-size: var(--text-xs);
-    font-weight: 650;
   }
   span.ok {
     color: var(--ok);

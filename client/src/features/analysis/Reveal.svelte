@@ -28,7 +28,7 @@
 {#if revealed.length === 0}
   <p>{words.revealNone(node)}</p>
 {:else}
-  <ol>
+  <ol class="v-stack">
     {#each revealed as { operation, truth, why } (operation.id)}
       {@const { mark, word } = styleOf(truth)}
       <li class={mark}>
@@ -37,11 +37,11 @@
           <strong>{operationText(operation)}</strong>
         </button>
         <p>
-          <span class="label">{words.believed}</span>
+          <span class="label text-soft">{words.believed}</span>
           <span>{answerText(operation) || outcomeWords.ok.short}</span>
         </p>
         <p>
-          <span class="label">{words.truth}</span>
+          <span class="label text-soft">{words.truth}</span>
           <span><strong class="verdict">{word}</strong> {name(why ?? '')}</span>
         </p>
       </li>
@@ -51,11 +51,7 @@
 
 <style>
   ol {
-    display: grid;
-    gap: var(--space-2);
-    margin: 0;
     padding: 0;
-    list-style: none;
     font-size: var(--text-s);
   }
   li {
@@ -94,14 +90,10 @@
     background: none;
     color: var(--ink);
     text-align: left;
-    cursor: pointer;
   }
   p {
     display: grid;
     grid-template-columns: 5.5rem minmax(0, 1fr);
     overflow-wrap: anywhere;
-  }
-  .label {
-    color: var(--ink-soft);
   }
 </style>

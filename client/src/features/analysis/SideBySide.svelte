@@ -47,14 +47,16 @@
   }
 </script>
 
-<div class="both">
-  {#if other.from > 0}<p class="note">{words.oneUntil(other.from)}</p>{/if}
+<div class="both v-stack gap-3">
+  {#if other.from > 0}<p class="text-soft">{words.oneUntil(other.from)}</p>{/if}
   {#if other.handedOver !== null}
-    <p class="note">{words.handedOver(other.title, other.handedOver.carried, other.handedOver.missed)}</p>
+    <p class="text-soft">
+      {words.handedOver(other.title, other.handedOver.carried, other.handedOver.missed)}
+    </p>
   {/if}
-  {#if other.bots !== null}<p class="note">{words.askedByBots(other.bots.asked)}</p>{/if}
-  <p class="note">{other.difference === null ? words.same : words.differs(other.difference.at)}</p>
-  <table>
+  {#if other.bots !== null}<p class="text-soft">{words.askedByBots(other.bots.asked)}</p>{/if}
+  <p class="text-soft">{other.difference === null ? words.same : words.differs(other.difference.at)}</p>
+  <table class="data-table">
     <thead>
       <tr
         ><td></td><th scope="col">{words.original}</th><th scope="col">{words.changedRun(other.title)}</th
@@ -85,33 +87,20 @@
 
 <style>
   .both {
-    display: grid;
-    gap: var(--space-3);
     font-size: var(--text-s);
   }
   table {
-    width: 100%;
-    border-collapse: collapse;
     font-variant-numeric: tabular-nums;
   }
   th,
   td {
-    padding: 0.25rem 0.5rem 0.25rem 0;
-    border-bottom: 1px solid var(--line);
     font-weight: 500;
-    text-align: left;
-    vertical-align: top;
   }
   thead th,
   .changed td {
     font-weight: 750;
   }
   ul {
-    margin: 0;
     padding: 0;
-    list-style: none;
-  }
-  .note {
-    color: var(--ink-soft);
   }
 </style>

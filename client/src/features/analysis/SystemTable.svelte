@@ -12,7 +12,7 @@
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll" tabindex="0" role="group" aria-label={words.compare}>
-  <table>
+  <table class="data-table">
     <thead>
       <tr>
         <th scope="col">{words.system}</th>
@@ -35,7 +35,7 @@
         <tr>
           <th scope="row">{row.title}</th>
           {#if row.error !== null}
-            <td colspan="12" class="error">{words.cannot}: {row.error}</td>
+            <td colspan="12" class="error text-soft">{words.cannot}: {row.error}</td>
           {:else}
             {@const { everybody: tally, splitBrain, withoutQuorum } = row.scorecard}
             <td>
@@ -69,15 +69,8 @@
     overflow-x: auto;
   }
   table {
-    border-collapse: collapse;
     font-size: var(--text-xs);
     font-variant-numeric: tabular-nums;
-  }
-  th,
-  td {
-    padding: 0.3rem 0.6rem 0.3rem 0;
-    border-bottom: 1px solid var(--line);
-    text-align: left;
   }
   th:nth-last-child(-n + 3) {
     min-width: 7rem;
@@ -88,9 +81,6 @@
     gap: var(--space-1);
     font-weight: 650;
     white-space: nowrap;
-  }
-  .error {
-    color: var(--ink-soft);
   }
   .bad {
     color: var(--fail);

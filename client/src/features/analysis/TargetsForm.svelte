@@ -28,7 +28,7 @@
   {/if}
 {/snippet}
 
-<div class="form">
+<div class="form v-stack gap-1">
   <label>
     <span>{words.availabilityAim}</span>
     <input
@@ -63,8 +63,6 @@
 
 <style>
   .form {
-    display: grid;
-    gap: var(--space-1);
     font-size: var(--text-s);
   }
   label {

@@ -34,7 +34,7 @@
       <details>
         <summary>
           <VerdictMark verdict={shown} />
-          <span class="name">{words.consistencies[verdict.consistency]}</span>
+          <span class="name text-strong">{words.consistencies[verdict.consistency]}</span>
           <span class="word">
             {isComing(verdict) ? words.holdsSoFar : words.verdict[shown]}
             {#if verdict.at !== null}
@@ -44,8 +44,8 @@
             {/if}
           </span>
         </summary>
-        <div class="body">
-          <p class="meaning">{words.meanings[verdict.consistency]}</p>
+        <div class="body v-stack">
+          <p class="text-soft">{words.meanings[verdict.consistency]}</p>
           {#if verdict.story !== null}<p class="story">{name(verdict.story)}</p>{/if}
           {#if verdict.witness.length > 0}
             <h4>{words.witness}</h4>
@@ -72,9 +72,9 @@
     <details>
       <summary>
         <VerdictMark {verdict} />
-        <span class="name">{title}</span>
+        <span class="name text-strong">{title}</span>
       </summary>
-      <div class="body">
+      <div class="body v-stack">
         {#each [...new Set(models.map(({ reason }) => reason))] as reason (reason)}
           <p>{words.openFor(reason, models)}</p>
         {/each}
@@ -85,9 +85,7 @@
 
 <style>
   ul {
-    margin: 0;
     padding: 0;
-    list-style: none;
   }
   li {
     border-bottom: 1px solid var(--line);
@@ -98,11 +96,7 @@
     align-items: center;
     gap: 0 var(--space-2);
     min-height: 2.25rem;
-    cursor: pointer;
     font-size: var(--text-s);
-  }
-  .name {
-    font-weight: 650;
   }
   .word {
     margin-left: auto;
@@ -125,13 +119,8 @@
     color: var(--ink-soft);
   }
   .body {
-    display: grid;
-    gap: var(--space-2);
     padding: 0 0 var(--space-3) var(--space-5);
     font-size: var(--text-s);
-  }
-  .meaning {
-    color: var(--ink-soft);
   }
   .story {
     padding: var(--space-2) var(--space-3);
@@ -151,6 +140,5 @@
     border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
-    cursor: pointer;
   }
 </style>

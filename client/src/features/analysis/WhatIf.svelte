@@ -79,8 +79,8 @@
   const isReplaced = $derived(change.from > 0 && (change.system !== undefined || change.knobs !== undefined));
 </script>
 
-<div class="form">
-  <label class="system">
+<div class="form v-stack contained gap-3">
+  <label class="system h-stack text-strong">
     <span>{words.system}</span>
     <select value={system} onchange={({ currentTarget }) => choose(currentTarget.value)}>
       {#each systems as { id, title } (id)}
@@ -127,8 +127,8 @@
       onchange={(from) => (change = { ...change, from, without: [], moved: [] })}
     />
   </details>
-  {#if isReplaced}<p class="note">{words.replaces}</p>{/if}
-  <div class="buttons">
+  {#if isReplaced}<p class="text-soft">{words.replaces}</p>{/if}
+  <div class="h-wrap">
     <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.whatIf(script, change)}>
       {words.run}
     </Button>
@@ -137,7 +137,7 @@
     {/if}
   </div>
   {#if analysis.work !== null && analysis.work.kind !== 'live'}
-    <p class="note">{words.working(Math.floor(analysis.work.share * 100))}</p>
+    <p class="text-soft">{words.working(Math.floor(analysis.work.share * 100))}</p>
   {/if}
   {#if analysis.other !== null && analysis.analysed !== null}
     <details>
@@ -149,16 +149,7 @@
 
 <style>
   .form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     font-size: var(--text-s);
-  }
-  .system {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-weight: 650;
   }
   select {
     flex: 1;
@@ -172,16 +163,7 @@
     cursor: pointer;
   }
   fieldset {
-    margin: 0;
     padding: 0;
     border: 0;
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  .note {
-    color: var(--ink-soft);
   }
 </style>

@@ -44,7 +44,7 @@
 {/if}
 <div class="runs" bind:clientWidth={width}>
   {#each runs as { example, chapters, witness, notes }, index (index)}
-    <div class="run">
+    <div class="run v-stack contained">
       {#if witness !== null}
         <h3>{isPair ? runWords.run(index + 1) : words.witness}</h3>
         {#if isPair}<p>{example.failure?.summary ?? words.rightByChance}</p>{/if}
@@ -82,11 +82,6 @@
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 20em), 1fr));
     align-items: start;
     gap: 0.75em;
-  }
-  .run {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
   }
   h3 {
     font-size: var(--text-m);

@@ -21,7 +21,7 @@
   }
 </script>
 
-<div class="program">
+<div class="program v-stack">
   <CodeEditor
     source={draft.source}
     snapshot={workspace.editor}
@@ -31,7 +31,7 @@
     onsubmit={ontest}
     onclose={(snapshot) => (workspace.editor = snapshot)}
   />
-  <div class="actions">
+  <div class="actions h-stack">
     <Button
       tone={progress === null ? 'primary' : 'plain'}
       onclick={progress === null ? ontest : () => tester.cancel()}
@@ -63,15 +63,10 @@
 
 <style>
   .program {
-    display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    gap: var(--space-2);
     height: 100%;
   }
   .actions {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     white-space: nowrap;
   }
   .actions > :global(:first-child) {

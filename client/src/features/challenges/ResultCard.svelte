@@ -23,7 +23,7 @@
   }
 </script>
 
-<section class="card" aria-label={words.result} {@attach reveal}>
+<section class="card v-stack contained gap-3" aria-label={words.result} {@attach reveal}>
   <header class={verdict}>
     <h2>{words.verdicts[verdict]}</h2>
     <p>{report.summary}</p>
@@ -36,9 +36,6 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     padding: var(--space-3);
   }
   header {

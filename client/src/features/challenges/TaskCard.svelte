@@ -13,7 +13,7 @@
       >{:else}{part}{/if}{/each}
 {/snippet}
 
-<div class="task">
+<div class="task v-stack contained">
   {#each task.text as paragraph, i (i)}<p>{@render marked(paragraph)}</p>{/each}
   <details>
     <summary>{words.api.title}</summary>
@@ -25,7 +25,7 @@
     </dl>
     <a href={serverPath('/manual/reference/challenges.html')} target="_blank">{words.api.more}</a>
   </details>
-  <ol aria-label={words.hints} aria-live="polite">
+  <ol class="v-stack contained" aria-label={words.hints} aria-live="polite">
     {#each task.hints.slice(0, hintsShown) as hint, i (i)}<li>{@render marked(hint)}</li>{/each}
   </ol>
   {#if hintsShown < task.hints.length}
@@ -38,12 +38,6 @@
 </div>
 
 <style>
-  .task,
-  ol {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
   code {
     padding: 0 0.2em;
     border-radius: var(--radius-s);

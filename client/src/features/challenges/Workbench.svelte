@@ -45,7 +45,7 @@
 
 <div class="page">
   <header>{@render children()}</header>
-  <main class={{ pair: RULES[challenge].test === 'proof' }}>
+  <main class={['v-stack contained gap-3', { pair: RULES[challenge].test === 'proof' }]}>
     <details class="card" bind:open={workspace.isTaskOpen}>
       <summary
         ><h1>{task.title}</h1>
@@ -76,10 +76,7 @@
     margin-bottom: var(--space-2);
   }
   main {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-items: start;
-    gap: var(--space-3);
   }
   details {
     padding-block: var(--space-2);

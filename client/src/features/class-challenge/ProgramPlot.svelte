@@ -38,7 +38,7 @@
   <div class="chart">
     <p class="y">{words.staleReads} →</p>
     <div class="panel">
-      <div class="area tabular" role="group" aria-label={words.plot}>
+      <div class="area tabular text-soft text-strong" role="group" aria-label={words.plot}>
         <div class="band available"><b>{words.available}</b></div>
         <div class="band fresh"><b>{words.fresh}</b></div>
         {#each ticks(staleMax) as tick (tick)}
@@ -89,8 +89,6 @@
   .area {
     position: relative;
     isolation: isolate;
-    color: var(--ink-soft);
-    font-weight: 600;
     white-space: nowrap;
   }
   .area > * {
@@ -156,7 +154,6 @@
     font-weight: 750;
     line-height: 1;
     translate: -50% 50%;
-    cursor: pointer;
   }
   button:hover,
   button:focus-visible {

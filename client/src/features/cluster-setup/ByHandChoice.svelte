@@ -11,7 +11,7 @@
 
 {#if decisions.length > 0}
   <div>
-    <label>
+    <label class="h-stack gap-3 text-strong">
       <input
         type="checkbox"
         checked={Boolean(draft.first.knobs['byHand'])}
@@ -26,11 +26,7 @@
 
 <style>
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     min-height: var(--target);
-    font-weight: 650;
   }
   input {
     width: 1.5rem;

@@ -77,7 +77,7 @@
     onchange={(system) => draft.setStore(part, system === null ? null : { system, knobs: {} })}
   />
 {/each}
-<div class="numbers">
+<div class="numbers v-stack gap-4">
   <NumberField
     label={t('nodes')}
     hint={t('nodesHint')}
@@ -126,8 +126,6 @@
     display: block;
   }
   .numbers {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(12rem, 1fr));
-    gap: var(--space-4);
   }
 </style>

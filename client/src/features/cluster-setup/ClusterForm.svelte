@@ -51,14 +51,16 @@
   {#if draft !== null && draft.system !== null}
     <ClusterFields {draft} {pairs} />
     <div class="end">
-      {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
+      {#if failure !== null}<p class="failure text-fail text-strong break-anywhere" role="alert">
+          {failure}
+        </p>{/if}
       {@render seatingPreview?.(draft)}
       <Button type="submit" tone="primary" size="l" wide disabled={isUnderWay}>
         {submit[isUnderWay ? 1 : 0]}
       </Button>
     </div>
   {:else if loadFailed}
-    <p class="failure" role="alert">{t('noSystems')}</p>
+    <p class="failure text-fail text-strong break-anywhere" role="alert">{t('noSystems')}</p>
     <Button onclick={load}>{common('tryAgain')}</Button>
   {:else}
     <p>{common('loading')}</p>
@@ -90,8 +92,5 @@
     padding: var(--space-3);
     border-radius: var(--radius-m);
     background: var(--fail-tint);
-    color: var(--fail);
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -19,9 +19,9 @@
   }
 </script>
 
-<div class="field">
-  <label for={id}>{label}</label>
-  <div class="row">
+<div class="field v-stack gap-1">
+  <label class="text-strong" for={id}>{label}</label>
+  <div class="row v-stack">
     <Button aria-label="{label} −1" tabindex={-1} onclick={() => step(-1)} disabled={value <= min}>
       {#snippet icon()}<Icon path={minus} size={20} />{/snippet}
     </Button>
@@ -45,17 +45,10 @@
 
 <style>
   .field {
-    display: grid;
     align-content: start;
-    gap: var(--space-1);
-  }
-  label {
-    font-weight: 600;
   }
   .row {
-    display: grid;
     grid-template-columns: auto minmax(3rem, 6rem) auto;
-    gap: var(--space-2);
   }
   input {
     min-width: 0;

@@ -22,10 +22,10 @@
 </script>
 
 {#if shown.length === 0}<p>{t('noSettings')}</p>{/if}
-<ul>
+<ul class="v-stack gap-4">
   {#each shown as knob (knob.name)}
     <li>
-      <label translate="no" class="mono" for="{id}-{knob.name}">{knob.name}</label>
+      <label translate="no" class="mono text-strong" for="{id}-{knob.name}">{knob.name}</label>
       {#if knob.kind === 'integer'}
         <input
           id="{id}-{knob.name}"
@@ -81,18 +81,11 @@
 </ul>
 
 <style>
-  ul {
-    display: grid;
-    gap: var(--space-4);
-  }
   li {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
     gap: var(--space-1) var(--space-3);
-  }
-  label {
-    font-weight: 650;
   }
   input[type='number'],
   select {

@@ -16,8 +16,8 @@
   const id = $props.id();
 </script>
 
-<div>
-  <label for={id}>{label}</label>
+<div class="v-stack contained gap-1">
+  <label class="text-strong" for={id}>{label}</label>
   <select
     {id}
     value={value ?? ''}
@@ -33,14 +33,6 @@
 </div>
 
 <style>
-  div {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-  }
-  label {
-    font-weight: 600;
-  }
   select {
     min-height: var(--target);
     padding: 0 var(--space-3);

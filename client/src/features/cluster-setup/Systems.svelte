@@ -25,12 +25,12 @@
     {@const chosen = family.systems.find((system) => system.id === value)}
     <details name={id} open={family.systems.some((system) => system.id === first)}>
       <summary>
-        <span class="family">{t(`families.${family.name}`)}</span>
+        <span class="text-strong">{t(`families.${family.name}`)}</span>
         <span lang="en" class={{ chosen: chosen !== undefined }}>
           {chosen?.title ?? family.systems.map(({ title }) => shortSystemTitle(title)).join(', ')}
         </span>
       </summary>
-      <div class="cards">
+      <div class="cards v-stack gap-3">
         {#each family.systems as system (system.id)}
           <label>
             <input
@@ -40,7 +40,7 @@
               checked={system.id === value}
               onchange={() => onchange(system.id)}
             />
-            <span class="body">
+            <span class="body v-stack gap-1">
               <span class="title" lang="en">{system.title}</span>
               <span class="text" lang="en">{system.summary}</span>
               <span class="note"><Sentence parts={t.parts('usually', { label: system.label })} /></span>
@@ -75,7 +75,6 @@
     min-height: var(--target);
     padding: var(--space-2) 0 var(--space-2) 1.6em;
     position: relative;
-    cursor: pointer;
   }
   summary::before {
     content: '';
@@ -92,9 +91,6 @@
   details[open] summary::before {
     transform: translateY(-60%) rotate(45deg);
   }
-  .family {
-    font-weight: 650;
-  }
   summary span + span {
     font-size: var(--text-s);
     color: var(--ink-soft);
@@ -104,9 +100,7 @@
     color: var(--ink);
   }
   .cards {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 14rem), 1fr));
-    gap: var(--space-3);
     padding-bottom: var(--space-4);
   }
   label {
@@ -123,9 +117,7 @@
     accent-color: var(--ink);
   }
   .body {
-    display: grid;
     align-content: start;
-    gap: var(--space-1);
     padding: var(--space-3) var(--space-4);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-m);

@@ -15,7 +15,7 @@
 
 <fieldset aria-describedby="{id}-text">
   <legend>{t('workload')}</legend>
-  <div class="names">
+  <div class="h-wrap">
     {#each workloads as workload (workload.id)}
       <label>
         <input
@@ -25,12 +25,12 @@
           checked={workload.id === value}
           onchange={() => onchange(workload.id)}
         />
-        <span lang="en">{workload.title}</span>
+        <span class="centered text-strong" lang="en">{workload.title}</span>
       </label>
     {/each}
   </div>
   {#if chosen !== undefined}
-    <div class="text" id="{id}-text" aria-live="polite">
+    <div class="text v-stack gap-1 text-soft" id="{id}-text" aria-live="polite">
       <p lang="en">{chosen.summary}</p>
       <p><b>{t('invariant')}</b> <span lang="en">{chosen.invariant}</span></p>
       <p><b>{t('anomaly')}</b> <span lang="en">{chosen.anomaly}</span></p>
@@ -44,11 +44,6 @@
     margin-bottom: var(--space-2);
     font-weight: 600;
   }
-  .names {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   label {
     position: relative;
   }
@@ -60,13 +55,10 @@
     cursor: pointer;
   }
   label span {
-    display: grid;
-    place-items: center;
     min-height: var(--target);
     padding: 0 var(--space-4);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-pill);
-    font-weight: 600;
   }
   input:checked + span {
     border-color: var(--ink);
@@ -78,10 +70,7 @@
     outline-offset: 2px;
   }
   .text {
-    display: grid;
-    gap: var(--space-1);
     margin-top: var(--space-3);
     font-size: var(--text-s);
-    color: var(--ink-soft);
   }
 </style>

@@ -20,10 +20,8 @@
   ul {
     display: grid;
     gap: 0.35em;
-    margin: 0;
     padding: 0;
     line-height: 1.25;
-    list-style: none;
   }
   li {
     --tone: var(--ink);

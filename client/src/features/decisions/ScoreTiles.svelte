@@ -12,13 +12,13 @@
   <dl>
     {#each COUNTS as count (count)}
       <div class={score[count] > 0 ? count : undefined}>
-        <dt dir="auto">{labels[count]}</dt>
+        <dt class="text-strong" dir="auto">{labels[count]}</dt>
         <dd class="tabular">{score[count]}</dd>
       </div>
     {/each}
     {#if score.points !== undefined}
       <div class="points">
-        <dt>{t.points}</dt>
+        <dt class="text-strong">{t.points}</dt>
         <dd class="tabular">{t.signed(score.points)}</dd>
       </div>
     {/if}
@@ -31,7 +31,6 @@
     grid-auto-columns: 1fr;
     grid-auto-flow: column;
     gap: 0.4em;
-    margin: 0;
     container-type: inline-size;
   }
   div {
@@ -45,11 +44,7 @@
     text-align: center;
     overflow-wrap: normal;
   }
-  dt {
-    font-weight: 600;
-  }
   dd {
-    margin: 0;
     font-size: 2em;
     font-weight: 800;
   }

@@ -31,7 +31,7 @@
           ]}
         >
           <b>{seat.seat}{length > 1 ? ` ×${length}` : ''}</b>
-          <bdi>{length > 1 ? t.holders(seat) : length === 1 ? t.sold : t.empty}</bdi>
+          <bdi class="text-strong">{length > 1 ? t.holders(seat) : length === 1 ? t.sold : t.empty}</bdi>
         </p>
       {/each}
     </div>
@@ -74,9 +74,6 @@
   b {
     font-size: 1.2em;
     font-weight: 780;
-  }
-  bdi {
-    font-weight: 600;
   }
   .sold,
   .twice {

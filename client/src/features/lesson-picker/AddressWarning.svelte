@@ -7,13 +7,11 @@
   const isLocal = hasLocalAddress();
 </script>
 
-{#if isLocal}<p>{lessonsWords.share.local}</p>{/if}
-{#if isTunnelUrl(location.href)}<p>{lessonsWords.share.temporary}</p>{/if}
+{#if isLocal}<p class="text-info text-strong">{lessonsWords.share.local}</p>{/if}
+{#if isTunnelUrl(location.href)}<p class="text-info text-strong">{lessonsWords.share.temporary}</p>{/if}
 
 <style>
   p {
-    color: var(--info);
     font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

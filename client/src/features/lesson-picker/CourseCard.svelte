@@ -18,20 +18,20 @@
 
 <li>
   {@render picture()}
-  <div class="text">
+  <div class="text v-stack gap-1">
     <p class="title">
-      {#if position !== null}<span>{position}</span>{/if}
+      {#if position !== null}<span class="text-faint">{position}</span>{/if}
       {title}
     </p>
     <p class="soft">{details}</p>
     {#if concepts.length > 0}
-      <p class="concepts">
+      <p class="concepts h-wrap gap-1">
         <span class="unseen">{t.concepts}:</span>
         {#each concepts as concept (concept)}<span class="concept">{concept}</span>{/each}
       </p>
     {/if}
   </div>
-  <div class="actions">{@render children()}</div>
+  <div class="actions h-wrap gap-1">{@render children()}</div>
 </li>
 
 <style>
@@ -44,18 +44,13 @@
     background: var(--surface);
   }
   .text {
-    display: grid;
     align-content: start;
-    gap: var(--space-1);
     padding: var(--space-3) var(--space-3) 0;
   }
   .title {
     font-size: var(--text-m);
     font-weight: 700;
     line-height: 1.25;
-  }
-  .title span {
-    color: var(--ink-faint);
   }
   .soft {
     color: var(--ink-soft);
@@ -64,9 +59,6 @@
   .concepts,
   .actions {
     position: relative;
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
   }
   .concept {
     padding: 1px var(--space-2);

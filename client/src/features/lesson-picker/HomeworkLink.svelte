@@ -23,7 +23,7 @@
   const ownLesson = $derived(lessonInFragment(new URL(address).hash));
 </script>
 
-<div class="homework">
+<div class="homework v-stack contained">
   <b>{label}</b>
   <CopyText {label} text={address} />
   {#if ownLesson !== null && address.length >= LINK_MAX}
@@ -36,11 +36,6 @@
 </div>
 
 <style>
-  .homework {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
   p {
     color: var(--ink-soft);
     font-size: var(--text-s);

@@ -79,7 +79,7 @@
         <p class="soft">{t.classMinutes(classMinutes(coreClass, minutesOf(section.lessons)))}</p>
       {/if}
     </header>
-    <ul>
+    <ul class="v-stack gap-4">
       {#if coreClass === 0}
         <LiveClassCard {hasLinks} onteach={onchooseLiveClass}>{@render liveClassStatus()}</LiveClassCard>
       {/if}
@@ -132,9 +132,7 @@
     font-size: var(--text-l);
   }
   ul {
-    display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 18.5rem), 1fr));
-    gap: var(--space-4);
   }
   .soft {
     color: var(--ink-soft);

@@ -77,7 +77,7 @@
 </script>
 
 <div
-  class={['picker', { over: isDraggedOver }]}
+  class={['picker v-stack contained gap-3', { over: isDraggedOver }]}
   role="group"
   aria-label={t.picker}
   ondragover={(event) => {
@@ -112,11 +112,6 @@
 </div>
 
 <style>
-  .picker {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
   .over {
     border-radius: var(--radius-s);
     outline: 3px dashed var(--accent);

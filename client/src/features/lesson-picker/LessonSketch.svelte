@@ -59,7 +59,7 @@
     {/if}
     <div class="group" data-group={groupStyle(name ?? 'A').hue}>
       {#each nodes as { id, isFaulty, request } (id)}
-        <span class={['node', { faulty: isFaulty }]}>
+        <span class={['node centered', { faulty: isFaulty }]}>
           <Subject size={18} />
           {#if request !== null}
             {@const colour = namedColour(request)}
@@ -96,8 +96,6 @@
   }
   .node {
     position: relative;
-    display: grid;
-    place-items: center;
     width: 32px;
     height: 36px;
     border: 1.5px solid;

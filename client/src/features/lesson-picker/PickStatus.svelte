@@ -9,9 +9,12 @@
 </script>
 
 {#if pick.kind === 'busy'}
-  <p role="status" {@attach reveal}><progress aria-hidden="true"></progress> {pick.text}</p>
+  <p class="text-strong break-anywhere" role="status" {@attach reveal}>
+    <progress aria-hidden="true"></progress>
+    {pick.text}
+  </p>
 {:else}
-  <p class="refused" role="alert" {@attach reveal}>{pick.text}</p>
+  <p class="refused text-strong break-anywhere" role="alert" {@attach reveal}>{pick.text}</p>
 {/if}
 
 <style>
@@ -23,8 +26,6 @@
     border-radius: var(--radius-m);
     background: var(--pending-tint);
     font-size: var(--text-s);
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
   progress {
     width: 3rem;

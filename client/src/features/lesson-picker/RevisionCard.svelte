@@ -11,7 +11,9 @@
 </script>
 
 <CourseCard {title} {details} {concepts}>
-  {#snippet picture()}<div aria-hidden="true"><ListChecks size={48} /></div>{/snippet}
+  {#snippet picture()}<div class="centered text-accent" aria-hidden="true">
+      <ListChecks size={48} />
+    </div>{/snippet}
   <Button
     size="s"
     href={pathOf({ name: 'revision' })}
@@ -22,10 +24,7 @@
 
 <style>
   div {
-    display: grid;
-    place-items: center;
     height: 7rem;
     background: var(--sunken);
-    color: var(--accent);
   }
 </style>

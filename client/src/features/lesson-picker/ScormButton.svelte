@@ -25,7 +25,7 @@
 
 <div>
   <Button size="s" aria-disabled={isBusy} onclick={() => void save()}>{t.scorm}</Button>
-  <p aria-live="polite">{status}</p>
+  <p class="text-soft break-anywhere" aria-live="polite">{status}</p>
 </div>
 
 <style>
@@ -37,8 +37,6 @@
   }
   p {
     flex: 1 1 14rem;
-    color: var(--ink-soft);
     font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
 </style>

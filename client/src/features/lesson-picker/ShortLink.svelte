@@ -24,12 +24,10 @@
     >{t.saveFile}</Button
   >
 </div>
-<p>{t.withFile(file)} {isStaticSite ? t.besideSite : ''}</p>
+<p class="text-soft break-anywhere">{t.withFile(file)} {isStaticSite ? t.besideSite : ''}</p>
 
 <style>
   p {
-    color: var(--ink-soft);
     font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
 </style>

@@ -19,11 +19,16 @@
       <h3>{t('version', { number: i + 1 })}</h3>
       <ul>
         {#each candidatesOf([version]) as item (item)}
-          <li style={fillOf(item)} style:grid-row={Math.max(0, rows.indexOf(item)) + 1} dir="auto">
+          <li
+            class="centered"
+            style={fillOf(item)}
+            style:grid-row={Math.max(0, rows.indexOf(item)) + 1}
+            dir="auto"
+          >
             {shorten(valueText(item))}
           </li>
         {:else}
-          <li>{valueText(version)}</li>
+          <li class="centered">{valueText(version)}</li>
         {/each}
       </ul>
     </section>
@@ -56,8 +61,6 @@
     background: var(--surface);
   }
   li {
-    display: grid;
-    place-items: center;
     border-radius: 0.2em;
     font-size: 1.8em;
     font-weight: 800;

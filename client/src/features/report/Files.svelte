@@ -102,7 +102,7 @@
   }
 </script>
 
-<div>
+<div class="h-stack h-wrap">
   {#if areNodesNamed || hasQuestions}
     <label><input type="checkbox" bind:checked={withNames} /> {words.withNames}</label>
   {/if}
@@ -119,12 +119,6 @@
 </div>
 
 <style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
   label {
     flex: 1 0 100%;
     min-height: 2rem;

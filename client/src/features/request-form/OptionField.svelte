@@ -25,8 +25,8 @@
 {#if domain.kind !== 'record'}
   <SingleOption {name} {domain} {text} {value} {like} {compact} {onchange} />
 {:else}
-  <fieldset title={compact ? text : undefined}>
-    <label>
+  <fieldset class="v-stack contained gap-1" title={compact ? text : undefined}>
+    <label class="h-stack text-strong">
       <input
         type="checkbox"
         checked={fields !== null}
@@ -54,17 +54,8 @@
 {/if}
 
 <style>
-  fieldset {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-  }
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   input {
     width: 1.4rem;

@@ -25,7 +25,7 @@
   }
 </script>
 
-<div class={['option', { compact }]} title={compact ? text : undefined}>
+<div class={['option v-stack contained gap-1', { compact }]} title={compact ? text : undefined}>
   {#if domain.kind === 'choice' && domain.default !== null && domain.choices.length <= 3 && !compact}
     <Segmented
       label={name}
@@ -34,7 +34,7 @@
       onchange={choose}
     />
   {:else}
-    <label for={id}>{name}</label>
+    <label class="h-stack text-strong" for={id}>{name}</label>
     {#if domain.kind === 'choice'}
       <select
         {id}
@@ -46,7 +46,7 @@
           >{/each}
       </select>
     {:else if domain.kind === 'integer'}
-      <span class="number">
+      <span class="number v-stack text-soft">
         <input
           {id}
           type="number"
@@ -78,17 +78,8 @@
 </div>
 
 <style>
-  .option {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-  }
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
-    font-weight: 600;
   }
   select,
   input {
@@ -104,12 +95,9 @@
     font-weight: 500;
   }
   .number {
-    display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
-    color: var(--ink-soft);
   }
   p {
     font-size: var(--text-xs);

@@ -41,23 +41,14 @@
   {#if known?.required === true}
     <Button onclick={() => (isAsking = true)}>{words.recover}</Button>
   {:else if known !== null}
-    <p class="hint">{words.askOperator}</p>
+    <p class="hint text-soft">{words.askOperator}</p>
   {/if}
 {/await}
 
 {#if isAsking}
   <Dialog title={words.recover} bind:open={isAsking}>
     <p>{words.recoverText}</p>
-    {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+    {#if problem !== null}<p class="problem text-fail" role="alert">{problem}</p>{/if}
     <Button tone="primary" disabled={isBusy} onclick={recover}>{words.recoverConfirm}</Button>
   </Dialog>
 {/if}
-
-<style>
-  .hint {
-    color: var(--ink-soft);
-  }
-  .problem {
-    color: var(--fail);
-  }
-</style>

@@ -40,7 +40,7 @@
 </script>
 
 <Dialog title={words.title} open onclose={() => ondone(false)}>
-  <form onsubmit={submit}>
+  <form class="v-stack gap-4" onsubmit={submit}>
     <p>{words.why}</p>
     <Field
       label={words.password}
@@ -57,10 +57,6 @@
 </Dialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
   .students {
     color: var(--ink-soft);
     font-size: var(--text-s);

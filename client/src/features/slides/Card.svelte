@@ -5,7 +5,7 @@
 </script>
 
 <div class="box">
-  <h3 dir="auto">{title}</h3>
+  <h3 class="text-faint text-strong" dir="auto">{title}</h3>
   {@render children()}
 </div>
 
@@ -20,9 +20,7 @@
     background: var(--surface);
   }
   h3 {
-    color: var(--ink-faint);
     font-size: 1em;
-    font-weight: 650;
     letter-spacing: 0;
   }
 </style>

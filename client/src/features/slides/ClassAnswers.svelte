@@ -24,7 +24,7 @@
 </script>
 
 <div class="answers">
-  {#if showsQuestion}<p class="asked" dir="auto">{question.text}</p>{/if}
+  {#if showsQuestion}<p class="asked text-soft" dir="auto">{question.text}</p>{/if}
   {#if question.kind !== 'goal'}
     <VoteChart
       choices={question.choices}
@@ -52,9 +52,6 @@
     font-weight: 680;
     text-align: center;
     text-wrap: balance;
-  }
-  .asked {
-    color: var(--ink-soft);
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .answers > :global(ol) {

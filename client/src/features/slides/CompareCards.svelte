@@ -17,7 +17,7 @@
       <div class="picture"><Picture scene={run.scene} /></div>
       {#each cellsOf(run) as cell, row (row)}
         <p style:grid-row={row + 3}>
-          <span class="check" dir="auto">{columns[row]}</span>
+          <span class="text-soft" dir="auto">{columns[row]}</span>
           <Verdict {cell} />
         </p>
       {/each}
@@ -65,8 +65,5 @@
     padding-block: 0.3em;
     border-top: 1px solid var(--line);
     font-size: 1.08em;
-  }
-  .check {
-    color: var(--ink-soft);
   }
 </style>

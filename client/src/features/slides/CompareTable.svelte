@@ -22,8 +22,8 @@
   >
     <thead>
       <tr>
-        <th scope="col"><span class="unseen">{t('runs')}</span></th>
-        {#each columns as column, index (index)}<th scope="col"
+        <th class="text-soft text-strong" scope="col"><span class="unseen">{t('runs')}</span></th>
+        {#each columns as column, index (index)}<th class="text-soft text-strong" scope="col"
             ><span dir="auto">{column}</span>
             {#if isMarksOnly}{#each legendOf(rows, index) as cell (cell.mark)}<Verdict {cell} />{/each}{/if}
           </th>{/each}
@@ -69,9 +69,7 @@
   }
   thead th {
     height: 1.8em;
-    color: var(--ink-soft);
     font-size: 0.87em;
-    font-weight: 600;
   }
   tbody tr {
     border-top: 1px solid var(--line);

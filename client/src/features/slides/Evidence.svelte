@@ -31,7 +31,8 @@
               : t('returned', { value: got })
             : outcomeWords[kind].long}</b
         >
-        {#if waited !== undefined}<b class="info">{t('after', { seconds: Math.round(waited / 1000) })}</b
+        {#if waited !== undefined}<b class="info text-info"
+            >{t('after', { seconds: Math.round(waited / 1000) })}</b
           >{/if}
         {#if error !== null}<small>{error}</small>{/if}
       </p>
@@ -61,9 +62,6 @@
   }
   .fail {
     color: var(--fail);
-  }
-  .info {
-    color: var(--info);
   }
   small {
     display: block;

@@ -33,7 +33,7 @@
     {/if}
     <div class="top" data-slide-header>
       <p class="section">{section}</p>
-      <p class={['title', { run: run !== null }]}><bdi>{run ?? title}</bdi></p>
+      <p class={['title truncate', { run: run !== null }]}><bdi>{run ?? title}</bdi></p>
       {#if join !== null && !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
           <p class="join">
             <span class={{ new: join.isNewAddress }}>{join.isNewAddress ? t('newAddress') : t('joinAt')}</span
@@ -77,11 +77,6 @@
     background: var(--accent-tint);
     color: var(--accent);
     font-weight: 700;
-  }
-  .title {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .run {
     color: var(--ink);

@@ -18,7 +18,9 @@
 
 <div class="cell">
   <div class="picture">
-    {#if scene === null}<p>{t('loadingPicture')}</p>{:else if scene.timeline !== undefined}<Timeline
+    {#if scene === null}<p class="centered text-faint">
+        {t('loadingPicture')}
+      </p>{:else if scene.timeline !== undefined}<Timeline
         timeline={scene.timeline}
         onmotion={(isMoving) => onmotion?.(isMoving)}
       />{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
@@ -37,9 +39,6 @@
     overflow: hidden;
   }
   p {
-    display: grid;
-    place-items: center;
     height: 100%;
-    color: var(--ink-faint);
   }
 </style>

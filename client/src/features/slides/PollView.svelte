@@ -36,7 +36,7 @@
       <Headline text={answer ?? poll.text} />
       <Fitted>
         <div class="details">
-          {#if answer !== null}<p class="asked" dir="auto">{poll.text}</p>{/if}
+          {#if answer !== null}<p class="asked text-soft" dir="auto">{poll.text}</p>{/if}
           {#if !isGoal}
             <VoteChart
               choices={poll.choices}
@@ -97,8 +97,5 @@
     color: var(--ink-faint);
     font-size: 0.75em;
     text-align: end;
-  }
-  .asked {
-    color: var(--ink-soft);
   }
 </style>

@@ -44,7 +44,7 @@
     <Headline text={question.text} height={!isPictured ? 7.2 : question.text.length > 170 ? 5.2 : 3.7} />
     {#if given !== null}
       <Fitted maxHeight="calc(3 * var(--unit))">
-        <p class="given" data-caption><b>{t('given')}</b> <bdi>{given}</bdi></p>
+        <p class="given text-accent text-strong" data-caption><b>{t('given')}</b> <bdi>{given}</bdi></p>
       </Fitted>
     {/if}
   </div>
@@ -55,7 +55,7 @@
         {#each question.choices as text, index (index)}
           {@const votes = fork?.options[index]?.votes}
           <li class={{ leading: fork?.option === index && (fork.isDecided || votes !== 0) }}>
-            <b>{index + 1}</b> <span dir="auto">{text}</span>
+            <b class="centered">{index + 1}</b> <span dir="auto">{text}</span>
             {#if votes !== undefined}<strong
                 class="tabular"
                 role="img"
@@ -101,9 +101,7 @@
     gap: 0.3em;
   }
   .given {
-    color: var(--accent);
     font-size: 1.15em;
-    font-weight: 600;
   }
   ol {
     display: grid;
@@ -128,9 +126,7 @@
     line-height: 1.15;
   }
   li b {
-    display: grid;
     flex: none;
-    place-items: center;
     width: 1.4em;
     height: 1.4em;
     border: 0.08em solid currentColor;

@@ -49,6 +49,7 @@
     <nav aria-label={words.list}>
       {#each ladder as { challenge, draft } (challenge)}
         <a
+          class="text-soft text-strong"
           href={pathOf({ name: 'challenge', id: challenge })}
           aria-current={challenge === current.challenge ? 'page' : undefined}
         >
@@ -89,9 +90,7 @@
   nav a {
     padding-inline: var(--space-3);
     border-radius: var(--radius-m);
-    color: var(--ink-soft);
     font-size: var(--text-s);
-    font-weight: 600;
     white-space: nowrap;
     outline-offset: -3px;
   }

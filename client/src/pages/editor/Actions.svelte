@@ -23,7 +23,7 @@
   }
 </script>
 
-<div class="actions">
+<div class="actions h-wrap">
   {#if !isStaticSite}<TeachButton
       label={t.teach}
       {lesson}
@@ -46,11 +46,6 @@
 </Dialog>
 
 <style>
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   .actions > :global(.button) {
     flex-grow: 1;
     min-height: 2.5rem;

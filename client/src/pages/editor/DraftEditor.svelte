@@ -77,7 +77,7 @@
 
 <h1>{t.title}</h1>
 <div class="editor">
-  <div class="forms">
+  <div class="forms v-stack contained">
     <QuestionForm />
     <ClusterForm />
     <StepsForm />
@@ -87,13 +87,13 @@
     <ClosingForm />
   </div>
   <div class="side">
-    <div class="status">
+    <div class="status v-stack contained">
       {#each notices as notice (notice)}<p class="notice" role="alert">{notice}</p>{/each}
       {#if draft.sideEffect !== null}<p class="notice" role="alert">{draft.sideEffect}</p>{/if}
       <Status />
       <UndoButtons />
     </div>
-    <section class="card" aria-labelledby="findings">
+    <section class="card v-stack contained" aria-labelledby="findings">
       <h2 id="findings">{checkWords.title}</h2>
       <Findings />
       <Actions />
@@ -111,13 +111,6 @@
     display: flex;
     flex-direction: column;
     gap: var(--space-4);
-  }
-  .forms,
-  .status,
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
   }
   .forms {
     gap: var(--space-4);

@@ -33,16 +33,16 @@
 <svelte:window onstorage={() => (drafts = listDrafts())} />
 
 {#if drafts.length === 0}
-  <p>{t.noDrafts}</p>
+  <p class="break-anywhere">{t.noDrafts}</p>
 {:else}
   <ul>
     {#each drafts as draft (draft.id)}
       {@const { title, question } = summaryOf(draft)}
-      <li>
+      <li class="break-anywhere">
         <div>
-          <a href={pathOf({ name: 'editor', id: draft.id })}>{title}</a>
+          <a class="text-strong" href={pathOf({ name: 'editor', id: draft.id })}>{title}</a>
           {#if failureOf(draft.id) !== null}<b>({t.unstored})</b>{/if}
-          <p>{question}</p>
+          <p class="break-anywhere">{question}</p>
         </div>
         <RemoveButton label={t.deleteDraft(title)} onclick={() => (doomed = draft)} />
       </li>
@@ -51,7 +51,7 @@
 {/if}
 
 <Dialog title={t.deleteTitle} bind:open={() => doomed !== null, () => (doomed = null)}>
-  {#if doomed !== null}<p>{t.deleteText(summaryOf(doomed).title)}</p>{/if}
+  {#if doomed !== null}<p class="break-anywhere">{t.deleteText(summaryOf(doomed).title)}</p>{/if}
   <Row>
     <Button onclick={() => (doomed = null)}>{t.keep}</Button>
     <Button tone="danger" onclick={remove}>{t.delete}</Button>
@@ -65,13 +65,6 @@
     align-items: center;
     padding: var(--space-2) 0;
     border-top: 1px solid var(--line);
-  }
-  a {
-    font-weight: 650;
-  }
-  li,
-  p {
-    overflow-wrap: anywhere;
   }
   li p,
   b {

@@ -69,7 +69,7 @@
 
 <svelte:window onhashchange={followAddress} />
 
-<div class="start">
+<div class="start v-stack contained gap-4">
   <header>
     <h1>{t.title}</h1>
     <p>{t.lead}</p>
@@ -103,9 +103,6 @@
 
 <style>
   .start {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
     max-width: 44rem;
   }
   h1 {

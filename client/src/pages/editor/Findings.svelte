@@ -26,7 +26,7 @@
   {:else}
     <ul>
       {#each played.choices as is, i (i)}
-        <li class={{ right: is === true }}>
+        <li class={['v-stack', { right: is === true }]}>
           {#if is === true}<OutcomeMark outcome="ok" size={18} />{:else}<span></span>{/if}
           <p>
             <b>{letterOf(i)}</b>
@@ -54,10 +54,8 @@
     height: 10rem;
   }
   li {
-    display: grid;
     grid-template-columns: 18px minmax(0, 1fr);
     align-items: center;
-    gap: var(--space-2);
     padding: 2px var(--space-2);
     border-radius: var(--radius-s);
   }

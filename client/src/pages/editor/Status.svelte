@@ -18,7 +18,7 @@
   }
 </script>
 
-<div class={['status', problem !== null ? 'wrong' : isPlaying ? 'playing' : 'ready']}>
+<div class={['status h-stack h-wrap', problem !== null ? 'wrong' : isPlaying ? 'playing' : 'ready']}>
   <p role="status" aria-busy={isPlaying}>
     <b>{isPlaying ? t.playing : problem === null ? t.ready : t.notReady}</b>
     {#if problem !== null}{problem.where}: {problem.text}{/if}
@@ -28,10 +28,6 @@
 
 <style>
   .status {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-2) var(--space-3);
     border-left: 4px solid var(--pending);
     border-radius: var(--radius-s);

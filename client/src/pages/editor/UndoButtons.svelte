@@ -21,7 +21,7 @@
 
 <svelte:window {onkeydown} />
 
-<div>
+<div class="v-stack">
   <Button size="s" disabled={!draft.canUndo} onclick={() => draft.undo()}>
     {#snippet icon()}<Undo size={16} aria-hidden="true" />{/snippet}
     {t.undo}
@@ -34,8 +34,6 @@
 
 <style>
   div {
-    display: grid;
     grid-template-columns: 1fr 1fr;
-    gap: var(--space-2);
   }
 </style>

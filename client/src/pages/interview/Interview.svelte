@@ -46,7 +46,7 @@
 <Page title={t.interview}>
   <h1>{t.interview}</h1>
   <p>{t.interviewLead} <Sentence text={room === null ? '' : t.interviewClass(formatRoomCode(room))} /></p>
-  {#if failure !== null}<p class="failure" role="alert">{failure}</p>{/if}
+  {#if failure !== null}<p class="text-fail text-strong" role="alert">{failure}</p>{/if}
   {#await found(room) then tried}
     {#each sectionsOf(CATALOGUE, 'topic') as section (section.title)}
       <h2>{section.title}</h2>
@@ -97,7 +97,6 @@
   summary {
     padding: var(--space-3) 0;
     font-weight: 650;
-    cursor: pointer;
   }
   .evidence {
     margin: var(--space-2) 0;
@@ -109,9 +108,5 @@
   .soft {
     color: var(--ink-soft);
     font-size: var(--text-s);
-  }
-  .failure {
-    color: var(--fail);
-    font-weight: 650;
   }
 </style>

@@ -26,7 +26,7 @@
   }
 </script>
 
-<section aria-label={words.captions.title}>
+<section class="h-stack h-wrap" aria-label={words.captions.title}>
   <p aria-live={run.playing ? 'off' : 'polite'}>
     {#if scene === undefined}
       {words.captions.after}
@@ -46,11 +46,7 @@
 
 <style>
   section {
-    display: flex;
     flex: 1 0 100%;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 4.5rem;
   }
   p {

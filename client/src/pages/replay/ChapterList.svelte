@@ -22,12 +22,12 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section aria-label={words.story} tabindex="0">
   {#if run.chapters.length === 0 && run.surveyed === 1}<p>{words.noChapters}</p>{/if}
-  <ol>
+  <ol class="v-stack">
     {#each run.chapters.slice(first, first + LISTED_MAX) as { phase, at, fact }, i (first + i)}
       <li>
         <button aria-current={first + i === current ? 'step' : undefined} onclick={() => goTo(at)}>
           <b>{phaseTitle(phase)}</b>
-          <small class="tabular">{clockTime(at)}</small>
+          <small class="tabular text-soft">{clockTime(at)}</small>
           <span>{factText(fact)}</span>
         </button>
       </li>
@@ -40,11 +40,7 @@
     overflow: auto;
   }
   ol {
-    display: grid;
-    gap: var(--space-2);
-    margin: 0;
     padding: 0.2rem;
-    list-style: none;
   }
   button {
     display: grid;
@@ -56,14 +52,10 @@
     background: var(--surface);
     color: var(--ink);
     text-align: left;
-    cursor: pointer;
   }
   [aria-current] {
     border-color: var(--accent);
     background: var(--accent-tint);
-  }
-  small {
-    color: var(--ink-soft);
   }
   span {
     grid-column: 1 / -1;

@@ -27,22 +27,18 @@
   ondrop={onDrop}
 />
 
-<div class={['drop', { over }]}>
+<div class={['drop h-stack h-wrap gap-4', { over }]}>
   <p>{words.dropText}</p>
   <label>
     <!-- No `accept`: iOS greys out files whose extension it does not know, such as .jsonl. -->
     <input class="unseen" type="file" onchange={(event) => take(event.currentTarget.files)} />
-    <span>{words.choose}</span>
+    <span class="centered text-strong">{words.choose}</span>
   </label>
 </div>
 
 <style>
   .drop {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-4);
     padding: var(--space-5);
     border: 2.5px dashed var(--line-strong);
     border-radius: var(--radius-l);
@@ -56,14 +52,11 @@
     color: var(--ink-soft);
   }
   label span {
-    display: grid;
-    place-items: center;
     min-height: var(--target);
     padding: 0 var(--space-5);
     border-radius: var(--radius-m);
     background: var(--ink);
     color: var(--on-ink);
-    font-weight: 600;
     cursor: pointer;
   }
   input:focus-visible + span {

@@ -19,7 +19,7 @@
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="card" aria-labelledby="knows" tabindex="0">
+<section class="card v-stack" aria-labelledby="knows" tabindex="0">
   <h2 id="knows">{words.knows(knowledge.node)}</h2>
   {#if !knowledge.up}
     <p>{words.down}</p>
@@ -31,27 +31,27 @@
     {/if}
     <dl>
       <div>
-        <dt>{words.role}</dt>
+        <dt class="text-soft">{words.role}</dt>
         <dd>{roleLabel(view.role)}</dd>
       </div>
       {#if view.term !== null}
         <div>
-          <dt>{words.term}</dt>
+          <dt class="text-soft">{words.term}</dt>
           <dd>{view.term}</dd>
         </div>
         <div>
-          <dt>{words.believes}</dt>
+          <dt class="text-soft">{words.believes}</dt>
           <dd>{view.leader ?? words.nobody}</dd>
         </div>
       {/if}
       {#each view.facts as [label, fact] (label)}<div>
-          <dt>{label}</dt>
+          <dt class="text-soft">{label}</dt>
           <dd>{name(String(fact))}</dd>
         </div>{/each}
     </dl>
     <h3>{words.data}</h3>
     {#if keys.length === 0}<p>{words.noData}</p>{/if}
-    <ul class="data">
+    <ul class="data v-stack gap-1">
       {#each keys as key (key)}
         {@const held = view.data[key]}
         {#if held}
@@ -77,8 +77,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-2);
     font-size: var(--text-s);
   }
   h2 {
@@ -101,15 +99,8 @@
     justify-content: space-between;
     gap: var(--space-2);
   }
-  dt {
-    color: var(--ink-soft);
-  }
   dd {
     font-weight: 700;
-  }
-  .data {
-    display: grid;
-    gap: var(--space-1);
   }
   .data li {
     display: flex;

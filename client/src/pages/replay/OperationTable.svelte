@@ -25,7 +25,7 @@
   {#if rows.length === 0}
     <p>{words.noOperations}</p>
   {:else}
-    <table>
+    <table class="data-table">
       <thead>
         <tr>
           <th>{words.columns.at}</th>
@@ -66,10 +66,6 @@
     overflow: auto;
     font-size: var(--text-s);
   }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-  }
   th {
     position: sticky;
     top: 0;
@@ -80,9 +76,6 @@
   }
   th,
   td {
-    padding: 0.3rem 0.4rem 0.3rem 0;
-    border-bottom: 1px solid var(--line);
-    vertical-align: top;
     overflow-wrap: anywhere;
   }
   th {

@@ -42,7 +42,7 @@
   });
 </script>
 
-<div class={['pictures', { two: stage === 'cluster' && run.knowledge !== null && beside }]}>
+<div class={['pictures v-stack gap-3', { two: stage === 'cluster' && run.knowledge !== null && beside }]}>
   {#if stage === 'diagram' && run.history === null}
     <p>{words.loading}</p>
   {:else if stage === 'diagram' && run.history !== null}
@@ -85,8 +85,6 @@
 
 <style>
   .pictures {
-    display: grid;
-    gap: var(--space-3);
     min-height: 0;
   }
   .two {

@@ -78,8 +78,8 @@
   }}
 />
 
-<div class={['player', { judged: isAnalysisTab(tab) && tab !== 'what-if' }]}>
-  <div class={['stage', { drawn: stage === 'diagram' || run.comparison !== null }]}>
+<div class={['player v-stack gap-4', { judged: isAnalysisTab(tab) && tab !== 'what-if' }]}>
+  <div class={['stage v-stack contained', { drawn: stage === 'diagram' || run.comparison !== null }]}>
     <div class="bar">
       <h1>{heading}</h1>
       {#if run.comparison === null}
@@ -96,11 +96,11 @@
         {#if stage === 'cluster'}<ViewSelect simulation={run.simulation} bind:value={view} />{/if}
       {/if}
       {#if run.comparison !== null}
-        <p class="sentence" role="status">{run.comparison.sentence}</p>
+        <p class="sentence text-strong break-anywhere" role="status">{run.comparison.sentence}</p>
       {:else if scenes.length > 0}
         <CaptionBar {run} {scenes} index={sceneIndex} />
       {:else}
-        <p class="sentence">{sentence}</p>
+        <p class="sentence text-strong break-anywhere">{sentence}</p>
       {/if}
     </div>
     {#if run.comparison === null}
@@ -133,9 +133,7 @@
 
 <style>
   .player {
-    display: grid;
     grid-template-columns: minmax(0, 1fr) clamp(19rem, 29vw, 28rem);
-    gap: var(--space-4);
     height: 100%;
     min-height: 0;
   }
@@ -143,10 +141,7 @@
     grid-template-columns: minmax(0, 1fr) clamp(24rem, 42vw, 44rem);
   }
   .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     grid-template-rows: auto minmax(14rem, 1fr) auto;
-    gap: var(--space-2);
     min-height: 0;
     min-width: 0;
   }
@@ -163,9 +158,7 @@
     flex: 1 0 100%;
     min-height: 2.5em;
     font-size: var(--text-l);
-    font-weight: 650;
     line-height: 1.25;
-    overflow-wrap: anywhere;
   }
   .below:not([hidden]) {
     display: grid;

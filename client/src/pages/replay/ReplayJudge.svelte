@@ -92,7 +92,7 @@
 {:else}
   <!-- A part that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <section aria-label={words.title} tabindex="0">
+  <section class="v-stack gap-3" aria-label={words.title} tabindex="0">
     {#if tab === 'what-if'}
       <WhatIf
         {analysis}
@@ -128,9 +128,7 @@
 
 <style>
   section {
-    display: grid;
     align-content: start;
-    gap: var(--space-3);
     min-height: 0;
     overflow: auto;
     overscroll-behavior: contain;

@@ -45,7 +45,7 @@
 
 <aside>
   <div class="choice">
-    <label>
+    <label class="h-stack text-strong">
       <span>{words.seenBy}</span>
       <select bind:value={run.seenBy}>
         <option value={null}>{words.truth}</option>
@@ -55,7 +55,9 @@
       </select>
     </label>
     {#if run.seenBy !== null}
-      <label class="beside"><input type="checkbox" bind:checked={beside} /> {words.beside}</label>
+      <label class="beside h-stack text-strong"
+        ><input type="checkbox" bind:checked={beside} /> {words.beside}</label
+      >
     {/if}
   </div>
   {#if run.knowledge !== null}<KnowledgePanel
@@ -90,12 +92,6 @@
     flex: 0 1 auto;
     max-height: 55%;
     overflow: auto;
-  }
-  .choice label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-weight: 650;
   }
   .choice select {
     flex: 1;

@@ -78,7 +78,9 @@
   <header>
     <a href={pathOf({ name: 'home' })} aria-label={PRODUCT_NAME}><Logo /></a>
     {#if loaded !== null && loaded.story.chapters.length > 0}
-      <a class="back" href={storyPath(loaded.story.id, back ?? chapter?.id)}>{words.backToStory}</a>
+      <a class="back text-strong" href={storyPath(loaded.story.id, back ?? chapter?.id)}
+        >{words.backToStory}</a
+      >
     {/if}
     {#if isSolo || !isStaticSite}<a class="list" href={pathOf({ name: 'recordings' })}>{words.recordings}</a
       >{/if}
@@ -132,9 +134,6 @@
     align-items: center;
     min-height: var(--target);
     text-decoration: none;
-  }
-  .back {
-    font-weight: 650;
   }
   .list {
     margin-left: auto;

@@ -19,7 +19,7 @@
 
 {#snippet button(icon: keyof typeof ICONS, label: string, keys: string, press: () => void, main = false)}
   <button
-    class={{ main }}
+    class={['centered', { main }]}
     aria-label={label}
     title={`${label} (${keys})`}
     aria-keyshortcuts={keys}
@@ -29,7 +29,7 @@
   </button>
 {/snippet}
 
-<div class="transport" role="group" aria-label={words.controls}>
+<div class="h-stack h-wrap" role="group" aria-label={words.controls}>
   {@render button('start', words.start, 'Home', () => run.seek(0))}
   {@render button('back', words.back, ',', () => run.stepBy(-FRAME_MS))}
   {@render button(
@@ -42,7 +42,7 @@
   {@render button('event', words.event, '.', () => run.stepEvent())}
   {@render button('frame', words.frame, 'Shift+.', () => run.stepBy(FRAME_MS))}
   {@render button('end', words.end, 'End', () => run.seek(run.end))}
-  <label>
+  <label class="h-stack text-strong">
     <span>{words.speed}</span>
     <select bind:value={run.pace}>
       {#each SPEEDS as speed (speed)}<option value={speed}>{paceText(speed * 1000)}</option>{/each}
@@ -51,15 +51,7 @@
 </div>
 
 <style>
-  .transport {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
   button {
-    display: grid;
-    place-items: center;
     width: var(--target);
     height: var(--target);
     padding: 0;
@@ -92,12 +84,8 @@
     stroke-linecap: round;
   }
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     margin-left: auto;
     font-size: var(--text-s);
-    font-weight: 600;
   }
   select {
     min-height: var(--target);

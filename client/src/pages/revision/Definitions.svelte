@@ -6,12 +6,12 @@
 
 <section>
   <h2>{t.properties}</h2>
-  <ul>
+  <ul class="v-stack gap-3">
     {#each PROPERTIES as { letter, name, definition, note, evidence } (letter)}
       <li class="card">
-        <h3><span class="badge">{letter}</span> {name}</h3>
-        <p><b>{definition}</b></p>
-        <p class="note">{note}</p>
+        <h3 class="h-stack"><span class="badge centered text-accent">{letter}</span> {name}</h3>
+        <p><b class="text-strong">{definition}</b></p>
+        <p class="text-soft">{note}</p>
         <RunLink {evidence} subject={name} />
       </li>
     {/each}
@@ -20,13 +20,13 @@
 <section>
   <h2>{t.choices}</h2>
   <p>{t.pickTwo}</p>
-  <ul>
+  <ul class="v-stack gap-3">
     {#each CHOICES as { name, meaning, facts, evidence } (name)}
       <li class="card">
-        <h3><span class="badge">{name}</span> {meaning}</h3>
+        <h3 class="h-stack"><span class="badge centered text-accent">{name}</span> {meaning}</h3>
         <dl>
           {#each facts as [label, text] (label)}
-            <dt>{label}</dt>
+            <dt class="text-soft text-strong">{label}</dt>
             <dd>{text}</dd>
           {/each}
         </dl>
@@ -38,9 +38,7 @@
 
 <style>
   ul {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 15rem), 1fr));
-    gap: var(--space-3);
   }
   li {
     display: flex;
@@ -51,38 +49,22 @@
     margin-top: auto;
   }
   h3 {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-m);
   }
   .badge {
-    display: grid;
     flex: none;
-    place-items: center;
     min-width: 2rem;
     height: 2rem;
     padding: 0 var(--space-2);
     border-radius: var(--radius-s);
     background: var(--accent-tint);
-    color: var(--accent);
     font-size: var(--text-l);
     font-weight: 800;
-  }
-  b {
-    font-weight: 600;
-  }
-  .note,
-  dt {
-    color: var(--ink-soft);
   }
   dl {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     gap: var(--space-1) var(--space-3);
-  }
-  dt {
-    font-weight: 600;
   }
   @media print {
     li.card {

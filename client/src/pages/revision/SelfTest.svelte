@@ -21,7 +21,7 @@
       <li>
         <div class="question">
           <p id="{id}-{index}">{claim}</p>
-          <div class="choices screen" role="group" aria-labelledby="{id}-{index}">
+          <div class="choices screen h-stack h-wrap" role="group" aria-labelledby="{id}-{index}">
             {#each [true, false] as choice (choice)}
               <Button
                 tone={answer === choice ? 'primary' : 'plain'}
@@ -45,7 +45,7 @@
       </li>
     {/each}
   </ol>
-  <div class="score screen" aria-live="polite">
+  <div class="score screen h-stack h-wrap" aria-live="polite">
     {#if isFinished}
       <b>{t.score(score, STATEMENTS.length)}</b>
       <Button onclick={() => (answers = {})}>{t.again}</Button>
@@ -70,13 +70,6 @@
   }
   .question p {
     flex: 1 1 18rem;
-  }
-  .choices,
-  .score {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
   }
   .reason {
     margin-top: var(--space-2);

@@ -20,7 +20,7 @@
         <tr>
           <th scope="row" translate="no">{name}</th>
           <td class="usual" data-label={t.usualLabel}>{usualLabel}</td>
-          <td class="verdict" data-label={t.verdict}>{verdict}</td>
+          <td class="verdict text-accent text-strong" data-label={t.verdict}>{verdict}</td>
           <td class="behaviour">{behaviour} <RunLink {evidence} subject={name} /></td>
         </tr>
       {/each}
@@ -49,10 +49,6 @@
   thead {
     color: var(--ink-soft);
     font-size: var(--text-s);
-  }
-  .verdict {
-    color: var(--accent);
-    font-weight: 650;
   }
   @media screen and (max-width: 44rem) {
     thead {

@@ -220,7 +220,9 @@
   {/each}
 {/each}
 {#each marks as { key, stop, point } (key)}
-  <div class={['mark', stop]} data-stop={stop} style:translate={at(point)}><SceneIcon name={stop} /></div>
+  <div class={['mark centered', stop]} data-stop={stop} style:translate={at(point)}>
+    <SceneIcon name={stop} />
+  </div>
 {/each}
 
 <style>
@@ -275,8 +277,6 @@
   }
   .mark {
     z-index: 1;
-    display: grid;
-    place-items: center;
     width: 1.35em;
     height: 1.35em;
     border: 0.08em solid var(--surface);

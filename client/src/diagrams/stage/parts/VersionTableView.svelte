@@ -7,7 +7,7 @@
 </script>
 
 <table class="tabular">
-  <thead>
+  <thead class="text-soft">
     <tr>
       <th class="title">{table.title}</th>
       {#each table.writers as { id, label } (id)}<th>{label}</th>{/each}
@@ -41,9 +41,6 @@
   th,
   td {
     padding: 0;
-  }
-  thead {
-    color: var(--ink-soft);
   }
   thead th {
     padding-inline: 0.15em;

@@ -27,7 +27,7 @@
     {#if content.hidesScore !== true}<Fitted maxHeight="calc(3.2 * var(--headline-room, 1) * var(--unit))">
         <div class="score">
           {#each counts as count (count)}
-            <p class={['count', { bad: count === 'damage' && report.score.damage > 0 }]}>
+            <p class={['count text-strong', { bad: count === 'damage' && report.score.damage > 0 }]}>
               <bdi>{labels[count]}:</bdi>
               <b class="tabular">{report.score[count]}</b>
               {#if total !== null}<small>{words.inClass(total[count])}</small>{/if}
@@ -73,9 +73,6 @@
     color: var(--ink-soft);
     font-size: 1em;
     font-weight: 550;
-  }
-  .count {
-    font-weight: 650;
   }
   .count b {
     font-size: 1.5em;

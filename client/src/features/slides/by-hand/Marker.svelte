@@ -10,12 +10,10 @@
   const shape = $derived(bot === undefined ? 'cluster' : ['square', 'diamond', 'ring'][bot]);
 </script>
 
-<span class={shape} aria-hidden="true">{text}</span>
+<span class={['centered', shape]} aria-hidden="true">{text}</span>
 
 <style>
   span {
-    display: grid;
-    place-items: center;
     width: 1.95em;
     height: 1.95em;
     white-space: nowrap;

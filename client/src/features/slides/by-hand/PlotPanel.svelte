@@ -35,9 +35,11 @@
   <h3 dir="auto">{panel.label}</h3>
   <div class="area" role="img" aria-label={description}>
     {#each ticks(damageMax) as tick (tick)}
-      <div class="rule" style:bottom={y(tick)}><span class="tabular">{tick}</span></div>
+      <div class="rule" style:bottom={y(tick)}><span class="tabular text-soft text-strong">{tick}</span></div>
     {/each}
-    {#each ticks(okMax) as tick (tick)}<span class="tick tabular" style:left={x(tick)}>{tick}</span>{/each}
+    {#each ticks(okMax) as tick (tick)}<span class="tick tabular text-soft text-strong" style:left={x(tick)}
+        >{tick}</span
+      >{/each}
     <div class="point ideal" style:left={x(panel.requests)} style:bottom={y(0)}>
       ★<small>{words.ideal}</small>
     </div>
@@ -81,9 +83,7 @@
   }
   .rule span,
   .tick {
-    color: var(--ink-soft);
     font-size: 1.1em;
-    font-weight: 600;
   }
   .rule span {
     position: absolute;

@@ -21,7 +21,7 @@
 
 <div class={['figure', { isWide }]}>
   {#if round.isHidden}
-    <p class="hidden">{canvasText('hidden')}</p>
+    <p class="hidden text-soft">{canvasText('hidden')}</p>
   {:else}
     <div class="picture">
       <StampGrid
@@ -101,8 +101,5 @@
   }
   .harmful {
     color: var(--fail);
-  }
-  .hidden {
-    color: var(--ink-soft);
   }
 </style>

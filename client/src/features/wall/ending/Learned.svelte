@@ -31,7 +31,7 @@
             <li>
               <p class="topic">
                 <bdi>{title}</bdi>
-                {#if term !== null}<b dir="auto">{term}</b>{/if}
+                {#if term !== null}<b class="text-accent" dir="auto">{term}</b>{/if}
               </p>
               {#if lessons.length <= ANSWERS_MAX}<p class="answer" dir="auto">{answer}</p>{/if}
             </li>
@@ -105,9 +105,6 @@
     gap: 0 0.8em;
     color: var(--ink-soft);
     font-size: 0.9em;
-  }
-  b {
-    color: var(--accent);
   }
   .answer {
     font-size: 1.05em;

@@ -12,8 +12,8 @@
 <section aria-label="{run.system}, {run.workload}">
   <div>
     <h2 lang="en">{run.system}</h2>
-    <span
-      ><span lang="en">{run.workload}</span>{clusters > 1
+    <span class="text-soft"
+      ><span class="text-soft" lang="en">{run.workload}</span>{clusters > 1
         ? ` · ${t('clusterOf', { number: 1, of: clusters })}`
         : ''}</span
     >
@@ -31,9 +31,6 @@
   }
   h2 {
     font-size: 1.25em;
-  }
-  span {
-    color: var(--ink-soft);
   }
   p {
     padding: 0.5em 0.6em;

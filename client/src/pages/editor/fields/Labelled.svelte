@@ -16,7 +16,7 @@
 </script>
 
 <div class={{ narrow: isNarrow }} style:flex="{isNarrow ? 0 : width} 1 {width}rem">
-  <label for={id}>{label}</label>
+  <label class="text-strong" for={id}>{label}</label>
   {@render children(id)}
   {#if hint !== undefined}<p>{hint}</p>{/if}
 </div>
@@ -36,9 +36,6 @@
   p {
     color: var(--ink-soft);
     font-size: var(--text-xs);
-  }
-  label {
-    font-weight: 600;
   }
   div > :global(:is(input, select, textarea)) {
     width: 100%;

@@ -73,15 +73,12 @@
     />
   {/snippet}
 </Labelled>
-{#if error !== null}<p role="alert">{label}: {error}</p>{/if}
+{#if error !== null}<p class="text-fail text-strong break-anywhere" role="alert">{label}: {error}</p>{/if}
 
 <style>
   p {
     flex-basis: 100%;
     order: 1;
-    color: var(--fail);
     font-size: var(--text-s);
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

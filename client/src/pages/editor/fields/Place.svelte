@@ -9,16 +9,18 @@
   const problem = $derived(session.problem?.anchor === at ? session.problem : null);
 </script>
 
-<div class={['place', { wrong: problem !== null }]} data-problem={problem === null ? undefined : ''}>
+<div
+  class={['place v-stack contained gap-3', { wrong: problem !== null }]}
+  data-problem={problem === null ? undefined : ''}
+>
   {@render children()}
-  {#if problem !== null}<p>{problem.where}: {problem.text}</p>{/if}
+  {#if problem !== null}<p class="text-fail text-strong break-anywhere">
+      {problem.where}: {problem.text}
+    </p>{/if}
 </div>
 
 <style>
   .place {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     border-radius: var(--radius-s);
   }
   .wrong {
@@ -26,9 +28,6 @@
     outline-offset: 5px;
   }
   p {
-    color: var(--fail);
     font-size: var(--text-s);
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -15,12 +15,10 @@
   );
 </script>
 
-{#if fields.length > 0}<p>{t.preserved(fields.join('; '))}</p>{/if}
+{#if fields.length > 0}<p class="text-faint break-anywhere">{t.preserved(fields.join('; '))}</p>{/if}
 
 <style>
   p {
-    color: var(--ink-faint);
     font-size: var(--text-xs);
-    overflow-wrap: anywhere;
   }
 </style>

@@ -11,15 +11,12 @@
   let { group, label, checked, onchange }: Props = $props();
 </script>
 
-<label
+<label class="h-stack gap-1"
   ><input type="radio" name={group} aria-label={t.markRight(label)} {checked} {onchange} /> {t.isRight}</label
 >
 
 <style>
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
     min-height: 2.5rem;
     font-size: var(--text-s);
     cursor: pointer;

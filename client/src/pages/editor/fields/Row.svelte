@@ -5,13 +5,10 @@
   let { children }: { readonly children: Snippet } = $props();
 </script>
 
-<div>{@render children()}</div>
+<div class="h-wrap">{@render children()}</div>
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
     align-items: end;
-    gap: var(--space-2);
   }
 </style>

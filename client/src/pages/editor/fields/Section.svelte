@@ -6,7 +6,7 @@
   const id = $props.id();
 </script>
 
-<section class="card" aria-labelledby={id}>
+<section class="card v-stack contained gap-4" aria-labelledby={id}>
   <header>
     <h2 {id}>{title}</h2>
     {#if text !== undefined}<p>{text}</p>{/if}
@@ -15,11 +15,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
   h2 {
     font-size: var(--text-l);
   }

@@ -62,7 +62,7 @@
     />
     <fieldset>
       <legend>{t.groups}</legend>
-      <div>
+      <div class="v-stack">
         {#each nodesOf(script) as node (node)}
           <Select
             label={t.groupOf(node)}
@@ -84,8 +84,6 @@
     font-weight: 600;
   }
   div {
-    display: grid;
     grid-template-columns: repeat(auto-fill, minmax(5.5rem, 1fr));
-    gap: var(--space-2);
   }
 </style>

@@ -31,7 +31,7 @@
 {/snippet}
 
 {#snippet condition(fact: Fact, onchange: (fact: Fact) => void, onremove: (() => void) | null)}
-  <div class="condition">
+  <div class="condition v-stack contained">
     <Row>
       <Select
         label={t.kind}
@@ -60,9 +60,6 @@
 
 <style>
   .condition {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
     padding-left: var(--space-3);
     border-left: 3px solid var(--line);
   }

@@ -25,10 +25,10 @@
       {#if spec?.kind === 'fork'}<i>{t.fork}:</i>{:else if option !== undefined}<i>{t.inBranch(option)}:</i
         >{/if}
       {t.slideKinds[id] ?? session.lesson.words.slides?.[id]?.caption}
-      {#if played?.isUntrue === true}<span>{t.untrue}</span>{/if}
+      {#if played?.isUntrue === true}<span class="text-fail text-strong">{t.untrue}</span>{/if}
     </summary>
     {#if open}
-      <div class="fields">
+      <div class="fields v-stack contained gap-3">
         {#if fields.some(({ field }) => field === 'picture')}
           <div class="picture">
             {#if played?.scene != null}<Picture scene={played.scene} />{/if}
@@ -49,14 +49,9 @@
     padding: 1px var(--space-2);
     border-radius: var(--radius-pill);
     background: var(--fail-tint);
-    color: var(--fail);
-    font-weight: 600;
     white-space: nowrap;
   }
   .fields {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     margin-top: var(--space-3);
   }
   .picture {

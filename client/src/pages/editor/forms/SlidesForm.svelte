@@ -62,7 +62,7 @@
     />
     {#if tooLong.length > 0}
       <div class="warning">
-        <p>{t.tooLong}</p>
+        <p class="text-strong">{t.tooLong}</p>
         <ul>
           {#each tooLong as { name, words, max } (name)}<li>{t.wordCount(name, words, max)}</li>{/each}
         </ul>
@@ -84,8 +84,5 @@
     background: var(--info-tint);
     color: var(--info);
     font-size: var(--text-s);
-  }
-  .warning p {
-    font-weight: 600;
   }
 </style>

@@ -43,9 +43,9 @@
 </script>
 
 <Item at="script.steps[{index}]" {label}>
-  <div class="step">
+  <div class="step v-stack gap-1">
     <b aria-hidden="true">{index + 1}</b>
-    <div class="fields">
+    <div class="fields v-stack contained gap-1">
       <Row>
         <NumberInput
           label={t.at}
@@ -78,7 +78,7 @@
         edited={['at', 'do', 'node', ...(EDITED['key' in step ? 'request' : step.do] ?? [])]}
       />
       {#if 'key' in step}
-        <p>
+        <p class="h-stack gap-1 text-soft break-anywhere">
           {#if operation !== undefined}
             {@const [outcome, answer] = [OUTCOME_MARKS[outcomeOf(operation).kind], answerText(operation)]}
             <OutcomeMark {outcome} size={16} />
@@ -93,10 +93,8 @@
 
 <style>
   .step {
-    display: grid;
     grid-template-columns: 1.25rem minmax(0, 1fr) auto;
     align-items: start;
-    gap: var(--space-1);
   }
   .step > b,
   .step > :global(button) {
@@ -106,18 +104,8 @@
     color: var(--ink-faint);
     line-height: 2.25rem;
   }
-  .fields {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-  }
   p {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
     min-height: 1.45em;
-    color: var(--ink-soft);
     font-size: var(--text-xs);
-    overflow-wrap: anywhere;
   }
 </style>

@@ -12,15 +12,12 @@
   ]);
 </script>
 
-<p>
+<p class="text-soft">
   {#each facts as fact, i (i)}{i > 0 ? ' · ' : ''}<span>{fact}</span>{/each}
 </p>
-{#if summary.damaged}<p class="damaged">{words.damaged}</p>{/if}
+{#if summary.damaged}<p class="damaged text-soft">{words.damaged}</p>{/if}
 
 <style>
-  p {
-    color: var(--ink-soft);
-  }
   span {
     white-space: nowrap;
   }

@@ -39,7 +39,7 @@
 </div>
 <DropFile {onfile} />
 {#if list.items.length > 0}
-  <ul>
+  <ul class="v-stack gap-3">
     {#each list.items as summary (summary.id)}
       {@const name = words.className(summary)}
       <li class="card row">
@@ -65,10 +65,6 @@
 <ShowMore {list} />
 
 <style>
-  ul {
-    display: grid;
-    gap: var(--space-3);
-  }
   .row {
     display: flex;
     flex-wrap: wrap;

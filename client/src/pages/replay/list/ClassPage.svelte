@@ -89,7 +89,7 @@
   {@const known = summary}
   {@const own = room}
   {#if own !== null}
-    <div class="manage">
+    <div class="manage v-stack gap-4">
       <ClassSettings {summary} secret={own.secret} onchanged={(changed) => (summary = changed)} />
       <ClassResults {id} {...own} {isRecovered} ondelete={() => askAboutClass(known, own)} />
     </div>
@@ -100,7 +100,7 @@
   />
   <ShowMore {list} />
   {#if own === null}
-    <div class="stranger">
+    <div class="stranger v-stack text-soft">
       <p>{words.notYours}</p>
       <RecoverLink classId={() => id} {onrecovered} />
     </div>
@@ -126,14 +126,9 @@
     overflow-wrap: anywhere;
   }
   .manage {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
-    gap: var(--space-4);
   }
   .stranger {
-    display: grid;
     justify-items: start;
-    gap: var(--space-2);
-    color: var(--ink-soft);
   }
 </style>

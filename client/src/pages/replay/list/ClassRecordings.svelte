@@ -26,7 +26,7 @@
 </script>
 
 {#snippet rows(title: string, clusters: readonly ListedRecording[])}
-  <div class="rows">
+  <div class="rows v-stack gap-4">
     {#each clusters as recording (recording.id)}
       <RecordingRow
         {recording}
@@ -61,15 +61,10 @@
 {/if}
 
 <style>
-  .rows {
-    display: grid;
-    gap: var(--space-4);
-  }
   summary {
     min-height: var(--target);
     align-content: center;
     font-size: var(--text-l);
     font-weight: 700;
-    cursor: pointer;
   }
 </style>

@@ -45,7 +45,7 @@
 
 <section class="card">
   <h2>{words.results}</h2>
-  <div class="buttons">
+  <div class="h-wrap">
     <GradebookButton {code} {secret} />
     <Button onclick={() => void saveQuestions().catch(showError)}>{words.questions}</Button>
     <Button disabled={isExporting} onclick={() => void saveArchive().catch(showError)}
@@ -61,7 +61,7 @@
       secret
     />
   {/if}
-  <div class="buttons last">
+  <div class="last h-wrap">
     <Button href={pathOf({ name: 'console', code })}>{words.console}</Button>
     <EraseStudent {code} {secret} />
     <Button tone="danger" onclick={ondelete}>{words.removeClass}</Button>
@@ -80,11 +80,6 @@
   p {
     color: var(--ink-soft);
     font-size: var(--text-s);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .last {
     justify-content: space-between;

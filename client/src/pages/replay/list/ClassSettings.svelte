@@ -38,11 +38,11 @@
   }
 </script>
 
-<form class="card" onsubmit={save}>
+<form class="card v-stack gap-3" onsubmit={save}>
   <h2>{words.settings}</h2>
   <Field label={words.name} hint={words.nameHint} maxlength={CLASS_NAME_MAX} dir="auto" bind:value={name} />
-  <div class="keep">
-    <label for={id}>{words.keep}</label>
+  <div class="v-stack gap-1">
+    <label class="text-strong" for={id}>{words.keep}</label>
     <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
       {#each choices as days (days)}<option value={days}>{words.days(days)}</option>{/each}
     </select>
@@ -52,19 +52,8 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-3);
-  }
   h2 {
     font-size: var(--text-l);
-  }
-  .keep {
-    display: grid;
-    gap: var(--space-1);
-  }
-  label {
-    font-weight: 600;
   }
   select {
     min-height: var(--target);

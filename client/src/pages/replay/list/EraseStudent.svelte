@@ -34,7 +34,7 @@
 
 <Button aria-haspopup="dialog" onclick={() => void open().catch(showError)}>{words.title}</Button>
 <Dialog title={words.title} bind:open={isOpen}>
-  <label>
+  <label class="v-stack contained gap-1 text-strong">
     {words.label}
     <select bind:value={chosen}>
       <option value={null} disabled>{words.choose}</option>
@@ -51,12 +51,3 @@
     />
   {/if}
 </Dialog>
-
-<style>
-  label {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-    font-weight: 600;
-  }
-</style>

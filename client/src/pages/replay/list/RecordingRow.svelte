@@ -40,16 +40,16 @@
   }
 </script>
 
-<div class="row">
+<div class="row h-stack h-wrap gap-3">
   <div>
     <p class="title">{title}</p>
     <p>{details}</p>
-    <p class="mono">{recording.id}{recording.live ? ` · ${words.live}` : ''}</p>
-    {#if recording.damaged !== null}<p class="damaged">
+    <p class="mono text-faint break-anywhere">{recording.id}{recording.live ? ` · ${words.live}` : ''}</p>
+    {#if recording.damaged !== null}<p class="text-fail">
         {refusalText('cannotResume')}: {recording.damaged}
       </p>{/if}
   </div>
-  <div class="do">
+  <div class="do h-stack h-wrap gap-3">
     <Button tone="primary" href={toolsPath(recording.id)}>{words.replay}</Button>
     <Button tone="quiet" onclick={download}>{words.download}</Button>
     {#if ondelete !== null}
@@ -62,11 +62,7 @@
 
 <style>
   .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-3);
   }
   .title {
     font-size: var(--text-l);
@@ -74,16 +70,5 @@
   }
   .mono {
     font-size: var(--text-s);
-    color: var(--ink-faint);
-    overflow-wrap: anywhere;
-  }
-  .damaged {
-    color: var(--fail);
-  }
-  .do {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
   }
 </style>

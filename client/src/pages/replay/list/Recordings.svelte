@@ -19,7 +19,7 @@
 <svelte:window onpopstate={() => (shown = classInAddress())} onclick={() => (shown = classInAddress())} />
 
 <Page title={words.title} wide>
-  <div class="sections">
+  <div class="sections v-stack contained gap-4">
     {#if shown === null}
       <ClassList />
     {:else}
@@ -27,11 +27,3 @@
     {/if}
   </div>
 </Page>
-
-<style>
-  .sections {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
-</style>

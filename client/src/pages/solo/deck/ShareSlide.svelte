@@ -23,7 +23,7 @@
   });
 </script>
 
-<div>
+<div class="v-stack contained">
   <b>{t.link}</b>
   <CopyText label={t.link} text={address} />
   <AddressWarning />
@@ -37,11 +37,3 @@
     </p>
   {/if}
 </div>
-
-<style>
-  div {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
-</style>

@@ -35,7 +35,13 @@
 <main {@attach playWhenVisible}>
   <h1 class="unseen">{title}</h1>
   {#key plays}<DeckSlideView {slide} {title} />{/key}
-  <button type="button" aria-label={t.playAgain} title={t.playAgain} onclick={() => plays++}>
+  <button
+    class="centered text-soft"
+    type="button"
+    aria-label={t.playAgain}
+    title={t.playAgain}
+    onclick={() => plays++}
+  >
     <RotateCcw size={18} aria-hidden="true" />
   </button>
 </main>
@@ -48,16 +54,12 @@
   button {
     position: absolute;
     inset: 0.2rem 0.2rem auto auto;
-    display: grid;
-    place-items: center;
     width: 1.75rem;
     height: 1.75rem;
     padding: 0;
     border: 0;
     border-radius: var(--radius-pill);
     background: var(--surface);
-    color: var(--ink-soft);
-    cursor: pointer;
   }
   @media print {
     button {

@@ -39,7 +39,7 @@
 </script>
 
 <Page title="{t.title} · {PRODUCT_NAME}">
-  <div class="card">
+  <div class="card v-stack contained gap-4">
     <h1>{t.title}</h1>
     <p role="alert">{isScormPackage ? t.inPackage : t.text}</p>
     {#if !isScormPackage}
@@ -51,11 +51,6 @@
 </Page>
 
 <style>
-  .card {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
   h1 {
     font-size: var(--text-xl);
   }

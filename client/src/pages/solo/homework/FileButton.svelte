@@ -16,19 +16,16 @@
 
 <label>
   <input class="unseen" type="file" {multiple} onchange={(event) => choose(event.currentTarget)} />
-  <span>{label}</span>
+  <span class="centered text-strong">{label}</span>
 </label>
 
 <style>
   span {
-    display: grid;
-    place-items: center;
     min-height: var(--target);
     padding: 0 var(--space-5);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);
-    font-weight: 650;
     cursor: pointer;
   }
   input:focus-visible + span {

@@ -57,7 +57,7 @@
   }
 </script>
 
-<form class="card" onsubmit={save} novalidate>
+<form class="card v-stack contained gap-3" onsubmit={save} novalidate>
   <h2>{t.handIn}</h2>
   <Field label={t.name} bind:value={progress.name} {error} maxlength={NAME_MAX} autocomplete="name" />
   <Button type="submit" tone={unfinished === 0 ? 'primary' : 'plain'} wide>{t.save}</Button>
@@ -76,11 +76,6 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
   h2 {
     font-size: var(--text-m);
   }

@@ -51,7 +51,7 @@
 
 {#if isAsking}
   <Page title="{title} · {PRODUCT_NAME}">
-    <div class="card">
+    <div class="card v-stack gap-4 break-anywhere">
       <h1>{title}</h1>
       {#if problem !== undefined}<p role="alert">{problem}</p>{/if}
       <p>{fileName === null ? t.anyFile : t.named(fileName)}</p>
@@ -62,11 +62,6 @@
 {/if}
 
 <style>
-  .card {
-    display: grid;
-    gap: var(--space-4);
-    overflow-wrap: anywhere;
-  }
   h1 {
     font-size: var(--text-xl);
   }

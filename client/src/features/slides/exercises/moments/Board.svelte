@@ -78,7 +78,7 @@
     >
       <p>
         <span class="indent" style:width={percent(from)}></span>
-        <span class="label" dir="auto">
+        <span class="label truncate" dir="auto">
           {words.action(request)} <b>{shown.text}</b>
           {#if onmove === undefined && (held?.value ?? null) !== value}
             <strong><OutcomeMark outcome="fail" size="1em" />{words.mismatch(held?.shown.text)}</strong>
@@ -145,10 +145,7 @@
     z-index: 2;
     flex: none;
     max-width: 100%;
-    overflow: hidden;
     background: var(--surface);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   strong {
     display: inline-flex;

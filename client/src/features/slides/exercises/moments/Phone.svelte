@@ -30,7 +30,7 @@
   $effect(() => (isDraft ? ondraft() : undefined));
 </script>
 
-<div class="moments">
+<div class="v-stack contained">
   {#if outcome === null}
     <Board
       {requests}
@@ -38,9 +38,10 @@
       onmove={(index, slot) => (draft = moveMoment(requests, placement, index, slot))}
     />
     <p aria-live="polite">
-      {#if sent === null || isSent}{words.instruction}{:else}<strong>{words.unsent}</strong>{/if}
+      {#if sent === null || isSent}{words.instruction}{:else}<strong class="text-info">{words.unsent}</strong
+        >{/if}
     </p>
-    <div class="buttons">
+    <div class="buttons v-stack contained">
       <Button
         tone={isSent ? 'primary' : 'plain'}
         aria-pressed={isSent}
@@ -64,20 +65,11 @@
 </div>
 
 <style>
-  .moments,
-  .buttons {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
   .buttons {
     grid-template-columns: 1fr 1fr;
   }
   p {
     color: var(--ink-soft);
     font-size: var(--text-s);
-  }
-  strong {
-    color: var(--info);
   }
 </style>

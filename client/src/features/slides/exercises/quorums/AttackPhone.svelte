@@ -38,7 +38,7 @@
 </script>
 
 {#snippet result(title: string, attack: PlayedAttack, isGood: boolean)}
-  <div class="card">
+  <div class="card v-stack gap-1">
     <h3><Mark {isGood} text={title} /></h3>
     <p>{attack.isStale ? t.staleRead(values[1]) : t.freshRead(values[1], overlapOf(attack))}</p>
     <p>{t.written(attack.written)}<br />{t.read(attack.read)}</p>
@@ -64,10 +64,3 @@
   />
   <p aria-live="polite"><b>{read.length < reads ? t.remaining(reads - read.length) : ''}</b></p>
 {/if}
-
-<style>
-  .card {
-    display: grid;
-    gap: var(--space-1);
-  }
-</style>

@@ -15,7 +15,12 @@
 <fieldset>
   <legend>{label}</legend>
   {#each names as name (name)}
-    <button type="button" aria-pressed={pressed.includes(name)} onclick={() => onpress(name)}>
+    <button
+      class="v-stack gap-1"
+      type="button"
+      aria-pressed={pressed.includes(name)}
+      onclick={() => onpress(name)}
+    >
       {name}
       {#if copies !== undefined}
         {@const isWritten = copies.written.includes(name)}
@@ -30,7 +35,6 @@
     display: flex;
     gap: var(--space-1);
     min-width: 0;
-    margin: 0;
     padding: 0;
     border: 0;
   }
@@ -40,10 +44,8 @@
     font-weight: 650;
   }
   button {
-    display: grid;
     flex: 1 1 0;
     align-content: center;
-    gap: var(--space-1);
     min-width: 0;
     min-height: 3rem;
     padding: var(--space-1) 2px;

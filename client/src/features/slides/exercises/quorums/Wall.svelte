@@ -15,8 +15,10 @@
     <table class="tabular">
       <thead>
         <tr>
-          <th scope="col" rowspan="2" class="axis">{t.writeAxis}</th>
-          <th scope="colgroup" colspan={results.grid.length} class="axis">{t.readAxis}</th>
+          <th scope="col" rowspan="2" class="axis text-soft text-strong">{t.writeAxis}</th>
+          <th scope="colgroup" colspan={results.grid.length} class="axis text-soft text-strong"
+            >{t.readAxis}</th
+          >
         </tr>
         <tr
           >{#each results.grid.keys() as r (r)}<th scope="col">{r + 1}</th>{/each}</tr
@@ -57,8 +59,6 @@
     overflow-wrap: normal;
   }
   .axis {
-    color: var(--ink-soft);
-    font-weight: 600;
     vertical-align: bottom;
   }
   td {

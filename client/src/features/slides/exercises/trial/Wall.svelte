@@ -13,10 +13,13 @@
   <table class={{ roomy: results.cases.length < 3 }}>
     <thead>
       <tr>
-        <th scope="col" aria-label={t.option}></th>
-        {#if hasVotes}<th scope="col" class="who">{results.options[0]?.teams === null ? t.votes : t.teams}</th
+        <th class="text-soft text-strong" scope="col" aria-label={t.option}></th>
+        {#if hasVotes}<th scope="col" class="who text-soft text-strong"
+            >{results.options[0]?.teams === null ? t.votes : t.teams}</th
           >{/if}
-        {#each results.cases as label, i (i)}<th scope="col" dir="auto">{label}</th>{/each}
+        {#each results.cases as label, i (i)}<th class="text-soft text-strong" scope="col" dir="auto"
+            >{label}</th
+          >{/each}
       </tr>
     </thead>
     <tbody>
@@ -27,7 +30,7 @@
           {#each cases ?? [] as { passes, text }, c (c)}
             <td class={passes ? 'passes' : 'fails'}><Mark isGood={passes} {text} /></td>
           {:else}
-            <td class="untried" colspan={results.cases.length}>{t.untried}</td>
+            <td class="untried text-soft text-strong" colspan={results.cases.length}>{t.untried}</td>
           {/each}
         </tr>
       {/each}
@@ -53,11 +56,6 @@
     padding: 0.25em 0.5em;
     border-radius: 0.4em;
     text-align: center;
-  }
-  thead th,
-  .untried {
-    color: var(--ink-soft);
-    font-weight: 600;
   }
   tbody th {
     height: 2.9em;

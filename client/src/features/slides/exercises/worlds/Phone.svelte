@@ -13,7 +13,7 @@
   const { task, outcome, choiceButtons }: Props = $props();
 </script>
 
-<div>
+<div class="v-stack contained">
   {#if outcome === null}
     <Inputs inputs={task.inputs} />
     {@render choiceButtons()}
@@ -26,9 +26,6 @@
 <style>
   div {
     --world-height: 14.5em;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
     font-size: var(--text-s);
   }
 </style>

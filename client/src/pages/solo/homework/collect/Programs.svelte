@@ -11,8 +11,8 @@
   const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
 
-<section aria-label={words.programs}>
-  <header>
+<section class="v-stack contained break-anywhere" aria-label={words.programs}>
+  <header class="h-stack h-wrap">
     <h2>{words.programs}</h2>
     <Button onclick={() => saveBlob('programs.zip', programsZip(rows))}>{words.savePrograms}</Button>
     <Button onclick={() => saveText('programs.csv', 'text/csv', programsCsv(rows))}>{words.saveCsv}</Button>
@@ -31,18 +31,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-    overflow-wrap: anywhere;
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
   h2 {
     margin-inline-end: auto;
     font-size: var(--text-l);

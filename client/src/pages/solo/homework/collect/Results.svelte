@@ -64,13 +64,13 @@
 />
 
 <Page title="{t.title} · {PRODUCT_NAME}" wide>
-  <div class="results">
+  <div class="v-stack contained gap-4">
     <h1>{t.title}</h1>
     <p>{t.noProof}</p>
-    <div class={['drop', { over: isOver }]}>
+    <div class={['drop v-stack gap-3', { over: isOver }]}>
       <p>{t.drop}</p>
       <FileButton label={t.choose} multiple onchoose={(files) => void add(files)} />
-      <label>
+      <label class="v-stack gap-1">
         {t.paste}
         <textarea rows="2" spellcheck="false" bind:value={pasted}></textarea>
       </label>
@@ -87,7 +87,7 @@
       </div>
     {/if}
     {#each table.warnings as warning, index (index)}<p class="warning" role="alert">{warning}</p>{/each}
-    <div class="summary">
+    <div class="summary h-stack h-wrap">
       <p role="status">
         {#if dropsBeingRead > 0}{t.reading}{:else if submissions.length > 0}{t.summary(
             new Set(results.map(studentKey)).size,
@@ -108,15 +108,8 @@
 </Page>
 
 <style>
-  .results {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
   .drop {
-    display: grid;
     justify-items: center;
-    gap: var(--space-3);
     padding: var(--space-4);
     border: 2px dashed var(--line-strong);
     border-radius: var(--radius-l);
@@ -127,8 +120,6 @@
     background: var(--accent-tint);
   }
   label {
-    display: grid;
-    gap: var(--space-1);
     width: min(100%, 32rem);
     font-size: var(--text-s);
   }
@@ -157,12 +148,6 @@
   h2 {
     margin-bottom: var(--space-1);
     font-size: var(--text-m);
-  }
-  .summary {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
   }
   .summary p {
     flex: 1 1 16rem;

@@ -43,7 +43,7 @@
 </script>
 
 {#if isPaged}
-  <div class="pager">
+  <div class="pager h-stack h-wrap">
     <input
       type="search"
       aria-label={t.find}
@@ -59,7 +59,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section aria-label={t.label} tabindex="0">
-  <table>
+  <table class="data-table text-s">
     <thead>
       <tr>
         <th scope="col">{t.name}</th>
@@ -108,12 +108,6 @@
 </section>
 
 <style>
-  .pager {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
   .pager p {
     margin-inline-start: auto;
     font-size: var(--text-s);
@@ -129,17 +123,9 @@
     border-radius: var(--radius-m);
     background: var(--surface);
   }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-s);
-  }
   th,
   td {
     padding: var(--space-2) var(--space-3);
-    border-bottom: 1px solid var(--line);
-    text-align: start;
-    vertical-align: top;
   }
   tbody th {
     position: sticky;

@@ -104,7 +104,7 @@
     padding: 0 var(--space-3);
     border: 2px solid currentColor;
     border-radius: var(--radius-m);
-    font-size: 1.25em;
+    font-size: var(--type-l);
     letter-spacing: 0.01em;
     white-space: nowrap;
   }
@@ -124,7 +124,7 @@
     border: 1.5px solid var(--line);
     border-radius: var(--radius-m);
     background: var(--surface);
-    font-size: 0.9em;
+    font-size: var(--type-s);
   }
   li > div {
     display: contents;
@@ -165,7 +165,7 @@
   }
   @media (max-width: 64rem) {
     .situation {
-      font-size: 0.85em;
+      font-size: var(--type-s);
     }
   }
   .conflicts {

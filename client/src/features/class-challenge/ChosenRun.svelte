@@ -59,7 +59,7 @@
     gap: 0.5em;
   }
   h2 {
-    font-size: 1.2em;
+    font-size: var(--type-l);
     font-weight: 750;
   }
   p {

@@ -135,7 +135,7 @@
     display: flex;
     align-items: center;
     color: var(--ok);
-    font-size: 1.5em;
+    font-size: var(--type-xl);
     translate: -50% 50%;
   }
   .ideal b {
@@ -161,13 +161,13 @@
   }
   .empty {
     inset: 18% 0 auto;
-    font-size: 1.3em;
+    font-size: var(--type-l);
     text-align: center;
     white-space: normal;
   }
   .x,
   .y {
-    font-size: 1.15em;
+    font-size: var(--type-m);
     font-weight: 750;
     text-align: center;
   }

@@ -45,7 +45,7 @@
     overflow-wrap: normal;
   }
   dd {
-    font-size: 2em;
+    font-size: var(--type-3xl);
     font-weight: 800;
   }
   .fail {
@@ -61,10 +61,10 @@
   }
   @container (max-width: 36em) {
     dt {
-      font-size: 0.8em;
+      font-size: var(--type-xs);
     }
     dd {
-      font-size: 1.4em;
+      font-size: var(--type-xl);
     }
   }
 </style>

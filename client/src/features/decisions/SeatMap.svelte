@@ -72,7 +72,7 @@
     border-radius: 0.35em 0.35em 1em 1em;
   }
   b {
-    font-size: 1.2em;
+    font-size: var(--type-l);
     font-weight: 780;
   }
   .sold,
@@ -93,10 +93,10 @@
     b {
       max-width: 2em;
       margin-inline: auto;
-      font-size: 0.9em;
+      font-size: var(--type-s);
     }
     bdi {
-      font-size: 0.75em;
+      font-size: var(--type-xs);
       white-space: nowrap;
     }
     .twice bdi {

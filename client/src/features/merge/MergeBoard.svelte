@@ -78,14 +78,14 @@
     gap: 0.5em;
   }
   .count {
-    font-size: 1.4em;
+    font-size: var(--type-xl);
     text-align: center;
   }
   .fates {
     display: grid;
     grid-template-columns: 1fr 1fr;
     gap: 1em;
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   section {
     display: grid;
@@ -111,11 +111,11 @@
     border-radius: 0.5em;
   }
   h3 {
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   bdi {
     display: block;
-    font-size: 2em;
+    font-size: var(--type-3xl);
     font-weight: 800;
     line-height: 1.15;
   }

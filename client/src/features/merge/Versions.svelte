@@ -49,7 +49,7 @@
     gap: 0.3em;
   }
   h3 {
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   ul {
     display: grid;
@@ -62,7 +62,7 @@
   }
   li {
     border-radius: 0.2em;
-    font-size: 1.8em;
+    font-size: var(--type-2xl);
     font-weight: 800;
     line-height: 1.15;
   }

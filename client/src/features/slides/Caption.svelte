@@ -31,7 +31,7 @@
   p {
     align-self: center;
     padding-block: 0.05em;
-    font-size: 1.65em;
+    font-size: var(--type-2xl);
     font-weight: 720;
     letter-spacing: -0.022em;
     line-height: 1.12;
@@ -52,7 +52,7 @@
     }
     h2,
     p {
-      font-size: 1.3em;
+      font-size: var(--type-l);
     }
   }
 </style>

@@ -47,7 +47,7 @@
   h3 {
     grid-row: 1;
     padding: 0.5em 0.7em 0.2em;
-    font-size: 1.2em;
+    font-size: var(--type-l);
     text-wrap: wrap;
   }
   .picture {
@@ -64,6 +64,6 @@
     margin-inline: 0.8em;
     padding-block: 0.3em;
     border-top: 1px solid var(--line);
-    font-size: 1.08em;
+    font-size: var(--type-m);
   }
 </style>

@@ -59,7 +59,7 @@
   table {
     width: 100%;
     border-collapse: collapse;
-    font-size: 1.15em;
+    font-size: var(--type-m);
     overflow-wrap: break-word;
   }
   th,
@@ -69,7 +69,7 @@
   }
   thead th {
     height: 1.8em;
-    font-size: 0.87em;
+    font-size: var(--type-s);
   }
   tbody tr {
     border-top: 1px solid var(--line);
@@ -81,7 +81,7 @@
     font-weight: 650;
   }
   .roomy {
-    font-size: 1.45em;
+    font-size: var(--type-xl);
   }
   .mark {
     display: flex;
@@ -96,7 +96,7 @@
     padding: 0.05em 0.45em;
     border-radius: 0.35em;
     background: var(--sunken);
-    font-size: 0.88em;
+    font-size: var(--type-s);
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .paper {

@@ -67,7 +67,7 @@
     align-items: center;
     gap: 0.6em;
     color: var(--ink-faint);
-    font-size: 0.92em;
+    font-size: var(--type-s);
     font-weight: 550;
   }
   .section,
@@ -88,7 +88,7 @@
   b {
     margin-inline-start: 0.4em;
     color: var(--ink);
-    font-size: 1.2em;
+    font-size: var(--type-l);
     font-weight: 750;
     letter-spacing: 0.03em;
     white-space: nowrap;
@@ -96,7 +96,7 @@
   @container (orientation: portrait) and (max-width: 32rem) {
     .top {
       grid-template-columns: auto minmax(0, 1fr) auto;
-      font-size: 0.8em;
+      font-size: var(--type-xs);
     }
   }
 </style>

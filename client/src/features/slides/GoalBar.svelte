@@ -26,7 +26,7 @@
     padding: 0.45em 0.9em;
     border-radius: 0.6em;
     background: var(--accent-tint);
-    font-size: 1.1em;
+    font-size: var(--type-m);
   }
   .reached {
     background: var(--ok-tint);

@@ -12,7 +12,7 @@
 <style>
   h2 {
     padding-block: 0.06em;
-    font-size: 1.9em;
+    font-size: var(--type-3xl);
     font-weight: 750;
     letter-spacing: -0.025em;
     line-height: 1.14;
@@ -20,7 +20,7 @@
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     h2 {
-      font-size: 1.45em;
+      font-size: var(--type-xl);
     }
   }
 </style>

@@ -53,7 +53,7 @@
   }
   h2 {
     padding-block: 0.06em;
-    font-size: 2.8em;
+    font-size: var(--type-4xl);
     font-weight: 780;
     letter-spacing: -0.03em;
     line-height: 1.1;
@@ -68,7 +68,7 @@
   }
   .label {
     color: var(--ink-faint);
-    font-size: 1.25em;
+    font-size: var(--type-l);
     font-weight: 550;
   }
   .new {
@@ -77,7 +77,7 @@
   }
   .address {
     margin-bottom: 0.5em;
-    font-size: 2.1em;
+    font-size: var(--type-3xl);
     font-weight: 650;
     letter-spacing: -0.02em;
   }
@@ -100,7 +100,7 @@
     box-shadow: var(--shadow);
   }
   .count {
-    font-size: 1.6em;
+    font-size: var(--type-xl);
     font-weight: 650;
   }
   @container (orientation: portrait) and (max-width: 32rem) {
@@ -109,7 +109,7 @@
       gap: 0.5em;
     }
     .code {
-      font-size: 4em;
+      font-size: var(--type-5xl);
     }
     .qr-cell {
       place-items: center;

@@ -88,14 +88,14 @@
     display: flex;
     flex-direction: column;
     gap: 0.5em;
-    font-size: 1.35em;
+    font-size: var(--type-l);
   }
   .details > :global(ol) {
     flex: 1 0 auto;
   }
   .legend {
     color: var(--ink-faint);
-    font-size: 0.75em;
+    font-size: var(--type-xs);
     text-align: end;
   }
 </style>

@@ -101,18 +101,18 @@
     gap: 0.3em;
   }
   .given {
-    font-size: 1.15em;
+    font-size: var(--type-m);
   }
   ol {
     display: grid;
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
     grid-auto-rows: 1fr;
     gap: 0.4em;
-    font-size: 1.5em;
+    font-size: var(--type-xl);
   }
   .pictured ol {
     gap: 0.3em;
-    font-size: 1.05em;
+    font-size: var(--type-m);
   }
   li {
     display: flex;
@@ -157,7 +157,7 @@
     border-radius: 0.45em;
     background: var(--choice);
     color: var(--on-choice);
-    font-size: 1.4em;
+    font-size: var(--type-xl);
     font-weight: 650;
     text-align: center;
   }
@@ -193,7 +193,7 @@
     ol {
       grid-template-columns: minmax(0, 1fr);
       grid-auto-rows: auto;
-      font-size: 1.2em;
+      font-size: var(--type-l);
     }
     .pictured ol,
     .given {

@@ -76,7 +76,7 @@
   .why {
     margin-block: auto;
     padding-bottom: 0.6em;
-    font-size: 1.45em;
+    font-size: var(--type-xl);
     line-height: 1.3;
   }
   .quoted .why {

@@ -46,7 +46,7 @@
   h2 {
     align-self: center;
     padding: 0.1em 0.3em;
-    font-size: 3em;
+    font-size: var(--type-4xl);
     font-weight: 780;
     letter-spacing: -0.03em;
     line-height: 1.12;
@@ -54,7 +54,7 @@
   .why {
     margin-block: auto;
     padding-bottom: 0.3em;
-    font-size: 1.4em;
+    font-size: var(--type-xl);
     line-height: 1.35;
   }
   .foot {
@@ -71,7 +71,7 @@
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     h2 {
-      font-size: 2em;
+      font-size: var(--type-3xl);
     }
     .pictured .foot {
       display: grid;

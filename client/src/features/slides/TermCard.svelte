@@ -25,7 +25,7 @@
     display: flex;
     align-items: center;
     gap: 0.9em;
-    font-size: 1.08em;
+    font-size: var(--type-m);
   }
   dfn:only-child {
     max-width: none;
@@ -33,7 +33,7 @@
   dfn {
     flex: none;
     max-width: 42%;
-    font-size: 1.3em;
+    font-size: var(--type-l);
     font-style: normal;
     font-weight: 780;
     letter-spacing: -0.02em;

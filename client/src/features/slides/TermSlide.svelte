@@ -32,7 +32,7 @@
     color: var(--on-ink);
   }
   h2 {
-    font-size: 4em;
+    font-size: var(--type-5xl);
     font-weight: 800;
     letter-spacing: -0.03em;
     line-height: 1.1;
@@ -41,7 +41,7 @@
     font-style: normal;
   }
   p {
-    font-size: 1.75em;
+    font-size: var(--type-2xl);
     text-wrap: pretty;
   }
   .why {
@@ -54,10 +54,10 @@
       padding: 1.2em;
     }
     h2 {
-      font-size: 2.3em;
+      font-size: var(--type-3xl);
     }
     p {
-      font-size: 1.3em;
+      font-size: var(--type-l);
     }
     .why {
       padding-inline: 0.9em;

@@ -28,11 +28,11 @@
   .large {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    font-size: 1.35em;
+    font-size: var(--type-l);
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .large {
-      font-size: 1.2em;
+      font-size: var(--type-l);
     }
   }
 </style>

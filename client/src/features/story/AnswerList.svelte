@@ -79,7 +79,7 @@
     gap: 0.2em;
     padding-left: 0.7em;
     border-left: 4px solid var(--verdict);
-    font-size: 0.9em;
+    font-size: var(--type-s);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }

@@ -30,7 +30,7 @@
   .notes {
     display: grid;
     gap: 0.3em;
-    font-size: 0.92em;
+    font-size: var(--type-s);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }

@@ -69,12 +69,12 @@
   .label {
     margin-bottom: -0.6em;
     color: var(--ink-soft);
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     font-weight: 700;
   }
   .heading {
     margin: 0;
-    font-size: 1.25em;
+    font-size: var(--type-l);
     overflow-wrap: anywhere;
   }
   .ok {

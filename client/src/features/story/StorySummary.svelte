@@ -50,7 +50,7 @@
     align-content: start;
   }
   h3 {
-    font-size: 1.05em;
+    font-size: var(--type-m);
     overflow-wrap: anywhere;
   }
   a {

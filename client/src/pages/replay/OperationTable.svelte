@@ -109,6 +109,6 @@
     color: var(--pending);
   }
   .mono {
-    font-size: 0.85em;
+    font-size: var(--type-s);
   }
 </style>

@@ -109,7 +109,7 @@
     justify-content: center;
   }
   .wide .person {
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   .label,
   .answer {
@@ -123,7 +123,7 @@
   }
   .person {
     margin: 0 -0.25em 0 -0.1em;
-    font-size: 1.6em;
+    font-size: var(--type-xl);
     line-height: 1;
   }
   .person :global(svg) {

@@ -99,7 +99,7 @@
     max-width: none;
   }
   .large {
-    font-size: 1.6em;
+    font-size: var(--type-xl);
   }
   i {
     width: 1.2em;

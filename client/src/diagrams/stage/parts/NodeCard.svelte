@@ -171,7 +171,7 @@
   }
   .person {
     margin-right: -0.25em;
-    font-size: 1.8em;
+    font-size: var(--type-2xl);
     line-height: 1;
   }
   .person :global(svg) {

@@ -221,7 +221,7 @@
     flex-wrap: wrap;
     gap: 0 1em;
     justify-content: center;
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   .upright {
     --axis-turn: 90deg;

@@ -43,7 +43,7 @@
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);
-    font-size: 0.875rem;
+    font-size: var(--text-s);
   }
   .editor:focus-within {
     outline: 2px solid var(--focus);

@@ -75,7 +75,7 @@
     font-weight: 550;
   }
   .count b {
-    font-size: 1.5em;
+    font-size: var(--type-xl);
     font-weight: 800;
   }
   .bad b,
@@ -95,7 +95,7 @@
     background: var(--sunken);
   }
   .line {
-    font-size: 1.12em;
+    font-size: var(--type-m);
     font-weight: 550;
   }
   @container (orientation: portrait) and (max-width: 32rem) {

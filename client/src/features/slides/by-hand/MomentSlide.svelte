@@ -86,17 +86,17 @@
   .node:only-child {
     justify-self: center;
     width: min(100%, 24em);
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   h3 {
     display: flex;
     justify-content: space-between;
-    font-size: 1.15em;
+    font-size: var(--type-m);
     font-weight: 750;
   }
   h3 span {
     color: var(--ink-soft);
-    font-size: 0.87em;
+    font-size: var(--type-s);
     font-weight: 550;
   }
   .phone {
@@ -114,7 +114,7 @@
     gap: 0.5em;
   }
   .title {
-    font-size: 1.35em;
+    font-size: var(--type-l);
     font-weight: 800;
     line-height: 1.12;
   }

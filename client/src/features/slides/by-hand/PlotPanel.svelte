@@ -83,7 +83,7 @@
   }
   .rule span,
   .tick {
-    font-size: 1.1em;
+    font-size: var(--type-m);
   }
   .rule span {
     position: absolute;
@@ -101,7 +101,7 @@
   }
   .ideal {
     color: var(--ok);
-    font-size: 1.5em;
+    font-size: var(--type-xl);
     line-height: 1;
   }
   small {

@@ -51,7 +51,7 @@
   }
   .x,
   .y {
-    font-size: 1.15em;
+    font-size: var(--type-m);
     font-weight: 750;
     text-align: center;
   }
@@ -78,10 +78,10 @@
     .panels {
       flex-direction: column;
       gap: 0.3em;
-      font-size: 0.8em;
+      font-size: var(--type-xs);
     }
     ul {
-      font-size: 0.85em;
+      font-size: var(--type-s);
     }
   }
 </style>

@@ -32,11 +32,11 @@
     display: grid;
     align-self: center;
     min-height: min(100%, calc(2em + 3em * var(--rows)));
-    font-size: 1.35em;
+    font-size: var(--type-l);
   }
   @container (orientation: portrait) and (max-width: 32rem) {
     .table {
-      font-size: 0.9em;
+      font-size: var(--type-s);
     }
   }
 </style>

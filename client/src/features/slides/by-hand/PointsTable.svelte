@@ -66,12 +66,12 @@
     padding: 0.15em;
     border-radius: 0.4em;
     background: var(--sunken);
-    font-size: 1.25em;
+    font-size: var(--type-l);
     font-weight: 780;
     text-align: center;
   }
   small {
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     font-weight: 600;
   }
   .loss {

@@ -78,10 +78,10 @@
   }
   .single li {
     gap: 1em;
-    font-size: 2em;
+    font-size: var(--type-3xl);
   }
   b {
-    font-size: 1.3em;
+    font-size: var(--type-l);
   }
   .choice {
     color: var(--accent);
@@ -133,7 +133,7 @@
   }
   .call {
     color: var(--accent);
-    font-size: 1.12em;
+    font-size: var(--type-m);
     font-weight: 700;
   }
 </style>

@@ -39,7 +39,7 @@
   }
   b {
     color: var(--accent);
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   p {
     place-self: center;

@@ -74,12 +74,12 @@
     z-index: 1;
     flex: 0 0 1.8em;
     margin-bottom: 2em;
-    font-size: 0.8em;
+    font-size: var(--type-xs);
   }
   p {
     margin-top: 0.3em;
     color: var(--group-line, var(--ink-soft));
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     font-weight: 750;
     text-align: center;
   }

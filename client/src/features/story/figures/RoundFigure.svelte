@@ -72,7 +72,7 @@
     gap: 0.6em 1em;
     justify-content: space-evenly;
     width: 100%;
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     line-height: 1.25;
   }
   .isWide {
@@ -82,12 +82,12 @@
     flex: 1 0 8em;
     grid-template-columns: auto;
     width: auto;
-    font-size: 0.85em;
+    font-size: var(--type-s);
   }
   .legend {
     margin-top: 0.35em;
     color: var(--ink-soft);
-    font-size: 0.75em;
+    font-size: var(--type-xs);
     line-height: 1.2;
     text-align: center;
   }

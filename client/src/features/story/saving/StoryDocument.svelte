@@ -42,7 +42,7 @@
     border-radius: var(--radius-m);
     background: var(--ink);
     color: var(--on-ink);
-    font-size: 1.25em;
+    font-size: var(--type-l);
     overflow-wrap: anywhere;
     print-color-adjust: exact;
   }

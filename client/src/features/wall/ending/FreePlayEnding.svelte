@@ -71,7 +71,7 @@
     gap: 0.7em;
   }
   h1 {
-    font-size: 2em;
+    font-size: var(--type-3xl);
     font-weight: 780;
     letter-spacing: -0.025em;
   }
@@ -89,7 +89,7 @@
     align-content: center;
     gap: 0.5em 0.7em;
     padding-left: 0.7em;
-    font-size: 1.1em;
+    font-size: var(--type-m);
   }
   dt {
     color: var(--accent);
@@ -102,13 +102,13 @@
     gap: 0.7em;
   }
   .conclusion {
-    font-size: 1.35em;
+    font-size: var(--type-l);
     font-weight: 750;
   }
   .replays {
     text-align: end;
   }
   h2 {
-    font-size: 1.1em;
+    font-size: var(--type-m);
   }
 </style>

@@ -65,7 +65,7 @@
   }
   h1 {
     grid-area: title;
-    font-size: 2em;
+    font-size: var(--type-3xl);
     font-weight: 780;
     letter-spacing: -0.025em;
   }
@@ -81,10 +81,10 @@
   ol {
     display: grid;
     gap: 0.25em;
-    font-size: 1.3em;
+    font-size: var(--type-l);
   }
   .several ol {
-    font-size: 1.05em;
+    font-size: var(--type-m);
   }
   .columns {
     grid-template-columns: repeat(2, minmax(0, 1fr));
@@ -104,10 +104,10 @@
     justify-content: space-between;
     gap: 0 0.8em;
     color: var(--ink-soft);
-    font-size: 0.9em;
+    font-size: var(--type-s);
   }
   .answer {
-    font-size: 1.05em;
+    font-size: var(--type-m);
     font-weight: 650;
     letter-spacing: -0.01em;
     line-height: 1.15;
@@ -124,7 +124,7 @@
     gap: 0.7em;
   }
   h2 {
-    font-size: 1.1em;
+    font-size: var(--type-m);
     text-align: end;
   }
 </style>

@@ -48,13 +48,13 @@
   }
   .names {
     padding-bottom: 0.3em;
-    font-size: 1.1em;
+    font-size: var(--type-m);
     font-weight: 700;
     line-height: 1.2;
   }
   .more {
     color: var(--ink-soft);
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     font-weight: 500;
   }
   .step {
@@ -65,9 +65,9 @@
     border-radius: 0.5em 0.5em 0 0;
     background: var(--accent);
     color: var(--surface);
-    font-size: 0.92em;
+    font-size: var(--type-s);
   }
   b {
-    font-size: 1.7em;
+    font-size: var(--type-2xl);
   }
 </style>

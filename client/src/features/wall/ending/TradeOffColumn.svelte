@@ -30,20 +30,20 @@
     grid-template-rows: subgrid;
   }
   h2 {
-    font-size: 1.25em;
+    font-size: var(--type-l);
   }
   p {
     padding: 0.5em 0.6em;
     border: 0.1em solid var(--line);
     border-radius: 0.5em;
-    font-size: 1.1em;
+    font-size: var(--type-m);
     white-space: pre-line;
   }
   b {
     display: block;
     margin-bottom: 0.15em;
     color: var(--tone, var(--ink-soft));
-    font-size: 1.2em;
+    font-size: var(--type-l);
     line-height: 1.1;
   }
   .kept {

@@ -38,7 +38,7 @@
     gap: 0.3em;
   }
   .why {
-    font-size: 1.5em;
+    font-size: var(--type-xl);
   }
   .answer {
     padding: 0.3em 0.9em;
@@ -47,7 +47,7 @@
   }
   .reason {
     display: block;
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     line-height: 1.25;
   }
 </style>

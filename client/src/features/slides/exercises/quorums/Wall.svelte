@@ -52,7 +52,7 @@
     width: 100%;
     border-collapse: separate;
     border-spacing: 0.2em;
-    font-size: 1.25em;
+    font-size: var(--type-l);
     line-height: 1.15;
     table-layout: fixed;
     text-align: center;
@@ -82,7 +82,7 @@
   }
   @media (max-width: 32rem) {
     table {
-      font-size: 0.9em;
+      font-size: var(--type-s);
     }
     td {
       height: 3em;

@@ -32,7 +32,7 @@
   }
   div {
     height: 23rem;
-    font-size: 0.9375rem;
+    font-size: var(--text-s);
     overflow-wrap: normal;
   }
 </style>

@@ -44,12 +44,12 @@
     width: 100%;
     border-collapse: separate;
     border-spacing: 0.25em;
-    font-size: 1.1em;
+    font-size: var(--type-m);
     line-height: 1.15;
     overflow-wrap: normal;
   }
   .roomy {
-    font-size: 1.25em;
+    font-size: var(--type-l);
   }
   th,
   td {
@@ -82,7 +82,7 @@
     table,
     .roomy {
       border-spacing: 0.15em;
-      font-size: 0.9em;
+      font-size: var(--type-s);
     }
     th,
     td {

@@ -39,7 +39,7 @@
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 16em), 1fr));
     grid-auto-rows: 1fr;
     align-items: center;
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   .results {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);

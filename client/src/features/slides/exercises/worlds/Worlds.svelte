@@ -49,7 +49,7 @@
   h3,
   p {
     justify-self: center;
-    font-size: 1.1em;
+    font-size: var(--type-m);
   }
   p {
     display: flex;

@@ -42,10 +42,10 @@
     gap: 0.55em;
     align-content: start;
     padding: 0.1em 0.3em;
-    font-size: 1.08em;
+    font-size: var(--type-m);
   }
   h2 {
-    font-size: 1.25em;
+    font-size: var(--type-l);
     font-weight: 850;
   }
   p {

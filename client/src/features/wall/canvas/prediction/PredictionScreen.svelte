@@ -62,23 +62,23 @@
     padding: 0.7em;
     border-radius: 0.5em;
     background: var(--accent-tint);
-    font-size: 1.6em;
+    font-size: var(--type-xl);
     font-weight: 620;
     line-height: 1.2;
   }
   section h2 {
     color: var(--accent);
-    font-size: 0.85em;
+    font-size: var(--type-s);
     font-weight: 800;
   }
   .question {
     display: grid;
     grid-template-rows: auto 1fr auto;
     gap: 0.45em;
-    font-size: 1.55em;
+    font-size: var(--type-xl);
   }
   .question h2 {
-    font-size: 1.1em;
+    font-size: var(--type-m);
     font-weight: 850;
     text-wrap: initial;
   }
@@ -86,7 +86,7 @@
     display: flex;
     gap: 0.6em;
     align-items: center;
-    font-size: 0.85em;
+    font-size: var(--type-s);
     font-variant-numeric: tabular-nums;
     font-weight: 750;
   }

@@ -1,13 +1,13 @@
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { BROKEN_PIPE } from '../common/admin-task.ts';
-import { endLastResorts, forceRemovals, startAssassination } from './last-resorts.ts';
+import { endForcedRemovals, forceRemovals, startAssassination } from './forced-removal.ts';
 import type { MovementMessage } from './messages.ts';
 import { endMovement, onStreamed, startMovement } from './movement.ts';
 import { endRemoval, onRestored, onRowsOfRemoved, startRemoval } from './removal.ts';
 import { sendRows, receiveRows } from './streams.ts';
 import { statusOf } from './statuses.ts';
-import { answerTool } from './tool.ts';
+import { replyToAdmin } from './tool.ts';
 import { send, type StepContext } from './step-context.ts';
 import type { AdminCaller, AdminRequest } from './membership.ts';
 import type { Reply } from './requests.ts';
@@ -17,12 +17,12 @@ export function onToolRequest(ctx: StepContext, tool: AdminCaller, request: Admi
   const { movement, removal, lastResorts = [], moved } = ctx.state;
   const isSame = (other: AdminCaller | undefined): boolean =>
     other?.node === tool.node && other.id === tool.id;
-  if (moved !== undefined && isSame(moved)) answerTool(ctx, tool, moved.reply);
+  if (moved !== undefined && isSame(moved)) replyToAdmin(ctx, tool, moved.reply);
   else if ([movement, removal, ...lastResorts].some((task) => isSame(task?.tool))) {
-    answerTool(ctx, tool, { kind: 'moving' });
+    replyToAdmin(ctx, tool, { kind: 'moving' });
   } else if (request.again) {
     // A poll for an unknown command: this node has restarted meanwhile, which broke the tool's connection.
-    answerTool(ctx, tool, { kind: 'move-failed', class: 'info', error: BROKEN_PIPE });
+    replyToAdmin(ctx, tool, { kind: 'move-failed', class: 'info', error: BROKEN_PIPE });
   } else startCommand(ctx, tool, request);
 }
 
@@ -38,7 +38,7 @@ export function stopIfRemoved(ctx: StepContext): void {
   const lost: Reply = { kind: 'move-failed', class: 'info', error: BROKEN_PIPE };
   if (movement?.stage === 'announce' || movement?.stage === 'stream') endMovement(ctx, movement, lost);
   if (removal !== undefined) endRemoval(ctx, removal, lost);
-  endLastResorts(ctx, lost);
+  endForcedRemovals(ctx, lost);
 }
 
 /** Handles the streaming messages of a bootstrap, decommission or removal. */

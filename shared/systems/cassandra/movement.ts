@@ -2,10 +2,10 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { MOVEMENT_ERRORS } from './movement-errors.ts';
-import { checkJoin, checkLeave, checkStart } from './refusals.ts';
+import { checkJoin, checkLeave, checkStart } from './preconditions.ts';
 import { setOwnStatus, peersOf, statusesOf, statusOf } from './statuses.ts';
 import { requestRows, sendRows, streamsToJoin, streamsToLeave } from './streams.ts';
-import { answerTool, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
+import { replyToAdmin, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
 import { cancelTimer, mark, save, setTimer } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
 import type { Movement, AdminCaller } from './membership.ts';
@@ -21,12 +21,12 @@ export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' 
   const { state, now } = ctx;
   const refusal = kind === 'join' ? checkStart(state) : checkLeave(state);
   if (refusal !== null) {
-    answerTool(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
+    replyToAdmin(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
     return;
   }
   const movement = { kind, tool, streams: { id: '', before: [], after: [], waiting: [] } };
   schedulePoll(ctx, 'movement');
-  answerTool(ctx, tool, { kind: 'moving' });
+  replyToAdmin(ctx, tool, { kind: 'moving' });
   if (kind === 'leave') {
     setOwnStatus(ctx, 'LEAVING');
     mark(ctx, 'role', `${state.self}: LEAVING: waits until all know`);

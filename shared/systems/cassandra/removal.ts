@@ -3,10 +3,10 @@ import type { NodeId } from '../../sim/operation.ts';
 import { movesOf } from '../common/ring.ts';
 import { generationOf } from './heartbeats.ts';
 import { REMOVAL_ERRORS } from './movement-errors.ts';
-import { checkRemoval } from './refusals.ts';
+import { checkRemoval } from './preconditions.ts';
 import { declareStatus, peersOf, normalNodesOf, statusOf } from './statuses.ts';
 import { requestRows, streamsToRestore } from './streams.ts';
-import { answerTool, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
+import { replyToAdmin, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
 import { mark } from '../common/step-context.ts';
 import { isAlive, ringOf, send, type StepContext } from './step-context.ts';
 import type { Removal, Restoration, AdminCaller } from './membership.ts';
@@ -22,14 +22,14 @@ export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId):
   const { state, now } = ctx;
   const refusal = checkRemoval(state, node);
   if (refusal !== null) {
-    answerTool(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
+    replyToAdmin(ctx, tool, { kind: 'move-failed', class: 'fail', error: refusal });
     return;
   }
   const generation = knownGeneration(state, node);
   state.removal = { node, tool, generation, stage: 'announce', until: now + RING_DELAY, waiting: [] };
   mark(ctx, 'role', `${state.self}: removes ${node}: waits whether it starts again`);
   schedulePoll(ctx, 'removal');
-  answerTool(ctx, tool, { kind: 'moving' });
+  replyToAdmin(ctx, tool, { kind: 'moving' });
 }
 
 /** Starts streaming the ranges that this node gains from each node that is being removed. */

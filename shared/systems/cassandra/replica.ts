@@ -13,7 +13,7 @@ import { describeMessage, describeState } from './describe.ts';
 import { gossipToSeeds, onGossip, GOSSIP_INTERVAL_MS } from './gossip.ts';
 import { firstHeartbeat } from './heartbeats.ts';
 import { scheduleHintDispatch, onHintsTimer } from './hints.ts';
-import { onLastResortTimer } from './last-resorts.ts';
+import { onForcedRemovalTimer } from './forced-removal.ts';
 import { onMovementTimer, recoverMovement } from './movement.ts';
 import { onReadTimeout, onSpeculation, startRead } from './read.ts';
 import { onRemovalTimer, restoreRanges } from './removal.ts';
@@ -171,7 +171,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   else if (timer === 'compaction') compact(ctx);
   else if (timer === 'movement') onMovementTimer(ctx);
   else if (timer === 'removal') onRemovalTimer(ctx);
-  else if (timer === 'last-resort') onLastResortTimer(ctx);
+  else if (timer === 'last-resort') onForcedRemovalTimer(ctx);
   else if (timer.startsWith('more-')) onSpeculationTimer(ctx, timer.slice('more-'.length));
   else onWaitTimer(ctx, timer.slice('wait-'.length));
 }

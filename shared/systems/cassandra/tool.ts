@@ -15,12 +15,12 @@ export function schedulePoll(ctx: StepContext, timer: 'movement' | 'removal' | '
   setTimer(ctx, timer, 1000);
 }
 
-export function answerTool(ctx: StepContext, { node, id }: AdminCaller, reply: Reply): void {
+export function replyToAdmin(ctx: StepContext, { node, id }: AdminCaller, reply: Reply): void {
   ctx.outputs.push({ kind: 'reply', to: node, id, reply });
 }
 
 /** Sends the final reply, and remembers it in case it is lost and the tool polls again. */
 export function finishCommand(ctx: StepContext, tool: AdminCaller, reply: Reply): void {
   ctx.state.moved = { ...tool, reply };
-  answerTool(ctx, tool, reply);
+  replyToAdmin(ctx, tool, reply);
 }

@@ -78,6 +78,7 @@ export type CassandraState = {
   /** The requests that this node is coordinating, by ID. */
   readonly work: Table<Work>;
   readonly incarnation: number;
+  /** The number of request IDs issued in this incarnation. */
   started: number;
   /** The last write timestamp issued, in µs. The next is higher even if the clock goes back. */
   timestamp: number;

@@ -9,7 +9,7 @@ import { TARGET_REFUSED, TARGET_SILENT } from './errors.ts';
 import { hasForeign, removeForeign } from './foreign.ts';
 import { isConnected } from './liveness.ts';
 import { hasGained, mapRevisionOf, targetsOf } from './membership.ts';
-import { crashesInRow, pauseAfterCrash, pauseAfterStart, pauseBeforeRetry } from './pauses.ts';
+import { crashesInRow, pauseAfterCrash, pauseAfterStart, pauseBeforeRetry } from './backoff.ts';
 import { failReplication, onCaughtUp } from './replications.ts';
 import type { ShardMap } from './shard-map.ts';
 import type { CouchState, DocumentLeaf, Job, Message, StepContext } from './types.ts';

@@ -25,7 +25,7 @@ import {
   startLiveness,
 } from './liveness.ts';
 import { isRunning } from './membership.ts';
-import { pauseBeforeAll } from './pauses.ts';
+import { pauseBeforeAll } from './backoff.ts';
 import { onPushTargetLost, onSystemTimer, notifyNext, notifyNextSoon } from './system-databases.ts';
 import type {
   Requester,

@@ -66,6 +66,7 @@ export type CouchState = {
   readonly updates: Table<number>;
   /** The last ID given to a request or message. Each incarnation has its own range. */
   numbers: number;
+  /** True while the shard sync timer runs. `checkpointing` is the same for the checkpoint timer. */
   syncing: boolean;
   checkpointing: boolean;
   /** The unacknowledged pushes of `_nodes` and `_dbs`: the message ID, by node. */

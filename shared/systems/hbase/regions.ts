@@ -14,14 +14,14 @@ export function regionOf(key: string): string {
 }
 
 /** The number of replicas of a write-ahead log (dfs.replication), and of secondaries per region. */
-const COPIES = 3;
+const WAL_REPLICAS = 3;
 const SECONDARIES = 2;
 
 /** A WAL pipeline: this node and the next ones in the node list, skipping those that have failed. */
 export function pipelineFrom(nodes: readonly NodeId[], self: NodeId, lost: readonly NodeId[]): NodeId[] {
   return ringFrom(nodes, self)
     .filter((node) => !lost.includes(node))
-    .slice(0, COPIES);
+    .slice(0, WAL_REPLICAS);
 }
 
 /** The nodes that host the secondary replicas of a node's regions. */

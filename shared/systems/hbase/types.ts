@@ -138,7 +138,9 @@ export type HBaseState = {
   /** This node's ZooKeeper server, or null if it runs none. */
   readonly ensemble: object | null;
   client: ClientState;
+  /** The outstanding ZooKeeper requests, by xid. */
   asked: Table<ZooKeeperCall>;
+  /** The start count in the region server's name. An abort or a stop increments it. */
   starts: number;
   ordered?: DesiredState;
   server: RegionServer;

@@ -160,6 +160,7 @@ export type MemberState = {
   /** Reconfig requests waiting for the previous configuration to commit. Absent if there are none. */
   proposed?: ProposedSet[];
   readers: Reader[];
+  /** The number of the last waiting write or read, which names its timer. */
   waits: number;
   /** The counter of the topologyVersion, incremented on each change that drivers must see. */
   version: number;

@@ -1,13 +1,13 @@
 /** Riak's default intervals and limits. Times are in virtual milliseconds. */
 
 /** `net_tick`: an Erlang node ticks every connection four times in `net_ticktime`, 60 s (Erlang kernel documentation). */
-export const TICK = 15_000;
+export const TICK_INTERVAL = 15_000;
 
 /** A connection counts as broken after this many silent ticks, which is 45 to 75 s after it really broke. */
 export const SILENT_TICKS = 4;
 
 /** How often a node tries to reconnect to lost peers (riak_core_node_watcher, gossip_interval). */
-export const RECONNECT = 60_000;
+export const RECONNECT_INTERVAL = 60_000;
 
 /** The timeout of a request (riak_kv.schema: 60 s). */
 export const REQUEST_TIMEOUT = 60_000;
@@ -16,7 +16,7 @@ export const REQUEST_TIMEOUT = 60_000;
 export const COORDINATOR_TIMEOUT = 3000;
 
 /** How often fallback vnodes check whether they can hand off (riak_core vnode_management_timer). */
-export const HANDOFF_CHECK = 10_000;
+export const HANDOFF_CHECK_INTERVAL = 10_000;
 
 /** How long a fallback vnode must have been idle before it hands off (riak_core vnode_inactivity_timeout). */
 export const HANDOFF_IDLE = 60_000;
@@ -25,7 +25,7 @@ export const HANDOFF_IDLE = 60_000;
 export const HANDOFF_BATCH = 32;
 
 /** How often active anti-entropy begins an exchange (riak_kv anti_entropy_tick). */
-export const EXCHANGE = 15_000;
+export const EXCHANGE_INTERVAL = 15_000;
 
 /** A write that would leave more siblings fails (riak_kv max_siblings). */
 export const SIBLINGS_MAX = 100;
@@ -34,7 +34,7 @@ export const SIBLINGS_MAX = 100;
 export const SETUP_TIME = 7000;
 
 /** How often a node gossips its ring, and the claimant checks for work (riak_core gossip_limit, claimant_tick). */
-export const GOSSIP = 10_000;
+export const GOSSIP_INTERVAL = 10_000;
 
 /** How many rings a node may send per gossip interval (riak_core gossip_limit, {45, 10000}). */
 export const GOSSIP_LIMIT = 45;

@@ -6,7 +6,7 @@ import { isMembershipChange, type Operation, type Outcome } from '../../sim/oper
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import { type AdministratorState, onChangeReply, onChangeTimer, startChange } from './administrator.ts';
-import { changeOf, needsFetch, typeOf } from './asked.ts';
+import { changeOf, needsFetch, typeOf } from './data-type-operations.ts';
 import type { TypeName } from './data-types.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import { liveValues, mergeAllTypes, type Entry, type Update } from './entry.ts';

@@ -11,7 +11,7 @@ import {
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, send, setTimer } from '../common/step-context.ts';
 import { positionOf } from '../common/ring.ts';
-import { EXCHANGE } from './constants.ts';
+import { EXCHANGE_INTERVAL } from './constants.ts';
 import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
 import { ownersOf } from './membership.ts';
@@ -28,7 +28,7 @@ import { mergeIntoVnode, isOwn } from './vnode.ts';
  */
 export function onExchange(ctx: StepContext): void {
   const { state } = ctx;
-  setTimer(ctx, 'exchange', EXCHANGE);
+  setTimer(ctx, 'exchange', EXCHANGE_INTERVAL);
   const pairs = exchangePairs(state);
   const pair = pairs[below(ctx.random, Math.max(1, pairs.length))];
   if (pair === undefined) return;

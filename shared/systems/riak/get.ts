@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { mark, send } from '../common/step-context.ts';
-import { countAnswers, isEnough, readQuorum } from './demands.ts';
+import { countAnswers, isEnough, readQuorum } from './quorums.ts';
 import { EMPTY, type Entry, digestOf, mergeEntries } from './entry.ts';
 import { insufficientVnodes, valuesInvalid, REQUEST_TIMED_OUT, unsatisfied } from './errors.ts';
 import { isUp } from './liveness.ts';

@@ -3,7 +3,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, save, send, setTimer } from '../common/step-context.ts';
 import { advanceRing } from './claimant.ts';
-import { GOSSIP, GOSSIP_LIMIT } from './constants.ts';
+import { GOSSIP_INTERVAL, GOSSIP_LIMIT } from './constants.ts';
 import { CONNECTION_CLOSED } from './errors.ts';
 import { removePeer, addPeer } from './liveness.ts';
 import { membersOf, peersOf, ringOf } from './membership.ts';
@@ -77,7 +77,7 @@ export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
   const { ring } = state.durable;
   if (!ring) return;
-  setTimer(ctx, 'gossip', GOSSIP);
+  setTimer(ctx, 'gossip', GOSSIP_INTERVAL);
   state.tokens = GOSSIP_LIMIT;
   const next = isReady(ring) ? advanceRing(ring, state.self) : ring;
   if (next !== ring) acceptRing(ctx, next);
@@ -90,13 +90,13 @@ export function onGossip(ctx: StepContext): void {
 
 /** Resumes gossip after a restart. There is none until the ring has changed for the first time. */
 export function startGossip(ctx: StepContext): void {
-  if (ctx.state.durable.ring) setTimer(ctx, 'gossip', 1 + below(ctx.random >>> 12, GOSSIP));
+  if (ctx.state.durable.ring) setTimer(ctx, 'gossip', 1 + below(ctx.random >>> 12, GOSSIP_INTERVAL));
 }
 
 function install(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const before = membersOf(state);
-  if (!state.durable.ring) setTimer(ctx, 'gossip', 1 + below(ctx.random >>> 12, GOSSIP));
+  if (!state.durable.ring) setTimer(ctx, 'gossip', 1 + below(ctx.random >>> 12, GOSSIP_INTERVAL));
   state.durable.ring = ring;
   save(ctx);
   const after = membersOf(state);

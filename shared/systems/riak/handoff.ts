@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { mark, save, send } from '../common/step-context.ts';
-import { HANDOFF_BATCH, HANDOFF_CHECK, HANDOFF_IDLE } from './constants.ts';
+import { HANDOFF_BATCH, HANDOFF_CHECK_INTERVAL, HANDOFF_IDLE } from './constants.ts';
 import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
 import { isMoving, ownersOf } from './membership.ts';
@@ -10,7 +10,7 @@ import { hasTransfers, onTransferCheck, onTransferred } from './transfer.ts';
 import type { StepContext } from './step-context.ts';
 import { mergeIntoVnode, fallbacks, storedEntryAt, scheduleHandoffCheck } from './vnode.ts';
 
-const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK);
+const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK_INTERVAL);
 
 /**
  * Hinted handoff (riak_core_vnode_manager.erl): a fallback vnode that has been idle for a minute sends its data to

@@ -2,11 +2,11 @@ import { below } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { close, mark, send, setTimer } from '../common/step-context.ts';
-import { RECONNECT, SILENT_TICKS, TICK } from './constants.ts';
+import { RECONNECT_INTERVAL, SILENT_TICKS, TICK_INTERVAL } from './constants.ts';
 import { endCallsTo } from './calls.ts';
 import { peersOf } from './membership.ts';
 import { isRemovedByForce } from './ring-state.ts';
-import { withBit, hasBit } from './roll.ts';
+import { withBit, hasBit } from './node-bitset.ts';
 import type { StepContext } from './step-context.ts';
 import type { Message, RiakState } from './types.ts';
 
@@ -21,8 +21,8 @@ const NEVER_CONNECTED = -1;
  */
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
-  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK));
-  setTimer(ctx, 'reconnect', 1 + below(ctx.random >>> 8, RECONNECT));
+  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK_INTERVAL));
+  setTimer(ctx, 'reconnect', 1 + below(ctx.random >>> 8, RECONNECT_INTERVAL));
   for (const peer of keysOf(state.down)) sendHello(ctx, peer);
 }
 
@@ -32,7 +32,7 @@ export function isUp(state: RiakState, node: NodeId): boolean {
 
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
-  setTimer(ctx, 'tick', TICK);
+  setTimer(ctx, 'tick', TICK_INTERVAL);
   const { heard } = state;
   state.heard = '';
   for (const peer of peersOf(state)) {
@@ -50,7 +50,7 @@ export function onTick(ctx: StepContext): void {
 }
 
 export function onReconnect(ctx: StepContext): void {
-  setTimer(ctx, 'reconnect', RECONNECT);
+  setTimer(ctx, 'reconnect', RECONNECT_INTERVAL);
   for (const peer of keysOf(ctx.state.down)) sendHello(ctx, peer);
 }
 

@@ -1,6 +1,6 @@
 import { save, send } from '../common/step-context.ts';
 import { SIBLINGS_MAX } from './constants.ts';
-import { countAnswers, isEnough, writeQuorum } from './demands.ts';
+import { countAnswers, isEnough, writeQuorum } from './quorums.ts';
 import { EMPTY, absentRemoval, applyUpdate } from './entry.ts';
 import {
   insufficientVnodes,

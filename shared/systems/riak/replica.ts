@@ -7,7 +7,7 @@ import { send, setTimer, dispatchInput, type Handlers } from '../common/step-con
 import { onAdminRequest, onCall, onCalled } from './administration.ts';
 import { onCallTimeout } from './calls.ts';
 import { streams } from './connections.ts';
-import { EXCHANGE } from './constants.ts';
+import { EXCHANGE_INTERVAL } from './constants.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { CONNECTION_REFUSED } from './errors.ts';
 import { onExchange, onLeaves, onTree } from './exchange.ts';
@@ -106,7 +106,7 @@ function step(state: RiakState, input: Input<RiakShape>, env: StepEnvironment): 
 function onStart(ctx: StepContext): void {
   const { state, random } = ctx;
   startLiveness(ctx);
-  if (!state.isPassive) setTimer(ctx, 'exchange', 1 + below(random >>> 4, EXCHANGE));
+  if (!state.isPassive) setTimer(ctx, 'exchange', 1 + below(random >>> 4, EXCHANGE_INTERVAL));
   if (fallbacks(state).length > 0 || hasTransfers(state)) scheduleHandoffCheck(ctx);
   startGossip(ctx);
 }

@@ -1,7 +1,7 @@
 import { lookUp } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
 import type { Operation, Result, Stored } from '../../sim/operation.ts';
-import { typeOf } from './asked.ts';
+import { typeOf } from './data-type-operations.ts';
 import { isEmpty, valueOf } from './data-types.ts';
 import { type Entry, liveValues } from './entry.ts';
 import { visibleValues } from './view.ts';

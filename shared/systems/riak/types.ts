@@ -7,7 +7,7 @@ import type { AdminRequest, Call, Staged } from './admin-types.ts';
 import type { Entry, Update } from './entry.ts';
 import type { PreflistEntry } from './ring.ts';
 import type { Ring } from './ring-state.ts';
-import type { NodeBitset } from './roll.ts';
+import type { NodeBitset } from './node-bitset.ts';
 
 export interface RiakShape extends Shape {
   readonly knobs: RiakKnobs;

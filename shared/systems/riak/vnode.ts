@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
 import { mark, save, send, setTimer } from '../common/step-context.ts';
-import { HANDOFF_CHECK } from './constants.ts';
+import { HANDOFF_CHECK_INTERVAL } from './constants.ts';
 import { concurrentValues, EMPTY, type Entry, mergeEntries, applyReplicatedPut } from './entry.ts';
 import { isSpare, isFuturePrimary, ownersOf } from './membership.ts';
 import type { StepContext } from './step-context.ts';
@@ -76,7 +76,7 @@ export function fallbacks(state: RiakState): number[] {
 export function scheduleHandoffCheck(ctx: StepContext): void {
   if (ctx.state.handingOff) return;
   ctx.state.handingOff = true;
-  setTimer(ctx, 'handoff', HANDOFF_CHECK);
+  setTimer(ctx, 'handoff', HANDOFF_CHECK_INTERVAL);
 }
 
 export function isOwn(state: RiakState, partition: number): boolean {

@@ -178,6 +178,7 @@ export type Leading = {
   readonly learners: Table<Learner>;
   ticks: number;
   halfTick: boolean;
+  /** The counter part of the last zxid that this leader assigned. */
   counter: number;
   /** The tick at which each session expires, unless it is heard from. */
   readonly expiries: Table<number>;

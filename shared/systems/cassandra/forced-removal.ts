@@ -5,7 +5,7 @@ import { generationOf } from './heartbeats.ts';
 import { REMOVAL_ERRORS } from './movement-errors.ts';
 import { endRemoval } from './removal.ts';
 import { declareStatus, isServing, statusOf } from './statuses.ts';
-import { answerTool, finishCommand, schedulePoll, RING_DELAY } from './tool.ts';
+import { replyToAdmin, finishCommand, schedulePoll, RING_DELAY } from './tool.ts';
 import { mark } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { ForcedRemoval, AdminCaller } from './membership.ts';
@@ -28,7 +28,7 @@ export function forceRemovals(ctx: StepContext, tool: AdminCaller): void {
   if (removal?.stage === 'announce') {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(removal.node), 'info'));
   }
-  startLastResort(ctx, { tool, victim: null, until: ctx.now + leaving.length * FORCE_WAIT_MS });
+  startForcedRemoval(ctx, { tool, victim: null, until: ctx.now + leaving.length * FORCE_WAIT_MS });
 }
 
 /**
@@ -39,22 +39,22 @@ export function startAssassination(ctx: StepContext, tool: AdminCaller, node: No
   const { state, now } = ctx;
   if (rejectIfNotServing(ctx, tool)) return;
   if (!state.nodes.includes(node) || statusOf(state, node) === null) {
-    startLastResort(ctx, { tool, victim: null, until: now + ASSASSINATE_WAIT_MS });
+    startForcedRemoval(ctx, { tool, victim: null, until: now + ASSASSINATE_WAIT_MS });
     return;
   }
   mark(ctx, 'role', `${state.self}: assassinates ${node}: waits whether it is heard of`);
   const victim = { node, heartbeat: heartbeatOf(state, node) };
-  startLastResort(ctx, { tool, victim, until: now + RING_DELAY });
+  startForcedRemoval(ctx, { tool, victim, until: now + RING_DELAY });
 }
 
-export function onLastResortTimer(ctx: StepContext): void {
+export function onForcedRemovalTimer(ctx: StepContext): void {
   const { state, now } = ctx;
-  for (const resort of state.lastResorts ?? []) if (now >= resort.until) advanceCommand(ctx, resort);
+  for (const command of state.lastResorts ?? []) if (now >= command.until) advanceCommand(ctx, command);
   if (state.lastResorts !== undefined) schedulePoll(ctx, 'last-resort');
 }
 
 /** Ends the running commands with `reply`, because this node has itself been removed. */
-export function endLastResorts(ctx: StepContext, reply: Reply): void {
+export function endForcedRemovals(ctx: StepContext, reply: Reply): void {
   for (const { tool } of ctx.state.lastResorts ?? []) finishCommand(ctx, tool, reply);
   delete ctx.state.lastResorts;
 }
@@ -66,27 +66,27 @@ export function endLastResorts(ctx: StepContext, reply: Reply): void {
 const FORCE_WAIT_MS = 2000;
 const ASSASSINATE_WAIT_MS = 4000;
 
-function startLastResort(ctx: StepContext, resort: ForcedRemoval): void {
-  ctx.state.lastResorts = [...(ctx.state.lastResorts ?? []), resort];
-  answerTool(ctx, resort.tool, { kind: 'moving' });
+function startForcedRemoval(ctx: StepContext, command: ForcedRemoval): void {
+  ctx.state.lastResorts = [...(ctx.state.lastResorts ?? []), command];
+  replyToAdmin(ctx, command.tool, { kind: 'moving' });
   schedulePoll(ctx, 'last-resort');
 }
 
-function advanceCommand(ctx: StepContext, resort: ForcedRemoval): void {
-  const { victim, tool } = resort;
+function advanceCommand(ctx: StepContext, command: ForcedRemoval): void {
+  const { victim, tool } = command;
   const error = victim === null ? null : stillAliveError(ctx.state, victim);
   if (victim === null || error !== null) {
-    removeCommand(ctx.state, resort);
+    removeCommand(ctx.state, command);
     finishCommand(ctx, tool, error === null ? { kind: 'moved' } : failure(error, 'fail'));
     return;
   }
   dropFromRing(ctx, victim.node);
-  removeCommand(ctx.state, resort);
-  startLastResort(ctx, { tool, victim: null, until: ctx.now + ASSASSINATE_WAIT_MS });
+  removeCommand(ctx.state, command);
+  startForcedRemoval(ctx, { tool, victim: null, until: ctx.now + ASSASSINATE_WAIT_MS });
 }
 
-function removeCommand(state: CassandraState, resort: ForcedRemoval): void {
-  const others = (state.lastResorts ?? []).filter((other) => other !== resort);
+function removeCommand(state: CassandraState, command: ForcedRemoval): void {
+  const others = (state.lastResorts ?? []).filter((other) => other !== command);
   if (others.length > 0) state.lastResorts = others;
   else delete state.lastResorts;
 }
@@ -112,7 +112,7 @@ function heartbeatOf({ nodes, heartbeats }: CassandraState, node: NodeId): numbe
 
 function rejectIfNotServing(ctx: StepContext, tool: AdminCaller): boolean {
   if (isServing(ctx.state)) return false;
-  answerTool(ctx, tool, failure(REMOVAL_ERRORS.noServer, 'fail'));
+  replyToAdmin(ctx, tool, failure(REMOVAL_ERRORS.noServer, 'fail'));
   return true;
 }
 

@@ -16,7 +16,7 @@ const LEVELS = CONSISTENCY_LEVELS.filter((level) => level !== 'SERIAL' && level 
  * - The coordinator: write, read, read-repair, counter, transaction (with paxos, the replica's side).
  * - Storage and anti-entropy: columns, storage, hints, repair.
  * - Failure detection: gossip, heartbeats.
- * - Ring changes: administration, movement, removal, last-resorts, streams, statuses, refusals.
+ * - Ring changes: administration, movement, removal, forced-removal, streams, statuses, preconditions.
  * - The client: driver, errors.
  */
 export const cassandra: RunnableSystem = {

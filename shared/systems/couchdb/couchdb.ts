@@ -14,7 +14,7 @@ const REPLICATOR = 'docs.couchdb.org, replication';
  *
  * This file declares the settings and operations. Start reading at replica.ts, the node's state machine, and
  * dispatch.ts; its state and messages are in types.ts.
- * - Documents and replication: database, jobs, target, checkpoints, pauses, replications.
+ * - Documents and replication: database, jobs, target, checkpoints, backoff, replications.
  * - The cluster: fabric (quorum requests), shards, liveness.
  * - Membership: membership, system-databases, foreign, administration.
  * - The clients: driver (applications); administrator, *-plan, shard-map (adding and removing nodes).

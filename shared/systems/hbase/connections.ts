@@ -11,7 +11,7 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
   const calls = inner?.lanes ?? 0;
   return {
     lanes: calls + 2,
-    // ZooKeeper sends proposals one by one, and a follower would not notice a dropped one.
+    // A long queue: ZooKeeper sends proposals one by one, and a follower would not notice a dropped one.
     waitingMax: 1000,
     lane(message) {
       switch (message.kind) {

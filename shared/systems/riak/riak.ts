@@ -15,7 +15,7 @@ const WRITES = ['write', 'delete', 'add', 'remove', 'increment'] as const;
  *
  * This file declares the settings and operations. Start reading at replica.ts, the node's state machine; its state
  * and messages are in types.ts.
- * - Requests: ring (preference lists), forward, put, get, demands (quorums).
+ * - Requests: ring (preference lists), forward, put, get, quorums.
  * - Storage: vnode, entry, data-types.
  * - Repair and failure detection: handoff, exchange, liveness.
  * - Membership: ring-state, gossip, reconcile, claimant, claim, transfer, administration.

@@ -7,8 +7,7 @@ export const QUORUM_LANE = 1;
 
 export const zabStreams: StreamsOf<Zab> = {
   lanes: 2,
-  // A leader's queue for each learner is unbounded (LearnerHandler.java), because a lost proposal would leave a
-  // gap.
+  // A long queue, because a lost proposal would leave a gap. ZooKeeper's is unbounded (LearnerHandler.java).
   waitingMax: 1000,
   lane: ({ kind }) => (kind === 'notification' ? ELECTION_LANE : QUORUM_LANE),
   repeats: ({ kind }, earlier) => kind === earlier.kind && kind === 'notification',

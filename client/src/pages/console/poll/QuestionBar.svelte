@@ -11,6 +11,7 @@
     rightIndexes,
   } from '../../../text/questions.ts';
   import { t } from './messages.ts';
+  import { pollMovesOf } from './poll-moves.ts';
 
   /** The teacher's ad hoc question, with the votes so far and its controls. */
   type Props = { readonly classroom: ConsoleClassroom; readonly question: QuestionView };
@@ -51,18 +52,9 @@
         {questionText('answered', { count: question.answered.count, total: question.answered.of })}
       </p>
     {/if}
-    {#if question.is === 'open'}<Button size="s" onclick={() => cues.question('close')}>{t('close')}</Button
-      >{/if}
-    {#if question.is === 'closed' && question.vote === 1 && !isGoal}
-      <Button size="s" onclick={() => cues.question('again')}>{t('again')}</Button>
-    {/if}
-    {#if question.is === 'closed' && !isGoal}
-      <Button size="s" onclick={() => cues.question('reveal')}>{t('reveal')}</Button>
-    {/if}
-    {#if question.gradable && question.is !== 'open' && !isGoal}
-      <Button size="s" onclick={() => cues.question('grade')}>{t('grade')}</Button>
-    {/if}
-    <Button size="s" tone="quiet" onclick={() => cues.question('dismiss')}>{t('dismiss')}</Button>
+    {#each pollMovesOf(question, cues) as { label, press } (label)}
+      <Button size="s" onclick={press}>{label}</Button>
+    {/each}
     <Refused commands={cues} control="question" />
   </div>
 </section>

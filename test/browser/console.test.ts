@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
-import { cutNetwork, fromMenu, healNetwork, openTab } from '../support/dashboard.ts';
+import { cutNetwork, fromMenu, healNetwork, openTab, showAllControls } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
 
@@ -21,6 +21,7 @@ test('on plain http the private link is copied, and Cut, Heal and Undo do what t
   await page.keyboard.press('Control+V');
   await expect.poll(() => page.locator('#pasted').inputValue()).toContain(lesson.room.secret);
   await page.locator('#pasted').evaluate((field) => field.remove());
+  await showAllControls(page);
   // The cut, the heal and the second cut then share one instant, which the replay must be able to draw.
   await page.getByRole('button', { name: /^Pause/ }).click();
   await page.getByRole('button', { name: /^Resume/ }).waitFor();

@@ -1,6 +1,6 @@
 import type { Consistency } from '../../../shared/checker/check.ts';
 import type { TimeDoubt } from '../../../shared/checker/formats/event-order.ts';
-import { isObserver, type Operation, type Unit } from '../../../shared/checker/history.ts';
+import { isReadOnly, type Operation, type Unit } from '../../../shared/checker/history.ts';
 import type { Part } from '../../../shared/checker/parts.ts';
 
 type Checked = {
@@ -51,7 +51,7 @@ function seesStartingValue(operation: Operation, parts: readonly Part[]): boolea
   if (seen === null || part === undefined || !['register', 'kv', 'counter'].includes(part.history.model))
     return false;
   return !part.history.operations.some(
-    (other) => other.key === key && other.ret < call && !isObserver(other),
+    (other) => other.key === key && other.ret < call && !isReadOnly(other),
   );
 }
 

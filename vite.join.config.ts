@@ -25,14 +25,17 @@ export default mergeConfig(
                 test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol)\.ts$/,
               },
               // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
-              { name: 'questions', test: /pages.student.(frame.Notices|question.FreePlayQuestion)\.svelte$/ },
+              {
+                name: 'node-panel',
+                test: /pages.student.(frame.Notices|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
+              },
               {
                 name: 'canvas-support',
-                test: /(describe.messages.(etcd|available)|features.canvas.(prediction.texts|vote-texts|round-title.round-title|own-result.result-text|comparison.comparison-text)|shared.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
+                test: /(features.canvas.(prediction.texts|vote-texts|round-title.round-title|own-result.result-text|comparison.comparison-text)|shared.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
               },
               {
                 name: 'node-screen',
-                test: /(pages.student.frame.NodeScreen\.svelte|stage.parts.value-colours\.ts)$/,
+                test: /(pages.student.(frame.NodeScreen|node.overview.NodeOverview)\.svelte|stage.parts.value-colours\.ts)$/,
               },
               // What its closing screens share with it would otherwise be one more file.
               { name: 'canvas', test: /pages.student.modes.canvas\.ts$/ },

@@ -49,10 +49,7 @@ describe('etcd: two of five are cut off', () => {
     await operate(studentIn('A'), 'Write', 'red');
     await latestOperation(studentIn('A'), /write colour = red.*OK.*took \d+ ms/s);
     for (const page of students) {
-      await page
-        .getByRole('region', { name: /^(Your copy|Data on your node)$/ })
-        .getByText('red')
-        .waitFor();
+      await page.getByRole('region', { name: 'Your copy' }).getByText('red').waitFor();
     }
   });
 
@@ -93,10 +90,7 @@ describe('etcd: two of five are cut off', () => {
     await page.getByRole('region', { name: /^Your (copy|node)$/ }).waitFor();
     await expect.poll(() => nodeOf(page)).toBe(before);
     await latestOperation(page, /write colour = blue.*unknown/s);
-    await page
-      .getByRole('region', { name: /^(Your copy|Data on your node)$/ })
-      .getByText('red')
-      .waitFor();
+    await page.getByRole('region', { name: 'Your copy' }).getByText('red').waitFor();
     await consolePage.getByText('5 of 5 here').waitFor();
   });
 
@@ -118,10 +112,7 @@ describe('etcd: two of five are cut off', () => {
       .getByRole('button', { name: /^Links between Group A and Group B: up/ })
       .waitFor({ state: 'attached' });
     for (const page of students) {
-      await page
-        .getByRole('region', { name: /^(Your copy|Data on your node)$/ })
-        .getByText('green')
-        .waitFor();
+      await page.getByRole('region', { name: 'Your copy' }).getByText('green').waitFor();
     }
     await wall.getByRole('heading', { name: 'Healed. No confirmed write was lost.' }).waitFor();
   });

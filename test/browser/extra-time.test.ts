@@ -56,7 +56,7 @@ test('more time given in the lobby keeps a turn open, and can be taken back', as
   await card.click();
   await phone
     .getByRole('region', { name: /^Your request/ })
-    .getByText(/Succeeded|You got/)
+    .getByText(/was saved|You got/)
     .waitFor();
 
   await consolePage.reload();

@@ -43,7 +43,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
       await card.click();
       await phone
         .getByRole('region', { name: /^Your request/ })
-        .getByText(/Succeeded|You got/)
+        .getByText(/was saved|You got/)
         .waitFor();
       await expectAccessible(phone);
       await stage.until('the end of the slide', () => view().notes.next.does === 'slide');

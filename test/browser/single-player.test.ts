@@ -35,7 +35,7 @@ test('a newcomer plays Box office on a phone, and learns of the partition only a
 
   await player.playUntilTask('Round 1');
   await player.task.getByText('n3, n4, and n5 don’t answer.').waitFor();
-  await player.slide.getByText('no answer').nth(2).waitFor();
+  await player.slide.getByText('No answer from n3, n4, n5.').waitFor();
   await expectNow(player.slide.innerHTML()).not.toMatch(/partition/i);
   await expectAccessible(page);
 

@@ -14,10 +14,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { fromMenu, openTab } from '../support/dashboard.ts';
 
 function data(page: Page, text: string): Promise<void> {
-  return page
-    .getByRole('region', { name: /^(Your copy|Data on your node)$/ })
-    .getByText(text)
-    .waitFor();
+  return page.getByRole('region', { name: 'Your copy' }).getByText(text).waitFor();
 }
 
 describe('staying joined through reloads, other tabs and restricted networks', () => {

@@ -79,3 +79,12 @@ test('a class that outgrows 100 keeps its groups, and neither latecomers nor sha
     expect(places().filter((node) => HUBS.includes(node))).toEqual([]);
   }
 });
+
+test('students take their groups from the live class into the next lesson', async () => {
+  const { room } = await PaintingClass.open('etcd', 12);
+  const before = room.students.map(groupOf);
+  await room.give('01-who-may-write');
+  expect(room.students[0].latest['activity'].activity.lesson.id).toBe('01-who-may-write');
+  const moved = room.students.filter((student, i) => groupOf(student) !== before[i]);
+  expect(moved).toEqual([]);
+});

@@ -11,8 +11,8 @@ const SHAPE = {
 };
 const crash = (node: string) => ({ kind: 'crash', node, disk: 'kept' }) as const;
 const sentenceOf = ({ strip }: CanvasPhone) => workText(strip, [], '', false);
-const whyOf = ({ tracker }: CanvasPhone) =>
-  JSON.stringify(whyText({ work: tracker.workDuringPartition, hasLed: false, canMerge: false }, []));
+const whyOf = ({ memory }: CanvasPhone) =>
+  JSON.stringify(whyText({ work: memory.workDuringPartition, hasLed: false, canMerge: false }, []));
 
 test('a watch cache talks to one member, counts no quorum, and moves when that member crashes', async () => {
   const cluster = new CanvasCluster('etcd', SHAPE);
@@ -22,16 +22,16 @@ test('a watch cache talks to one member, counts no quorum, and moves when that m
     role: 'cache',
     hub: { kind: 'member', id: 'n1', state: 'answering' },
     quorum: null,
-    incoming: { kind: 'heartbeat' },
+    incoming: { text: 'heartbeat' },
   });
   expect(phone.student.seat.nodeView.peers.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
   cluster.paint('n6', 3);
   cluster.pass(400);
-  expect(phone.strip).toMatchObject({ outgoing: { kind: 'own-stroke' }, incoming: { kind: 'yours' } });
+  expect(phone.strip).toMatchObject({ outgoing: { text: 'your stroke' }, incoming: { text: '“yours”' } });
   cluster.pass(3000);
   cluster.paint('n9', 4);
   cluster.pass(400);
-  expect(phone.strip.incoming).toMatchObject({ kind: expect.stringMatching(/^strokes?-in$/), peer: 'n1' });
+  expect(phone.strip.incoming.text).toMatch(/^strokes? from n1$/);
 
   cluster.give(crash('n1'));
   cluster.pass(7000);

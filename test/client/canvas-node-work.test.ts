@@ -7,16 +7,19 @@ describe('with etcd', () => {
     const [follower, leader] = [await cluster.phone('n1'), await cluster.phone('n5')];
     cluster.crown('n5');
     expect(follower.strip).toMatchObject({ role: 'follower', leader: { id: 'n5' }, quorum: null });
-    expect(follower.strip.incoming.kind).toBe('heartbeat');
-    expect(follower.tracker.hasVotedFor('n5')).toBe(true);
+    expect(follower.strip.incoming.text).toBe('heartbeat');
+    expect(follower.memory.votedFor).toBe('n5');
     expect(leader.strip).toMatchObject({ role: 'leader', quorum: { answering: 7, needed: 4, voters: 7 } });
 
     cluster.paint('n1', 3);
     cluster.pass(400);
-    expect(follower.strip).toMatchObject({ outgoing: { kind: 'own-stroke' }, incoming: { kind: 'yours' } });
+    expect(follower.strip).toMatchObject({
+      outgoing: { text: 'your stroke' },
+      incoming: { text: '“yours”' },
+    });
     expect(leader.strip).toMatchObject({
-      incoming: { kind: 'stroke-in', peer: 'n1', group: 'A' },
-      outgoing: { kind: 'stroke-out' },
+      incoming: { text: 'stroke from n1', group: 'A' },
+      outgoing: { text: 'copies to store' },
     });
   });
 
@@ -33,18 +36,18 @@ describe('with etcd', () => {
     cluster.pass(6000 - 200 * frames);
     expect(phone.strip).toMatchObject({
       heard: new Set(['n2', 'n3']),
-      outgoing: { kind: 'own-waiting' },
+      outgoing: { text: 'your stroke waits' },
       told: { kind: 'waiting', seconds: 6 },
     });
 
     cluster.heal();
     cluster.pass(3000);
     expect(phone.strip).toMatchObject({ role: 'follower', told: { kind: 'error', seconds: 7 } });
-    expect(phone.tracker.hasLed).toBe(true);
-    expect(phone.tracker.workDuringPartition.quorum).toMatchObject({ answering: 3, needed: 4, voters: 7 });
+    expect(phone.memory.hasLed).toBe(true);
+    expect(phone.memory.workDuringPartition.quorum).toMatchObject({ answering: 3, needed: 4, voters: 7 });
     phone.show({ phase: 'predict', picture: { number: 2, size: 7 } });
     cluster.pass(200);
-    expect(phone.tracker).toMatchObject({ workDuringPartition: null, hasLed: false });
+    expect(phone.memory).toMatchObject({ workDuringPartition: null, hasLed: false });
   });
 });
 
@@ -79,13 +82,17 @@ test('a node that answers alone copies its stroke afterwards, and a quiet class 
   const phone = await cluster.phone('n1');
   cluster.paint('n1', 3);
   cluster.pass(200);
-  expect(phone.strip).toMatchObject({ role: 'alone', outgoing: { kind: 'own-copy' }, incoming: null });
+  expect(phone.strip).toMatchObject({
+    role: 'alone',
+    outgoing: { text: 'copy of your stroke' },
+    incoming: null,
+  });
   cluster.paint('n6', 4);
   cluster.pass(200);
-  expect(phone.strip.incoming).toMatchObject({ kind: 'stroke-in', peer: 'n6', group: 'B' });
-  cluster.pass(10_000);
-  expect(phone.strip).toMatchObject({ outgoing: null, incoming: null, quorum: null });
+  expect(phone.strip.incoming).toMatchObject({ text: 'stroke from n6', group: 'B' });
   expect(phone.strip.heard.size).toBe(6);
+  cluster.pass(10_000);
+  expect(phone.strip).toMatchObject({ outgoing: null, incoming: null, quorum: null, silent: new Set() });
 });
 
 test.each([

@@ -1,7 +1,8 @@
 import { onTestFinished } from 'vitest';
 import { ownStrokesOf, summarize } from '../../client/src/pages/student/canvas/node/own-strokes.ts';
-import { trackerOf } from '../../client/src/pages/student/canvas/node/tracker-of.ts';
-import { trafficOf } from '../../client/src/pages/student/canvas/node/traffic.ts';
+import { memoryOf } from '../../client/src/pages/student/canvas/node/round-memory.ts';
+import { strokeTrafficOf } from '../../client/src/pages/student/canvas/node/stroke-traffic.ts';
+import { loadLabels } from '../../client/src/pages/student/node/message-labels.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
 import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
@@ -36,26 +37,22 @@ export class CanvasPhone {
     onTestFinished(() => this.student.stop());
   }
 
-  get tracker() {
-    return trackerOf(this.student, this.student.seat.nodeView);
+  get memory() {
+    return memoryOf(this.student, this.student.seat.nodeView);
   }
 
   /** Everything that the strip is drawn from. */
   get strip() {
     const { nodeView } = this.student.seat;
     const { view } = this.student.painting;
-    const work = this.tracker.workOf(nodeView);
     const strokes = ownStrokesOf(nodeView, view, []);
-    const log = this.tracker.log.entries;
-    const source = {
-      work,
-      log,
-      strokes,
-      painter: view.painter,
-      group: groupOf(this.node),
-      now: nodeView.now,
-    };
-    return structuredClone({ ...work, ...trafficOf(source), log, told: summarize(strokes, []) });
+    const traffic = strokeTrafficOf(nodeView, { strokes, painter: view.painter, group: groupOf(this.node) });
+    return structuredClone({
+      ...nodeView.work,
+      ...traffic,
+      log: nodeView.messages,
+      told: summarize(strokes, []),
+    });
   }
 
   show(changes: Partial<PaintingView>): void {
@@ -93,12 +90,13 @@ export class CanvasCluster {
     const { world, header, plan } = this.simulation;
     const choice = { system: header.system, knobs: plan.knobs, workload: 'canvas', nodes: [...world.nodes] };
     await loadRunner(ENGINE_NUMBER, choice);
+    await loadLabels();
     const phone = new CanvasPhone(node);
     phone.inputsBefore = world.node(node).inputs;
     const seat = { run: 'life-1', mirror: world.seat(node, {}), class: summary({ group: groupOf(node) }) };
     phone.connection.say('seat', { ...choice, ...seat });
     phone.show({ phase: 'warm-up' });
-    void phone.tracker;
+    void phone.memory;
     this.#phones.push(phone);
     return phone;
   }

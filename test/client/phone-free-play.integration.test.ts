@@ -1,8 +1,7 @@
 import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
-import HeardNodes from '../../client/src/pages/student/free-play/HeardNodes.svelte';
-import LargeCopy from '../../client/src/pages/student/free-play/LargeCopy.svelte';
+import NodeCopy from '../../client/src/pages/student/node/copy/NodeCopy.svelte';
 import { openPhone } from './phone-support.ts';
 
 const button = (name: string) => screen.queryByRole('button', { name });
@@ -27,7 +26,7 @@ test('the phone leads with the copy in its colour, and keeps the internals one t
   phone.connection.say('operation', { ref: payload['ref'], id: 'n2-1' });
   await phone.runUntil(4000);
   expect(copy().getByText('blue').getAttribute('style')).toContain('#2563eb');
-  expect(document.body.textContent).toMatch(/You hear.*“blue” was saved/s);
+  expect(document.body.textContent).toMatch(/(Leader|Follower).*“blue” was saved/s);
   phone.cluster.command({
     kind: 'operate',
     node: 'n1',
@@ -35,7 +34,7 @@ test('the phone leads with the copy in its colour, and keeps the internals one t
   });
   await phone.runUntil(5000);
   expect(copy().getByText('red')).not.toBeNull();
-  expect(document.querySelector('.outcome').textContent.trim()).toBe('“blue” was saved.');
+  expect(document.querySelector('.outcome').textContent).toMatch(/^\s*“blue” was saved\.\s+OK/);
   expect(screen.queryByText('Term')).toBeNull();
   button('Inside your node').click();
   await screen.findByText('Term');
@@ -114,12 +113,6 @@ test.each([
   expect(button('Write red')).not.toBeNull();
 });
 
-test('the nodes listed under “No answer” are those that it counts', () => {
-  const peers = Array.from({ length: 28 }, (_, i) => ({ id: `n${i + 2}`, silent: i >= 13, heardAt: 1000 }));
-  const { container } = render(HeardNodes, { nodeView: { peers, view: { leader: null }, now: 1000 } });
-  expect(container.textContent).toMatch(/No answer from 15 nodes\s*n15.*n19[^+]*\+10/s);
-});
-
 test('a changed proposal says that the earlier one still counts', async () => {
   const phone = await phoneWithConflict();
   phone.connection.say('merging', {
@@ -133,7 +126,7 @@ test('a changed proposal says that the earlier one still counts', async () => {
 
 test('a phone draws as many versions as it counts', () => {
   const values = [['apples'], ['bread'], [], ['eggs', 'figs'], ['figs']];
-  render(LargeCopy, { copies: [{ key: 'cart', values, fromRead: false }], isElsewhere: false });
+  render(NodeCopy, { copies: [{ key: 'cart', values, fromRead: false }], isElsewhere: false });
   expect(copy().getByRole('heading').textContent).toContain('5 versions');
   expect(copy().getAllByRole('list')).toHaveLength(5);
 });

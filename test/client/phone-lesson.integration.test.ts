@@ -1,4 +1,4 @@
-import { fireEvent, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ScreenWakeLock } from '../../client/src/ui/wake-lock.svelte.ts';
 import { openPhone } from './phone-support.ts';
@@ -61,7 +61,7 @@ describe('a card', () => {
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(20_000);
     expect(screen.getByRole('region', { name: 'Your request: Paint it red' }).textContent).toMatch(
-      /Outcome unknown.*1 of 3 nodes answers.*(timed out|deadline exceeded)/s,
+      /We don’t know whether “red” was saved.*unknown.*1 of 3 nodes answers.*(timed out|deadline exceeded)/s,
     );
   });
 
@@ -70,10 +70,10 @@ describe('a card', () => {
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(5000);
     await phone.activity({ card });
-    expect(text()).toContain('Succeeded.');
+    expect(text()).toContain('“red” was saved.');
     await tap('Paint it red');
     await phone.activity({});
-    expect(text()).not.toContain('Succeeded.');
+    expect(text()).not.toContain('“red” was saved.');
   });
 
   test('is retried under its ref while it is offered, and no longer', async () => {
@@ -118,7 +118,7 @@ test('nothing offers or suggests a request until free play opens', async () => {
   await phone.activity({ section: 'lobby', task: 'wait' });
   expect(text()).toMatch(/Two writers.*You’re in.*Node n1/s);
   await tap('Inside your node');
-  expect(screen.getByText('Nothing yet.')).toBeDefined();
+  expect(screen.getByText('Nothing on your node yet')).toBeDefined();
   cluster.command({ kind: 'isolate', node: 'n1' });
   cluster.command({ kind: 'operate', node: 'n1', operation: write('red') });
   cluster.command({ kind: 'operate', node: 'n2', operation: write('green') });
@@ -132,7 +132,7 @@ test('nothing offers or suggests a request until free play opens', async () => {
   expect(text()).not.toMatch(/merge|press read/i);
   await tap('Back to the lesson');
   expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain(
-    'Team colour: 2 conflicting',
+    'Your copy of “Team colour”: 2 versions',
   );
   expect(button('Try things yourself')).toBeNull();
 
@@ -145,9 +145,9 @@ test('watching shows whom the node hears, and a pause makes nobody look silent',
   const phone = await openPhone();
   const { cluster, student } = phone;
   const leader = cluster.world.view('n2').leader;
-  const peer = leader === 'n2' ? 'n1' : leader;
   await phone.activity({});
-  expect(within(screen.getByRole('list', { name: 'You hear from' })).getByText(peer)).toBeDefined();
+  const panel = () => screen.getByRole('region', { name: 'Your node at work' }).textContent;
+  expect(panel()).toMatch(leader === 'n2' ? '3 of 3 nodes answer' : `Writes go to the leader, ${leader}.`);
   phone.connection.say('class', summary({ pacePerMille: 10_000 }));
   await vi.waitFor(() => expect(student.seat.clock.now).toBeGreaterThan(3000));
   await phone.activity({ isPaused: true });
@@ -156,8 +156,35 @@ test('watching shows whom the node hears, and a pause makes nobody look silent',
 
   cluster.command({ kind: 'isolate', node: 'n2' });
   await phone.runUntil(12_000);
-  expect(screen.queryByRole('list', { name: 'You hear from' })).toBeNull();
-  expect(screen.getByRole('list', { name: 'No answer from' }).textContent).toMatch(/n1.*n3/s);
+  expect(panel()).toMatch(/No answer from n1, n3\..*Only 1 of 3 nodes answers/s);
+});
+
+test('a step shows nothing of the script’s set-up, or of the step before it', async () => {
+  const phone = await openPhone();
+  const { cluster } = phone;
+  const leader = cluster.world.view('n2').leader === 'n1' ? 'n3' : 'n1';
+  await phone.activity({ section: 'lobby', task: 'wait' });
+  cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'lead', key: leader } });
+  await phone.runUntil(4000);
+  await phone.activity({ caption: 'First' });
+  expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain('No value');
+  expect(text()).not.toMatch(/take over|request|Latest messages/);
+  cluster.command({ kind: 'operate', node: 'n2', operation: write('red') });
+  await phone.runUntil(4500);
+  expect(text()).toMatch(new RegExp(`“red” was saved.*To ${leader}\\s+write colour: red`, 's'));
+  await phone.activity({ caption: 'Second' });
+  expect(text()).not.toMatch(/was saved|Latest messages/);
+});
+
+test('a read that differs from the copy says that the copy’s value came later', async () => {
+  const phone = await openPhone('last-write-wins');
+  await phone.activity({});
+  phone.cluster.command({ kind: 'operate', node: 'n2', operation: write('orange') });
+  await phone.runUntil(4000);
+  phone.cluster.command({ kind: 'operate', node: 'n1', operation: write('blue') });
+  phone.cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'read', key: 'colour' } });
+  await phone.runUntil(5000);
+  expect(text()).toMatch(/You got: orange.*“blue” reached your node after this read/s);
 });
 
 test.each([
@@ -212,7 +239,7 @@ describe('a node describes itself without contradiction:', () => {
     await tap('Inside your node');
     await phone.runUntil(20_000);
     expect(phone.cluster.world.view('n1').role).toBe('primary');
-    expect(text()).not.toContain('You think you are the leader');
+    expect(text()).not.toContain('No answer');
   });
 
   test('DynamoDB has leaders', async () => {
@@ -232,7 +259,7 @@ describe('a node describes itself without contradiction:', () => {
       cluster.command({ kind: 'operate', node: 'n1', operation: write('red') });
       await phone.runUntil(time);
     }
-    expect(text()).toContain('1 of 2 other nodes responded');
+    expect(text()).toContain('2 of 3 nodes answer');
   });
 });
 

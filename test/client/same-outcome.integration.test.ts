@@ -14,8 +14,7 @@ import { operationTable } from '../../client/src/features/report/tables.ts';
 import Evidence from '../../client/src/features/slides/Evidence.svelte';
 import OperationList from '../../client/src/pages/console/operations/OperationList.svelte';
 import OperationTable from '../../client/src/pages/replay/OperationTable.svelte';
-import RequestOutcome from '../../client/src/pages/student/lesson/RequestOutcome.svelte';
-import Operation from '../../client/src/pages/student/requests/Operation.svelte';
+import RequestOutcome from '../../client/src/pages/student/node/RequestOutcome.svelte';
 import { canvasNamer } from '../../client/src/text/canvas-names.ts';
 import { decidingRequestText } from '../../client/src/text/questions.ts';
 import type { OutcomeKind } from '../../shared/describe/outcome.ts';
@@ -90,9 +89,9 @@ const seen = (record: OperationRecord) => ({ ...record, reason: '', since: '' })
 /** Null where a screen leaves the request out. */
 const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   'phone in free play': ({ record, simulation }) =>
-    show(Operation, { record: seen(record), now: simulation.now }, '.word', 'svg'),
-  'phone in a lesson': ({ record }) =>
-    show(RequestOutcome, { request: { label: '', isMine: true, record: seen(record) } }, '.sentence', 'svg'),
+    show(RequestOutcome, { record: seen(record), now: simulation.now, form: 'brief' }, '.word', 'svg'),
+  'phone in a lesson': ({ record, simulation }) =>
+    show(RequestOutcome, { record: seen(record), now: simulation.now, form: 'large' }, '.word', 'svg'),
   wall: ({ record, simulation }) => {
     const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
     const [request] = requestsOf(new Subject(alone, { ...PLAIN, isLive: true }), {}).get(record.node) ?? [];

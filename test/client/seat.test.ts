@@ -210,12 +210,11 @@ test('peers are those it heard, with when; who is cut off nobody says', () => {
   }
 });
 
-test('heartbeats count up in one line instead of burying everything else', () => {
+test('heartbeats share one line in each direction instead of burying everything else', () => {
   const { connection, seat, cluster } = sit();
   for (let at = 100; at <= 6000; at += 100) connection.say('frame', cluster.frame(at));
   const rows = seat.nodeView?.messages ?? [];
-  expect(rows.length).toBeLessThanOrEqual(24);
-  expect(Math.max(...rows.map(({ count }) => count))).toBeGreaterThan(20);
+  expect(rows.filter(({ topic }) => topic === 'heartbeat')).toHaveLength(2);
 });
 
 test('virtual time stands while everybody is held, and while the connection is lost', () => {

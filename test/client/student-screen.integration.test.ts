@@ -60,14 +60,12 @@ test('a leader whose members speak every two seconds is not told that it is alon
   for (let at = 3500; at < 9000; at += 500) {
     connection.say('frame', cluster.frame(at));
     await tick();
-    expect(screen.queryByText(/You think you are the leader/), String(at)).toBeNull();
+    expect(screen.queryByText(/^Only /), String(at)).toBeNull();
   }
   cluster.command({ kind: 'isolate', node: 'n1' });
   connection.say('frame', cluster.frame(13_000));
   await tick();
-  expect(
-    screen.getByText(/You think you are the leader, but none of the 2 other nodes responded/),
-  ).toBeDefined();
+  expect(screen.getByText(/^Only 1 of 3 nodes answers\. Committing/)).toBeDefined();
 });
 
 test('an operation is asked by its button, with the key and the value that are chosen', async () => {
@@ -114,7 +112,7 @@ test('siblings stand side by side until somebody merges them', async () => {
   cluster.command({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
   connection.say('frame', cluster.frame(90_000));
   await tick();
-  const data = screen.getByRole('region', { name: 'Data on your node' });
+  const data = screen.getByRole('region', { name: 'Your copy' });
   expect(within(data).getByText('2 conflicting values')).toBeDefined();
   expect(within(data).getByText('red')).toBeDefined();
   expect(within(data).getByText('green')).toBeDefined();
@@ -169,8 +167,8 @@ test('who holds nothing is told that others do only where keys have nodes of the
     connection.say('frame', cluster.frame(kind === 'lock' ? 5000 : 8000));
   }
   await tick();
-  const data = screen.getByRole('region', { name: 'Data on your node' });
-  expect(within(data).getByText(/Nothing yet/)).toBeDefined();
+  const data = screen.getByRole('region', { name: 'Your copy' });
+  expect(within(data).getByText(/Nothing on your node yet/)).toBeDefined();
   expect(within(data).queryByText(/This data is stored on other nodes/)).toBeNull();
 });
 

@@ -114,7 +114,7 @@ export class Lesson {
 
 /** The value that a student's node holds under a key, once it reads so. */
 export async function holds(page: Page, text: string): Promise<void> {
-  const data = page.getByRole('region', { name: /^(Your copy|Data on your node)$/ });
+  const data = page.getByRole('region', { name: 'Your copy' });
   await data.getByText(text, { exact: true }).first().waitFor();
 }
 

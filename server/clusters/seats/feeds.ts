@@ -3,6 +3,7 @@ import type { Simulation, PackedSeat } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
+import { noteArrival } from '../../../shared/wire/last-heard.ts';
 import type { Clock } from '../../base/clock.ts';
 import { TICK_MS } from '../ticker.ts';
 import { cadenceFor, REPORT_EVERY_MIN_MS } from './cadence.ts';
@@ -15,9 +16,9 @@ export type HeardTable = Map<NodeId, Map<NodeId, number>>;
 /** Updates the table if the input is a message arrival. */
 export function noteHeard(heard: HeardTable, node: NodeId, { at, input }: SeatInput): void {
   if (input.kind !== 'arrival') return;
-  const row = heard.get(node);
-  if (row === undefined) heard.set(node, new Map([[input.from, at]]));
-  else row.set(input.from, at);
+  let row = heard.get(node);
+  if (row === undefined) heard.set(node, (row = new Map<NodeId, number>()));
+  noteArrival(row, input.from, input.body, at);
 }
 
 /** A node's state as its student may see it, with no information that has not reached the node. */

@@ -1,18 +1,10 @@
 import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { isSolo } from '../../ui/site.ts';
-import {
-  closingScreens,
-  decisionScreen,
-  exerciseCard,
-  myClass,
-  ownStage,
-  proposalForm,
-  seatMenu,
-} from './node/cards.ts';
+import { closingScreens, decisionScreen, exerciseCard, myClass, proposalForm, seatMenu } from './node/cards.ts';
+import { loadLabels } from './node/message-labels.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';
-import { messageLabels } from './picture/exchange.ts';
 
 type Load = () => Promise<unknown>;
 
@@ -24,10 +16,10 @@ const roundSystems = READY_SETUPS.map(
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
 const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
-  canvas: [messageLabels, ...roundSystems, closingScreens, myClass],
+  canvas: [loadLabels, ...roundSystems, closingScreens, myClass],
   challenge: [myClass],
-  'free-play': [messageLabels, ownStage, decisionScreen, proposalForm, myClass],
-  lesson: [messageLabels, ownStage, decisionScreen, exerciseCard, myClass],
+  'free-play': [loadLabels, decisionScreen, proposalForm, myClass],
+  lesson: [loadLabels, decisionScreen, exerciseCard, myClass],
 };
 
 const PAUSE_MIN_MS = 500;

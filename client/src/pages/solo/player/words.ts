@@ -8,6 +8,7 @@ const actor = (node: string, isOwn: boolean): string => (isOwn ? 'You' : `The bo
 /** Text of a lesson that one person plays. */
 export const playerWords = {
   step: (step: number, steps: number): string => `Step ${step} of ${steps}`,
+  ownNode: (name: string): string => `${name} (you)`,
   youAre: (name: string): string => `You are ${name}`,
   company: (nodes: number, seats: number): string => {
     if (seats > 1) return 'You can send requests from several nodes.';

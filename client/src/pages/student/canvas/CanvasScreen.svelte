@@ -9,8 +9,7 @@
   import Notices from '../frame/Notices.svelte';
   import { t } from './messages.ts';
   import LeadershipNotice from './node/LeadershipNotice.svelte';
-  import { roleOf } from './node/role.ts';
-  import { trackerOf } from './node/tracker-of.ts';
+  import { memoryOf } from './node/round-memory.ts';
   import { screenOf } from './phase-screens.ts';
   import RoundLine from './RoundLine.svelte';
   import VoteScreen from './VoteScreen.svelte';
@@ -22,8 +21,8 @@
   const phase = $derived(view?.phase ?? 'lobby');
   const Screen = $derived(screenOf(student.pastView.shown === null ? phase : 'paint'));
 
-  // Tracking starts now, even if the first screen is a vote.
-  untrack(() => trackerOf(student, nodeView));
+  // The node's memory starts now, even if the first screen is a vote.
+  untrack(() => memoryOf(student, nodeView));
 
   $effect(() => {
     if (takesStrokes(phase) || phase === 'reveal' || phase === 'merge') untrack(vibrate);
@@ -33,7 +32,7 @@
 {#snippet inside()}<Button tone="quiet" onclick={onnode}>{t('inside')}</Button>{/snippet}
 
 <div class="page">
-  <LeadershipNotice role={roleOf(student.seat.nodeView ?? nodeView)} />
+  <LeadershipNotice role={(student.seat.nodeView ?? nodeView).work.role} />
   <main class:concealed={view?.isHidden}>
     {#if student.ended}
       <Notices seat={student.seat} {nodeView} code={student.code} ended lookingAt={null} showsPace={false} />

@@ -18,9 +18,8 @@
   import CanvasFrame from './CanvasFrame.svelte';
   import CellButtons from './CellButtons.svelte';
   import { t } from './messages.ts';
-  import NodeStrip from './node/NodeStrip.svelte';
+  import StrokePanel from './node/StrokePanel.svelte';
   import { contestedCells, ownStrokesOf, summarize, type ToldStroke } from './node/own-strokes.ts';
-  import { roleOf } from './node/role.ts';
   import type { PhaseScreenProps } from './screen.ts';
   import StrokeLine from './StrokeLine.svelte';
 
@@ -36,7 +35,7 @@
   const { phase, painter, budget } = $derived(view);
   const { size, number } = $derived(view.picture);
   const group = $derived(student.group ?? '');
-  const role = $derived(roleOf(nodeView));
+  const { role } = $derived(nodeView.work);
   const stencil = $derived(stencilOf(group));
   const outline = $derived(stencilCells(stencil, size));
   const isPast = $derived(student.pastView.shown !== null);
@@ -148,9 +147,9 @@
       />
     {/if}
   {/snippet}
-  <NodeStrip {student} {nodeView} {view} {cells} {strokes} note={shownWarning?.detail ?? ''}>
+  <StrokePanel {student} {nodeView} {view} {cells} {strokes} note={shownWarning?.detail ?? ''}>
     <StrokeLine summary={summarize(strokes, contested)} {hint} warning={shownWarning?.text ?? ''} />
-  </NodeStrip>
+  </StrokePanel>
   {#snippet buttons()}
     <!-- It stays, or one tap too many would open the node. -->
     <Button disabled={viewport === null} onclick={() => void paint(pick(targetsIn(viewport)))}

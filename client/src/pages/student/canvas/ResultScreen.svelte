@@ -9,7 +9,7 @@
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import CanvasFrame from './CanvasFrame.svelte';
   import { t } from './messages.ts';
-  import { trackerOf } from './node/tracker-of.ts';
+  import { memoryOf } from './node/round-memory.ts';
   import PredictionResult from './PredictionResult.svelte';
   import { whyText } from './result-text.ts';
   import type { PhaseScreenProps } from './screen.ts';
@@ -32,11 +32,11 @@
     return lines.length > 1 || results.some(({ rival }) => rival !== null) ? lines : [];
   });
   const why = $derived.by(() => {
-    const tracker = trackerOf(student, nodeView);
-    const present = tracker.workOf(nodeView);
+    const memory = memoryOf(student, nodeView);
+    const present = nodeView.work;
     // Without leaders the job never changes, so it is known even to a page that was reloaded after the heal.
-    const work = tracker.workDuringPartition ?? (['alone', 'peer'].includes(present.role) ? present : null);
-    return whyText({ work, hasLed: tracker.hasLed, canMerge: nodeView.system.canMerge === true }, results);
+    const work = memory.workDuringPartition ?? (['alone', 'peer'].includes(present.role) ? present : null);
+    return whyText({ work, hasLed: memory.hasLed, canMerge: nodeView.system.canMerge === true }, results);
   });
 
   $effect(() => {

@@ -2,8 +2,8 @@ import type { OwnStroke } from '../../../../../shared/wire/painting.ts';
 import { verdictOn } from '../../../features/canvas/own-result/result-text.ts';
 import type { MessagePart } from '../../../text/message-types.ts';
 import { t } from './messages.ts';
-import type { NodeWork } from './node/node-work.ts';
-import { isReached } from './node/quorum.ts';
+import type { NodeWork } from '../node/node-work.ts';
+import { isReached } from '../node/quorum.ts';
 
 /** What a student's node did during the partition. `work` is null if the page did not see it. */
 export type NodeStory = {

@@ -2,7 +2,7 @@
   import { t } from '../messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import type { Seat } from '../state/seat.svelte.ts';
-  import Operation from '../requests/Operation.svelte';
+  import RequestOutcome from '../node/RequestOutcome.svelte';
   import OperationForm from '../requests/OperationForm.svelte';
   import Sending from '../requests/Sending.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -24,7 +24,7 @@
       <Sending pending={asked} ondismiss={() => seat.pendingRequests.dismiss(asked.ref)} />
     </div>
   {:else if latest !== undefined}
-    <div class="latest"><Operation record={latest} now={seat.clock.now} brief /></div>
+    <div class="latest"><RequestOutcome record={latest} now={seat.clock.now} form="brief" /></div>
   {/if}
   <!-- The form stays: what somebody was typing is there when time goes on. -->
   {#key nodeView.workload.id}

@@ -1,15 +1,13 @@
 <script lang="ts">
-  import DataCard from '../node/DataCard.svelte';
+  import DataCard from '../node/copy/DataCard.svelte';
   import Dock from './Dock.svelte';
-  import Facts from '../node/Facts.svelte';
+  import Facts from '../node/overview/Facts.svelte';
   import History from '../requests/History.svelte';
-  import Messages from '../node/Messages.svelte';
+  import MessageList from '../node/panel/MessageList.svelte';
   import Notices from './Notices.svelte';
-  import Peers from '../node/Peers.svelte';
-  import RoleCard from '../node/RoleCard.svelte';
+  import NodeOverview from '../node/overview/NodeOverview.svelte';
   import CardButton from '../lesson/CardButton.svelte';
   import type { OwnNodeView } from '../node/own-node-view.ts';
-  import OwnPicture from '../picture/OwnPicture.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
 
@@ -24,13 +22,12 @@
 
   const { seat, voting, lesson } = $derived(student);
   const moment = $derived(student.pastView.shown);
-  const now = $derived(moment?.at ?? seat.clock.now);
   const isInLesson = $derived(lesson.activity !== null);
   const isReadOnly = $derived(lesson.activity?.allowsFreePlay === false);
 </script>
 
 <main>
-  <div class="now">
+  <div class="now v-stack contained">
     {#if !isInLesson}<FreePlayQuestion {student} />{/if}
     <Notices
       {seat}
@@ -40,18 +37,14 @@
       lookingAt={moment?.at ?? null}
       showsPace={!isInLesson}
     />
-    <div class="node">
-      <RoleCard {nodeView} {now} />
-      <DataCard {seat} {nodeView} canMerge={student.canOperate && !student.merging.isReserved} {isReadOnly} />
-      <OwnPicture {nodeView} />
-      <Facts {nodeView} />
-    </div>
+    <NodeOverview {nodeView} />
+    <DataCard {seat} {nodeView} canMerge={student.canOperate && !student.merging.isReserved} {isReadOnly} />
   </div>
-  <div class="peers">
-    <Peers peers={nodeView.peers} leader={nodeView.view.leader} {now} />
-  </div>
+  <div class="peers v-stack contained gap-3"><Facts {nodeView} /></div>
   <div class="did"><History {seat} {nodeView} /></div>
-  {#if moment === null}<div class="messages"><Messages rows={nodeView.messages} /></div>{/if}
+  {#if moment === null}<div class="messages">
+      <MessageList entries={nodeView.messages} now={nodeView.now} />
+    </div>{/if}
   {#if !student.ended}
     {#if lesson.card !== null}
       <div class="dock"><CardButton card={lesson.card} {lesson} showsPrompt onplay={onback} /></div>
@@ -77,13 +70,8 @@
     padding: var(--space-3) var(--space-3) 0;
   }
   .now {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: var(--space-4);
-  }
-  .node {
-    display: contents;
   }
   /* On a small phone every line counts. */
   @media (max-width: 55.99rem) and (max-height: 42rem) {
@@ -125,6 +113,7 @@
     }
     .peers {
       grid-area: peers;
+      align-self: start;
     }
     .did {
       grid-area: did;

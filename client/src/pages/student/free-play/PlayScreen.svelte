@@ -5,21 +5,21 @@
   import Button from '../../../ui/Button.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { proposalForm } from '../node/cards.ts';
-  import { isStoredElsewhere, keyValuesOf } from '../node/key-values.ts';
+  import { isStoredElsewhere, keyValuesOf } from '../node/copy/key-values.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import NextAct from '../frame/NextAct.svelte';
   import Notices from '../frame/Notices.svelte';
   import OperationForm from '../requests/OperationForm.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
-  import HeardNodes from './HeardNodes.svelte';
-  import LargeCopy from './LargeCopy.svelte';
+  import NodeOverview from '../node/overview/NodeOverview.svelte';
+  import NodeCopy from '../node/copy/NodeCopy.svelte';
   import LostWrites from './LostWrites.svelte';
-  import OwnOutcome from './OwnOutcome.svelte';
+  import LatestRequest from './LatestRequest.svelte';
   import { t as playText } from './messages.ts';
   import { quickWrites } from './quick-requests.ts';
   import QuickButtons from './QuickButtons.svelte';
 
-  /** Free play on a phone: the node's copy, whom it hears, the last outcome and a few requests. */
+  /** Free play on a phone: the node's copy, the node at work, the last outcome and a few requests. */
   let { student, nodeView, onnode }: ScreenProps = $props();
 
   const { seat, foreground, merging, canOperate, ended } = $derived(student);
@@ -51,11 +51,12 @@
     <LostWrites {lost} ondismiss={() => lost.forEach((notice) => seat.seenLosses.add(notice))} />
   {:else}
     <div class="node">
-      <LargeCopy {copies} isElsewhere={isStoredElsewhere(nodeView)} />
-      {#if nodeView.up && !nodeView.paused && nodeView.peers.length > 0}<HeardNodes {nodeView} />{/if}
-      <OwnOutcome
+      <NodeCopy {copies} isElsewhere={isStoredElsewhere(nodeView)} canRead />
+      <NodeOverview {nodeView} />
+      <LatestRequest
         requests={seat.pendingRequests}
         operations={nodeView.operations}
+        now={seat.clock.now}
         notice={lookingAt === null ? notices.at(-1) : undefined}
         showsHint={takesRequests && !hasConflict}
       />

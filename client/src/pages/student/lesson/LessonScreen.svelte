@@ -6,16 +6,13 @@
   import { exerciseCard } from '../node/cards.ts';
   import Notices from '../frame/Notices.svelte';
   import type { OwnNodeView } from '../node/own-node-view.ts';
-  import OwnPicture from '../picture/OwnPicture.svelte';
   import QuestionCard from '../question/QuestionCard.svelte';
   import ResultCard from '../question/ResultCard.svelte';
   import { t as voteText } from '../question/messages.ts';
   import { verdictOf } from '../question/result.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import CardButton from './CardButton.svelte';
-  import Hearing from './Hearing.svelte';
-  import OwnCopy from './OwnCopy.svelte';
-  import RequestOutcome from './RequestOutcome.svelte';
+  import LessonNode from './LessonNode.svelte';
   import type { Focus } from './focus.ts';
   import { lessonWords as t } from './words.ts';
 
@@ -44,18 +41,13 @@
 
 {#snippet node()}
   <Notices {seat} {nodeView} code={student.code} ended={false} lookingAt={null} showsPace={false} />
-  <div class="node">
-    <!-- Also under the next card, which may follow at once. The request form shows outcomes itself. -->
-    {#if focus.kind !== 'goal' && lesson.progress === null && lesson.latestRequest !== null}
-      <RequestOutcome request={lesson.latestRequest} />
-    {/if}
-    {#if activity.keys.length > 0 && nodeView.view.role !== 'client'}<OwnCopy
-        {nodeView}
-        keys={activity.keys}
-      />{/if}
-    <OwnPicture {nodeView} />
-    {#if nodeView.up && !nodeView.paused && nodeView.peers.length > 0}<Hearing {nodeView} />{/if}
-  </div>
+  <!-- The request form shows outcomes itself. -->
+  <LessonNode
+    {lesson}
+    nodeView={lesson.duringStep(nodeView)}
+    keys={activity.keys}
+    showsRequest={focus.kind !== 'goal'}
+  />
 {/snippet}
 
 <main class={tone} use:guardTaps={focus.id ?? ''}>
@@ -145,9 +137,6 @@
     gap: var(--space-3);
     padding: var(--space-5) var(--space-4) var(--space-3);
     overflow-wrap: anywhere;
-  }
-  .node {
-    display: contents;
   }
   .label {
     color: var(--accent);

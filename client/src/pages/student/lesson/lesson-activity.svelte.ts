@@ -1,9 +1,15 @@
-import type { OperationRecord, OperationRequest } from '../../../../../shared/sim/operation.ts';
+import {
+  isAdministration,
+  type OperationRecord,
+  type OperationRequest,
+} from '../../../../../shared/sim/operation.ts';
 import type { Activity } from '../../../../../shared/teaching/slide.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { operationText } from '../../../text/operations.ts';
+import { isUpkeep } from '../node/message-log.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
 import type { SeenOperation } from '../node/reasons.ts';
 import type { Seat } from '../state/seat.svelte.ts';
 import type { LessonCard } from './focus.ts';
@@ -24,11 +30,17 @@ export type LatestRequest = {
   readonly record: SeenOperation | null;
 };
 
+/** The virtual time at which a step began, and the node's latest message and finished operation by then. */
+type StepStart = { readonly at: number; readonly message: number; readonly operation: string | null };
+
+const NO_STEP: StepStart = { at: 0, message: 0, operation: null };
+
 /** What the lesson asks of this student, and the card that they have tapped. */
 export class LessonActivity {
   #activity: Activity | null = $state.raw(null);
   #lastCard: LessonCard | null = $state.raw(null);
   #tap: Tap | null = $state.raw(null);
+  #stepStart: StepStart = $state.raw(NO_STEP);
   #act: number | null = null;
   readonly #sync: SyncState;
   readonly #connection: Connection;
@@ -42,7 +54,10 @@ export class LessonActivity {
     this.#stops = [
       connection.on('activity', ({ activity }) => this.#onActivity(activity)),
       connection.on('part', ({ act }) => {
-        if (act !== this.#act) this.#tap = null;
+        if (act !== this.#act) {
+          this.#tap = this.#lastCard = null;
+          this.#stepStart = NO_STEP;
+        }
         this.#act = act;
       }),
     ];
@@ -62,16 +77,27 @@ export class LessonActivity {
     return this.#tap !== null && this.#tap.card.ref === this.card?.ref ? this.#tap.state : null;
   }
 
+  /** Null once the lesson has moved on from it, and for the script's own set-up. */
   get latestRequest(): LatestRequest | null {
     const record = this.#seat.nodeView?.operations[0];
     const tap = this.#tap;
     if (tap !== null && tap.state !== 'retrying' && record?.id === tap.previous) {
       return { label: tap.card.button, isMine: true, record: null };
     }
-    if (record === undefined) return null;
+    if (record === undefined || record.id === this.#stepStart.operation) return null;
     const card = [this.#lastCard, tap?.card].find((known) => known && isSameRequest(known.request, record));
+    if (card === undefined && isAdministration(record.kind)) return null;
     const isMine = card !== undefined && card?.ref === tap?.card.ref;
     return { label: card?.button ?? operationText(record), isMine, record };
+  }
+
+  /** The node without the messages of earlier steps. Time may be paused between steps, so it cannot tell them apart alone. */
+  duringStep(nodeView: OwnNodeView): OwnNodeView {
+    const { at, message } = this.#stepStart;
+    const messages = nodeView.messages.filter(
+      (entry) => isUpkeep(entry) || entry.id > message || entry.lastAt > at,
+    );
+    return { ...nodeView, messages };
   }
 
   playCard(): void {
@@ -89,6 +115,15 @@ export class LessonActivity {
 
   #onActivity(activity: Activity | null): void {
     const wasOffered = this.progress !== null;
+    const { nodeView } = this.#seat;
+    if (nodeView !== null && this.#activity !== null && stepOf(activity) !== stepOf(this.#activity)) {
+      const latest = nodeView.operations[0];
+      this.#stepStart = {
+        at: nodeView.now,
+        message: nodeView.messages[0]?.id ?? 0,
+        operation: latest?.returned === null ? null : (latest?.id ?? null),
+      };
+    }
     this.#activity = activity;
     this.#lastCard = activity?.card ?? this.#lastCard;
     // Retries stopped when the card was withdrawn, so a card that comes back needs a new tap.
@@ -110,6 +145,11 @@ export class LessonActivity {
     await this.#sync.nextResync();
     if (!shouldGiveUp()) void this.#send(tap);
   }
+}
+
+/** A phone is not told the slide's number, but each step has its own task or caption. */
+function stepOf(activity: Activity | null): string {
+  return `${activity?.task} ${activity?.caption}`;
 }
 
 function isSameRequest(request: OperationRequest, record: OperationRecord): boolean {

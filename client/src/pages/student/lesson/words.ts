@@ -12,13 +12,6 @@ export const lessonWords = {
 
   watch: 'Watch your node.',
   turnAhead: 'Your turn is coming up.',
-  yourCopy: 'Your copy',
-  noCopy: 'not on your node',
-  versions: (count: number): string => `${count} conflicting versions`,
-  hearing: 'You hear from',
-  silent: 'No answer from',
-  nobody: 'Nobody.',
-  quiet: 'No recent messages. The others may just have nothing to say.',
 
   yourTurn: 'Your turn',
   defaultPrompt: 'Tap the button to send your request.',
@@ -27,7 +20,6 @@ export const lessonWords = {
 
   yourRequest: 'Your request',
   lastRequest: 'Last request at your node',
-  got: (value: string): string => `You got: ${value}`,
 
   inside: 'Inside your node',
   freePlay: 'Try things yourself',

@@ -7,7 +7,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
-  import type { KeyValues } from '../node/key-values.ts';
+  import type { KeyValues } from '../node/copy/key-values.ts';
   import { areSets, candidatesOf, mergeRequest } from '../../../../../shared/teaching/merge/request.ts';
 
   /** Concurrent values become one: choose a value, keep all of them, or write another. */

@@ -8,8 +8,6 @@ export const exerciseCard = () => retryLoad(() => import('../exercise/ExerciseCa
 
 export const myClass = () => retryLoad(() => import('../frame/MyClass.svelte'));
 
-export const ownStage = () => retryLoad(() => import('../picture/OwnStage.svelte'));
-
 export const seatMenu = () => import('../frame/SeatMenu.svelte');
 
 export const sharedBrowser = () => retryLoad(() => import('../join/shared-browser.ts'));

@@ -1,20 +1,14 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
 import { outcomeOf } from '../../../../../shared/describe/outcome.ts';
-import { valueText } from '../../../../../shared/describe/values.ts';
+import { valuesText, valueText } from '../../../../../shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
-import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
-import type { System } from '../../../../../shared/systems/system.ts';
 import { formatList } from '../../../text/lists.ts';
-import type { Peer } from './contacts.ts';
 import { t } from '../messages.ts';
+import type { NodeWork } from './node-work.ts';
+import type { NodeSnapshot } from './own-node-view.ts';
+import { isReached } from './quorum.ts';
 
-/** What has to be known of a node to explain what it was asked. */
-type Node = {
-  readonly id: NodeId;
-  readonly system: System;
-  readonly view: ReplicaView;
-  readonly peers: readonly Peer[];
-};
+type Node = NodeSnapshot & { readonly work: NodeWork };
 
 /** An operation with what its node can say about it, in plain sentences that may be empty. */
 export type SeenOperation = OperationRecord & {
@@ -39,7 +33,7 @@ export class Reasons {
     const seen = operations.map((record) => ({
       ...record,
       reason: this.#ended.get(record.id) ?? this.#reasonNow(record, node),
-      since: afterwards(record, node),
+      since: afterwards(record, node) || lateValueText(record, node),
     }));
     const ended = seen.filter(({ returned }) => returned !== null);
     this.#ended = new Map(ended.map(({ id, reason }) => [id, reason]));
@@ -65,8 +59,10 @@ function reasonOf(record: OperationRecord, node: Node): string {
       ? `${t('reason.maybeOld')} ${noAnswerText(silent)}`
       : '';
   }
-  const tooFew = minorityText(node);
-  if (tooFew !== '') return tooFew;
+  const { quorum } = node.work;
+  // At the start of an election, answers are merely on their way.
+  if (silent.length > 0 && quorum !== null && !isReached(quorum))
+    return t('reason.tooFew', { answering: quorum.answering, all: quorum.voters, needed: quorum.needed });
   if (silent.length > 0) return noAnswerText(silent);
   return node.system.hasLeader && node.view.leader === null ? t('reason.noLeader') : '';
 }
@@ -83,6 +79,21 @@ function afterwards(record: OperationRecord, node: Node): string {
   const [value = null] = held;
   // An equal value proves nothing: somebody else may have written it.
   return t('reason.holds', { key: record.key, value: valueText(value) });
+}
+
+/** Explains why a read and the copy beside it differ, if the copy's value is known to have arrived later. */
+function lateValueText(record: OperationRecord, { view, messages }: Node): string {
+  const outcome = outcomeOf(record);
+  const held = lookUp(view.data, record.key)?.values;
+  if (record.kind !== 'read' || outcome.kind !== 'ok' || held === undefined) return '';
+  const value = valuesText(held);
+  const arrivals = messages.filter(
+    ({ direction, label }) =>
+      direction === 'received' && label.key === record.key && valuesText(label.values) === value,
+  );
+  const isLate =
+    arrivals.length > 0 && arrivals.every(({ firstAt }) => firstAt > (record.returned ?? Infinity));
+  return isLate && value !== valuesText(outcome.values) ? t('reason.arrivedLater', { value }) : '';
 }
 
 /** Who has a lock for which people stand in line, each with an entry below it: the one with the lowest number. */
@@ -109,25 +120,7 @@ export function noAnswerText(nodes: readonly NodeId[]): string {
     : t('reason.noAnswerFrom', { nodes: formatList(nodes, 'commas') });
 }
 
-/** Why no majority can decide anything now; empty where one can, or where none is needed. */
-export function minorityText(node: Node): string {
-  const { answer, all, needed } = quorumOf(node, silentOf(node));
-  return answer < needed ? t('reason.tooFew', { answering: answer, all, needed }) : '';
-}
-
-/** Those whose silence matters: nobody's, where the leader is heard. */
-function silentOf({ peers, view }: Node): NodeId[] {
-  if (peers.some(({ id, silent }) => id === view.leader && !silent)) return [];
-  return peers.filter(({ silent }) => silent).map(({ id }) => id);
-}
-
-/** How many of those who decide answer, and how many have to; 0 where no majority of all is needed. */
-function quorumOf(
-  { id, system, view, peers }: Node,
-  silent: readonly NodeId[],
-): { readonly answer: number; readonly all: number; readonly needed: number } {
-  const voters = view.members?.voters ?? [id, ...peers.map((peer) => peer.id)];
-  const answer = voters.filter((node) => !silent.includes(node)).length;
-  const decides = system.family === 'majority' && system.hasLeader;
-  return { answer, all: voters.length, needed: decides ? Math.floor(voters.length / 2) + 1 : 0 };
+/** The peers whose silence can hold a request up. */
+function silentOf({ work }: Node): NodeId[] {
+  return [...work.silent];
 }

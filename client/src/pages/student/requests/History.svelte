@@ -2,7 +2,7 @@
   import { t } from '../messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import type { Seat } from '../state/seat.svelte.ts';
-  import Operation from './Operation.svelte';
+  import RequestOutcome from '../node/RequestOutcome.svelte';
   import Sending from './Sending.svelte';
 
   /** Everything asked at this node, newest first, each with how it ended. */
@@ -22,7 +22,7 @@
       <li><Sending {pending} ondismiss={() => seat.pendingRequests.dismiss(pending.ref)} /></li>
     {/each}
     {#each nodeView.operations.slice(0, SHOWN) as record (record.id)}
-      <li><Operation {record} now={seat.clock.now} /></li>
+      <li><RequestOutcome {record} now={seat.clock.now} form="entry" /></li>
     {/each}
   </ol>
   {#if earlier.length > 0}
@@ -30,7 +30,7 @@
       <summary>{t('earlier', { count: earlier.length })}</summary>
       <ol>
         {#each earlier as record (record.id)}
-          <li><Operation {record} now={seat.clock.now} /></li>
+          <li><RequestOutcome {record} now={seat.clock.now} form="entry" /></li>
         {/each}
       </ol>
     </details>

@@ -23,7 +23,7 @@
   } from '../../../features/request-form/request-draft.ts';
   import { optionText } from '../../../text/operations.ts';
   import Button from '../../../ui/Button.svelte';
-  import FromTo from '../node/FromTo.svelte';
+  import FromTo from './FromTo.svelte';
   import KeyChips from './KeyChips.svelte';
   import KeyChoice from './KeyChoice.svelte';
   import ValueChoice from './ValueChoice.svelte';

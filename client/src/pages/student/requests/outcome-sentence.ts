@@ -28,7 +28,7 @@ export function outcomeSentence(record: OperationRecord): string {
       return sentence(outcomeWords.pending.long);
     case 'ok':
       return returnsValue(record.kind)
-        ? `${record.key}: ${valuesText(outcome.values)}`
+        ? `You got: ${valuesText(outcome.values)}`
         : sentence(`${subject} was ${participle}`);
     case 'not-applied':
     case 'failed':

@@ -1,7 +1,8 @@
 import { ENGINE_NUMBER } from '../../../../../shared/engine/number.ts';
 import type { ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Connection } from '../../../net/connection.ts';
-import { ownNodeViewOf, type OwnNodeView } from '../node/own-node-view.ts';
+import { NodeMonitor } from '../node/node-monitor.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
 import { loadRunner } from '../parts.ts';
 
 /** This node's own view of the past moment that the instructor is showing to the class. */
@@ -48,6 +49,6 @@ export class PastNodeView {
     // The seat itself loads the same code, and tries again where they cannot be had.
     const runner = await loadRunner(this.#engine, seat).catch(() => null);
     if (runner === null || payload !== this.#payload) return;
-    this.shown = { at, nodeView: ownNodeViewOf(runner(seat, mirror), seat.nodes, null) };
+    this.shown = { at, nodeView: new NodeMonitor(runner(seat, mirror), seat).nextView() };
   }
 }

@@ -1,20 +1,15 @@
-import { keysOf } from '../../../../../shared/base/table.ts';
-import type { Choice, Mirror } from '../../../../../shared/engine/api.ts';
+import type { Mirror } from '../../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../../shared/engine/number.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../../../shared/sim/operation.ts';
-import type { MirrorEvent } from '../../../../../shared/sim/timeline.ts';
 import { unflatten } from '../../../../../shared/wire/frame.ts';
 import type { FateNotice } from '../../../../../shared/wire/fates.ts';
 import type { Hello, ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { OperationSet } from './operation-set.svelte.ts';
 import { PendingRequests } from './pending-requests.svelte.ts';
-import { Contacts } from '../node/contacts.ts';
-import { Reasons } from '../node/reasons.ts';
-import { ownNodeViewOf, type OwnNodeView, type Watched } from '../node/own-node-view.ts';
+import { NodeMonitor } from '../node/node-monitor.ts';
+import type { OwnNodeView } from '../node/own-node-view.ts';
 import { loadedRunner, loadRunner, type Runner } from '../parts.ts';
-import { MessageRows } from '../node/message-rows.ts';
-import { Exchange } from '../picture/exchange.ts';
 import { VirtualClock } from './virtual-clock.svelte.ts';
 
 type StudentClassSummary = ServerPayload<'class'>;
@@ -25,16 +20,12 @@ const LOAD_AGAIN_MS = 3000;
 type Running = {
   readonly run: string;
   readonly runner: Runner;
-  readonly nodes: readonly NodeId[];
   readonly mirror: Mirror;
-  readonly watched: Watched;
+  readonly monitor: NodeMonitor;
 };
 
-/** Follows the node for an activity: each of its events, and the view that results from a frame of them. */
-export type NodeObserver = {
-  onEvent(event: MirrorEvent, choice: Choice): void;
-  onView(nodeView: OwnNodeView): void;
-};
+/** Follows the node for an activity, and is given each new view before any screen. */
+type NodeObserver = (nodeView: OwnNodeView) => void;
 
 /** A seat whose code is still being loaded, and what came after it. */
 type Arriving = {
@@ -180,21 +171,11 @@ export class Seat {
     this.#arriving = null;
     try {
       const mirror = runner(seat, seat.mirror);
-      // The rows of messages stay on the screen when the same seat is sent anew.
       const same = this.#running?.runner === runner && this.#running.mirror.node.id === mirror.node.id;
-      const before = same ? this.#running?.watched : undefined;
-      const messages = before?.messages ?? new MessageRows(mirror.plan);
-      const reasons = before?.reasons ?? new Reasons(mirror.now);
-      const contacts = new Contacts();
-      const exchange = before?.exchange ?? new Exchange(seat);
-      const watched = { messages, exchange, reasons, contacts };
-      this.#running = { run: seat.run, runner, nodes: seat.nodes, mirror, watched };
-      mirror.observe = (event) => {
-        messages.take(event);
-        exchange.take(event);
-        contacts.take(event);
-        for (const observer of this.#observers) observer.onEvent(event, seat);
-      };
+      const monitor = new NodeMonitor(mirror, seat, same ? this.#running?.monitor : undefined);
+      monitor.log.onLabelled = () => this.#draw();
+      mirror.observe = (event) => monitor.add(event);
+      this.#running = { run: seat.run, runner, mirror, monitor };
     } catch (error) {
       // An engine from a file of its own has errors of its own.
       if (!(error instanceof Error && ['HeaderError', 'KnobError'].includes(error.name))) throw error;
@@ -275,12 +256,10 @@ export class Seat {
 
   #draw(): void {
     if (this.#running === null) return;
-    const { mirror, nodes, watched } = this.#running;
-    const nodeView = ownNodeViewOf(mirror, nodes, watched);
-    for (const observer of this.#observers) observer.onView(nodeView);
+    const { mirror, monitor } = this.#running;
+    const nodeView = monitor.nextView();
+    for (const observer of this.#observers) observer(nodeView);
     this.#nodeView = nodeView;
-    const hasTakenPart = nodeView.operations.length > 0 || keysOf(nodeView.view.data).length > 0;
-    if (hasTakenPart) watched.exchange.load(() => this.#draw());
     this.pendingRequests.follow(mirror.operations);
   }
 }

@@ -1,27 +1,26 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import type { Scene } from '../../../../../../shared/scene/model.ts';
+  import { known } from '../../../../../../shared/systems/decisions.ts';
   import { roundWords } from '../../../../features/slides/by-hand/words.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
-  import Picture from '../../../../features/slides/Picture.svelte';
+  import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
-  import { decisionScene } from '../scenes.ts';
   import { playerWords as t } from '../words.ts';
   import Lead from './Lead.svelte';
 
-  /** A hidden scene: the picture has only what the player's node knew at its latest decision. */
+  /** A hidden scene: the player sees only what their node knows. */
   const { play, content }: { readonly play: Playthrough; readonly content: ContentOf<'round'> } = $props();
 
   const share = $derived(content.clusters[0]?.share ?? 0);
-  const turnId = $derived(play.turnId);
-  let scene = $state.raw<Scene | null>(null);
-
-  $effect(() => {
-    if (turnId === null) return;
-    untrack(() => {
-      const { turns, seat } = play.active;
-      if (turns.turn?.open && seat.nodeView !== null) scene = decisionScene(turns.turn.open, seat.nodeView);
-    });
+  const nodeView = $derived.by(() => {
+    const { seat, turns } = play.active;
+    const open = turns.turn?.open ?? null;
+    if (seat.nodeView === null || open === null) return seat.nodeView;
+    // The node asks only once before it decides, which alone would not make a peer count as silent.
+    const { facts } = known({ ...open, about: '', rule: '' });
+    const { work } = seat.nodeView;
+    const silent = new Set([...work.silent, ...('silent' in facts ? facts.silent : [])]);
+    const heard = new Set([...work.heard].filter((node) => !silent.has(node)));
+    return { ...seat.nodeView, work: { ...work, silent, heard } };
   });
 </script>
 
@@ -31,14 +30,9 @@
   </div>
   <p role="status">{content.isPlaying ? t.ownView : t.roundOver}</p>
 </Lead>
-<div data-area="picture">
-  {#if scene !== null}{#key scene}<Picture {scene} />{/key}{/if}
-</div>
+{#if nodeView !== null}<div data-area="detail"><NodeOverview {nodeView} hasGlossary={false} /></div>{/if}
 
 <style>
-  [data-area='picture'] {
-    --picture-min: 10rem;
-  }
   .track {
     height: 0.4em;
     overflow: hidden;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
+  import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { withOwnNode } from '../scenes.ts';
   import { playerWords as t } from '../words.ts';
@@ -20,6 +21,7 @@
   const node = $derived(isOwnRun ? play.node : undefined);
   const given = $derived(content.scene);
   const scene = $derived(given && withOwnNode(given, node));
+  const { seat, lesson } = $derived(play.active);
   let isMoving = $state(true);
 </script>
 
@@ -27,11 +29,16 @@
   {#if content.run !== null}<p class="run"><b dir="auto">{t.run(content.run)}</b></p>{/if}
 </Lead>
 <div data-area="picture"><Picture {scene} onmotion={(moves) => (isMoving = moves)} /></div>
-{#if content.hasOutcome}
-  <div data-area="detail">
+<div data-area="detail">
+  {#if content.hasOutcome}
     <p class="outcome" dir="auto" aria-live="polite">{isMoving ? '' : content.outcome}</p>
-  </div>
-{/if}
+  {/if}
+  {#if isOwnRun && !isReview && seat.nodeView !== null}
+    <div class={['node', { crowded: content.deciding !== undefined }]}>
+      <NodeOverview nodeView={lesson.duringStep(seat.nodeView)} hasGlossary={false} />
+    </div>
+  {/if}
+</div>
 
 <style>
   .run {
@@ -48,5 +55,16 @@
     font-size: 1.125em;
     font-weight: 720;
     line-height: 1.2;
+  }
+  /* Where the screen has room for only one of them, the whole cluster matters more than the player's node. */
+  @media (max-height: 41rem) {
+    .node {
+      display: none;
+    }
+  }
+  @media (max-height: 50rem) {
+    .crowded {
+      display: none;
+    }
   }
 </style>

@@ -7,32 +7,19 @@
   import type { InsideProps } from '../../modes/mode.ts';
   import LeadershipNotice from '../node/LeadershipNotice.svelte';
   import { ownStrokesOf } from '../node/own-strokes.ts';
-  import { roleOf } from '../node/role.ts';
-  import { trackerOf } from '../node/tracker-of.ts';
+  import MessageList from '../../node/panel/MessageList.svelte';
   import RoundLine from '../RoundLine.svelte';
-  import { contentText, painterTextFor, placeText, routeText } from './inside-text.ts';
+  import { contentText, painterTextFor, placeText } from './inside-text.ts';
   import { t } from './messages.ts';
 
   /** What the node knows, in the canvas's own terms: its job, the student's strokes, its messages and its cells. */
   const { student, nodeView }: InsideProps = $props();
 
-  const MESSAGES_SHOWN = 8;
   const CELLS_SHOWN = 6;
 
   const { view } = $derived(student.painting);
-  const tracker = $derived(trackerOf(student, nodeView));
-  const { role, hub, quorum } = $derived(tracker.workOf(nodeView));
+  const { role, hub, quorum } = $derived(nodeView.work);
   const painterText = $derived(painterTextFor(nodeView, view?.painter ?? ''));
-  const messages = $derived(
-    trackerOf(student, nodeView)
-      .log.entries.slice(0, MESSAGES_SHOWN)
-      .map((entry) => ({
-        id: entry.id,
-        route: routeText(entry),
-        content: contentText(entry, painterText),
-        seconds: Math.floor((nodeView.now - entry.lastAt) / 1000),
-      })),
-  );
   let showsAllCells = $state(false);
 
   function versionsText(versions: readonly string[]): string {
@@ -50,10 +37,10 @@
     .flatMap((versions, cell) => (versions.length === 0 || view.isHidden ? [] : [{ cell, versions }]))
     .sort((a, b) => b.versions.length - a.versions.length)}
   <div class="page">
-    <LeadershipNotice role={roleOf(student.seat.nodeView ?? nodeView)} />
+    <LeadershipNotice role={(student.seat.nodeView ?? nodeView).work.role} />
     <main>
       <div class="round"><RoundLine {student} {nodeView} {view} /></div>
-      <section class="card">
+      <section class="card v-stack">
         <h2 class="eyebrow">{t('job')}</h2>
         <p><Sentence parts={t.parts(`job.${role}`)} /></p>
         {#if hub !== null}
@@ -63,7 +50,7 @@
         {/if}
         {#if quorum !== null}<p><Sentence parts={t.parts('quorum', quorum)} /></p>{/if}
       </section>
-      <section class="card">
+      <section class="card v-stack">
         <h2 class="eyebrow">{t('strokes')}</h2>
         {#each strokes as stroke (stroke.cell)}
           <p>
@@ -72,21 +59,20 @@
             {#if stroke.waitedMs >= 1000}{t('stroke.waited', {
                 seconds: longestWaitInSeconds([stroke]),
               })}{/if}
-            {#if stroke.error !== null && stroke.answer !== 'taken'}<code lang="en">{stroke.error}</code>{/if}
+            {#if stroke.error !== null && stroke.answer !== 'taken'}<code class="text-fail" lang="en"
+                >{stroke.error}</code
+              >{/if}
           </p>
         {:else}
           <p>{t('strokes.none')}</p>
         {/each}
       </section>
-      <section class="card">
-        <h2 class="eyebrow">{t('messages')}</h2>
-        {#each messages as { id, route, content, seconds } (id)}
-          <p><small>{t('messages.age', { seconds })}</small> <b>{route}</b> {content}</p>
-        {:else}
-          <p>{t('messages.none')}</p>
-        {/each}
-      </section>
-      <section class="card">
+      <MessageList
+        entries={nodeView.messages}
+        now={nodeView.now}
+        describe={(entry) => contentText(entry, painterText)}
+      />
+      <section class="card v-stack">
         <h2 class="eyebrow">{t('cells')}</h2>
         {#each showsAllCells ? painted : painted.slice(0, CELLS_SHOWN) as { cell, versions } (cell)}
           <p><b>{placeText(cell, size)}</b> {versionsText(versions)}</p>
@@ -120,20 +106,11 @@
   .round {
     grid-column: 1 / -1;
   }
-  section {
-    display: grid;
-    gap: 8px;
+  main :global(.card) {
     padding: 12px;
   }
   b,
   code {
     display: block;
-  }
-  small {
-    float: right;
-    color: var(--ink-soft);
-  }
-  code {
-    color: var(--fail);
   }
 </style>

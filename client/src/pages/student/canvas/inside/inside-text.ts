@@ -1,10 +1,8 @@
 import { parseKey, positionOf, type authorOf } from '../../../../../../shared/canvas/picture.ts';
-import { formatList } from '../../../../text/lists.ts';
 import type { OwnNodeView } from '../../node/own-node-view.ts';
-import type { LogEntry } from '../node/message-log.ts';
+import type { LogEntry } from '../../node/message-log.ts';
+import { strokeAuthorOf } from '../node/stroke-traffic.ts';
 import { t } from './messages.ts';
-
-const NAMED_PEERS_MAX = 3;
 
 /** Names the author of a stroke. */
 export type PainterText = (author: ReturnType<typeof authorOf>) => string;
@@ -23,20 +21,13 @@ export function painterTextFor({ nodes }: OwnNodeView, ownId: string): PainterTe
   };
 }
 
-/** To whom a message went, or from whom it came. */
-export function routeText({ direction, peers }: Readonly<LogEntry>): string {
-  const named =
-    peers.size > NAMED_PEERS_MAX ? t('messages.nodes', { count: peers.size }) : formatList([...peers]);
-  return t(`messages.${direction}`, { peers: named });
-}
-
-export function contentText({ topic, key, author }: Readonly<LogEntry>, painterText: PainterText): string {
-  const parsed = parseKey(key ?? '');
+/** A message in terms of cells and painters. Null if it is about elections or upkeep. */
+export function contentText(entry: Readonly<LogEntry>, painterText: PainterText): string | null {
+  const { topic, label } = entry;
+  const parsed = parseKey(label.key ?? '');
   const place = parsed === null ? null : placeText(parsed.cell, parsed.size);
-  if (topic === 'stroke')
-    return place === null || author === null
-      ? t('topic.other')
-      : t('topic.stroke', { place, painter: painterText(author) });
+  const author = strokeAuthorOf(entry);
+  if (place !== null && author !== null) return t('topic.stroke', { place, painter: painterText(author) });
   if (place !== null && (topic === 'ack' || topic === 'query')) return t(`topic.${topic}.cell`, { place });
-  return t(`topic.${topic}`);
+  return t.lookUp(`topic.${topic}`);
 }

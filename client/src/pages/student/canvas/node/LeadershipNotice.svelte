@@ -5,7 +5,7 @@
   import { crown } from '../../../../ui/icons.ts';
   import { vibrate } from '../../state/attention.ts';
   import { t } from './messages.ts';
-  import type { Role } from './role.ts';
+  import type { Role } from '../../node/role.ts';
 
   /** Marks the moment when the node becomes the leader or stops being it. It lies over the page and takes no taps. */
   const { role }: { readonly role: Role } = $props();

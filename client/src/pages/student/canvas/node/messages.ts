@@ -1,7 +1,6 @@
 import { defineMessages } from '../../../../text/define-messages.ts';
 
 export const t = defineMessages({
-  title: 'Your node at work',
   'role.leader': 'Leader',
   'role.follower': 'Follower',
   'role.leaderless': 'No leader',
@@ -13,12 +12,6 @@ export const t = defineMessages({
   'role.down': 'Down',
   'leadership.gained': 'You are the leader now!',
   'leadership.lost': 'You are no longer the leader.',
-  'caption.you': 'you',
-  'caption.leader': 'leader',
-  'caption.member': 'member',
-  'caption.relay': 'relay',
-  'caption.leaderless': 'no leader',
-  'caption.others': '{heard, plural, =0 {other nodes} other {heard from #}}',
   'transfer.own-stroke': 'your stroke',
   'transfer.own-copy': 'copy of your stroke',
   'transfer.own-waiting': 'your stroke waits',
@@ -27,26 +20,17 @@ export const t = defineMessages({
   'transfer.stroke-in': 'stroke from {node}',
   'transfer.strokes-in': 'strokes from {node}',
   'transfer.stroke-out': 'copies to store',
-  'transfer.heartbeat': 'heartbeat',
-  'transfer.acks': 'acknowledgements',
-  'transfer.vote-request': '“who will lead?”',
-  'transfer.replies': 'replies',
   'work.follower.idle':
     'Your node sends your strokes to the leader, {node}, and keeps a copy of the picture.',
   'work.follower.voted':
     'Your node voted for {node}. It sends your strokes there, and keeps a copy of the picture.',
   'work.follower.storing':
     'Your node sends your strokes to {node}. It has stored {stored, plural, one {# stroke} other {# strokes}} by others.',
-  'work.follower.silent': 'The leader, {node}, has gone silent. Your node cannot tell why.',
   'work.leader.reached':
     '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Confirming strokes takes a quorum of {needed, number}: you have it.',
   'work.leader.missed':
     'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Confirming strokes takes a quorum of {needed, number}.',
   'work.leader.unchecked': 'Your node decides who was first, and sends each stroke to the other copies.',
-  'work.leaderless.reached':
-    '{answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. That is a quorum, so they can elect a leader.',
-  'work.leaderless.missed':
-    'Only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}} {answering, plural, one {answers} other {answer}}. Electing a leader takes a quorum of {needed, number}.',
   'work.leaderless.unchecked': 'Your node knows of no leader, so it cannot confirm strokes.',
   'work.member.answering':
     '{stored, plural, =0 {Your node has no vote. It sends your strokes to member {node}, and watches it for new ones.} one {Your node sends your strokes to member {node}. It has stored # stroke by another painter.} other {Your node sends your strokes to member {node}. It has stored # strokes by others.}}',
@@ -61,7 +45,4 @@ export const t = defineMessages({
   'work.peer':
     '{stored, plural, =0 {Your node sends each of your strokes to the nodes that store that cell.} one {Your strokes go to the nodes that store the cell. Yours stores # stroke by another painter.} other {Your strokes go to the nodes that store the cell. Yours stores # strokes by others.}}',
   'work.cache': 'Your node has no vote, and is looking for a member to watch.',
-  'work.spare': 'Your node has not joined the cluster, which decides without it.',
-  'work.paused': 'Your node is frozen. Messages from the others wait until it resumes.',
-  'work.down': 'It sends and hears nothing. The others cannot tell whether it is down or cut off.',
 });

@@ -1,7 +1,8 @@
 import { authorOf, type Cells } from '../../../../../../shared/canvas/picture.ts';
+import { t as panelText } from '../../node/panel/messages.ts';
 import { t } from './messages.ts';
-import type { Hub, NodeWork } from './node-work.ts';
-import { isReached } from './quorum.ts';
+import type { Hub, NodeWork } from '../../node/node-work.ts';
+import { isReached } from '../../node/quorum.ts';
 
 /** The node's job and how it is going, in a sentence or two. */
 export function workText(
@@ -15,7 +16,7 @@ export function workText(
   switch (role) {
     case 'follower': {
       const node = leader?.id ?? '';
-      if (leader?.isSilent === true) return t('work.follower.silent', { node });
+      if (leader?.isSilent === true) return panelText('work.follower.silent', { node });
       if (stored > 0) return t('work.follower.storing', { node, stored });
       return hasVoted ? t('work.follower.voted', { node }) : t('work.follower.idle', { node });
     }
@@ -24,13 +25,15 @@ export function workText(
       return isReached(quorum) ? t('work.leader.reached', quorum) : t('work.leader.missed', quorum);
     case 'leaderless':
       if (quorum === null) return t('work.leaderless.unchecked');
-      return isReached(quorum) ? t('work.leaderless.reached', quorum) : t('work.leaderless.missed', quorum);
+      return panelText(`work.leaderless.${isReached(quorum) ? 'reached' : 'missed'}`, quorum);
     case 'alone':
       return t('work.alone', { stored });
     case 'peer':
       return t('work.peer', { stored });
+    case 'cache':
+      return t('work.cache');
     default:
-      return t(`work.${role}`);
+      return panelText(`work.${role}`);
   }
 }
 

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
+  import type { Activity } from '../../../../../shared/teaching/slide.ts';
+  import { sentence } from '../../../text/format.ts';
+  import { keyValuesOf } from '../node/copy/key-values.ts';
+  import NodeCopy from '../node/copy/NodeCopy.svelte';
+  import { isUpkeep } from '../node/message-log.ts';
+  import NodeOverview from '../node/overview/NodeOverview.svelte';
+  import type { OwnNodeView } from '../node/own-node-view.ts';
+  import MessageList from '../node/panel/MessageList.svelte';
+  import RequestOutcome from '../node/RequestOutcome.svelte';
+  import type { LessonActivity } from './lesson-activity.svelte.ts';
+  import { lessonWords as t } from './words.ts';
+
+  /** The student's node during a step: its request, its copy, its work and the step's messages. */
+  type Props = {
+    readonly lesson: LessonActivity;
+    readonly nodeView: OwnNodeView;
+    readonly keys: Activity['keys'];
+    readonly showsRequest: boolean;
+  };
+  const { lesson, nodeView, keys, showsRequest }: Props = $props();
+
+  const KEYS_MAX = 4;
+  const { now } = $derived(nodeView);
+  const request = $derived(showsRequest && lesson.progress === null ? lesson.latestRequest : null);
+  /** The lesson's keys, and then whatever else the node holds. */
+  const copies = $derived.by(() => {
+    const held = keyValuesOf(nodeView).filter(({ fromRead }) => !fromRead);
+    const named = keys.map(({ key, label }) => ({
+      ...(held.find((copy) => copy.key === key) ?? { key, values: [], version: '', fromRead: false }),
+      label,
+    }));
+    const others = held.filter((copy) => !keys.some(({ key }) => key === copy.key));
+    return [...named, ...others.slice(0, Math.max(0, KEYS_MAX - named.length))];
+  });
+  const messages = $derived(nodeView.messages.filter((entry) => !isUpkeep(entry)));
+</script>
+
+{#if request !== null}
+  <section class="card v-stack contained gap-1" aria-labelledby="request-title">
+    <h3 id="request-title" class="text-s text-soft">
+      {request.isMine ? t.yourRequest : t.lastRequest}: <bdi>{request.label}</bdi>
+    </h3>
+    {#if request.record === null}
+      <p>{sentence(outcomeWords.pending.long)}</p>
+    {:else}
+      <RequestOutcome record={request.record} {now} form="large" />
+    {/if}
+  </section>
+{/if}
+{#if keys.length > 0 && nodeView.view.role !== 'client'}<NodeCopy {copies} />{/if}
+<NodeOverview {nodeView} />
+{#if messages.length > 0}<MessageList entries={messages} {now} />{/if}

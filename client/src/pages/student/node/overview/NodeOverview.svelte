@@ -1,0 +1,46 @@
+<script lang="ts">
+  import { roleName } from '../../../../text/names.ts';
+  import Term from '../../glossary/Term.svelte';
+  import type { OwnNodeView } from '../own-node-view.ts';
+  import NodePanel from '../panel/NodePanel.svelte';
+  import { noAnswerText } from '../reasons.ts';
+  import { requestTrafficOf } from './request-traffic.ts';
+  import { roleSummary } from './role-summary.ts';
+
+  /** The node panel for requests of any kind: in lessons, free play and homework. */
+  type Props = {
+    readonly nodeView: OwnNodeView;
+    /** The page has a glossary, which explains the role. */
+    readonly hasGlossary?: boolean;
+  };
+  const { nodeView, hasGlossary = true }: Props = $props();
+
+  const role = $derived(nodeView.up ? nodeView.view.role : 'down');
+  const { silent } = $derived(nodeView.work);
+</script>
+
+<NodePanel {nodeView} traffic={requestTrafficOf(nodeView)} text={roleSummary(nodeView)}>
+  <div class="h-stack">
+    <b data-testid="role"
+      >{#if hasGlossary}<Term text={roleName(role)} of={role} />{:else}{roleName(role)}{/if}</b
+    >
+    {#if silent.size > 0}<span class="text-fail">{noAnswerText([...silent])}</span>{/if}
+  </div>
+</NodePanel>
+
+<style>
+  div {
+    justify-content: space-between;
+    white-space: nowrap;
+  }
+  b {
+    font-size: 1.05em;
+    font-weight: 750;
+  }
+  span {
+    overflow: hidden;
+    font-size: 0.92em;
+    font-weight: 650;
+    text-overflow: ellipsis;
+  }
+</style>

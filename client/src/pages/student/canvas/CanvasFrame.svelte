@@ -24,7 +24,7 @@
   <h2 class={tone} aria-live="polite">{heading}</h2>
   {#if picture !== undefined}
     <div class="slot">
-      <div class="fit"><div class="picture" use:guardTaps={tapKey}>{@render picture()}</div></div>
+      <div class="fit centered"><div class="picture" use:guardTaps={tapKey}>{@render picture()}</div></div>
     </div>
   {/if}
   <div class="status" use:guardTaps={tapKey}>{@render children?.()}</div>
@@ -63,8 +63,6 @@
   .fit {
     position: absolute;
     inset: 2px;
-    display: grid;
-    place-items: center;
     container-type: size;
   }
   .picture {

@@ -79,6 +79,5 @@
     padding: 0;
     border: 0;
     background: none;
-    touch-action: manipulation;
   }
 </style>

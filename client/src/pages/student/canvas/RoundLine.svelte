@@ -20,16 +20,16 @@
   });
 </script>
 
-<div role="status">
+<div class="text-soft text-strong" role="status">
   {#if notice !== null && !student.ended}
-    <p class="notice">{notice}</p>
+    <p class="notice truncate">{notice}</p>
   {:else}
     {#if setup === null}
-      <p lang="en">{shortTitle(system.title)}</p>
+      <p class="truncate" lang="en">{shortTitle(system.title)}</p>
     {:else}
-      <p>{roundTitle(setup.id)}</p>
+      <p class="truncate">{roundTitle(setup.id)}</p>
     {/if}
-    <p class={['phase', view.phase]}>{t(`phase.${view.phase}`)}</p>
+    <p class={['phase truncate', view.phase]}>{t(`phase.${view.phase}`)}</p>
   {/if}
 </div>
 
@@ -38,15 +38,8 @@
     display: flex;
     justify-content: space-between;
     gap: 8px;
-    color: var(--ink-soft);
     font-size: min(0.8125rem, 4vw);
-    font-weight: 650;
     line-height: 1.5;
-  }
-  p {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .phase,
   .notice {

@@ -24,7 +24,7 @@
 </script>
 
 <div
-  class={['countdown', { urgent: left !== null && left <= URGENT_MS }]}
+  class={['h-stack gap-3 text-accent', { urgent: left !== null && left <= URGENT_MS }]}
   role="timer"
   aria-label={t.timeLeft}
 >
@@ -37,12 +37,6 @@
 </div>
 
 <style>
-  .countdown {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
-    color: var(--accent);
-  }
   .urgent {
     color: var(--fail);
   }

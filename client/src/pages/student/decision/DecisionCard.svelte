@@ -34,13 +34,13 @@
 </script>
 
 <main aria-label={t.yourDecision}>
-  <div class="content">
+  <div class="content v-stack contained gap-3">
     <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isPaused={turn.isHeld} />
     <h2 tabindex="-1" {@attach takeFocus}>{text.title}</h2>
     <div class="card"><DecisionFacts facts={text.facts} /></div>
     {#if turn.queued > 0}<p>{t.queued(turn.queued)}</p>{/if}
   </div>
-  <div class="options">
+  <div class="options v-stack contained gap-3">
     <p role="status">
       {#if tap !== null}{tap.isRetrying ? t.retrying : t.sending}{/if}
     </p>
@@ -68,9 +68,6 @@
   }
   .content,
   .options {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     width: 100%;
     max-width: 36rem;
     padding: var(--space-4) var(--space-4) 0;

@@ -9,7 +9,7 @@
   let { moves }: Props = $props();
 </script>
 
-<ol>
+<ol class="v-stack">
   {#each moves as move, i (i)}
     {@const text = wordDecision(move, move.node)}
     <li class={['card', { damaging: move.caused.length > 0 }]}>
@@ -25,11 +25,7 @@
 
 <style>
   ol {
-    display: grid;
-    gap: var(--space-2);
-    margin: 0;
     padding: 0;
-    list-style: none;
   }
   .card {
     padding: var(--space-2) var(--space-3);

@@ -11,17 +11,9 @@
   const { score, labels, seats } = $derived(round.team);
 </script>
 
-<div>
+<div class="v-stack contained gap-3">
   <ScoreTiles {score} {labels} />
   {#if seats.length > 0}<SeatMap {seats} />{/if}
   <h3 class="eyebrow">{t.yourMoves}</h3>
   <MoveList moves={round.moves} />
 </div>
-
-<style>
-  div {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
-</style>

@@ -22,6 +22,7 @@
 {/snippet}
 
 <fieldset
+  class="v-stack contained gap-3"
   disabled={!isOpen && !isRevealed}
   aria-label={voteText('yourAnswer')}
   aria-live={isRevealed ? 'polite' : 'off'}
@@ -49,11 +50,7 @@
 
 <style>
   fieldset {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     min-width: 0;
-    margin: 0;
     padding: 0;
     border: 0;
   }

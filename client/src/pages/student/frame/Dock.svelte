@@ -16,9 +16,9 @@
   const latest = $derived(nodeView.operations[0]);
 </script>
 
-<section class="dock" aria-label={t('operate')}>
+<section class="v-stack contained" aria-label={t('operate')}>
   {#if seat.summary?.held}
-    <p class="held"><Icon path={eye} size={24} />{t('paused')}</p>
+    <p class="held h-stack gap-3"><Icon path={eye} size={24} />{t('paused')}</p>
   {:else if asked !== undefined}
     <div class="latest">
       <Sending pending={asked} ondismiss={() => seat.pendingRequests.dismiss(asked.ref)} />
@@ -40,11 +40,6 @@
 </section>
 
 <style>
-  .dock {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
   .latest {
     display: block;
     min-height: 2.75rem;
@@ -56,10 +51,7 @@
     }
   }
   .held {
-    display: flex;
-    align-items: center;
     justify-content: center;
-    gap: var(--space-3);
     min-height: 2.75rem;
     font-size: var(--text-l);
     font-weight: 750;

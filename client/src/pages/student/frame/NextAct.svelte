@@ -16,7 +16,7 @@
 </script>
 
 <svelte:window onpointerdown={onseen} />
-<div role="status">
+<div class="v-stack gap-3" role="status">
   <p class="system">{t('nowPlaying', { system: shortTitle(nodeView.system.title) })}</p>
   <p>{t('nowNode', { node: nodeView.id })}</p>
 </div>
@@ -26,9 +26,7 @@
     position: fixed;
     z-index: 40;
     inset: 0;
-    display: grid;
     place-content: center;
-    gap: var(--space-3);
     padding: var(--space-5);
     background: var(--ink);
     color: var(--on-ink);

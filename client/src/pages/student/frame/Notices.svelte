@@ -32,7 +32,7 @@
   <section class="notice end">
     <div>
       <h2>{t('ended')}</h2>
-      <p>{t('endedText')}</p>
+      <p class="text-soft">{t('endedText')}</p>
       {#await myClass() then { default: MyClass }}
         <MyClass {code} isOver />
       {/await}
@@ -43,7 +43,7 @@
     <Icon path={eye} size={30} />
     <div role="status">
       <h2>{t('nodeAt', { time: clockTime(lookingAt) })}</h2>
-      <p>{t('nodeAtText')}</p>
+      <p class="text-soft">{t('nodeAtText')}</p>
     </div>
   </section>
 {:else if summary?.held}
@@ -51,11 +51,11 @@
     <Icon path={eye} size={30} />
     <div>
       <h2>{t('paused')}</h2>
-      <p>{t('pausedText')}</p>
+      <p class="text-soft">{t('pausedText')}</p>
     </div>
   </section>
 {:else if showsPace && summary !== null && summary.pacePerMille !== 1000}
-  <p class="pace">{paceNotice(summary.pacePerMille)}</p>
+  <p class="pace text-soft">{paceNotice(summary.pacePerMille)}</p>
 {/if}
 
 {#if !nodeView.up}
@@ -63,7 +63,7 @@
     <Icon path={powerOff} size={26} />
     <div>
       <h2>{t('crashed')}</h2>
-      <p>{t('crashedText')}</p>
+      <p class="text-soft">{t('crashedText')}</p>
     </div>
   </section>
 {:else if nodeView.paused}
@@ -71,7 +71,7 @@
     <Icon path={pause} size={26} />
     <div>
       <h2>{t('frozen')}</h2>
-      <p>{t('frozenText')}</p>
+      <p class="text-soft">{t('frozenText')}</p>
     </div>
   </section>
 {/if}
@@ -93,9 +93,6 @@
   }
   h2 {
     font-size: var(--text-l);
-  }
-  p {
-    color: var(--ink-soft);
   }
   .end {
     grid-template-columns: minmax(0, 1fr);

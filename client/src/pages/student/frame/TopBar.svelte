@@ -57,11 +57,11 @@
   }
 </script>
 
-<header class={{ leader: badge?.isLeader }}>
+<header class={['h-stack gap-3', { leader: badge?.isLeader }]}>
   {#if onback !== null}
     <button
       type="button"
-      class="back"
+      class="back centered"
       aria-label={activity === null ? playText('back') : lessonWords.back}
       onclick={onback}
     >
@@ -71,17 +71,21 @@
     <GroupShape {group} size={40} />
   {/if}
   <div class="who">
-    <h1>
+    <h1 class="truncate">
       <span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>
-      <span translate="no" class="name">{student.seat.summary?.name ?? ''}</span>
+      <span translate="no" class="name text-soft">{student.seat.summary?.name ?? ''}</span>
     </h1>
-    <p class={['group', { steady: badge !== null }]}>
+    <p class={['group text-soft text-strong', { steady: badge !== null }]}>
       {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
     </p>
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
-  <p class={['line', { online: connection.online }]}><span class="dot" aria-hidden="true"></span>{word}</p>
-  <button type="button" aria-label={t('menu')} onclick={openMenu}><Icon path={menu} size={24} /></button>
+  <p class={['line h-stack text-soft text-strong', { online: connection.online }]}>
+    <span class="dot" aria-hidden="true"></span>{word}
+  </p>
+  <button class="centered" type="button" aria-label={t('menu')} onclick={openMenu}
+    ><Icon path={menu} size={24} /></button
+  >
   <div class={['notices', { indented: onback !== null }]}>
     <SystemBanner {connection} />
     {#if student.voting.lost !== null}
@@ -98,9 +102,6 @@
     position: sticky;
     top: 0;
     z-index: 20;
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     min-height: 3.5rem;
     padding: env(safe-area-inset-top) var(--space-1) 0 var(--space-3);
     background: var(--surface);
@@ -123,17 +124,11 @@
   h1 {
     /* Room for the marks above and below letters, which would be cut off with what is too long. */
     line-height: 1.6;
-    overflow: hidden;
     font-size: var(--text-m);
     font-weight: 500;
-    white-space: nowrap;
-    text-overflow: ellipsis;
   }
   .node {
     font-weight: 800;
-  }
-  .name {
-    color: var(--ink-soft);
   }
   .group span {
     display: inline-block;
@@ -142,8 +137,6 @@
   }
   .group {
     font-size: var(--text-xs);
-    font-weight: 600;
-    color: var(--ink-soft);
   }
   /* A role can change under a finger, so it must not change the bar's height. */
   .steady {
@@ -155,12 +148,7 @@
     display: inline;
   }
   .line {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-xs);
-    font-weight: 600;
-    color: var(--ink-soft);
   }
   /* A full dot and an empty ring: the word beside it says the same. */
   .dot {
@@ -213,14 +201,11 @@
     color: var(--fail);
   }
   button {
-    display: grid;
-    place-items: center;
     width: var(--target);
     height: var(--target);
     border: 0;
     border-radius: var(--radius-m);
     background: none;
-    cursor: pointer;
   }
   button:hover {
     background: var(--sunken);

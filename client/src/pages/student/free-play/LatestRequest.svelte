@@ -23,12 +23,12 @@
 </script>
 
 {#if notice !== undefined}
-  <p class={['fate', notice.fate]} role="status">
+  <p class={['fate h-stack break-anywhere', notice.fate]} role="status">
     {isAboutLatest ? notice.text : t('earlier', { notice: notice.text })}
   </p>
 {/if}
 {#if notice === undefined || !isAboutLatest}
-  <div class="outcome">
+  <div class="outcome h-stack break-anywhere">
     {#if pending !== undefined}
       <Sending {pending} ondismiss={() => requests.dismiss(pending.ref)} />
     {:else if latest !== undefined}
@@ -42,13 +42,9 @@
 <style>
   .outcome,
   .fate {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 2.75rem;
     font-size: var(--text-s);
     line-height: 1.3;
-    overflow-wrap: anywhere;
   }
   .fate {
     padding: 0 var(--space-2);

@@ -13,7 +13,7 @@
 
 <!-- The button is at the top, away from a thumb that is still tapping the write buttons. -->
 <Button onclick={ondismiss}>{t('back')}</Button>
-<section role="alert">
+<section class="v-stack gap-3 break-anywhere" role="alert">
   <OutcomeMark outcome="lost" size={56} />
   <h2>{t('lost', { count: lost.length })}</h2>
   {#each lost.slice(-LISTED_MAX) as { id, text } (id)}<p>{text}</p>{/each}
@@ -21,21 +21,18 @@
 
 <style>
   section {
-    display: grid;
     flex: 1;
     place-content: center;
     justify-items: center;
-    gap: var(--space-3);
     margin-bottom: var(--space-3);
     padding: var(--space-4);
     border-radius: var(--radius-m);
     background: var(--fail-tint);
     text-align: center;
-    overflow-wrap: anywhere;
   }
   h2 {
     color: var(--fail);
-    font-size: 1.75rem;
+    font-size: var(--text-xl);
     line-height: 1.15;
   }
 </style>

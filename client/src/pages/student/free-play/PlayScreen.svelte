@@ -77,7 +77,7 @@
         {/if}
       </div>
     </div>
-    <footer use:guardTaps>
+    <footer class="h-wrap" use:guardTaps>
       {#if takesRequests && quickKey !== undefined}
         <Button tone="primary" disabled={!canOperate} onclick={() => send({ kind: 'read', key: quickKey })}
           >{requestWords.read.verb}</Button
@@ -111,9 +111,6 @@
     text-align: center;
   }
   footer {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     padding-bottom: var(--space-2);
   }
   footer > :global(*) {

@@ -24,7 +24,7 @@
   }
 </script>
 
-<div use:guardTaps style:--columns={Math.ceil(writes.length / 2)}>
+<div class="v-stack" use:guardTaps style:--columns={Math.ceil(writes.length / 2)}>
   {#each writes as request, index (request.value)}
     <button type="button" class={request.kind} disabled={!enabled} onclick={() => press(request, index)}>
       <i style={fillOf(request.value ?? null)}></i>
@@ -35,9 +35,7 @@
 
 <style>
   div {
-    display: grid;
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-    gap: var(--space-2);
   }
   button {
     display: flex;
@@ -49,7 +47,6 @@
     border-radius: var(--radius-m);
     background: var(--surface);
     line-height: 1.15;
-    cursor: pointer;
   }
   button:disabled {
     opacity: 0.5;

@@ -19,7 +19,7 @@
   }
 </script>
 
-<section aria-label={t.yourTurn}>
+<section class="break-anywhere" aria-label={t.yourTurn}>
   {#if showsPrompt}<p class="prompt"><b>{t.yourTurn}.</b> <bdi>{card.prompt ?? ''}</bdi></p>{/if}
   <p class="progress" role="status">
     {#if lesson.progress !== null}{lesson.progress === 'retrying' ? t.retrying : t.sending}{/if}
@@ -30,9 +30,6 @@
 </section>
 
 <style>
-  section {
-    overflow-wrap: anywhere;
-  }
   .prompt {
     margin-bottom: var(--space-2);
     font-size: var(--text-s);

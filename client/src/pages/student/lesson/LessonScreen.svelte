@@ -51,7 +51,7 @@
 {/snippet}
 
 <main class={tone} use:guardTaps={focus.id ?? ''}>
-  <div class="content">
+  <div class="content v-stack contained gap-3 break-anywhere">
     {#if focus.kind === 'question'}
       <QuestionCard question={focus.question} {voting} />
     {:else if focus.kind === 'exercise'}
@@ -98,8 +98,8 @@
       <Button size="l" wide onclick={onnode}>{t.freePlay}</Button>
     {/if}
     <div class="links">
-      <button type="button" onclick={onnode}>{t.inside}</button>
-      <button type="button" onclick={onclass}>
+      <button class="text-soft text-strong" type="button" onclick={onnode}>{t.inside}</button>
+      <button class="text-soft text-strong" type="button" onclick={onclass}>
         {t.predictions}{#if activity.score.of > 0}: {t.score(activity.score.right, activity.score.of)}{/if}
       </button>
     </div>
@@ -130,13 +130,9 @@
     max-width: 36rem;
   }
   .content {
-    display: grid;
     flex: 1;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
-    gap: var(--space-3);
     padding: var(--space-5) var(--space-4) var(--space-3);
-    overflow-wrap: anywhere;
   }
   .label {
     color: var(--accent);
@@ -191,9 +187,7 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--ink-soft);
     font-size: var(--text-s);
-    font-weight: 600;
     text-decoration: underline;
     text-underline-offset: 0.2em;
   }

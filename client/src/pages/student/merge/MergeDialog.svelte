@@ -54,13 +54,13 @@
 </script>
 
 <Dialog bind:open title={t('merging.title', { key: keyValues.key })}>
-  <form onsubmit={submit}>
+  <form class="v-stack gap-3" onsubmit={submit}>
     <p class="how">{t('merging.text')}</p>
     {#if isSet}
-      <fieldset disabled={runs}>
+      <fieldset class="v-stack gap-3" disabled={runs}>
         <legend>{t('merging.items')}</legend>
         {#each items as item (item)}
-          <label class="item">
+          <label class="item h-stack gap-3 text-strong">
             <input
               type="checkbox"
               checked={kept.includes(item)}
@@ -71,7 +71,7 @@
         {/each}
       </fieldset>
     {:else if shown !== null}
-      <div class="choices">
+      <div class="choices v-stack">
         {#each shown.values as value, index (index)}
           <Button onclick={() => (chosen = valueText(value))} aria-pressed={chosen === valueText(value)}>
             {valueText(value)}
@@ -87,7 +87,7 @@
         enterkeyhint="done"
       />
     {/if}
-    {#if failed}<p class="failed" role="alert">{t('merging.failed')}</p>{/if}
+    {#if failed}<p class="failed text-fail text-strong" role="alert">{t('merging.failed')}</p>{/if}
     <Button type="submit" tone="primary" size="l" wide disabled={runs || (!isSet && chosen.trim() === '')}>
       {runs ? t('merging.runs') : t('merging.write')}
     </Button>
@@ -95,11 +95,6 @@
 </Dialog>
 
 <style>
-  form,
-  fieldset {
-    display: grid;
-    gap: var(--space-3);
-  }
   legend {
     padding: 0;
     font-weight: 600;
@@ -109,32 +104,22 @@
     font-size: var(--text-s);
   }
   .choices {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));
-    gap: var(--space-2);
   }
   .choices :global(.button[aria-pressed='true']) {
     border: 2.5px solid var(--ink);
     background: var(--sunken);
   }
   .item {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     min-height: var(--target);
     padding: 0 var(--space-3);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-m);
-    font-weight: 600;
     cursor: pointer;
   }
   .item input {
     width: 1.5rem;
     height: 1.5rem;
     accent-color: var(--ink);
-  }
-  .failed {
-    color: var(--fail);
-    font-weight: 600;
   }
 </style>

@@ -110,7 +110,9 @@
           {#if stake !== undefined}
             <span class="stake">
               {t('stake', { request: requestLabel(stake) })}
-              {#if keep.includes(item) === (stake.kind === 'remove')}<b>{t('undoesStake')}</b>{/if}
+              {#if keep.includes(item) === (stake.kind === 'remove')}<b class="text-fail"
+                  >{t('undoesStake')}</b
+                >{/if}
             </span>
           {/if}
         </label>
@@ -173,9 +175,6 @@
     /* Room for the warning, so that no row moves under a finger. */
     min-height: 3.2em;
     font-size: var(--text-s);
-  }
-  .stake b {
-    color: var(--fail);
   }
   input {
     flex: none;

@@ -37,17 +37,19 @@
   const reason = $derived(record.since === '' ? record.reason : record.since);
 </script>
 
-<div class={['operation', mark, form]} data-outcome={mark}>
+<div class={['operation v-stack break-anywhere', mark, form]} data-outcome={mark}>
   <OutcomeMark outcome={mark} size={form === 'brief' ? 24 : 26} />
   <div>
     <p class="line">
-      <span class="request" lang="en"
+      <span class="request text-strong" lang="en"
         >{isEntry || (form === 'brief' && isPending) ? operationText(record) : sentence}</span
       >
       <b class="word text-s" lang="en"><Term text={outcomeWords[outcome.kind].short} /></b>
       {#if isEntry || isPending}<span class="time tabular text-s text-faint">{time}</span>{/if}
     </p>
-    {#if result !== '' && (isEntry || !returnsValue(record.kind))}<p class="result">{result}</p>{/if}
+    {#if result !== '' && (isEntry || !returnsValue(record.kind))}<p class="result text-strong">
+        {result}
+      </p>{/if}
     {#if isEntry && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p lang="en">{sentence}</p>{/if}
     {#if reason !== ''}<p class="text-s">{reason}</p>{/if}
     {#if record.error !== null}
@@ -60,20 +62,13 @@
 
 <style>
   .operation {
-    display: grid;
     grid-template-columns: auto minmax(0, 1fr);
-    gap: var(--space-2);
-    overflow-wrap: anywhere;
   }
   .line {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
     gap: 0 var(--space-2);
-  }
-  .request,
-  .result {
-    font-weight: 650;
   }
   .large .request {
     font-size: var(--text-l);

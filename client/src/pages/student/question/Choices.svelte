@@ -13,36 +13,29 @@
   let { choices, mine, isOpen, onanswer }: Props = $props();
 </script>
 
-<ol use:guardTaps={`${isOpen} ${choices.join()}`}>
+<ol class="v-stack contained gap-3" use:guardTaps={`${isOpen} ${choices.join()}`}>
   {#each choices as text, index (index)}
     <li>
       <button
         type="button"
-        class={{ filled: mine === null ? isOpen : index === mine }}
+        class={['v-stack gap-3 text-strong', { filled: mine === null ? isOpen : index === mine }]}
         aria-pressed={index === mine}
         disabled={!isOpen}
         onclick={() => onanswer(index)}
       >
-        <b>{index + 1}</b>
+        <b class="centered">{index + 1}</b>
         <span class="text" dir="auto">{text}</span>
-        {#if index === mine}<span class="tick"><Icon path={check} size={16} /></span>{/if}
+        {#if index === mine}<span class="tick centered"><Icon path={check} size={16} /></span>{/if}
       </button>
     </li>
   {/each}
 </ol>
 
 <style>
-  ol {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
   button {
     position: relative;
-    display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     align-items: center;
-    gap: var(--space-3);
     width: 100%;
     min-height: 4rem;
     padding: var(--space-2) var(--space-3);
@@ -51,7 +44,6 @@
     background: var(--surface);
     color: var(--ink);
     font-size: var(--text-m);
-    font-weight: 650;
     line-height: 1.25;
     text-align: start;
   }
@@ -59,8 +51,6 @@
     cursor: default;
   }
   b {
-    display: grid;
-    place-items: center;
     width: 2rem;
     height: 2rem;
     border-radius: var(--radius-pill);
@@ -86,8 +76,6 @@
     position: absolute;
     top: -0.625rem;
     right: -8px;
-    display: grid;
-    place-items: center;
     width: 1.625rem;
     height: 1.625rem;
     border-radius: var(--radius-pill);

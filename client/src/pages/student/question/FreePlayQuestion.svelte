@@ -23,7 +23,7 @@
   {@const verdict = verdictOf(question)}
   {#key `${question.number} ${question.is}`}
     <details class="card">
-      <summary>
+      <summary class="truncate">
         {#if question.is !== 'graded'}
           {#if mine === null}{t('didNotVote')}{:else}<b>{t('label.yourAnswer')}</b> <bdi>{mine}</bdi>{/if}
         {:else if verdict === 'neutral'}
@@ -56,12 +56,8 @@
     padding-bottom: var(--space-3);
   }
   summary {
-    overflow: hidden;
     font-size: var(--text-s);
     line-height: 2.75rem;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    cursor: pointer;
   }
   .right {
     color: var(--ok);

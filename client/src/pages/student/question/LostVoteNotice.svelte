@@ -7,9 +7,11 @@
   let { lost, ondismiss }: { readonly lost: LostVote; readonly ondismiss: () => void } = $props();
 </script>
 
-<div>
+<div class="text-info text-strong">
   <p role="alert">{t(`lost.${lost}`)}</p>
-  <button type="button" aria-label={t('dismiss')} onclick={ondismiss}><Icon path={x} size={20} /></button>
+  <button class="centered" type="button" aria-label={t('dismiss')} onclick={ondismiss}
+    ><Icon path={x} size={20} /></button
+  >
 </div>
 
 <style>
@@ -20,13 +22,9 @@
     padding: var(--space-1) var(--space-1) var(--space-1) var(--space-4);
     border-bottom: 2px solid var(--info);
     background: var(--info-tint);
-    color: var(--info);
     font-size: var(--text-s);
-    font-weight: 650;
   }
   button {
-    display: grid;
-    place-items: center;
     width: var(--target);
     height: var(--target);
     border: 0;

@@ -31,7 +31,7 @@
   }
 </script>
 
-<form onsubmit={submit} novalidate>
+<form class="v-stack" onsubmit={submit} novalidate>
   <Field
     {label}
     bind:value={() => text, (value) => (typed = value)}
@@ -44,10 +44,3 @@
   />
   <Button type="submit" tone="primary" size="l" wide>{t('sendNumber')}</Button>
 </form>
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-2);
-  }
-</style>

@@ -15,29 +15,29 @@
   const verdict = $derived(verdictOf(result));
 </script>
 
-<section class={verdict} aria-labelledby="verdict">
-  <h2 id="verdict">
+<section class={['v-stack contained gap-3 break-anywhere', verdict]} aria-labelledby="verdict">
+  <h2 class="h-stack gap-3" id="verdict">
     {#if verdict !== 'neutral'}
-      <span class="mark"><Icon path={verdict === 'right' ? check : x} size={26} /></span>
+      <span class="mark centered"><Icon path={verdict === 'right' ? check : x} size={26} /></span>
     {/if}
     {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
   </h2>
   <p class="question" dir="auto">{result.question}</p>
   <p class="headline" dir="auto">{result.headline}</p>
   {#if result.mine !== null}
-    <p class="mine">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
+    <p class="mine text-soft">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
   {:else if takesVotes}
-    <p class="mine">{t('didNotVote')}</p>
+    <p class="mine text-soft">{t('didNotVote')}</p>
   {/if}
   {#if result.changed}<p class="changed">{t('changed')}</p>{/if}
   {#if result.term !== null}
-    <dl class="card">
+    <dl class="card v-stack gap-1">
       <dt dir="auto">{result.term.name}</dt>
       <dd dir="auto">{result.term.definition}</dd>
     </dl>
   {/if}
   {#if result.explanation !== ''}
-    <div class="card">
+    <div class="card v-stack gap-1">
       <h3 class="eyebrow">{t('why')}</h3>
       <p dir="auto">{result.explanation}</p>
     </div>
@@ -47,10 +47,6 @@
 <style>
   section {
     --verdict: var(--ink);
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-    overflow-wrap: anywhere;
   }
   .right {
     --verdict: var(--ok);
@@ -59,18 +55,13 @@
     --verdict: var(--fail);
   }
   h2 {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     color: var(--verdict);
     font-size: var(--text-3xl);
     font-weight: 800;
   }
   /* A filled disc or an outlined square: the two differ in shape as well as in colour. */
   .mark {
-    display: grid;
     flex: none;
-    place-items: center;
     width: 2.75rem;
     height: 2.75rem;
     border: 3px solid var(--verdict);
@@ -91,9 +82,6 @@
     font-weight: 750;
     line-height: 1.25;
   }
-  .mine {
-    color: var(--ink-soft);
-  }
   bdi {
     color: var(--verdict);
     font-weight: 650;
@@ -105,8 +93,6 @@
     font-size: var(--text-s);
   }
   .card {
-    display: grid;
-    gap: var(--space-1);
     padding: var(--space-3) var(--space-4);
   }
   dt {

@@ -16,7 +16,7 @@
 </script>
 
 {#snippet choice(label: string, value: string, onchange: (key: string) => void)}
-  <label>
+  <label class="v-stack text-soft">
     {label}
     <select {value} onchange={(event) => onchange(event.currentTarget.value)}>
       {#each keys as key (key)}<option value={key}>{key}</option>{/each}
@@ -24,7 +24,7 @@
   </label>
 {/snippet}
 
-<div class="row">
+<div class="row v-stack">
   {@render choice(t('from'), from, setFrom)}
   <span aria-hidden="true">→</span>
   {@render choice(t('to'), to, setTo)}
@@ -32,20 +32,15 @@
 
 <style>
   .row {
-    display: grid;
     grid-template-columns: minmax(0, 1fr) auto minmax(0, 1fr);
     align-items: center;
-    gap: var(--space-2);
     font-weight: 700;
   }
   label {
-    display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     align-items: center;
-    gap: var(--space-2);
     font-size: var(--text-s);
     font-weight: 500;
-    color: var(--ink-soft);
   }
   select {
     min-width: 0;

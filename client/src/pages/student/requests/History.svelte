@@ -12,7 +12,7 @@
   const earlier = $derived(nodeView.operations.slice(SHOWN));
 </script>
 
-<section class="card" id="history" aria-labelledby="history-title">
+<section class="card v-stack" id="history" aria-labelledby="history-title">
   <h2 class="eyebrow" id="history-title">{t('history')}</h2>
   {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}<p class="empty">
       {t('historyEmpty')}
@@ -39,8 +39,6 @@
 
 <style>
   .card {
-    display: grid;
-    gap: var(--space-2);
     scroll-margin-top: 4.5rem;
   }
   li {

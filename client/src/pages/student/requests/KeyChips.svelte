@@ -16,7 +16,7 @@
     {@const { store, name } = parts(one)}
     <label>
       <input type="radio" name={id} value={one} aria-label={one} bind:group={key} />
-      <span
+      <span class="centered text-soft text-strong"
         >{#if store !== ''}<small>{store}</small>{/if}{name}</span
       >
     </label>
@@ -45,20 +45,16 @@
     cursor: pointer;
   }
   span {
-    display: grid;
-    place-items: center;
     align-content: center;
     min-width: 2.5rem;
     min-height: 2.75rem;
     padding: 0 var(--space-2);
     border: 1.5px solid transparent;
     border-radius: calc(var(--radius-m) - 3px);
-    font-weight: 600;
-    color: var(--ink-soft);
   }
   small {
     margin-bottom: -0.3em;
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     font-weight: 500;
     line-height: 1.2;
   }

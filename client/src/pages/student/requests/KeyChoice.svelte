@@ -21,7 +21,7 @@
   }
 </script>
 
-<div class="key">
+<div class="key h-stack">
   {#if choice === OTHER}
     <input
       type="text"
@@ -45,9 +45,6 @@
 
 <style>
   .key {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-weight: 700;
   }
   select,

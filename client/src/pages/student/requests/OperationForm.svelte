@@ -96,13 +96,14 @@
 </script>
 
 <form
+  class="v-stack contained"
   onsubmit={(event) => {
     event.preventDefault();
     const [first] = offers;
     if (first !== undefined) perform(first.kind);
   }}
 >
-  <div class="what">
+  <div class="what v-stack contained">
     {#if transfers}
       <FromTo {keys} bind:from={key} bind:to />
     {:else if !workload.freeKeys && keys.length > 1}
@@ -122,7 +123,7 @@
     {/if}
   </div>
   {#if optionsOpen}
-    <div class="options">
+    <div class="options v-stack gap-3">
       <!-- Most people never open them, and they are a thirtieth of the page. -->
       {#await import('../../../features/request-form/OptionField.svelte') then { default: OptionField }}
         {#each known as option (option.name)}
@@ -143,7 +144,7 @@
       {/await}
     </div>
   {/if}
-  {#if errorMessage !== null}<p class="complaint" role="alert">{errorMessage}</p>{/if}
+  {#if errorMessage !== null}<p class="complaint text-fail text-strong" role="alert">{errorMessage}</p>{/if}
   <div class="buttons">
     {#each offers as { kind }, index (kind)}
       <Button
@@ -173,19 +174,7 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
-  .what {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
   .options {
-    display: grid;
-    gap: var(--space-3);
     max-height: 38vh;
     overflow-y: auto;
   }
@@ -241,13 +230,11 @@
     width: 0;
     min-width: 100%;
     overflow: hidden;
-    font-size: 0.8125rem;
+    font-size: var(--text-xs);
     font-weight: 500;
     text-overflow: ellipsis;
   }
   .complaint {
-    color: var(--fail);
     font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

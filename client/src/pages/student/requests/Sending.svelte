@@ -14,11 +14,11 @@
   const word = $derived(status === 'open' ? outcomeWords.pending.short : t(`asks.${status}`));
 </script>
 
-<div class={['sending', { refused: pending.refused !== null }]} data-outcome={status}>
+<div class={['sending v-stack gap-3', { refused: pending.refused !== null }]} data-outcome={status}>
   <OutcomeMark outcome={pending.refused === null ? 'open' : 'fail'} size={26} />
   <div>
     <p class="line">
-      <span class="request">{operationText(pending.request)}</span>
+      <span class="request text-strong break-anywhere">{operationText(pending.request)}</span>
       <b>{word}</b>
     </p>
     {#if pending.refused !== null}<p class="why" role="alert">
@@ -26,20 +26,16 @@
       </p>{/if}
   </div>
   {#if pending.refused !== null}
-    <button type="button" aria-label={t('dismiss')} onclick={ondismiss}><Icon path={x} size={20} /></button>
+    <button class="centered" type="button" aria-label={t('dismiss')} onclick={ondismiss}
+      ><Icon path={x} size={20} /></button
+    >
   {/if}
 </div>
 
 <style>
   .sending {
-    display: grid;
     grid-template-columns: auto minmax(0, 1fr) auto;
     align-items: start;
-    gap: var(--space-3);
-  }
-  .request {
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
   b {
     padding: 0 0.5em;
@@ -57,13 +53,10 @@
     color: var(--ink-soft);
   }
   button {
-    display: grid;
-    place-items: center;
     width: var(--target);
     height: var(--target);
     margin-top: calc(-1 * var(--space-3));
     border: 0;
     background: none;
-    cursor: pointer;
   }
 </style>

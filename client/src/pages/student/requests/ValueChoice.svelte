@@ -25,7 +25,7 @@
     {#each values as quick (quick)}
       <label class="chip">
         <input type="radio" name={id} value={quick} bind:group={value} />
-        <span>{quick}</span>
+        <span class="centered text-strong">{quick}</span>
       </label>
     {/each}
     <input
@@ -88,14 +88,11 @@
     cursor: pointer;
   }
   .chip span {
-    display: grid;
-    place-items: center;
     min-width: var(--target);
     min-height: var(--target);
     padding: 0 var(--space-3);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-pill);
-    font-weight: 600;
   }
   .chip input:checked + span,
   .used {

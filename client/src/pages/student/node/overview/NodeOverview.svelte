@@ -34,12 +34,12 @@
     white-space: nowrap;
   }
   b {
-    font-size: 1.05em;
+    font-size: var(--type-m);
     font-weight: 750;
   }
   span {
     overflow: hidden;
-    font-size: 0.92em;
+    font-size: var(--type-s);
     font-weight: 650;
     text-overflow: ellipsis;
   }

@@ -8,7 +8,7 @@
 </script>
 
 <div class={['lane', direction, transfer?.kind ?? 'quiet']}>
-  <span class="label"
+  <span class="label truncate text-strong"
     >{#if transfer?.literal !== undefined}<bdi lang="en">{transfer.literal}</bdi>{/if}
     {transfer?.text}</span
   >
@@ -43,13 +43,9 @@
   }
   .label {
     height: 1.15em;
-    overflow: hidden;
     font-size: 0.8em;
-    font-weight: 650;
     line-height: 1.15;
     text-align: center;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .arrow {
     position: relative;

@@ -26,7 +26,7 @@
       {#if look === 'stopped'}<Icon path={role === 'down' ? powerOff : pause} size={16} />{/if}
       {id}
     </b>
-    <span>{caption}</span>
+    <span class="text-soft text-strong">{caption}</span>
   </div>
 {/snippet}
 
@@ -45,7 +45,7 @@
     <div class="others">
       <Peers {nodeView} />
       {#if quorum === null}
-        <span>{t('caption.others', { heard: heard.size })}</span>
+        <span class="text-soft text-strong">{t('caption.others', { heard: heard.size })}</span>
       {:else}
         <div class={['meter', { reached: isReached(quorum) }]}>
           {#key refill}
@@ -89,9 +89,7 @@
     line-height: 1;
   }
   span {
-    color: var(--ink-soft);
     font-size: 0.75em;
-    font-weight: 650;
     line-height: 1.2;
     white-space: nowrap;
   }

@@ -34,11 +34,13 @@
 {#if isLarge || ids.length <= namesMax}
   <ul class={['h-wrap', { small: !isLarge, few: ids.length <= 4 }]}>
     {#each ids.slice(0, namesMax) as id (id)}
-      <li class={stateOf(id)}>
+      <li class={['text-soft text-strong', stateOf(id)]}>
         <span translate="no">{id}</span>{#if isLarge && silent.has(id)}: {t('noAnswer')}{/if}
       </li>
     {/each}
-    {#if ids.length > namesMax}<li>{t('peersMore', { count: ids.length - namesMax })}</li>{/if}
+    {#if ids.length > namesMax}<li class="text-soft text-strong">
+        {t('peersMore', { count: ids.length - namesMax })}
+      </li>{/if}
   </ul>
 {:else}
   <svg viewBox="-0.5 -0.5 {Math.ceil(ids.length / rows)} {rows}">
@@ -51,8 +53,6 @@
     padding: 0 0.6em;
     border: 1px solid var(--line);
     border-radius: var(--radius-pill);
-    color: var(--ink-soft);
-    font-weight: 650;
   }
   li.heard {
     border-color: var(--ink-soft);

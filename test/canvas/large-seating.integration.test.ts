@@ -85,6 +85,5 @@ test('students take their groups from the live class into the next lesson', asyn
   const before = room.students.map(groupOf);
   await room.give('01-who-may-write');
   expect(room.students[0].latest['activity'].activity.lesson.id).toBe('01-who-may-write');
-  const moved = room.students.filter((student, i) => groupOf(student) !== before[i]);
-  expect(moved).toEqual([]);
+  expect(room.students.map(groupOf)).toEqual(before);
 });

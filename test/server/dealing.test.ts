@@ -80,6 +80,11 @@ describe('a lesson after the live class', () => {
     expect(nodesOf(guestsIn('1', '0'), ['n1'])).toEqual(['n1', 'n2']);
   });
 
+  test('chooses among the minor roles where there are more roles than students', () => {
+    expect(nodesOf(guestsIn('01'), ['n1', 'n2', 'n3'])).toEqual(['n1', 'n3']);
+    expect(nodesOf(guestsIn('01'), ['n1', 'n2'])).toEqual(['n1', 'n2']);
+  });
+
   test('moves only those for whom their group has no node left', () => {
     expect(nodesOf(guestsIn('0000'), ['n1'])).toEqual(['n1', 'n2', 'n3', 'n4']);
     expect(nodesOf(guestsIn('1111100'), ['n1'])).toEqual(['n3', 'n4', 'n5', 'n3', 'n1', 'n1', 'n2']);

@@ -103,7 +103,8 @@ type LessonSeat = {
   readonly cluster: number;
   readonly node: NodeId;
   readonly group: string | null;
-  readonly hasRole: boolean;
+  /** Its node's place among the roles, from 0 for the leading one; -1 if it gets no card. */
+  readonly role: number;
   readonly round: number;
 };
 
@@ -125,7 +126,7 @@ export function dealRoles(
       cluster,
       node,
       group: groupOf(node),
-      hasRole: roles.includes(node),
+      role: roles.indexOf(node),
     })),
   );
   if (seats.length === 0) return [];
@@ -146,11 +147,18 @@ export function dealRoles(
   );
 }
 
-/** Removes the seats from `free`. Keeping a group never leaves a role to a bot, or shares a node while another is free. */
+/** Removes the seats from `free`. Keeping a group never costs the class a role, or shares a node while another is free. */
 function takeLessonSeats(guests: readonly Guest[], free: Set<LessonSeat>): Dealt[] {
   const first = [...free].slice(0, guests.length);
   const lastRound = first.at(-1)?.round ?? 0;
-  const required = new Set(first.filter(({ hasRole, round }) => hasRole || round < lastRound));
+  // With a role for everybody, it does not matter which of the minor ones are left to bots.
+  const hasEnoughRoles = first.at(-1)?.role !== -1;
+  const required = new Set(
+    first.filter(({ role, round }) => round < lastRound || (hasEnoughRoles ? role === 0 : role >= 0)),
+  );
+  const optional = [...free].filter(
+    ({ role, round }) => round === lastRound && (role >= 0 || !hasEnoughRoles),
+  );
   const waiting = [...guests];
   const dealt: Dealt[] = [];
   const fill = (seat: LessonSeat, isSuitable: (guest: Guest) => boolean): void => {
@@ -164,8 +172,7 @@ function takeLessonSeats(guests: readonly Guest[], free: Set<LessonSeat>): Dealt
   const fillFromGroup = (seat: LessonSeat): void =>
     fill(seat, ({ group }) => group !== null && group === seat.group);
   for (const seat of required) fillFromGroup(seat);
-  for (const seat of free)
-    if (seat.round === lastRound && waiting.length > required.size) fillFromGroup(seat);
+  for (const seat of optional) if (free.has(seat) && waiting.length > required.size) fillFromGroup(seat);
   for (const seat of new Set([...required, ...free])) fill(seat, () => true);
   return dealt;
 }

@@ -23,8 +23,8 @@ class WatchedCluster {
   readonly #heard: HeardTable = new Map();
   readonly #phones;
 
-  constructor(system: string, knobs = {}) {
-    const { header } = compileScript({ system, knobs, nodes: 5, seed: 1, until: 1, steps: [] });
+  constructor(system: string, shape = {}) {
+    const { header } = compileScript({ system, nodes: 5, seed: 1, until: 1, steps: [], ...shape });
     this.#simulation = createSimulation(header);
     this.#phones = new Map(header.nodes.map((node) => [node, this.#open(node)]));
     this.#simulation.world.onInput = (node, input) => {
@@ -152,6 +152,13 @@ test('a node without a leader stops counting a peer that freezes', () => {
 });
 
 test('slow heartbeats are no silence', () => {
-  const cluster = new WatchedCluster('primary-replica', { heartbeat: 6000, failoverAfter: 20_000 });
+  const cluster = new WatchedCluster('primary-replica', {
+    knobs: { heartbeat: 6000, failoverAfter: 20_000 },
+  });
   for (const view of cluster.pass(12_000)) expect([...view.work.silent], nameOf(view)).toEqual([]);
+});
+
+test('a node with two stores is not described by the rules of one', () => {
+  const cluster = new WatchedCluster('riak', { workload: 'shop', stores: { stock: { system: 'etcd' } } });
+  for (const view of cluster.pass(FRAME_MS)) expect(roleSummary(view)).toMatch('runs 2 separate stores');
 });

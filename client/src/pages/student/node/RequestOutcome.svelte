@@ -51,7 +51,7 @@
         {result}
       </p>{/if}
     {#if isEntry && (outcome.kind === 'failed' || outcome.kind === 'unknown')}<p lang="en">{sentence}</p>{/if}
-    {#if reason !== ''}<p class="text-s">{reason}</p>{/if}
+    {#if reason !== ''}<p class="reason text-s">{reason}</p>{/if}
     {#if record.error !== null}
       <p class="error text-s text-soft">
         <samp lang="en"><Term text={record.error} kind="error" outcomeClass={record.class} /></samp>
@@ -96,6 +96,7 @@
     color: var(--pending);
   }
   .brief .error,
+  .brief .reason,
   .brief .result,
   .brief .request {
     display: -webkit-box;
@@ -123,6 +124,9 @@
     line-height: 1.3;
   }
   @media (max-height: 42rem) {
+    .brief .reason {
+      font-size: var(--text-xs);
+    }
     .brief .error,
     .brief .result {
       -webkit-line-clamp: 1;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Knobs } from '../../../../../shared/systems/system.ts';
 import type { Peer } from './contacts.ts';
-import type { NodeSnapshot } from './own-node-view.ts';
+import type { NodeSnapshot } from './node-snapshot.ts';
 import { quorumOf, type Quorum } from './quorum.ts';
 import { roleOf, type Role } from './role.ts';
 

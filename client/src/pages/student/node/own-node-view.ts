@@ -1,31 +1,9 @@
-import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
-import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
-import type { System } from '../../../../../shared/systems/system.ts';
-import type { Workload } from '../../../../../shared/workloads/workload.ts';
-import type { Peer } from './contacts.ts';
-import type { LogEntry } from './message-log.ts';
+import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import type { NodeSnapshot } from './node-snapshot.ts';
 import type { NodeWork } from './node-work.ts';
 import type { SeenOperation } from './reasons.ts';
 
-/** A node's own state, and what it has seen of its peers. */
-export type NodeSnapshot = {
-  readonly id: NodeId;
-  /** Virtual time. */
-  readonly now: number;
-  readonly system: System;
-  readonly workload: Workload;
-  readonly up: boolean;
-  readonly paused: boolean;
-  readonly view: ReplicaView;
-  /** All nodes of the cluster, including this one. */
-  readonly nodes: readonly NodeId[];
-  /** Every node that it may talk to. A node does not know which ones it cannot reach. */
-  readonly peers: readonly Peer[];
-  /** Newest first. */
-  readonly messages: readonly Readonly<LogEntry>[];
-};
-
-/** A snapshot of the node as its student sees it, rebuilt after every frame. */
+/** The node as its student sees it, rebuilt after every frame. */
 export type OwnNodeView = NodeSnapshot & {
   readonly work: NodeWork;
   /** The latest operations, newest first. */

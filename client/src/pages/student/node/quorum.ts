@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { NodeSnapshot } from './own-node-view.ts';
+import type { NodeSnapshot } from './node-snapshot.ts';
 
 /** How many voters answer this node, itself included, and how many make a majority. */
 export type Quorum = {

@@ -5,7 +5,7 @@ import type { NodeId, OperationRecord } from '../../../../../shared/sim/operatio
 import { formatList } from '../../../text/lists.ts';
 import { t } from '../messages.ts';
 import type { NodeWork } from './node-work.ts';
-import type { NodeSnapshot } from './own-node-view.ts';
+import type { NodeSnapshot } from './node-snapshot.ts';
 import { isReached } from './quorum.ts';
 
 type Node = NodeSnapshot & { readonly work: NodeWork };

@@ -1,4 +1,4 @@
-import type { NodeSnapshot } from './own-node-view.ts';
+import type { NodeSnapshot } from './node-snapshot.ts';
 
 /**
  * A node's job, in terms that fit every system. `alone`: it answers a request from its own copy. `peer`: it

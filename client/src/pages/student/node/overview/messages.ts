@@ -36,4 +36,5 @@ export const t = defineMessages({
   'job.follows': 'Writes go to the leader, {node}. Your node keeps a copy.',
   'job.replicates': 'Your node keeps a copy of the keys of its master, {node}.',
   'job.alone': 'Your node answers without asking anybody, and tells the others afterwards.',
+  'job.stores': 'Your node runs {count, number} separate stores, each with its own rules.',
 });

@@ -27,6 +27,8 @@ export function roleSummary(nodeView: OwnNodeView): string {
   if (role === 'down' || role === 'paused' || role === 'spare') return panelText(`work.${role}`);
   const conflicts = keyValuesOf(nodeView).filter(({ values }) => values.length > 1).length;
   if (conflicts > 0) return t('job.conflicts', { count: conflicts });
+  const stores = Object.keys(nodeView.view.parts ?? {}).length;
+  if (stores > 1) return t('job.stores', { count: stores });
   const job = JOBS.get(nodeView.view.role);
   if (job !== undefined) return t(`job.${job}`);
   switch (role) {

@@ -6,7 +6,9 @@ import { t } from './messages.ts';
 
 /** Names the nodes that a message went to or came from, or counts them if there are more than `namesMax`. */
 export function peersText({ peers }: Readonly<LogEntry>, namesMax: number): string {
-  return peers.size > namesMax ? t('messages.nodes', { count: peers.size }) : formatList([...peers]);
+  return peers.size > namesMax
+    ? t('messages.nodes', { count: peers.size })
+    : formatList([...peers].sort((a, b) => a.length - b.length || a.localeCompare(b)));
 }
 
 /** A message in its protocol's own words, such as `write colour: blue`. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { hasIsolates } from '../text/lists.ts';
   import type { MessagePart } from '../text/message-types.ts';
 
   /**
@@ -24,8 +25,9 @@
   }
 </script>
 
+<!-- A list isolates each of its names, and must not take its direction from the first. -->
 {#snippet content({ text, isName }: MessagePart)}
-  {#if isName}<bdi translate="no">{text}</bdi>{:else}{text}{/if}
+  {#if isName}<bdi translate="no" dir={hasIsolates(text) ? 'ltr' : undefined}>{text}</bdi>{:else}{text}{/if}
 {/snippet}
 
 {#each parts as part, index (index)}

@@ -33,6 +33,8 @@ export type OwnMerge = {
   /** The network is cut again, so nothing is written until it heals. */
   readonly isCut: boolean;
   readonly pair: PairView | null;
+  /** For a student without a pair: how many pairs there are, and how many agreed, which is null until all have ended. */
+  readonly otherPairs?: { readonly count: number; readonly agreed: number | null };
   /** Their cells that are left to the rule. */
   readonly cost: RuleCost;
 };

@@ -1,11 +1,11 @@
-import { agreementOf, pairOf } from '../../../shared/canvas/merge/choices.ts';
+import { agreementOf, hasAnyChoice, isDeciding, pairOf } from '../../../shared/canvas/merge/choices.ts';
 import { isBot, painterOf, rivalOf } from '../../../shared/canvas/merge/disputes.ts';
-import type { Dispute } from '../../../shared/canvas/merge/model.ts';
+import type { Dispute, MergeStep } from '../../../shared/canvas/merge/model.ts';
 import { costOf, ruledCells } from '../../../shared/canvas/merge/rules.ts';
 import { authorOf } from '../../../shared/canvas/picture.ts';
 import { hasCut, isRepeatConflict, lostStrokes } from '../../../shared/canvas/results.ts';
 import { isMerging, type CanvasRound } from '../../../shared/canvas/round.ts';
-import type { MergeBoard, MergeOverview, PairView } from '../../../shared/wire/cell-merge.ts';
+import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '../../../shared/wire/cell-merge.ts';
 import type { PaintingView } from '../../../shared/wire/painting.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
@@ -49,6 +49,7 @@ export function ownMergeView(
       ruling: canvas.merges.ruling,
       isCut: hasCut(cluster.sequencer.simulation.world),
       pair: pair === undefined ? null : pairView(sources, merge, pair, person),
+      ...(pair === undefined && { otherPairs: otherPairsOf(merge.disputes, step) }),
       cost: costOf(ruledCells(own, cells), (rival) => painterOf(rival) === person),
     },
   };
@@ -56,6 +57,27 @@ export function ownMergeView(
 
 /** Keyed by identity: any change stores a new list. */
 const disputesByPainter = new WeakMap<readonly Dispute[], Map<string, Dispute[]>>();
+
+const pairCounts = new WeakMap<
+  readonly Dispute[],
+  Record<'count' | 'agreed' | 'deciding' | 'choosing', number>
+>();
+
+function otherPairsOf(disputes: readonly Dispute[], step: MergeStep): NonNullable<OwnMerge['otherPairs']> {
+  let counts = pairCounts.get(disputes);
+  if (counts === undefined) {
+    const pairs = disputes.filter(({ stage }) => stage !== 'unpaired');
+    counts = {
+      count: pairs.length,
+      agreed: pairs.filter((pair) => agreementOf(pair) === 'agreed').length,
+      deciding: pairs.filter(isDeciding).length,
+      choosing: pairs.filter(({ stage }) => stage === 'choosing').length,
+    };
+    pairCounts.set(disputes, counts);
+  }
+  const isOver = counts.deciding === 0 && (step !== 'pairs' || counts.choosing === 0);
+  return { count: counts.count, agreed: isOver ? counts.agreed : null };
+}
 
 function disputesOf(painter: string, disputes: readonly Dispute[]): readonly Dispute[] {
   let index = disputesByPainter.get(disputes);
@@ -97,7 +119,7 @@ function boardOf(sources: MergeViewSources, cluster: Cluster): MergeBoard | null
       settled: settled.length,
       conflicting: conflicting.length,
     },
-    examples: [...conflicting, ...settled, ...at('choosing')]
+    examples: [...conflicting, ...settled.filter(hasAnyChoice), ...at('choosing')]
       .slice(0, EXAMPLES_MAX)
       .map((pair) => pairView(sources, merge, pair, null)),
     costs: [...groups]

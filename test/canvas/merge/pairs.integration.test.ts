@@ -195,6 +195,23 @@ describe('a student does not wait for', () => {
   });
 });
 
+test.each([
+  ['both have chosen', 1],
+  ['the teacher has moved on', 0],
+])('a student without a pair learns how many pairs agreed once %s', async (_, agreed) => {
+  const { painting, room, a, b } = await rivalsAt([8]);
+  const watcher = painting.on('A')[1];
+  await room.settle(choose(a, a));
+  await room.pass(1000);
+  expect([mergeOf(watcher).otherPairs, mergeOf(a).otherPairs]).toEqual([
+    { count: 1, agreed: null },
+    undefined,
+  ]);
+  await (agreed === 1 ? room.settle(choose(b, a)) : painting.move('vote-rule'));
+  await room.pass(2000);
+  expect(mergeOf(watcher).otherPairs).toEqual({ count: 1, agreed });
+});
+
 test('a rival whose phone wakes up in time still has a say', async () => {
   const painting = await PaintingClass.inPartition('vector-clock');
   const { room } = painting;

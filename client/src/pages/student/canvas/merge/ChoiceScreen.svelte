@@ -1,12 +1,12 @@
 <script lang="ts">
   import { rivalName } from '../../../../features/canvas/merge/rival-name.ts';
   import type { SendFailure } from '../../../../net/send-with-retry.ts';
+  import { isolate } from '../../../../text/lists.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';
-  import { groupStyle } from '../../../../ui/groups.ts';
-  import GroupShape from '../../../../ui/GroupShape.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';
   import CanvasFrame from '../CanvasFrame.svelte';
   import Card from './Card.svelte';
+  import ChoiceButtons from './ChoiceButtons.svelte';
   import type { MergeProps } from './merge-props.ts';
   import MergePicture from './MergePicture.svelte';
   import { t } from './messages.ts';
@@ -20,7 +20,7 @@
   const heading = $derived(
     onlyRival === undefined
       ? t('pair.more', { count: rivals.length })
-      : t('pair.two', { name: rivalName(onlyRival) }),
+      : t('pair.two', { name: isolate(rivalName(onlyRival)) }),
   );
   /** The latest tap, until the server has answered. */
   let unsent = $state<string | null>(null);
@@ -44,26 +44,18 @@
   {#snippet picture()}<MergePicture {student} {view} {cells} {cell} />{/snippet}
   <Card>
     {#each others as rival (rival.value)}<p><Sentence parts={timingText(own, rival)} /></p>{/each}
-    {#if onlyRival !== undefined}<p class="aside">{t('unheard')}</p>{/if}
+    {#if onlyRival !== undefined}<p class="aside text-soft">{t('unheard')}</p>{/if}
   </Card>
-  <div class="choices">
-    {#each [own, ...others] as rival (rival.value)}
-      <button
-        type="button"
-        data-group={groupStyle(rival.group).hue}
-        aria-pressed={(unsent ?? own.choice) === rival.value}
-        onclick={() => void choose(rival.value)}
-      >
-        <GroupShape group={rival.group} size={22} letter={false} />
-        <span>
-          {#if rival === own}{t('keep.mine')}{:else}<Sentence
-              parts={t.parts('keep.theirs', { name: rivalName(rival) })}
-            />{/if}
-        </span>
-      </button>
-    {/each}
-  </div>
-  <p class="status" role="status">
+  <ChoiceButtons
+    options={[own, ...others].map((rival) => ({
+      value: rival.value,
+      group: rival.group,
+      label: rival === own ? t.parts('keep.mine') : t.parts('keep.theirs', { name: rivalName(rival) }),
+    }))}
+    chosen={unsent ?? own.choice}
+    onchoose={choose}
+  />
+  <p class="status text-soft" role="status">
     {#if unsent !== null}{t('status.sending')}
     {:else if failure !== null}{failureText(failure)}
     {:else if merge.isCut}{t('status.cut')}
@@ -73,7 +65,6 @@
 
 <style>
   .aside {
-    color: var(--ink-soft);
     font-size: 0.9em;
   }
   @media (max-height: 400px) {
@@ -81,36 +72,9 @@
       display: none;
     }
   }
-  .choices {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(8rem, 100%), 1fr));
-    gap: var(--gap) 8px;
-  }
-  button {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 6px;
-    min-height: 56px;
-    padding: 4px 6px;
-    border: 3px solid var(--group);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    color: var(--ink);
-    font-size: min(var(--text-m), max(0.8rem, 4.6vw));
-    font-weight: 750;
-    line-height: 1.15;
-    cursor: pointer;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--on-ink);
-  }
   /* Two lines are reserved, so that the buttons stay where they are when the rival chooses. */
   .status {
     min-height: 2.6em;
-    color: var(--ink-soft);
     font-size: min(0.9375rem, max(0.72rem, 4.2vw));
     text-align: center;
   }

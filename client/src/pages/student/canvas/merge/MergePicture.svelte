@@ -1,6 +1,6 @@
 <script lang="ts">
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
-  import { coloursOf, statusOf } from '../../../../diagrams/canvas/marks.ts';
+  import { coloursOf, statusOf, type Mark } from '../../../../diagrams/canvas/marks.ts';
   import type { PhaseScreenProps } from '../screen.ts';
 
   /** The node's copy, with a spotlight on this student's strokes that met a rival. */
@@ -20,7 +20,11 @@
   const colours = $derived(
     coloursOf(cells.map((held, i) => strokes.find((stroke) => stroke.cell === i)?.versions ?? held)),
   );
-  const marks = $derived(strokes.map((stroke) => ({ cell: stroke.cell, kind: statusOf(stroke), group })));
+  const marks = $derived<Mark[]>(
+    cell !== undefined && strokes.length === 0
+      ? [{ cell, kind: 'conflicting' }]
+      : strokes.map((stroke) => ({ cell: stroke.cell, kind: statusOf(stroke), group })),
+  );
 </script>
 
 <CanvasGrid

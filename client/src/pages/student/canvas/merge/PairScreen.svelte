@@ -8,14 +8,14 @@
   import { joinSentences, outcomeOf } from './pair-text.ts';
 
   /** While other pairs are still choosing: how this student's pair ended, or why they have none. */
-  const { student, view, cells, merge, pair, inside }: MergeProps = $props();
+  const { student, view, cells, merge, pair, guess, inside }: MergeProps = $props();
 
   const { heading, tone, sentences } = $derived(
     pair === null
       ? {
           heading: t(merge.cost.open > 0 ? 'unpaired.busy' : 'unpaired.none'),
           tone: 'plain' as const,
-          sentences: [t.parts('unpaired.what')],
+          sentences: [],
         }
       : outcomeOf(pair),
   );
@@ -23,17 +23,16 @@
 
 <CanvasFrame {heading} {tone} buttons={inside}>
   {#snippet picture()}<MergePicture {student} {view} {cells} cell={pair?.cell} />{/snippet}
-  <Card>
-    <p>
-      <Sentence parts={joinSentences(sentences)} />
-    </p>
-  </Card>
-  <p class="next">{merge.isCut ? t('status.cut') : t('next', { count: merge.cost.open })}</p>
+  {#if guess !== undefined}
+    {@render guess()}
+  {:else if pair !== null}
+    <Card><p><Sentence parts={joinSentences(sentences)} /></p></Card>
+  {/if}
+  <p class="next text-soft">{merge.isCut ? t('status.cut') : t('next', { count: merge.cost.open })}</p>
 </CanvasFrame>
 
 <style>
   .next {
-    color: var(--ink-soft);
     font-size: min(0.9375rem, max(0.72rem, 4.2vw));
     text-align: center;
   }

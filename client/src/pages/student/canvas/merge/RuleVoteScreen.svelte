@@ -8,7 +8,7 @@
   import OutcomeCard from './OutcomeCard.svelte';
 
   /** The vote on a rule. Whatever can change is below the buttons, so that they never move. */
-  const { student, view, merge, pair }: MergeProps = $props();
+  const { student, view, merge, pair, guess }: MergeProps = $props();
 
   const { voting } = $derived(student);
   const vote = $derived(ruleVoteOf(view.votes));
@@ -35,11 +35,13 @@
       </button>
     {/each}
   </div>
-  <div class="notes">
+  <div class="notes text-soft">
     <p role="status"><b>{status}</b></p>
     <p>{mergeText('tieBreak')}</p>
   </div>
-  {#if pair !== null}<OutcomeCard {pair} />{/if}
+  {#if pair !== null}<OutcomeCard
+      {pair}
+    />{:else if merge.otherPairs?.agreed !== null}{@render guess?.()}{/if}
 </CanvasFrame>
 
 <style>
@@ -73,7 +75,6 @@
     color: var(--on-ink);
   }
   .notes {
-    color: var(--ink-soft);
     font-size: min(0.875rem, max(0.72rem, 4vw));
     text-align: center;
   }

@@ -51,11 +51,12 @@ export const t = defineMessages({
   'why.conflict':
     'Your nodes wrote these choices at once, so the cell <b>conflicted again. The database cannot decide this.</b>',
   'why.undecided': 'Your cell is left to the class’s rule.',
+  'why.classmate': 'A classmate merged it instead.',
 
   next: '{count, plural, =0 {If cells are left, you vote on a rule for them next.} one {You still have # disputed cell. The class votes on a rule for it next.} other {You still have # disputed cells. The class votes on a rule for them next.}}',
   'unpaired.busy': 'Your rivals are merging other cells',
   'unpaired.none': 'None of your cells is disputed',
-  'unpaired.what': 'Painters who own the same cell are deciding in pairs who keeps it. Watch the wall.',
+  'unpaired.what': 'Rivals are deciding in pairs who keeps their cell.',
 
   'vote.stake':
     '{count, plural, =0 {None of them is yours, but your vote counts.} one {# of them is yours too.} other {# of them are yours too.}}',
@@ -69,4 +70,12 @@ export const t = defineMessages({
   'cost.none': 'The rule did not touch your cells',
   'cost.won':
     'You kept {count, plural, one {# disputed cell} other {# disputed cells}}, and somebody else paid.',
+
+  task: 'Who keeps this cell?',
+
+  guess:
+    '{count, plural, one {Guess: will the one pair agree (1) or not (0)?} other {Guess: how many of the # pairs will agree?}}',
+  'guess.answer': '{agreed, number} of {count, plural, one {# pair} other {# pairs}} agreed.',
+  'guess.right': 'You guessed {guess}: right!',
+  'guess.wrong': 'You guessed {guess}.',
 });

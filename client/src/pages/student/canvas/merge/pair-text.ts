@@ -1,6 +1,7 @@
 import { painterOf } from '../../../../../../shared/canvas/merge/disputes.ts';
 import type { PairView, RivalView } from '../../../../../../shared/wire/cell-merge.ts';
 import { rivalName } from '../../../../features/canvas/merge/rival-name.ts';
+import { isolate } from '../../../../text/lists.ts';
 import type { MessagePart } from '../../../../text/message-types.ts';
 import { t } from './messages.ts';
 
@@ -59,10 +60,14 @@ export function outcomeOf(pair: OwnPair): PairOutcome {
     return { heading, tone: 'fail', sentences: [...bots, why] };
   }
   const why = agreement === 'agreed' || agreement === 'alone' ? agreement : 'ordered';
-  const sentences = [...choices, t.parts(`why.${why}`)];
+  const sentences = [
+    ...choices,
+    t.parts(rivals.some(({ hasChosen }) => hasChosen) ? `why.${why}` : 'why.classmate'),
+  ];
   if (kept === own.value) return { heading: t('outcome.kept'), tone: 'ok', sentences };
   const winner = others.find(({ value }) => value === kept);
-  const heading = winner === undefined ? t('outcome.gone') : t('outcome.lost', { name: rivalName(winner) });
+  const heading =
+    winner === undefined ? t('outcome.gone') : t('outcome.lost', { name: isolate(rivalName(winner)) });
   return { heading, tone: 'plain', sentences };
 }
 

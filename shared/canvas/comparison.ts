@@ -18,6 +18,7 @@ const SystemRun = v.strictObject({
   /** For each cell, the group of each of its versions. */
   colours: v.array(v.array(v.string())),
   lostCells: Strokes,
+  /** The strokes that were turned away. The rest of `costs.errors` took effect despite their error. */
   errorCells: Strokes,
 });
 export type SystemRun = v.InferOutput<typeof SystemRun>;

@@ -7,6 +7,7 @@ import type { NodeId } from '../sim/operation.ts';
 import { canHear } from './panels.ts';
 import { catchUpOf, hasCut, resultOf, type CatchUp } from './results.ts';
 import { isMerging, isRevealed, type CanvasRound } from './round.ts';
+import { strokeRuleOf } from './stroke-rule.ts';
 import { hasError, isDelayed, promisedTwice, rivalStrokes, strokesIn, type Stroke } from './strokes.ts';
 import { rivalryOf, verdictOn, type Rivalry, type RoundVerdict, type Unanswered } from './verdict.ts';
 
@@ -14,6 +15,13 @@ type Side = ReturnType<typeof namedSides>[number];
 
 /** A cut that stops only the speaker's messages to the listener. */
 export type OneWayCut = { readonly listener: string; readonly speaker: string };
+
+type Partition = {
+  readonly sides: number;
+  readonly oneWay: OneWayCut | null;
+  /** Each stroke carries what its node had seen, as with vector clocks. */
+  readonly tracksCausality: boolean;
+};
 
 /** A large class's quorum is counted in members, however many phones there are. */
 type MemberCount = { readonly here: number; readonly of: number };
@@ -24,8 +32,9 @@ export type CanvasHeadline =
   | { readonly kind: 'warm-up'; readonly promisedTwice: number; readonly hubs: Hubs | null }
   | { readonly kind: 'stopped'; readonly isAnyNodeRunning: boolean; readonly members: MemberCount | null }
   | { readonly kind: 'no-relay' }
-  | { readonly kind: 'partitioned'; readonly sides: number; readonly oneWay: OneWayCut | null }
-  | ({ readonly kind: 'promised-twice'; readonly sides: number; readonly oneWay: OneWayCut | null } & Rivalry)
+  | ({ readonly kind: 'partitioned' } & Partition)
+  /** `cells` span the cut. `sameSide`: further cells, whose strokes crossed within one side. */
+  | ({ readonly kind: 'promised-twice'; readonly sameSide: number } & Partition & Rivalry)
   | {
       readonly kind: 'blocked';
       /** The names of the sides that cannot paint, and of those that can. */
@@ -87,13 +96,21 @@ function duringPartition(
   const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
   const oneWay = situation.sides.length === 2 ? oneWayCutBetween(sides, world) : null;
 
+  const tracksCausality = strokeRuleOf(simulation.plan)?.heal === 'replaces-seen';
+  const partition = { sides: sides.length, oneWay, tracksCausality };
+
   const rivals = [...rivalStrokes(strokes).values()];
-  if (
-    rivals.some(
-      (owners) => new Set(owners.flatMap(({ operation }) => sideOf.get(operation.node) ?? [])).size > 1,
-    )
-  )
-    return { kind: 'promised-twice', ...rivalryOf(rivals), sides: sides.length, oneWay };
+  // A node that is down is on no side, so its group stands for it.
+  const sideOfStroke = ({ operation, group }: Stroke): Side | string =>
+    sideOf.get(operation.node) ?? sides.find(({ name }) => name === group) ?? group;
+  const across = rivals.filter((owners) => new Set(owners.map(sideOfStroke)).size > 1);
+  if (sides.length > 1 && across.length > 0)
+    return {
+      kind: 'promised-twice',
+      ...rivalryOf(across),
+      sameSide: rivals.length - across.length,
+      ...partition,
+    };
 
   const isTroubled = (stroke: Stroke): boolean => hasError(stroke) || isDelayed(stroke, now);
   const strokesOn = (side: Side): Stroke[] =>
@@ -123,9 +140,7 @@ function duringPartition(
   // A system may serve plain writes on a side, or some of the cells, and still fail strokes there.
   const errors = strokes.filter(hasError).length;
   const waiting = strokes.filter((stroke) => stroke.answer === 'waiting' && isDelayed(stroke, now)).length;
-  return errors + waiting > 0
-    ? { kind: 'failing', errors, waiting }
-    : { kind: 'partitioned', sides: sides.length, oneWay };
+  return errors + waiting > 0 ? { kind: 'failing', errors, waiting } : { kind: 'partitioned', ...partition };
 }
 
 function oneWayCutBetween(sides: readonly Side[], world: World): OneWayCut | null {

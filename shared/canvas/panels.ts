@@ -29,6 +29,8 @@ export type Panels = {
   readonly strokes: readonly (Stroke | JudgedStroke)[];
   /** For each two neighbouring panels, the direction in which messages still cross the cut, if any. */
   readonly openWays: readonly ('left' | 'right' | null)[];
+  /** Whether anybody painted this picture before the network was last whole again. */
+  readonly wasCut: boolean;
   /** Null until the reveal. */
   readonly harm: Harm | null;
   /** Virtual time. */
@@ -60,7 +62,8 @@ export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: b
     : groups.slice(0, PANELS_MAX);
   const result = isRevealed ? resultOf(simulation, picture) : null;
   const strokes = result?.strokes ?? strokesIn(world.operations, picture);
-  const common = { strokes, harm: result && harmOf(result, now), now, openWays: [] };
+  const wasCut = strokes.some(({ operation }) => operation.invoked < (world.wholeSince ?? Infinity));
+  const common = { strokes, wasCut, harm: result && harmOf(result, now), now, openWays: [] };
   const panels = parts
     .sort((a, b) => placeOf(a.nodes) - placeOf(b.nodes))
     .map(({ name, nodes }): Panel => {

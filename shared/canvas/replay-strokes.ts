@@ -92,7 +92,7 @@ export function replayStrokes({ header, system, picture, steps }: StrokeReplay):
     },
     colours: cells.map((versions) => versions.map((value) => authorOf(value).group)),
     lostCells: lost.map(({ cell, group }) => ({ cell, group })),
-    errorCells: errors.map(({ cell, group }) => ({ cell, group })),
+    errorCells: errors.filter(({ fate }) => fate !== 'kept').map(({ cell, group }) => ({ cell, group })),
   };
   const replayed = strokes.map((stroke) => ({
     painter: stroke.painter,

@@ -114,7 +114,7 @@ export async function replayAfterClass({ phone, wall, opened }: LiveClass): Prom
   await wall.getByRole('link', { name: 'Watch it again' }).click();
   const everybody = await readStory(wall, () => expectNow(wall.locator('[data-own], .mine').count()).toBe(0));
   expect(everybody).toHaveLength(own.length);
-  expect(everybody.join()).toMatch(/turned away.*confirmed, then lost.*owners/);
+  expect(everybody.join()).toMatch(/No cell was promised twice.*confirmed, then lost.*versions were kept/);
 
   // The tools open at the step's moment, on the picture that the class was painting then.
   await phone.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: ROUNDS[1] });

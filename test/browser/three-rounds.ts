@@ -44,7 +44,7 @@ async function predictCutAndPaint(
   await live.heading(wall, 'Predict what will happen.');
   await live.tap(phone.getByText(live.text('Somebody waits or gets an error')));
   await live.othersVote(1, 2, 3, 0);
-  await live.shows(live.console, `${students.length + 1} of ${students.length + 1} answered`);
+  await live.shows(live.console, `${everybody} answered`);
   await reached(`prediction ${round}`);
   await live.press('Show the votes');
   await live.heading(wall, 'This is how you voted.');
@@ -132,13 +132,14 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.press('Next: Merging a conflict');
   await predictCutAndPaint(live, reached, 3);
   await live.shows(wall, 'Neither includes the other');
+  await live.heading(wall, 'neither stroke saw the other');
   await reached('partition 3');
   // Long enough for strokes to time out when the comparison replays this round on etcd.
   await stage.clock.pass(8000);
   await live.press('Heal the network');
   await live.press('Reveal');
   await live.heading(phone, 'Somebody else owns 2 too.');
-  await live.heading(wall, 'owners');
+  await live.heading(wall, 'versions were kept');
   await reached('reveal 3');
   await live.press('Merge together');
   await live.heading(phone, 'own this cell');
@@ -166,6 +167,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
 
 async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall, students } = live;
+  const everybody = `${students.length + 1} of ${students.length + 1}`;
   await live.press('Compare three systems');
   await live.heading(wall, 'CAP: ');
   await live.heading(phone, 'Your last round, replayed on three systems');
@@ -183,9 +185,7 @@ async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
     await reached(`vote on ${use}`);
     await live.press('Show the votes');
     for (const page of [wall, phone])
-      await expect
-        .poll(() => page.getByText(live.text(`${students.length + 1} votes`)).count())
-        .toBe(choice + 1);
+      await expect.poll(() => page.getByText(live.text(everybody)).count()).toBe(choice + 1);
   }
   await reached('choices');
   await live.press('End class');
@@ -193,6 +193,6 @@ async function compare(live: LiveClass, reached: Checkpoint): Promise<void> {
   await wall.getByRole('link', { name: live.text('Watch it again') }).waitFor();
   await wall.reload();
   await live.heading(wall, 'CAP: ');
-  await live.shows(wall, `${students.length + 1} votes`);
+  await live.shows(wall, everybody);
   await reached('end');
 }

@@ -52,7 +52,7 @@ test.each(sweepCases([4, 30, 100], (size) => size < 100))(
       await (i === 0 ? room.join() : room.restart('kill'));
       await room.pass(300);
       await painting.tap(14_000);
-      expect(painting.headline.term).toBe(i === 0 ? 'NO QUORUM' : 'SPLIT BRAIN');
+      expect(painting.headline.term).toBe(['NO QUORUM', 'SPLIT BRAIN', 'CONCURRENT WRITES'][i]);
       await painting.healAndReveal();
       await painting.tap(500);
       const { errors, brokenPromises, disputedCells } = expectedCosts(painting);
@@ -61,11 +61,12 @@ test.each(sweepCases([4, 30, 100], (size) => size < 100))(
       const hasLateStroke = painting.strokes.some(
         (stroke) => stroke.class === 'info' && data[stroke.key]?.values.includes(stroke.value),
       );
-      expect(painting.headline.text.replace(' or more', '')).toBe(
+      const { text, detail } = painting.headline;
+      expect(`${text} ${detail}`.replace(' or more', '').replace('All ', 'Both ')).toContain(
         [
-          `${errors} strokes ${hasLateStroke ? 'got an error' : 'were turned away'}.`,
+          `No cell was promised twice. The price: ${errors} strokes ${hasLateStroke ? 'got an error' : 'were turned away'}.`,
           `${brokenPromises} strokes were confirmed, then lost.`,
-          `${disputedCells} cells have two owners.`,
+          `Both versions were kept. ${disputedCells} cells have two owners`,
         ][i],
       );
       expect(room.wall.question.right.indexOf(1)).toBe(i + 1);
@@ -114,7 +115,8 @@ test.each(currentEngine.systems.filter(({ isExternal }) => !isExternal).map(({ i
     const keptPromises =
       confirmed.every(isStored) && new Set(confirmed.map(({ key }) => key)).size === confirmed.length;
     expect(painting.headline.term).toBe(keptPromises ? 'GAVE UP AVAILABILITY' : 'GAVE UP CONSISTENCY');
-    if (!painting.headline.text.endsWith('two owners.') || !painting.simulation.plan.system.canMerge) return;
+    if (!painting.headline.text.endsWith('versions were kept.') || !painting.simulation.plan.system.canMerge)
+      return;
     await painting.move('auto-merge');
     await painting.room.pass(10_000);
     expect(boardOf(painting).cellsLeft).toBe(0);

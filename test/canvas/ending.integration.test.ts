@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { largestCost } from '../../client/src/features/canvas/comparison/comparison-text.ts';
+import { runMarks } from '../../client/src/features/canvas/comparison/run-marks.ts';
 import { isPictureHidden } from '../../shared/canvas/round.ts';
 import { CUT } from '../support/guided-run.ts';
 import { PaintingClass, refusal, viewOf } from './painting-class.ts';
@@ -35,6 +37,24 @@ describe('the comparison', () => {
     await painting.room.pass(500);
     expect(outcomesOf(latecomer)).toEqual([[], [], []]);
     expect(JSON.stringify(painting.round)).not.toContain(viewOf(a).painter);
+  });
+
+  test('marks each stroke that was turned away, even under paint, and counts those that took effect apart', async () => {
+    const painting = await PaintingClass.open('vector-clock', 4, 5);
+    await painting.move('remove-bots');
+    await painting.command(CUT);
+    // In the replay, etcd's minority has yet to notice the cut, and stores this stroke after the heal.
+    await painting.paint(painting.on('A')[0], 0);
+    await painting.room.pass(12_000);
+    await painting.paintOnBothSides(1, 2);
+    await painting.healAndReveal();
+    const [etcd] = (await painting.compare()).runs;
+    expect(outcomesOf(painting.on('A')[0])[0]).toEqual(['0 late', '1 error', '2 error']);
+    expect(largestCost(etcd).text).toBe('2 turned away, 1 kept despite an error');
+    expect(runMarks(etcd).map(({ cell }) => [cell, etcd.colours[cell]])).toEqual([
+      [1, ['B']],
+      [2, ['B']],
+    ]);
   });
 
   test('sends phones no hidden picture', async () => {

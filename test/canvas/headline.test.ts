@@ -63,6 +63,26 @@ describe('during a partition', () => {
     expect(run.pictures(false).openWays).toEqual([null]);
   });
 
+  test('with vector clocks, the same strokes are concurrent writes, not a split brain', () => {
+    const run = cluster('vector-clock');
+    run.give(CUT);
+    const detail = 'Each stroke carries what its node had seen.';
+    expect(run.headline('paint').detail).toBe(detail);
+    for (const node of ['n1', 'n3']) run.paint(node, 0);
+    run.pass(500);
+    expect(run.headline('paint')).toMatchObject({
+      text: '1 cell promised twice: neither stroke saw the other.',
+      term: 'CONCURRENT WRITES',
+      detail,
+    });
+    run.give(HEAL);
+    run.pass(20_000);
+    expect(run.headline('reveal')).toMatchObject({
+      text: 'Both versions were kept.',
+      detail: '1 cell has two owners, so somebody must choose.',
+    });
+  });
+
   test('a side is said to be blocked only once it has tried', () => {
     const run = cluster('etcd');
     run.give(CUT);
@@ -98,6 +118,56 @@ describe('during a partition', () => {
   });
 });
 
+describe('strokes that cross within one side', () => {
+  /** Cell 0 is promised on both sides, and cells 1 and 2 twice within B. */
+  function crossed(system: string, fault: object = CUT) {
+    const run = cluster(system);
+    run.give(fault);
+    run.paint('n1', 0);
+    run.paint('n3', 0, 1, 2);
+    run.paint('n4', 1, 2);
+    run.pass(500);
+    return run;
+  }
+
+  function revealed(run: ReturnType<typeof cluster>) {
+    run.give(HEAL);
+    run.pass(20_000);
+    return run.headline('reveal').detail;
+  }
+
+  test('are not blamed on the cut, in the headline or the totals', () => {
+    const run = crossed('last-write-wins');
+    expect(run.headline('paint')).toMatchObject({
+      text: '1 cell is promised to two people.',
+      detail: 'Each side says “yours” without hearing from the other. 2 more crossed within one side.',
+    });
+    const pictures = run.pictures(false);
+    const twice = pictures.panels.map(
+      (panel) =>
+        sideMarksOf(pictures, panel, new Set([0, 1, 2]), null).totals.find(({ kind }) => kind === 'twice')
+          .count,
+    );
+    expect(twice).toEqual([1, 1]);
+  });
+
+  test.each([
+    ['last-write-wins', '1 cell was promised twice across the cut, and 2 within one side.'],
+    ['vector-clock', '3 cells have two owners: 1 across the cut, 2 within one side.'],
+  ])('are counted apart at the reveal on %s', (system, detail) => {
+    expect(revealed(crossed(system))).toBe(detail);
+  });
+
+  test('are told by the sides of the cut, which need not be the groups', () => {
+    const run = crossed('vector-clock', { kind: 'isolate', node: 'n3' });
+    expect(run.headline('paint')).toMatchObject({
+      text: expect.stringMatching(/^3 cells/),
+      detail: expect.not.stringContaining('one side'),
+    });
+    expect(revealed(run)).toBe('3 cells have two owners, so somebody must choose.');
+  });
+});
+
 describe('at the reveal', () => {
   test('strokes that waited for the heal have a status, a mark and a total', () => {
     const run = cluster('etcd');
@@ -111,8 +181,8 @@ describe('at the reveal', () => {
     const pictures = run.pictures(true);
     const [a, b] = pictures.panels.map((panel) => sideMarksOf(pictures, panel, new Set(), null));
     expect(run.headline('reveal')).toMatchObject({
-      text: '2 strokes had to wait.',
-      detail: 'In return, no cell was promised to two people.',
+      text: 'No cell was promised twice.',
+      detail: 'The price: 2 strokes had to wait.',
     });
     expect(pictures.strokes.map(statusOf)).toEqual(['waited', 'waited', 'kept', 'kept']);
     expect(a.totals).toEqual([
@@ -135,8 +205,8 @@ describe('at the reveal', () => {
     run.give(HEAL);
     run.pass(20_000);
     expect(run.headline('reveal')).toMatchObject({
-      text: '2 strokes got an error.',
-      detail: 'In return, no cell was promised to two people. 1 stroke took effect despite the error.',
+      text: 'No cell was promised twice.',
+      detail: 'The price: 2 strokes got an error. 1 stroke took effect despite the error.',
     });
   });
 

@@ -76,7 +76,9 @@ async function loseTheQuorum(painting: PaintingClass): Promise<void> {
   });
   const { errors, brokenPromises } = await reveal(painting);
   expect(brokenPromises).toBe(0);
-  expect(painting.headline.text).toMatch(new RegExp(`^${errors} strokes (were turned away|got an error)`));
+  expect(painting.headline.detail).toMatch(
+    new RegExp(`^The price: ${errors} strokes (were turned away|got an error)`),
+  );
   expect(room.wall.question.right.indexOf(1)).toBe(1);
   expect(room.wall.question.why).toMatch('A had only 2 of the 5 members');
   expect(await painting.tryMove('drop-out')).toEqual(refusal('a vote for every node'));
@@ -109,9 +111,9 @@ async function conflictWhileRelayCrashes(painting: PaintingClass): Promise<Outag
   await painting.command(restart('n1'));
   const until = painting.simulation.now;
   const { errors, brokenPromises, disputedCells } = await reveal(painting);
-  expect([errors, painting.headline.text.replace(' or more', '')]).toEqual([
+  expect([errors, painting.headline.detail.replace(' or more', '').split(/[,:]/)[0]]).toEqual([
     0,
-    `${disputedCells} cells have two owners.`,
+    `${disputedCells} cells have two owners`,
   ]);
   expect(room.wall.question.right.indexOf(1)).toBe(3);
 

@@ -108,7 +108,9 @@ describe.each([
       }
       expect(story.chapters[i].questions[0].votes[0].counts).toEqual([2, 2, 2, 2]);
     }
-    expect(shown.map(({ headline }) => headline).join()).toMatch(/turned away.*then lost.*owners/);
+    expect(shown.map(({ headline }) => headline).join()).toMatch(
+      /No cell was promised twice.*then lost.*versions were kept/,
+    );
     expect(brokenPromises).toBeGreaterThan(0);
     expect(
       sections.flatMap(({ steps }) => steps).filter(({ figure }) => figure?.kind === 'votes'),

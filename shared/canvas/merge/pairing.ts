@@ -1,3 +1,4 @@
+import { authorOf } from '../picture.ts';
 import { isBot, painterOf } from './disputes.ts';
 import type { Dispute } from './model.ts';
 
@@ -5,17 +6,36 @@ import type { Dispute } from './model.ts';
 export type Attendance = 'online' | 'offline' | 'left';
 
 /** A disputed cell, the students whom it would occupy, and how many of them are online. */
-type Candidate = { readonly cell: number; readonly students: readonly string[]; readonly online: number };
+type Candidate = {
+  readonly cell: number;
+  readonly students: readonly string[];
+  readonly online: number;
+  readonly spansGroups: boolean;
+};
 type Edge = { readonly partner: string; readonly cell: number };
 
-/** The best pairs come first. A phone that is offline often only sleeps, so its student still gets a cell. */
-const PREFERENCES: readonly ((candidate: Candidate) => boolean)[] = [
+type Preference = (candidate: Candidate) => boolean;
+
+const WITH_SOMEBODY_ONLINE: readonly Preference[] = [
   ({ students, online }) => online > 1 && online === students.length,
   ({ students, online }) => online > 0 && students.length > 1,
   ({ online }) => online > 0,
+];
+/** A phone that is offline often only sleeps, so its student still gets a cell. */
+const WITH_ALL_OFFLINE: readonly Preference[] = [
   ({ students }) => students.length > 1,
   ({ students }) => students.length > 0,
 ];
+
+/** The best pairs come first. Rivals from two groups met because of the cut, which is what the merge is about. */
+const PREFERENCES = [WITH_SOMEBODY_ONLINE, WITH_ALL_OFFLINE].flatMap((preferences) => [
+  ...preferences.map(
+    (isPreferred): Preference =>
+      (candidate) =>
+        candidate.spansGroups && isPreferred(candidate),
+  ),
+  ...preferences,
+]);
 
 /** Gives each student at most one of their own cells, and as many as possible another student as their rival. */
 export function pairRivals(
@@ -28,7 +48,13 @@ export function pairRivals(
       const students = rivals
         .flatMap((rival) => (isBot(rival) ? [] : painterOf(rival)))
         .filter((student) => attendanceOf(student) !== 'left');
-      return { cell, students, online: students.filter((one) => attendanceOf(one) === 'online').length };
+      const online = students.filter((one) => attendanceOf(one) === 'online').length;
+      return {
+        cell,
+        students,
+        online,
+        spansGroups: new Set(rivals.map(({ value }) => authorOf(value).group)).size > 1,
+      };
     });
   const busy = new Set<string>();
   const paired = new Set<number>();

@@ -3,6 +3,7 @@ import { latestPicture } from '../../canvas/picture.ts';
 import { OUTCOMES, type Outcome, type Premise, type Reason } from '../../canvas/prediction.ts';
 import { catchUpOf, resultOf, type JudgedStroke } from '../../canvas/results.ts';
 import { impliedOutcome } from '../../canvas/rule-statements.ts';
+import { wasCutBetweenGroups } from '../../canvas/sides.ts';
 import { hasError, isDelayed, promisedTwice } from '../../canvas/strokes.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { Simulation } from '../../engine/api.ts';
@@ -101,16 +102,4 @@ function minorityReason(
   // An election holds up a few strokes on the other side too. If it held up all, the minority is not the whole story.
   if (others.length > 0 && others.length === heldUp.length - count) return null;
   return { kind, side, voters: votersIn(side), of: allVoters.length, count };
-}
-
-/** The network has healed by now, but a write's snapshot names the first node on its side. */
-function wasCutBetweenGroups({ world, writeSnapshots = [] }: Simulation, strokes: Strokes): boolean {
-  const groupOf = new Map(strokes.map(({ operation, group }) => [operation, group]));
-  const matches = writeSnapshots.flatMap(({ position, side }) => {
-    const operation = world.operations[position];
-    const group = operation && groupOf.get(operation);
-    if (group === undefined || side === null) return [];
-    return [world.nodes.find((node) => world.groups[group]?.includes(node)) === side.first];
-  });
-  return matches.length > 0 && matches.every(Boolean);
 }

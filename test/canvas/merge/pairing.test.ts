@@ -56,6 +56,17 @@ describe('pairing', () => {
     expect(pairsAmong(cells, { B1: 'left', B2: 'left' })).toEqual([['A1', 'n9']]);
   });
 
+  test('pairs across the cut first, and within one side only those who are left', () => {
+    const cells = [
+      ['B1', 'B2'],
+      ['B3', 'B4'],
+      ['B5', 'B6'],
+      ['A1', 'B1'],
+      ['A2', 'B4'],
+    ];
+    expect(pairsAmong(cells)).toEqual(cells.slice(2));
+  });
+
   test('lets a bot face several students, but not another bot', () => {
     const cells = [
       ['A1', 'n9'],

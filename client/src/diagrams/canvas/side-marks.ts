@@ -37,10 +37,10 @@ export function sideMarksOf(
   twice: ReadonlySet<number>,
   counted: number | null,
 ): SideMarks {
-  const { harm, now, state } = pictures;
+  const { harm, state } = pictures;
   const strokes = state === 'whole' ? pictures.strokes : panel.strokes;
   if (harm === null)
-    return { marks: marksWhilePainting(strokes, panel, twice), totals: totalsOf(panel, twice, now) };
+    return { marks: marksWhilePainting(strokes, panel, twice), totals: totalsOf(pictures, panel, twice) };
 
   const kind = HARM_MARKS[harm.kind];
   const marks = harm.cases.flatMap(({ cell, strokes: [stroke] }, i): Mark[] => {
@@ -60,7 +60,7 @@ export function sideMarksOf(
   const rank = (total: Total): number => (HARMFUL.includes(total.kind) ? 0 : 1);
   return {
     marks: [...mergedAway.map(({ cell, group }): Mark => ({ cell, group, kind: 'lost' })), ...marks],
-    totals: totalsOf(panel, twice, now).sort(
+    totals: totalsOf(pictures, panel, twice).sort(
       (a, b) => Number(b.kind === kind) - Number(a.kind === kind) || rank(a) - rank(b),
     ),
   };
@@ -81,14 +81,21 @@ function marksWhilePainting(
   });
 }
 
-function totalsOf({ strokes }: Panel, twice: ReadonlySet<number>, now: number): Total[] {
-  const ownTwice = new Set(
-    strokes.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])),
-  );
+function totalsOf(
+  { strokes: all, wasCut, now }: Panels,
+  { strokes, nodes }: Panel,
+  twice: ReadonlySet<number>,
+): Total[] {
+  const cellsOf = (some: readonly Stroke[]): Set<number> =>
+    new Set(some.flatMap(({ cell, answer }) => (answer === 'yours' && twice.has(cell) ? cell : [])));
+  const ownNodes = new Set(nodes);
+  const elsewhere = cellsOf(all.filter(({ operation }) => !ownNodes.has(operation.node)));
+  // Like the headline, this blames a partition only for the cells that span it.
+  const ownTwice = [...cellsOf(strokes)].filter((cell) => !wasCut || elsewhere.has(cell));
   // Every stroke is on its way for an instant, which would make its row flicker.
   const totals = countStrokes(
     strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now)),
-    ownTwice.size,
+    ownTwice.length,
   );
   // “Taken” is the correct answer with or without a partition, so it says nothing about the round.
   return totals.filter(({ kind }) => kind !== 'taken');

@@ -36,15 +36,7 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
     case 'partitioned':
       return partitionedText(fact);
     case 'promised-twice':
-      return {
-        text: t('promisedTwice', { cells: fact.cells, owners: fact.mostOwners }),
-        tone: 'fail',
-        term: t('term.splitBrain'),
-        detail:
-          fact.oneWay === null
-            ? t('promisedTwice.apart', { sides: fact.sides })
-            : t('promisedTwice.oneWay', fact.oneWay),
-      };
+      return promisedTwiceText(fact);
     case 'blocked':
       return blockedText(fact);
     case 'failing':
@@ -76,28 +68,14 @@ export function headlineText(fact: CanvasHeadline): HeadlineText {
     case 'no-harm':
       return { text: t('noHarm'), tone: 'ok', detail: t('noHarm.why') };
     case 'disputed':
-      return inconsistent(
-        t('disputed', { cells: fact.cells, owners: fact.mostOwners }),
-        fact.errors + fact.waiting === 0
-          ? t('disputed.answered')
-          : t('disputed.errors', { errors: fact.errors }),
-      );
+      return inconsistent(t('disputed', { owners: fact.mostOwners }), disputeText(fact));
     case 'lost':
       return inconsistent(t('lost', { strokes: fact.strokes }), lossText(fact));
     case 'unsettled':
       return inconsistent(t('unsettled', { cells: fact.cells }), t('unsettled.why', { cells: fact.cells }));
     case 'errors':
-    case 'waited': {
-      const { kind, strokes, tookEffect, isGuaranteed } = fact;
-      const promises = t(isGuaranteed ? 'noDoublePromise.guaranteed' : 'noDoublePromise.luck');
-      return {
-        // A stroke that was stored despite its error was not turned away.
-        text: t(kind === 'errors' && tookEffect === 0 ? 'turnedAway' : kind, { strokes }),
-        tone: 'fail',
-        term: t('term.availability'),
-        detail: tookEffect === 0 ? promises : `${promises} ${t('tookEffect', { strokes: tookEffect })}`,
-      };
-    }
+    case 'waited':
+      return unavailableText(fact);
   }
 }
 
@@ -105,13 +83,29 @@ function copiesText({ hubs }: Fact<'warm-up'>): string {
   return hubs === null ? t('warmUp.copies') : t(`warmUp.copies.${hubs.kind}`, { count: hubs.nodes.length });
 }
 
-function partitionedText({ sides, oneWay }: Fact<'partitioned'>): HeadlineText {
+function partitionedText({ sides, oneWay, tracksCausality }: Fact<'partitioned'>): HeadlineText {
   const common = { text: t('partitioned'), tone: 'info' } as const;
   if (oneWay !== null) return { ...common, term: t('term.oneWay'), detail: t('oneWay', oneWay) };
   return {
     ...common,
     term: t('term.partition'),
-    detail: t(sides > 1 ? 'partitioned.apart' : 'partitioned.connected'),
+    detail: t(sides < 2 ? 'partitioned.connected' : tracksCausality ? 'concurrent.why' : 'partitioned.apart'),
+  };
+}
+
+function promisedTwiceText(fact: Fact<'promised-twice'>): HeadlineText {
+  const { cells, mostOwners: owners, sameSide, sides, oneWay, tracksCausality } = fact;
+  const cause =
+    oneWay !== null
+      ? t('promisedTwice.oneWay', oneWay)
+      : tracksCausality
+        ? t('concurrent.why')
+        : t('promisedTwice.apart', { sides });
+  return {
+    text: tracksCausality ? t('concurrent', { cells }) : t('promisedTwice', { cells, owners }),
+    tone: 'fail',
+    term: t(tracksCausality ? 'term.concurrent' : 'term.splitBrain'),
+    detail: sameSide === 0 ? cause : `${cause} ${t('promisedTwice.sameSide', { cells: sameSide })}`,
   };
 }
 
@@ -141,8 +135,33 @@ function catchUpText({ state, differing, waiting }: Fact<'healed'>): string {
     : t('catchUp.waiting', { strokes: waiting });
 }
 
-function lossText({ promisedTwice: cells, errors, waiting }: Fact<'lost'>): string {
+function disputeText({ cells, mostOwners: owners, errors, sameSide }: Fact<'disputed'>): string {
+  const owned =
+    sameSide === undefined
+      ? t('disputed.owners', { cells, owners })
+      : t('disputed.sides', { cells, owners, across: cells - sameSide, sameSide });
+  return errors === 0 ? owned : `${owned} ${t('errors', { strokes: errors })}`;
+}
+
+/** The errors were on the wall all along, so what they bought comes first, if the system guarantees it. */
+function unavailableText({
+  kind,
+  strokes,
+  tookEffect,
+  isGuaranteed,
+}: Fact<'errors' | 'waited'>): HeadlineText {
+  const term = t('term.availability');
+  // A stroke that was stored despite its error was not turned away.
+  const cost = t(kind === 'errors' && tookEffect === 0 ? 'turnedAway' : kind, { strokes });
+  const late = tookEffect === 0 ? '' : ` ${t('tookEffect', { strokes: tookEffect })}`;
+  return isGuaranteed
+    ? { text: t('noDoublePromise.guaranteed'), tone: 'info', term, detail: t('price', { cost }) + late }
+    : { text: cost, tone: 'fail', term, detail: t('noDoublePromise.luck') + late };
+}
+
+function lossText({ promisedTwice: cells, errors, waiting, sameSide }: Fact<'lost'>): string {
   if (cells === 0) return t('lost.dropped');
+  if (sameSide !== undefined) return t('lost.sides', { across: cells - sameSide, sameSide });
   return t(errors + waiting === 0 ? 'lost.answered' : 'lost.twice', { cells });
 }
 

@@ -12,6 +12,7 @@ export const t = defineMessages({
   'term.healed': 'HEALED',
   'term.consistency': 'GAVE UP CONSISTENCY',
   'term.availability': 'GAVE UP AVAILABILITY',
+  'term.concurrent': 'CONCURRENT WRITES',
 
   lobby: 'The class will paint one picture.',
   blank: 'A blank picture. Next, the network is cut.',
@@ -37,6 +38,7 @@ export const t = defineMessages({
   'promisedTwice.apart':
     'Each side says “yours” without hearing from the {sides, plural, =2 {other} other {others}}.',
   'promisedTwice.oneWay': '{listener} cannot hear {speaker}, so it promises {speaker}’s cells again.',
+  'promisedTwice.sameSide': '{cells, number} more crossed within one side.',
   'blocked.one': '{blocked} cannot paint.',
   'blocked.oneOfTwo': '{able} can paint. {blocked} cannot.',
   'blocked.several': '{count} of {sides} sides cannot paint.',
@@ -64,22 +66,29 @@ export const t = defineMessages({
   'nobodyPainted.next': 'Cut again for another try.',
   noHarm: 'No harm this time.',
   'noHarm.why': 'Nobody was turned away, and no cell was promised twice.',
-  disputed:
-    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners.',
-  'disputed.answered': 'Every stroke was answered, but somebody must now choose.',
-  'disputed.errors':
-    '{errors, plural, =0 {Somebody must now choose.} one {# stroke got an error, and somebody must now choose.} other {# strokes got an error, and somebody must now choose.}}',
+  disputed: '{owners, plural, =2 {Both} other {All}} versions were kept.',
+  'disputed.owners':
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners, so somebody must choose.',
+  'disputed.sides':
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners: {across, number} across the cut, {sameSide, number} within one side.',
   lost: '{strokes, plural, one {# stroke was} other {# strokes were}} confirmed, then lost.',
   'lost.answered':
     'Every stroke was answered, but {cells, plural, one {# cell was} other {# cells were}} promised twice.',
   'lost.twice': '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
   'lost.dropped': 'The copies dropped writes that had been confirmed.',
+  'lost.sides':
+    '{across, plural, one {# cell was} other {# cells were}} promised twice across the cut, and {sameSide, number} within one side.',
   unsettled: '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
   'unsettled.why': 'The copies have not settled who keeps {cells, plural, one {it} other {them}}.',
   turnedAway: '{strokes, plural, one {# stroke was} other {# strokes were}} turned away.',
   errors: '{strokes, plural, one {# stroke} other {# strokes}} got an error.',
   tookEffect: '{strokes, plural, one {# stroke} other {# strokes}} took effect despite the error.',
   waited: '{strokes, plural, one {# stroke} other {# strokes}} had to wait.',
-  'noDoublePromise.guaranteed': 'In return, no cell was promised to two people.',
+  'noDoublePromise.guaranteed': 'No cell was promised twice.',
   'noDoublePromise.luck': 'No cell was promised twice, but this system does not guarantee that.',
+
+  concurrent: '{cells, plural, one {# cell} other {# cells}} promised twice: neither stroke saw the other.',
+  'concurrent.why': 'Each stroke carries what its node had seen.',
+
+  price: 'The price: {cost}',
 });

@@ -38,7 +38,7 @@ export function roundSteps(
     ],
     outcome: [
       ...(own?.strokes === undefined ? [] : [{ kind: 'own', text: verdictOn(own.strokes).text } as const]),
-      plain(own === null ? `${text} ${detail}` : t.parts('result.class', { text })),
+      plain(own === null ? `${text} ${detail}` : t.parts('result.class', { text: `${text} ${detail}` })),
     ],
   };
 }

@@ -6,10 +6,10 @@
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import Canvas from '../../slides/Canvas.svelte';
-  import { controlText, largestCost, policyName } from './comparison-text.ts';
+  import VoteChart from '../../../ui/VoteChart.svelte';
+  import { largestCost, policyName, votesForSystem } from './comparison-text.ts';
   import { t } from './messages.ts';
   import { runMarks } from './run-marks.ts';
-  import UseVotes from './UseVotes.svelte';
 
   /** The class's own strokes and faults on three systems, side by side, and which of them it would use. */
   type Props = {
@@ -47,7 +47,7 @@
       </div>
       <ul class={{ compact: choices.length > 0 }}>
         {#each comparison.runs as run, place (run.system)}
-          {@const { kind, text } = largestCost(run.costs)}
+          {@const { kind, text } = largestCost(run)}
           <li>
             <h3>{policyName(run.system) ?? run.system}</h3>
             <div class="room">
@@ -57,16 +57,14 @@
                 </div>
               {/if}
             </div>
-            <p class={['cost', kind]}><MarkIcon {kind} /> {text}</p>
+            <p class={['cost', kind === 'kept' ? 'text-ok' : 'text-fail']}><MarkIcon {kind} /> {text}</p>
             <p class="sacrifice">{t(`sacrifice.${sacrificeOf(run) ?? 'none'}`)}</p>
-            {#if choices.length > 0}<UseVotes {choices} {place} />{/if}
+            {#if choices.length > 0}<VoteChart {...votesForSystem(choices, place)} />{/if}
           </li>
         {/each}
       </ul>
-      {#if latestChoice === undefined || openVote !== null}
-        <p class="control">{controlText(comparison)}</p>
-      {:else}
-        <p class="control takeaway">{t(`takeaway.${latestChoice.use}`)}</p>
+      {#if latestChoice !== undefined && openVote === null}
+        <p class="takeaway">{t(`takeaway.${latestChoice.use}`)}</p>
       {/if}
     </div>
   {/if}
@@ -132,20 +130,11 @@
     width: 97cqmin;
   }
   .cost {
-    color: var(--fail);
     font-size: 1.08em;
     font-weight: 750;
   }
-  .kept {
-    color: var(--ok);
-  }
-  .control {
-    color: var(--ink-soft);
-    font-weight: 600;
-    text-align: center;
-  }
   .takeaway {
-    color: var(--ink);
+    text-align: center;
     font-weight: 750;
   }
 </style>

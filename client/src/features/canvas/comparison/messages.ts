@@ -17,9 +17,10 @@ export const t = defineMessages({
   'cost.lost': '{count} confirmed, then lost',
   'cost.twice': '{count, plural, one {# cell promised twice} other {# cells promised twice}}',
   'cost.errors': '{count} turned away',
-  'cost.errorsAndDelays': '{errors} failed, {delayed} waited',
+  'cost.errorsAndDelays': '{errors} got an error, {delayed} waited',
   'cost.delayed': '{count} had to wait',
   'cost.none': 'All answered, none lost',
+  'cost.errorsAndLate': '{count} turned away, {late} kept despite an error',
   control:
     'Replayed without the partition, {errors, plural, =0 {all three answered everybody} one {at most # stroke was turned away} other {at most # strokes were turned away}}, and {twice, plural, =0 {no cell was promised twice} one {at most # cell was promised twice} other {at most # cells were promised twice}}.',
   'question.seats': 'Which system would you use to sell concert seats?',
@@ -30,5 +31,4 @@ export const t = defineMessages({
   'takeaway.seats': 'A seat sold twice costs more than a wait, so ticket systems usually keep consistency.',
   'takeaway.drawing':
     'A lost stroke costs less than a frozen page. No system is best: choose by what failure costs.',
-  votes: '{count, plural, one {# vote} other {# votes}}',
 });

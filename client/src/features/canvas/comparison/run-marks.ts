@@ -4,9 +4,7 @@ import type { Mark } from '../../../diagrams/canvas/marks.ts';
 /** The harm in one system's picture. */
 export function runMarks({ colours, lostCells, errorCells }: SystemRun): Mark[] {
   return [
-    ...errorCells.flatMap(({ cell, group }): Mark[] =>
-      colours[cell]?.length === 0 ? [{ cell, group, kind: 'error' }] : [],
-    ),
+    ...errorCells.map((stroke): Mark => ({ ...stroke, kind: 'error' })),
     ...lostCells.map((stroke): Mark => ({ ...stroke, kind: 'lost' })),
     ...colours.flatMap(({ length }, cell): Mark[] => (length > 1 ? [{ cell, kind: 'conflicting' }] : [])),
   ];

@@ -13,7 +13,7 @@ export const t = defineMessages({
   'verdict.kept':
     '{promised, plural, one {You were promised # cell. You kept it.} other {You were promised # cells. You kept them.}}',
   'verdict.taken': '{total, plural, one {Your cell was} other {Your # cells were}} already taken.',
-  'verdict.none': 'You did not paint this round.',
+  'verdict.none': 'No strokes in this round since you joined.',
   'verdict.other': 'What became of your strokes',
 
   'result.yours': '<b>{count, number} confirmed as yours.</b>',

@@ -26,7 +26,7 @@
   {#each runs as run, place (run.system)}
     {@const name = policyName(run.system) ?? run.system}
     {@const setup = readySetupOf({ system: run.system, workload: 'canvas' })}
-    {@const cost = largestCost(run.costs).text}
+    {@const cost = largestCost(run).text}
     {@const strokes = (own?.outcomes ?? []).map(({ cell, group, outcomes }) => ({
       cell,
       group,

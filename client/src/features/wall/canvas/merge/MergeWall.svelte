@@ -1,13 +1,16 @@
 <script lang="ts">
+  import { MERGE_RULES } from '../../../../../../shared/canvas/merge/model.ts';
+  import VoteChart from '../../../../ui/VoteChart.svelte';
   import { mergeBoardOf, mergeHeadline } from '../../../canvas/merge/merge-headline.ts';
+  import { t as mergeText } from '../../../canvas/merge/messages.ts';
   import { ruleVoteOf } from '../../../canvas/merge/rule-vote.ts';
   import Fitted from '../../../slides/Fitted.svelte';
   import type { PhaseProps } from '../phase-props.ts';
   import PictureScreen from '../PictureScreen.svelte';
   import RoundScreen from '../RoundScreen.svelte';
+  import { t } from './messages.ts';
   import PairTally from './PairTally.svelte';
   import RuleCosts from './RuleCosts.svelte';
-  import RuleVotes from './RuleVotes.svelte';
 
   /** The picture as it is merged. Beside it: the pairs, then the vote, and then who paid for the rule. */
   const props: PhaseProps = $props();
@@ -18,6 +21,7 @@
     if (simulation === null || situation === null) return { board: null, headline: null };
     return { board: mergeBoardOf(canvas, simulation), headline: mergeHeadline(canvas, simulation) };
   });
+  const vote = $derived(ruleVoteOf(canvas.votes));
 </script>
 
 {#if board === null || headline === null || canvas.cellMerge === null}
@@ -32,8 +36,21 @@
           {#if step === 'pairs'}
             <PairTally {board} />
           {:else}
-            <RuleVotes vote={ruleVoteOf(canvas.votes)} {ruling} />
-            {#if ruling !== null}<RuleCosts costs={board.costs} pairs={board.pairs} />{/if}
+            <VoteChart
+              choices={MERGE_RULES.map((rule) => mergeText(`rule.${rule}`))}
+              notes={ruling === null ? MERGE_RULES.map((rule) => mergeText(`meaning.${rule}`)) : []}
+              counts={vote?.counts?.some((count) => count > 0) ? [vote.counts] : []}
+              highlighted={ruling === null ? [] : [MERGE_RULES.indexOf(ruling.rule)]}
+            />
+            {#if ruling === null}
+              {#if vote?.answered}<p class="turnout tabular">{t('voted', vote.answered)}</p>{/if}
+              <p class="text-soft">{mergeText('tieBreak')}</p>
+            {:else}
+              {#if ruling.basis !== 'most-votes'}<p class="text-soft">
+                  {mergeText(`basis.${ruling.basis}`)}
+                </p>{/if}
+              <RuleCosts costs={board.costs} pairs={board.pairs} />
+            {/if}
           {/if}
         </section></Fitted
       >
@@ -50,5 +67,9 @@
     border-radius: 0.4em;
     background: var(--surface);
     line-height: 1.15;
+  }
+  .turnout {
+    font-size: var(--type-l);
+    font-weight: 850;
   }
 </style>

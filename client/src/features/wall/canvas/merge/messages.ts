@@ -15,7 +15,6 @@ export const t = defineMessages({
   'example.alone': '<b><name>{names}</name></b> chose alone: <name>{keeper}</name> keeps it.',
 
   voted: '{count, number} of {of, number} have voted',
-  votes: '{count, plural, one {# vote} other {# votes}}',
   paid: 'Who paid for the rule?',
   'paid.lost': '<name>{group}</name> lost {count, plural, one {# cell} other {# cells}}',
   'paid.pairs': 'Pairs settled {count, number} more.',

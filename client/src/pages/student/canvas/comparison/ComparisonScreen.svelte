@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { closingVotesOf } from '../../../../../../shared/canvas/votes.ts';
-  import { policyName } from '../../../../features/canvas/comparison/comparison-text.ts';
+  import { policyName, votesForSystem } from '../../../../features/canvas/comparison/comparison-text.ts';
   import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
-  import UseVotes from '../../../../features/canvas/comparison/UseVotes.svelte';
   import SaveButton from '../../../../features/story/saving/SaveButton.svelte';
   import { loadForSeat } from '../../../../features/story/story-loader.svelte.ts';
+  import VoteChart from '../../../../ui/VoteChart.svelte';
   import { vibrate } from '../../state/attention.ts';
   import CanvasFrame from '../CanvasFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
@@ -55,7 +55,9 @@
           {#if vote === null}
             <div class="system">
               <SystemCard {run} {size} {group} />
-              {#if choices.length > 0}<div class="votes"><UseVotes {choices} {place} /></div>{/if}
+              {#if choices.length > 0}<div class="votes">
+                  <VoteChart {...votesForSystem(choices, place)} />
+                </div>{/if}
             </div>
           {:else}
             <button

@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { sacrificeOf } from '../../../../../shared/canvas/comparison.ts';
+  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import type { SystemChoice, UseVote } from '../../../../../shared/canvas/votes.ts';
   import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import Canvas from '../../slides/Canvas.svelte';
   import VoteChart from '../../../ui/VoteChart.svelte';
+  import { roundTitle } from '../round-title/round-title.ts';
   import { largestCost, policyName, votesForSystem } from './comparison-text.ts';
   import { t } from './messages.ts';
   import { runMarks } from './run-marks.ts';
@@ -48,8 +50,12 @@
       <ul class={{ compact: choices.length > 0 }}>
         {#each comparison.runs as run, place (run.system)}
           {@const { kind, text } = largestCost(run)}
+          {@const setup = readySetupOf({ system: run.system, workload: 'canvas' })}
           <li>
-            <h3>{policyName(run.system) ?? run.system}</h3>
+            <hgroup>
+              {#if setup}<p class="text-soft">{roundTitle(setup.id)}</p>{/if}
+              <h3>{policyName(run.system) ?? run.system}</h3>
+            </hgroup>
             <div class="room">
               {#if !isHidden}
                 <div class="picture">

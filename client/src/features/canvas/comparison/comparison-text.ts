@@ -1,4 +1,4 @@
-import type { Comparison, Costs, SystemRun } from '../../../../../shared/canvas/comparison.ts';
+import type { SystemRun } from '../../../../../shared/canvas/comparison.ts';
 import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
 import type { SystemChoice } from '../../../../../shared/canvas/votes.ts';
 import type { MarkKind } from '../../../diagrams/canvas/marks.ts';
@@ -23,11 +23,6 @@ export function largestCost({ costs, errorCells }: SystemRun): { kind: MarkKind;
   if (errors > 0) return { kind: 'error', text: t('cost.errors', { count: errors }) };
   if (delayed > 0) return { kind: 'waiting', text: t('cost.delayed', { count: delayed }) };
   return { kind: 'kept', text: t('cost.none') };
-}
-
-export function controlText({ runs }: Comparison): string {
-  const most = (cost: keyof Costs): number => Math.max(...runs.map(({ control }) => control[cost]));
-  return t('control', { errors: most('errors'), twice: most('promisedTwice') });
 }
 
 /** For `VoteChart`: how many would choose one system, for each use that the class has voted on. */

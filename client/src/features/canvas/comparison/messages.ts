@@ -21,8 +21,6 @@ export const t = defineMessages({
   'cost.delayed': '{count} had to wait',
   'cost.none': 'All answered, none lost',
   'cost.errorsAndLate': '{count} turned away, {late} kept despite an error',
-  control:
-    'Replayed without the partition, {errors, plural, =0 {all three answered everybody} one {at most # stroke was turned away} other {at most # strokes were turned away}}, and {twice, plural, =0 {no cell was promised twice} one {at most # cell was promised twice} other {at most # cells were promised twice}}.',
   'question.seats': 'Which system would you use to sell concert seats?',
   'question.drawing': 'Which system would you use for a shared drawing?',
   'use.seats': 'Concert seats',

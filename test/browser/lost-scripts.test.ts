@@ -100,9 +100,11 @@ test('a dependency that never arrives is reported after one reload', async () =>
 });
 
 test('a phone stays open while it cannot reach the server, and loads the part afterwards', async () => {
-  const { room } = await open('05-both-said-yes');
-  const phone = await room.student('Zoe');
+  const { room, page: phone } = await open('05-both-said-yes');
+  await phone.goto(room.origin + room.room.joinUrl);
+  // Before joining, because a seated phone soon fetches the menu by itself.
   const counts = await drop(phone, /SeatMenu-|\/j\//);
+  await join(phone, 'Zoe');
   const menu = phone.getByRole('button', { name: 'Menu', exact: true });
   await menu.click();
   await phone.getByRole('alert').filter({ hasText: /load/ }).waitFor();

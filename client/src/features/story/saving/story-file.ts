@@ -7,6 +7,7 @@ import { renderStatic } from './static-html.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
 
 const PAGE_STYLE = `
+@page { margin: 15mm; }
 main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }
 main > p, footer { margin-top: 0.6rem; overflow-wrap: anywhere; }
 main > section { margin-top: 2.4rem !important; }

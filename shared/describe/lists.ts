@@ -4,9 +4,3 @@ export function listText(items: readonly string[], most = Infinity): string {
   const shown = rest > 1 ? [...items.slice(0, most - 1), `${rest} more`] : items;
   return shown.length < 3 ? shown.join(' and ') : `${shown.slice(0, -1).join(', ')}, and ${shown.at(-1)}`;
 }
-
-/** Names a few different items and counts all the rest, repeats included: `A, B, and 5 more`. */
-export function sampleText(items: readonly string[], named: number): string {
-  const shown = [...new Set(items)].slice(0, named);
-  return listText(shown.length === items.length ? shown : [...shown, `${items.length - shown.length} more`]);
-}

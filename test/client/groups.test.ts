@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { age, duration } from '../../client/src/text/format.ts';
+import { duration } from '../../client/src/text/format.ts';
 import { groupStyle, shapePath } from '../../client/src/ui/groups.ts';
 import { verdictOf } from '../../client/src/pages/check/checks.ts';
 
@@ -33,8 +33,6 @@ test('times are said as people say them', () => {
   expect(duration(1234)).toBe('1.2 s');
   expect(duration(14_400)).toBe('14 s');
   expect(duration(125_000)).toBe('2 min 5 s');
-  expect(age(20)).toBe('0.1 s');
-  expect(age(730)).toBe('0.7 s');
 });
 
 test('one failure keeps a device out; another way of working does not', () => {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { lessonsWords } from '../../client/src/features/lesson-picker/words.ts';
 import { rosterWords } from '../../client/src/pages/console/people/words.ts';
 import { ENGLISH, setLanguageSource } from '../../client/src/text/catalogue.ts';
-import { age, clockTime, duration, paceText } from '../../client/src/text/format.ts';
+import { clockTime, duration, paceText } from '../../client/src/text/format.ts';
 import { formatList } from '../../client/src/text/lists.ts';
 
 test.each([
@@ -15,14 +15,14 @@ test.each([
 });
 
 test.each([
-  ['de', 'A, B, C', '1,2 s 0,3 s 0:07,4 1,5×'],
-  ['es', 'A, B, C', '1,2 s 0,3 s 0:07,4 1,5×'],
-  ['zh-Hans', 'A、B、C', '1.2 s 0.3 s 0:07.4 1.5×'],
+  ['de', 'A, B, C', '1,2 s 0:07,4 1,5×'],
+  ['es', 'A, B, C', '1,2 s 0:07,4 1,5×'],
+  ['zh-Hans', 'A、B、C', '1.2 s 0:07.4 1.5×'],
 ])('%s has its own comma and decimal mark', (tag, list, numbers) => {
   setLanguageSource(() => ({ tag, translation: {} }));
   onTestFinished(() => setLanguageSource(() => ENGLISH));
   expect(formatList(['A', 'B', 'C'], 'commas')).toBe(list);
-  expect([duration(1200), age(300), clockTime(7400), paceText(1500)].join(' ')).toBe(numbers);
+  expect([duration(1200), clockTime(7400), paceText(1500)].join(' ')).toBe(numbers);
 });
 
 test('a count of one takes the singular', () => {

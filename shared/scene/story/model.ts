@@ -30,11 +30,8 @@ export type StoryStep = {
   | { readonly kind: 'fault' | 'wait' }
 );
 
-/**
- * `queued` and `blocked` stop at a partition; only the first will be retransmitted. `lost`: packet loss. `sent`: for
- * a node's own picture, which cannot know more.
- */
-export type MessageFate = 'delivered' | 'sent' | 'in-flight' | 'queued' | 'blocked' | 'lost' | 'node-down';
+/** `queued` and `blocked` stop at a partition; only the first will be retransmitted. `lost`: packet loss. */
+export type MessageFate = 'delivered' | 'in-flight' | 'queued' | 'blocked' | 'lost' | 'node-down';
 
 export type StoryMessage = {
   readonly id: string;

@@ -43,7 +43,7 @@ export type TracedMessage = {
   /** The ID of the client request that led to it. */
   readonly request: string | null;
   /** Where it first failed to get through. */
-  stopped: (Moment & { fate: Exclude<MessageFate, 'delivered' | 'sent' | 'in-flight'> }) | null;
+  stopped: (Moment & { fate: Exclude<MessageFate, 'delivered' | 'in-flight'> }) | null;
   metPartition: boolean;
   resumed: Moment | null;
   delivered: Moment | null;

@@ -26,7 +26,6 @@ export const stageWords = {
     `“${what}” from ${from} to ${to}${fate}`,
   fates: {
     delivered: '',
-    sent: ' was sent',
     'in-flight': ' is on its way',
     queued: ' waits to be sent again',
     blocked: ' stops at the partition',

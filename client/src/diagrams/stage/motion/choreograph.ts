@@ -87,7 +87,7 @@ export function eased(progress: number): number {
 }
 
 export function isInFlight(step: StoryStep): boolean {
-  return step.kind === 'message' && (step.fate === 'in-flight' || step.fate === 'sent');
+  return step.kind === 'message' && step.fate === 'in-flight';
 }
 
 /** How much of a step is over at a time: null before it begins, then 0 to 1. Without a span it is over. */

@@ -1,11 +1,10 @@
 <script lang="ts">
   import { PRODUCT_NAME } from '../text/product.ts';
-  /** Five nodes, three of which hear each other: a quorum. */
-  let { size = 32, name = true }: { readonly size?: number; readonly name?: boolean } = $props();
 </script>
 
+<!-- Five nodes, three of which hear each other: a quorum. -->
 <span class="logo">
-  <svg viewBox="0 0 32 32" width={size} height={size} aria-hidden="true">
+  <svg viewBox="0 0 32 32" width="32" height="32" aria-hidden="true">
     <path class="held" d="M16 6.5 7 13l3.4 10.5L16 6.5" />
     <path class="lost" d="M25 13l-3.4 10.5" />
     <circle class="in" cx="16" cy="6.5" r="4.2" />
@@ -14,7 +13,7 @@
     <circle class="out" cx="25" cy="13" r="3.3" />
     <circle class="out" cx="21.6" cy="23.5" r="3.3" />
   </svg>
-  {#if name}<span class="name">{PRODUCT_NAME}</span>{/if}
+  <span class="name">{PRODUCT_NAME}</span>
 </span>
 
 <style>

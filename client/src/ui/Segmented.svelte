@@ -5,23 +5,14 @@
     readonly options: readonly { readonly value: T; readonly label: string }[];
     readonly hideLabel?: boolean;
     readonly compact?: boolean;
-    readonly disabled?: boolean;
     value: T;
     readonly onchange?: (value: T) => void;
   };
-  let {
-    label,
-    options,
-    hideLabel = false,
-    compact = false,
-    disabled = false,
-    value = $bindable(),
-    onchange,
-  }: Props = $props();
+  let { label, options, hideLabel = false, compact = false, value = $bindable(), onchange }: Props = $props();
   const id = $props.id();
 </script>
 
-<fieldset class={{ compact }} {disabled}>
+<fieldset class={{ compact }}>
   <legend class={{ unseen: hideLabel }}>{label}</legend>
   <div class="row">
     {#each options as option (option.value)}

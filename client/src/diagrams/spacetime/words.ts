@@ -59,7 +59,6 @@ export const spacetimeWords = {
   cone: 'Past and future',
   followOperation: 'Follow operation',
   letGo: 'Clear',
-  close: 'Close',
 
   sent: (from: string, to: string, text: string): string => `${from} → ${to}: ${text}`,
   took: (sent: string, arrived: string, ms: number): string => `sent ${sent}, arrived ${arrived}, ${ms} ms`,

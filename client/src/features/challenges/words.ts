@@ -2,7 +2,6 @@ import type { Progress } from '../../../../shared/challenges/report.ts';
 import { verdictWords } from './verdict-words.ts';
 
 export const challengeWords = {
-  name: 'Write the node',
   list: 'Challenges',
   passed: 'passed',
   next: (title: string) => `Next challenge: ${title}`,

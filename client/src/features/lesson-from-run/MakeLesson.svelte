@@ -7,8 +7,8 @@
   import { t } from './messages.ts';
 
   /** The "Make this a lesson" button. `load` gives the whole run so far, or null if it cannot be had. */
-  type Props = { readonly load: () => Promise<Run | null>; readonly size?: 's' | 'm' };
-  let { load, size = 'm' }: Props = $props();
+  type Props = { readonly load: () => Promise<Run | null> };
+  let { load }: Props = $props();
 
   let open = $state(false);
 
@@ -16,7 +16,7 @@
   const prepare = () => Promise.all([import('./RunSummary.svelte'), untrack(load)]);
 </script>
 
-<Button {size} onclick={() => (open = true)}>{t('make')}</Button>
+<Button onclick={() => (open = true)}>{t('make')}</Button>
 
 <Dialog title={t('make')} bind:open>
   <div lang="en" style:display="contents">

@@ -1,6 +1,5 @@
 /** Text for the Operations tab. */
 export const listWords = {
-  title: 'Operations',
   none: 'No operations yet. Students read and write from their devices, and you can run an operation at any node under Node.',
   at: 'At',
   node: 'Node',

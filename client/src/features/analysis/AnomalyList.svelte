@@ -44,9 +44,7 @@
 <style>
   p,
   ul {
-    padding: 0;
     font-size: var(--text-s);
-    list-style: none;
   }
   li {
     padding: var(--space-1) 0;

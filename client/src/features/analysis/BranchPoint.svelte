@@ -45,8 +45,6 @@
 <style>
   fieldset {
     min-width: 0;
-    padding: 0;
-    border: 0;
     font-size: var(--text-s);
   }
   legend {

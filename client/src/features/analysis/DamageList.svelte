@@ -26,7 +26,6 @@
 
 <style>
   ul {
-    padding: 0;
     font-size: var(--text-s);
   }
   li {

@@ -65,7 +65,6 @@
   ul {
     display: grid;
     max-height: 14rem;
-    padding: 0;
     overflow: auto;
   }
   li,

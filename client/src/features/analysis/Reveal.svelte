@@ -51,7 +51,6 @@
 
 <style>
   ol {
-    padding: 0;
     font-size: var(--text-s);
   }
   li {

@@ -100,7 +100,4 @@
   .changed td {
     font-weight: 750;
   }
-  ul {
-    padding: 0;
-  }
 </style>

@@ -84,9 +84,6 @@
 {/snippet}
 
 <style>
-  ul {
-    padding: 0;
-  }
   li {
     border-bottom: 1px solid var(--line);
   }

@@ -162,8 +162,4 @@
     font-weight: 650;
     cursor: pointer;
   }
-  fieldset {
-    padding: 0;
-    border: 0;
-  }
 </style>

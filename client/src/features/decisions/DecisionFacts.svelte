@@ -20,7 +20,6 @@
   ul {
     display: grid;
     gap: 0.35em;
-    padding: 0;
     line-height: 1.25;
   }
   li {

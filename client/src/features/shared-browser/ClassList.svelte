@@ -43,11 +43,6 @@
 {/if}
 
 <style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   p {
     flex: 1 1 12rem;
     overflow-wrap: anywhere;

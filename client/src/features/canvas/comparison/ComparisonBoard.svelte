@@ -106,8 +106,6 @@
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
     gap: 0.7em;
-    margin: 0;
-    padding: 0;
   }
   /* The votes take room from the text as well as from the pictures. */
   .compact {

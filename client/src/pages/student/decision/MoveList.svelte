@@ -24,9 +24,6 @@
 </ol>
 
 <style>
-  ol {
-    padding: 0;
-  }
   .card {
     padding: var(--space-2) var(--space-3);
   }

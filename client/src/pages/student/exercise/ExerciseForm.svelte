@@ -51,8 +51,6 @@
 <style>
   fieldset {
     min-width: 0;
-    padding: 0;
-    border: 0;
   }
   .verdict {
     font-size: var(--text-xl);

@@ -35,8 +35,6 @@
     display: flex;
     gap: var(--space-1);
     min-width: 0;
-    padding: 0;
-    border: 0;
   }
   legend {
     margin-bottom: var(--space-2);

@@ -76,9 +76,6 @@
   ul {
     display: grid;
     gap: 0.35em;
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   li {
     display: flex;

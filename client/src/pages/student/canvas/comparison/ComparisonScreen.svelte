@@ -81,9 +81,6 @@
   ul {
     display: grid;
     gap: var(--gap);
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   .system {
     display: grid;

@@ -2,6 +2,7 @@
   import type { Plot, Point } from '../../../../shared/challenges/class/round.ts';
   import { requestCount } from '../../../../shared/challenges/class/round-schedule.ts';
   import Headline from '../slides/Headline.svelte';
+  import PlotAxes from '../slides/PlotAxes.svelte';
   import { spotsOf } from './spots.ts';
   import { plotWords as words } from './words.ts';
 
@@ -35,8 +36,7 @@
 
 <div class="plot">
   <Headline text={words.partition(round)} />
-  <div class="chart">
-    <p class="y">{words.staleReads} →</p>
+  <PlotAxes xLabel={words.answered} yLabel={words.staleReads}>
     <div class="panel">
       <div class="area tabular text-soft text-strong" role="group" aria-label={words.plot}>
         <div class="band available"><b>{words.available}</b></div>
@@ -63,8 +63,7 @@
         {/each}
       </div>
     </div>
-    <p class="x">{words.answered} →</p>
-  </div>
+  </PlotAxes>
   <p class="legend"><b>{words.programs(points.length)}.</b> {words.legend}</p>
 </div>
 
@@ -73,11 +72,6 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.3em;
-  }
-  .chart {
-    display: grid;
-    grid-template: minmax(0, 1fr) auto / auto minmax(0, 1fr);
-    gap: 0.1em 0.3em;
   }
   .panel {
     display: grid;
@@ -164,19 +158,6 @@
     font-size: var(--type-l);
     text-align: center;
     white-space: normal;
-  }
-  .x,
-  .y {
-    font-size: var(--type-m);
-    font-weight: 750;
-    text-align: center;
-  }
-  .x {
-    grid-column: 2;
-  }
-  .y {
-    rotate: 180deg;
-    writing-mode: vertical-rl;
   }
   .legend {
     color: var(--ink-soft);

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ContentOf } from '../content.ts';
   import Headline from '../Headline.svelte';
+  import PlotAxes from '../PlotAxes.svelte';
   import Marker from './Marker.svelte';
   import PlotPanel from './PlotPanel.svelte';
   import { roundWords as words } from './words.ts';
@@ -16,13 +17,11 @@
 
 <div class="plot">
   <Headline text={content.caption} height={3.8} />
-  <div class="chart">
-    <p class="y" dir="auto">{labels.damage} →</p>
+  <PlotAxes xLabel={labels.ok} yLabel={labels.damage}>
     <div class="panels">
       {#each panels as panel, i (i)}<PlotPanel {panel} {labels} {okMax} {damageMax} />{/each}
     </div>
-    <p class="x" dir="auto">{labels.ok} →</p>
-  </div>
+  </PlotAxes>
   <ul>
     <li>
       <Marker />{words.yourTeams(Math.max(...panels.map(({ clusters }) => clusters.length)))}
@@ -39,28 +38,10 @@
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.4em;
   }
-  .chart {
-    display: grid;
-    grid-template: minmax(0, 1fr) auto / auto minmax(0, 1fr);
-    gap: 0.1em 0.3em;
-  }
   .panels {
     display: flex;
     justify-content: center;
     gap: 0.7em;
-  }
-  .x,
-  .y {
-    font-size: var(--type-m);
-    font-weight: 750;
-    text-align: center;
-  }
-  .x {
-    grid-column: 2;
-  }
-  .y {
-    rotate: 180deg;
-    writing-mode: vertical-rl;
   }
   ul {
     display: flex;

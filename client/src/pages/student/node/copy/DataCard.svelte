@@ -65,6 +65,7 @@
     copies={keyValues.map((copy) => ({ ...copy, values: copy.values.map(shown) }))}
     isElsewhere={isStoredElsewhere(nodeView)}
     canRead={!isReadOnly}
+    hasNames={isTakenByNodes(nodeView.workload)}
   >
     {#snippet details({ key, values, version, fromRead })}
       <div class="v-stack contained gap-1 text-s text-soft">

@@ -12,10 +12,12 @@
     readonly isElsewhere?: boolean;
     /** The student may send a read. */
     readonly canRead?: boolean;
+    /** The values name people or nodes, which a browser must not translate. */
+    readonly hasNames?: boolean;
     /** More about each key. With it, no key or item is left out. */
     readonly details?: Snippet<[KeyValues]>;
   };
-  const { copies, isElsewhere = false, canRead = false, details }: Props = $props();
+  const { copies, isElsewhere = false, canRead = false, hasNames = false, details }: Props = $props();
 
   const SHORT_TEXT = 7;
   const shownMax = $derived(details === undefined ? 6 : Infinity);
@@ -35,7 +37,12 @@
             {#if items.length > shownMax}<li>{t('more', { count: items.length - shownMax })}</li>{/if}
             {#each items.slice(-shownMax) as item, j (j)}
               {@const text = valueText(item)}
-              <li class={{ short: text.length <= SHORT_TEXT }} style={fillOf(item)} dir="auto" translate="no">
+              <li
+                class={{ short: text.length <= SHORT_TEXT }}
+                style={fillOf(item)}
+                dir="auto"
+                translate={hasNames ? 'no' : 'yes'}
+              >
                 {text}
               </li>
             {:else}

@@ -44,7 +44,7 @@ async function predictCutAndPaint(
   await live.heading(wall, 'Predict what will happen.');
   await live.tap(phone.getByText(live.text('Somebody waits or gets an error')));
   await live.othersVote(1, 2, 3, 0);
-  await live.shows(live.console, `${everybody} answered`);
+  await live.shows(live.console, `${students.length + 1} of ${students.length + 1} answered`);
   await reached(`prediction ${round}`);
   await live.press('Show the votes');
   await live.heading(wall, 'This is how you voted.');
@@ -131,7 +131,7 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   const { phone, wall, students, stage } = live;
   await live.press('Next: Merging a conflict');
   await predictCutAndPaint(live, reached, 3);
-  await live.shows(wall, 'Neither includes the other');
+  await live.shows(wall, 'Neither clock includes the other');
   await live.heading(wall, 'neither stroke saw the other');
   await reached('partition 3');
   // Long enough for strokes to time out when the comparison replays this round on etcd.

@@ -15,10 +15,10 @@ export const t = defineMessages({
   rule: 'The system’s rule',
   predictions: 'Your predictions',
   wereRight: '{count} of {voters} predicted it.',
-  'clocks.title': 'New: each stroke carries what its node had seen.',
-  'clocks.waiting': 'Waiting for both sides to paint the same cell…',
+  'clocks.title': 'New: vector clocks',
+  'clocks.waiting':
+    'A stroke’s clock says what its node had seen. Waiting for both sides to paint the same cell…',
   'clocks.cell': 'Both sides painted row {row}, column {column}:',
   'clocks.stroke': '{node} had seen only its own stroke.',
-  'clocks.term': 'VECTOR CLOCKS',
-  'clocks.concurrent': 'Neither includes the other, so neither stroke counts as later.',
+  'clocks.concurrent': 'Neither clock includes the other, so neither stroke counts as later.',
 });

@@ -34,7 +34,7 @@
           </p>
         </div>
       {/each}
-      <p><b class="text-accent">{t('clocks.term')}</b> {t('clocks.concurrent')}</p>
+      <p>{t('clocks.concurrent')}</p>
     {/if}
   </section>
 </Fitted>

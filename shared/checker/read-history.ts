@@ -1,7 +1,8 @@
 import type { Json } from '../base/json.ts';
 import { EdnReader } from './formats/edn.ts';
 import type { OrderBy, TimeDoubt } from './formats/event-order.ts';
-import { eventOf, linesOf, type Fields, type HistoryEvent } from './formats/events.ts';
+import { eventOf, linesOf } from './formats/events.ts';
+import type { Fields, HistoryEvent } from './formats/history-event.ts';
 import { readJson } from './formats/json-items.ts';
 import { isLog, readLog } from './formats/log.ts';
 import { ownLine } from './formats/own-line.ts';

@@ -45,7 +45,7 @@ function isUnwritten(operation: Operation | undefined, parts: readonly Part[]): 
 /** It found a value before any change to its key had been acknowledged. */
 function seesStartingValue(operation: Operation, parts: readonly Part[]): boolean {
   const { kind, key, call, value, out } = operation;
-  const seen =
+  const seen: unknown =
     kind === 'cas' && out !== false && Array.isArray(value) ? value[0] : kind === 'read' ? out : null;
   const part = parts.find(({ history }) => history.operations.some((other) => other.key === key));
   if (seen === null || part === undefined || !['register', 'kv', 'counter'].includes(part.history.model))

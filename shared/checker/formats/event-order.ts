@@ -1,6 +1,6 @@
 import { keysOf } from '../../base/table.ts';
 import { groupBy, HistoryError, textOf } from '../history.ts';
-import type { HistoryEvent } from './events.ts';
+import type { HistoryEvent } from './history-event.ts';
 import { parseTimestamp, UNITS_PER_NANOSECOND, type Timestamp } from './timestamps.ts';
 
 /** What decides the order of events that have both. */

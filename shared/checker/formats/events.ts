@@ -3,19 +3,7 @@ import { HistoryError, textOf, type HistoryLine, type Label } from '../history.t
 import { hasSameSteps, isTransaction } from '../models/transactions.ts';
 import type { Numbered } from '../prepare.ts';
 import { timelineOf, type OrderBy, type TimeDoubt } from './event-order.ts';
-
-/** The fields of a call or a return, as they are in the file. */
-export type Fields = { readonly [name: string]: Json | undefined };
-
-/** A call or a return in Jepsen's format. Each `process` has at most one operation in flight. */
-export type HistoryEvent = {
-  /** Its line or item number, from 1. */
-  readonly at: number;
-  readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  readonly process: string;
-  readonly f: string;
-  readonly fields: Fields;
-};
+import type { Fields, HistoryEvent } from './history-event.ts';
 
 /** How a file reports a compare-and-set that found another value. */
 export type Failures =

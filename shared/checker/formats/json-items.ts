@@ -1,6 +1,6 @@
 import { isDeeper, type Json } from '../../base/json.ts';
 import { HistoryError } from '../history.ts';
-import type { Fields } from './events.ts';
+import type { Fields } from './history-event.ts';
 import { DEPTH_MAX, demandItems } from './limits.ts';
 import { quoteLongNumbers } from './numbers.ts';
 import { endOfString } from './strings.ts';

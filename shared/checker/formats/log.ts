@@ -1,7 +1,8 @@
 import type { Json } from '../../base/json.ts';
 import { HistoryError } from '../history.ts';
 import { EdnReader } from './edn.ts';
-import { eventOf, type Failures, type HistoryEvent } from './events.ts';
+import { eventOf, type Failures } from './events.ts';
+import type { HistoryEvent } from './history-event.ts';
 import { demandItems } from './limits.ts';
 
 /**

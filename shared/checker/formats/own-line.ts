@@ -2,7 +2,7 @@ import type { Json } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { HistoryError, type HistoryLine, type Label } from '../history.ts';
 import { isLongNumber } from './numbers.ts';
-import type { Fields } from './events.ts';
+import type { Fields } from './history-event.ts';
 
 const FIELDS: readonly string[] = [
   ...['client', 'op', 'key', 'value', 'out', 'call', 'ret', 'status'],

@@ -1,0 +1,14 @@
+import type { Json } from '../../base/json.ts';
+
+/** The fields of a call or a return, as they are in the file. */
+export type Fields = { readonly [name: string]: Json | undefined };
+
+/** A call or a return in Jepsen's format. Each `process` has at most one operation in flight. */
+export type HistoryEvent = {
+  /** Its line or item number, from 1. */
+  readonly at: number;
+  readonly type: 'invoke' | 'ok' | 'fail' | 'info';
+  readonly process: string;
+  readonly f: string;
+  readonly fields: Fields;
+};

@@ -46,7 +46,9 @@
         }),
   );
   const savedName = $derived(fileName.replace(/(\.\w+)?$/, '-filled$1'));
-  const unconfirmed = $derived(plan?.filled.filter(({ isConfirmed }) => !isConfirmed) ?? []);
+  const hasNames = $derived(course.students.some(({ name }) => name !== ''));
+  // Without names, the warning at the top covers every row.
+  const unconfirmed = $derived(plan?.filled.filter(({ isConfirmed }) => hasNames && !isConfirmed) ?? []);
 
   function filledRow({ student, names, points, existing }: FillPlan['filled'][number]): string[] {
     const grade = existing.length === 0 ? points : t.replacing(points, existing);
@@ -64,7 +66,7 @@
 </script>
 
 {#if course.hasRoundedIds}<p role="alert">{t.roundedIds}</p>{/if}
-{#if course.students.every(({ name }) => name === '')}
+{#if !hasNames}
   <p role="alert">{t.noNames}</p>
 {:else if course.unreadableNames > 0}
   <p role="alert">{t.unreadableNames(course.unreadableNames)}</p>

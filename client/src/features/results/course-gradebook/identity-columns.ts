@@ -35,7 +35,9 @@ export function identityColumns(
   if (idColumns.length === 0)
     throw new FileTextError('has no column of IDs, usernames or email addresses: export it with one of them');
   // "User name" may also be the title of real names.
-  const others = personal.filter((column) => !idColumns.includes(column) || mostlyHolds(column, /^\D+ \D+$/));
+  const others = personal.filter(
+    (column) => !idColumns.includes(column) || mostlyHolds(column, /^[^\d ]+ \D+$/),
+  );
   const rowCount = Math.max(...idColumns.map(({ values }) => values.length));
   return { idColumns, nameColumns: findNameColumns(others, identities, rowCount) };
 }

@@ -7,6 +7,7 @@ type Seen = {
   readonly options?: readonly unknown[];
   readonly wrapped?: Seen;
   readonly item?: Seen;
+  readonly items?: readonly Seen[];
   readonly value?: Seen;
   readonly literal?: unknown;
   readonly requirement?: unknown;
@@ -20,7 +21,11 @@ type Seen = {
 export class SchemaText {
   readonly #names: ReadonlyMap<object, string>;
 
-  constructor(names: Readonly<Record<string, object>>) {
+  readonly #fieldTypes: ReadonlyMap<string, string>;
+
+  /** `fieldTypes`: the TypeScript type of each field whose schema accepts any object. */
+  constructor(names: Readonly<Record<string, object>>, fieldTypes: ReadonlyMap<string, string>) {
+    this.#fieldTypes = fieldTypes;
     this.#names = new Map(Object.entries(names).map(([name, schema]) => [schema, name]));
   }
 
@@ -52,6 +57,10 @@ export class SchemaText {
         return `${parenthesised(this.write(seen.item ?? {}, indent))}[]`;
       case 'record':
         return `{ [name]: ${this.write(seen.value ?? {}, indent)} }`;
+      case 'tuple':
+        return `[${(seen.items ?? []).map((item) => this.write(item, indent)).join(', ')}]`;
+      case 'lazy':
+        return 'unknown';
       case 'custom':
         return 'object';
       default:
@@ -61,7 +70,11 @@ export class SchemaText {
 
   #object(entries: Readonly<Record<string, Seen>>, indent: string): string {
     const members = Object.entries(entries).map(([name, member]) => {
-      return `${name}${member.type === 'optional' ? '?' : ''}: ${this.write(member, `${indent}  `)}`;
+      const type = this.write(member, `${indent}  `).replace(
+        /^object\b/,
+        this.#fieldTypes.get(name) ?? 'object',
+      );
+      return `${name}${member.type === 'optional' ? '?' : ''}: ${type}`;
     });
     const line = `{ ${members.join(', ')} }`;
     if (members.length === 0) return '{}';

@@ -21,6 +21,10 @@ test('every link, anchor and image in the built manual leads to something that i
   expect(files.get('index.html')).toContain('<a href="teaching/first-class.html">');
 });
 
+test('a page that has moved keeps its former address', () => {
+  expect(files.get('teaching/claims.html')).toContain('Claims about the CAP theorem');
+});
+
 test('the built manual loads nothing from other hosts', () => {
   expect(pages.filter(([, html]) => /<(script|img|link)[^>]*"(https?:)?\/\//.test(html))).toEqual([]);
 });

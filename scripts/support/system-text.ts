@@ -19,7 +19,7 @@ export function systemText(
   const { id, title, summary, label, pacelc } = system;
   return [
     `# ${title}`,
-    `${summary} Usually called ${label}. PACELC: ${sentence(pacelc)}`,
+    `${summary} CAP label: ${label}. PACELC: ${sentence(pacelc)}`,
     `[All systems](../systems.md) · ID: \`${id}\` · \`npm run docs\` generates this page from “Settings” on.`,
     isMeasured
       ? 'Its answers are [compared with those of real servers](../measured.md).'

@@ -19,7 +19,7 @@ import { STAGING_FACTS, STAGING_WORDS } from './slide-spec.ts';
 const FACTS = {
   id: v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,40}$/, 'must be lower-case letters, digits and hyphens')),
   minutes: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(90)),
-  /** Claims of the source text that it tries, by their names in docs/teaching/claims.md. */
+  /** Claims of the source text that it tries, by their codes in docs/reference/claims.md. */
   claims: v.optional(v.array(v.string()), []),
   /** Everything that happens, in the order and at the distances that it needs. */
   script: Script,

@@ -146,7 +146,7 @@ test('free play on the product’s server shows a split brain and its replay, an
   }
   await fromMenu(screen, 'Replay');
   await screen.getByRole('link', { name: 'Analyse' }).click();
-  await screen.getByRole('region', { name: 'Story' }).waitFor();
+  await screen.getByRole('region', { name: 'Turning points' }).waitFor();
   await page.getByRole('button', { name: 'Back to the console' }).click();
   await fromMenu(screen, 'Make this a lesson');
   await screen.getByText('Open in the editor').click();

@@ -39,7 +39,7 @@ test('the closing wall, the replay and the report tell the same story', async ()
   const replay = await lesson.page(`/replay/${lesson.room.id}?tools`, {
     viewport: { width: 1366, height: 768 },
   });
-  const chapters = replay.getByRole('region', { name: 'Story' }).getByRole('button');
+  const chapters = replay.getByRole('region', { name: 'Turning points' }).getByRole('button');
   await chapters.filter({ hasText: 'Merged' }).waitFor();
   await expect.poll(() => chapters.locator('span').allInnerTexts()).toEqual(STORY);
   await chapters.filter({ hasText: 'Diverged' }).click();

@@ -18,7 +18,7 @@ import { check } from './support.ts';
 
 const read = (name: string) => readFileSync(path.join(import.meta.dirname, '../../docs', name), 'utf8');
 const lessonsPage = read('teaching/lessons.md');
-const claimsPage = read('teaching/claims.md');
+const claimsPage = read('reference/claims.md');
 const titleOf = (id: string) => english[id]?.title ?? '';
 const titlesOf = (ids: readonly string[]) => ids.map(titleOf).join(' · ');
 const lessonOf = (id: string) => LESSONS.find((lesson) => lesson.id === id);
@@ -69,7 +69,7 @@ describe('docs/teaching/lessons.md', () => {
   });
 });
 
-test('docs/teaching/claims.md says of each claim which lessons try it, as the lessons do', () => {
+test('docs/reference/claims.md says of each claim which lessons try it, as the lessons do', () => {
   const rows = claimsPage
     .split('\n')
     .map(cellsOf)

@@ -4,6 +4,8 @@ import { Marked, type Tokens } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
 
 const STYLESHEET = 'manual.css';
+/** Pages that earlier releases had at another address. Their links must work from both folders. */
+const FORMER_ADDRESSES = new Map([['reference/claims.md', 'teaching/claims.html']]);
 
 /** The manual as a static site: a page for each Markdown file, the images and a stylesheet, by path. */
 export function manualFiles(docs: string): ReadonlyMap<string, string | Buffer> {
@@ -16,6 +18,8 @@ export function manualFiles(docs: string): ReadonlyMap<string, string | Buffer> 
     const file = path.relative(docs, source).split(path.sep).join('/');
     if (file.endsWith('.md')) files.set(htmlNameOf(file), pageOf(file, readFileSync(source, 'utf8')));
     else files.set(file, readFileSync(source));
+    const former = FORMER_ADDRESSES.get(file);
+    if (former !== undefined) files.set(former, pageOf(file, readFileSync(source, 'utf8')));
   }
   return files;
 }

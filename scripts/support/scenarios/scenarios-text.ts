@@ -48,4 +48,6 @@ A slash separates two writes with different outcomes: first the private key, the
 | **dropped** | The write was acknowledged, but a write acknowledged before it won. In a system that does not order writes, the winner may also come from a client that had just read a stale value and could not know of this write. |
 | **lost** | The write was acknowledged, but neither it nor any other acknowledged write is there. |
 | *happened*, *unseen* | A write with outcome info took effect, or was never read. |
-| – | The write failed and was never read. |`;
+| – | The write failed and was never read. |
+
+[Free play](../teaching/free-play.md#what-became-of-a-write) has fewer fates: *overwritten* is “replaced” there, **in conflict** is “conflicting”, **dropped** counts as “lost”, and *unseen* is “not applied” or “unknown”.`;

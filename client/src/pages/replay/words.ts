@@ -76,7 +76,7 @@ export const replayWords = {
   data: 'Data',
   noData: 'no data',
 
-  story: 'Story',
+  story: 'Turning points',
   noChapters: 'This run had no partition, crash or conflict.',
   panels: 'Panel',
   moments: 'Moments',

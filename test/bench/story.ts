@@ -71,7 +71,6 @@ async function openAndSave(browser: Browser, { url, id, code, tokens }: SaveOrde
   await page.addInitScript(`localStorage.setItem('quorum-call:seat:${code}', '${tokens[0]}')`);
   const began = monotonicMs();
   await page.goto(`${url}/replay/${id}`);
-  await page.getByRole('button', { name: 'Next: the cut' }).click();
   await page.getByText('You were in').waitFor();
   const shownMs = monotonicMs() - began;
   await page.getByRole('combobox', { name: 'Chapters' }).selectOption('end');

@@ -105,7 +105,7 @@ export async function replayAfterClass({ phone, wall, opened }: LiveClass): Prom
   const own = await readStory(phone, async (step) => {
     if (step === 'cut' || step === 'result')
       await expect.poll(() => phone.locator('[data-own]').count()).toBe(2);
-    if (['question', 'result', 'comparison'].includes(step) && !audited.has(step))
+    if (['result', 'answer', 'comparison'].includes(step) && !audited.has(step))
       await expectAccessible(phone);
     audited.add(step);
   });
@@ -118,7 +118,6 @@ export async function replayAfterClass({ phone, wall, opened }: LiveClass): Prom
 
   // The tools open at the step's moment, on the picture that the class was painting then.
   await phone.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: ROUNDS[1] });
-  await phone.getByRole('button', { name: 'Next: the cut' }).click();
   await phone.getByRole('link', { name: 'Analyse' }).click();
   await phone.getByRole('heading', { name: ROUNDS[1] }).waitFor();
   await phone.getByRole('img', { name: /^A’s copy of the picture: [1-9]/ }).waitFor();

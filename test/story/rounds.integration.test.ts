@@ -95,9 +95,9 @@ describe.each([
     const served = await ServedClass.of(room, edit);
     const { story, sections } = await served.read();
     expect(sections.map(({ title }) => title)).toEqual(TITLES);
-    expect(sections[2].steps.map(({ key }) => key)).toEqual(['question', 'cut', 'result', 'merge']);
+    expect(sections[2].steps.map(({ key }) => key)).toEqual(['cut', 'result', 'answer', 'merge']);
     for (const [i, { headline, totals }] of shown.entries()) {
-      expect(sections[i].steps[2].heading).toBe(headline);
+      expect(sections[i].steps[1].heading).toBe(headline);
       const { round } = story.chapters[i];
       for (const [side, { group, totals: figures }] of totalsOf(round).entries()) {
         const { twice: _twice, ...onTheWall } = totals[side];
@@ -122,8 +122,8 @@ describe.each([
       for (const [i, { results }] of shown.entries()) {
         const strokes = results[place].map(({ versions: _versions, ...stroke }) => stroke);
         expect(own.parts[i].strokes).toMatchObject(strokes);
-        if (strokes.length > 0) expect(personal[i].steps[2].heading).toBe(verdictOn(strokes).text);
-        else expect(textOf(personal[i].steps[1])).toContain('No strokes in this round');
+        if (strokes.length > 0) expect(personal[i].steps[1].heading).toBe(verdictOn(strokes).text);
+        else expect(textOf(personal[i].steps[0])).toContain('No strokes in this round');
         expect(personal[i].questions[0]).toMatchObject({ mine: [place % 4], isRight: place % 4 === i + 1 });
       }
     }
@@ -166,7 +166,7 @@ describe('a story', () => {
     expect(textOf(sections[0].steps[0])).toContain('damaged');
     expect(textOf(sections[1].steps[0])).toContain('expired or was deleted');
     expect(sections[1].steps[0].questions[0].mine).toEqual([0]);
-    expect(sections[2].steps[2].heading).toBe(verdictOn(shown[2].results[0]).text);
+    expect(sections[2].steps[1].heading).toBe(verdictOn(shown[2].results[0]).text);
   });
 
   test('replays each recording once for a whole class, and none whose rounds are stored', async () => {
@@ -209,7 +209,7 @@ describe('a story', () => {
     expect(comparison.runs.flatMap((run) => [...run.colours, ...run.lostCells, ...run.errorCells])).toEqual(
       [],
     );
-    expect(sections[0].steps[2].heading).toBe('You were promised 2 cells. Somebody else owns 2 too.');
+    expect(sections[0].steps[1].heading).toBe('You were promised 2 cells. Somebody else owns 2 too.');
   });
 
   test('tells a round that the class left before its reveal, and a second try', async () => {

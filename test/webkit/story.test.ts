@@ -24,12 +24,12 @@ test('a student replays their class and saves it, and the file opens', async () 
   );
 
   await phone.open(`${url}/replay/${id}`);
-  await phone.press(/^Next: the cut$/);
   await phone.waitFor(
     `return document.querySelectorAll('[data-moving=false] [data-own=yours]').length === 2`,
   );
   await phone.press(/^Next: the heal$/);
   await phone.waitForText(RESULT);
+  await phone.press(/^Next: the prediction$/);
   await phone.press(/^Next$/);
   await phone.evaluate(KEEP_DOWNLOAD);
   await phone.press(/^Save my class$/);

@@ -19,18 +19,11 @@
   const { step, isStill = false, isWide = false }: Props = $props();
 
   const { figure, notes, questions = [] } = $derived(step);
-  /** A question's rule has to be read before its answers. */
-  const isTextFirst = $derived(step.entrance === 'question');
   const hasText = $derived(notes.length + questions.length > 0);
 </script>
 
-{#snippet text()}
-  {#if hasText}<div class="text"><Notes {notes} /><AnswerList {questions} /></div>{/if}
-{/snippet}
-
 <div class={['step', figure?.kind, { isWide: isWide && figure !== undefined && hasText }]}>
   {#if step.label !== undefined}<p class="label">{step.label}</p>{/if}
-  {#if isTextFirst && !isWide}{@render text()}{/if}
   <svelte:element
     this={isStill ? 'h3' : 'h2'}
     class={['heading', step.tone]}
@@ -39,11 +32,10 @@
   >
     {step.heading}
   </svelte:element>
-  {#if isTextFirst && isWide}{@render text()}{/if}
   {#if figure !== undefined}
     <div class="figure">
       {#if figure.kind === 'votes'}
-        <VotesFigure question={figure.question} showsAnswer={false} />
+        <VotesFigure question={figure.question} showsAnswer={figure.showsAnswer} />
       {:else if figure.kind === 'moment'}
         <MomentFigure moment={figure.moment} {isStill} />
       {:else if figure.kind === 'comparison'}
@@ -55,7 +47,7 @@
       {/if}
     </div>
   {/if}
-  {#if !isTextFirst}{@render text()}{/if}
+  {#if hasText}<div class="text"><Notes {notes} /><AnswerList {questions} /></div>{/if}
 </div>
 
 <style>

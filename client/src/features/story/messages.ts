@@ -19,6 +19,7 @@ export const t = defineMessages({
   'next.question': 'Next: the question',
   'next.cut': 'Next: the cut',
   'next.heal': 'Next: the heal',
+  'next.answer': 'Next: the prediction',
   'next.dropOut': 'Next: switching off',
   'next.merge': 'Next: the merge',
   'next.result': 'Next: the result',
@@ -86,7 +87,7 @@ export const t = defineMessages({
   'result.legend.lost': 'A cross marks a lost stroke, in the colour of its side.',
   'result.legend.disputed': 'A split square has two owners.',
   'result.legend.errors': 'A slash marks a stroke that got an error.',
-  'result.class': '<b>In all:</b> {text}',
+  'result.class': '<b>Overall:</b> {text}',
   'result.side': '{count, plural, one {# stroke} other {# strokes}} in {side}',
   'takeaway.availability':
     '<b>This system gave up availability.</b> It left requests unserved rather than risk a wrong answer.',
@@ -106,7 +107,7 @@ export const t = defineMessages({
 
   'comparison.heading': 'Your last round, replayed on three systems',
   'comparison.classHeading': 'The last round, replayed on three systems',
-  'comparison.class': 'In all: {cost}',
+  'comparison.class': 'Overall: {cost}',
 
   'question.changed': 'Before the discussion, you chose “{answer}”.',
   'question.yours': '<b>Your answer:</b> {answer}',
@@ -117,9 +118,9 @@ export const t = defineMessages({
   'mark.right': 'Right',
   'mark.wrong': 'Wrong',
   why: 'Why',
-  'prediction.right': '<b>Your prediction was right.</b>',
-  'prediction.wrong': '<b>Not what you predicted.</b> The answer was “{answer}”.',
-  'prediction.answer': '<b>The answer was</b> “{answer}”.',
+  'prediction.right': 'Your prediction was right.',
+  'prediction.wrong': 'Not what you predicted.',
+  'prediction.unmarked': 'The prediction',
 
   'lesson.questions': 'More questions',
   'lesson.unfinished': 'The class did not reach this lesson’s result.',

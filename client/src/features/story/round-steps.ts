@@ -3,7 +3,6 @@ import type { OwnPart, Round, RoundChapter } from '../../../../shared/story/mode
 import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { shortTitle } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
-import { happenedIn } from '../../text/questions.ts';
 import { headlineText } from '../canvas/headline-text.ts';
 import { t as mergeText } from '../canvas/merge/messages.ts';
 import { t as canvasText } from '../canvas/messages.ts';
@@ -13,7 +12,7 @@ import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, sidesOf, strokesOf } from './round-pictures.ts';
 import { plain, type Note, type Question, type Section, type Step } from './step.ts';
 
-/** A round: the prediction, the painting during the cut, the result, and any merge or switching off. */
+/** A round: the painting during the cut, the result, how the prediction fared, and any merge or switching off. */
 export function roundSteps(
   chapter: RoundChapter,
   own: OwnPart | null,
@@ -21,18 +20,19 @@ export function roundSteps(
 ): Pick<Section, 'steps' | 'outcome'> {
   const { round } = chapter;
   if (round === null) return { steps: dropOutSteps(chapter, own, questions), outcome: [] };
-  const label = t('system', { system: shortTitle(chapter.system) });
   const prediction = questions.findLast((question) => question.prediction !== undefined);
   const mergeVotes = questions.filter(({ about }) => about === 'merge-rule');
   const others = questions.filter(
     (one) => one !== prediction && (round.merge === null || !mergeVotes.includes(one)),
   );
   const { text, detail } = headlineText(round.verdict);
+  const result = resultStep(chapter, round, own);
+  const last = prediction === undefined ? result : { ...answerStep(prediction), at: round.revealedAt };
   return {
     steps: [
-      ...(prediction === undefined ? [] : [{ ...predictionStep(prediction), label }]),
-      { ...cutStep(chapter, round, own), ...(prediction === undefined && { label }) },
-      { ...resultStep(chapter, round, own, prediction), questions: others },
+      cutStep(chapter, round, own, prediction?.rule ?? []),
+      ...(last === result ? [] : [result]),
+      { ...last, notes: [...last.notes, ...takeawayNotes(round)], questions: others },
       ...mergeSteps(round, own, mergeVotes),
       ...dropOutSteps(chapter, own, []),
     ],
@@ -43,19 +43,7 @@ export function roundSteps(
   };
 }
 
-export function predictionStep(question: Question): Step {
-  return {
-    key: 'question',
-    entrance: 'question',
-    heading: question.text,
-    isQuoted: question.rule.length === 0,
-    lang: question.lang,
-    figure: { kind: 'votes', question },
-    notes: question.rule.length === 0 ? [] : [plain(question.rule.join(' '))],
-  };
-}
-
-function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step {
+function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null, rule: readonly string[]): Step {
   const { cut, paintedAt } = round;
   const sides = sidesOf(round);
   const strokes = strokesOf(round);
@@ -70,6 +58,7 @@ function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step
   return {
     key: 'cut',
     entrance: 'cut',
+    label: t('system', { system: shortTitle(chapter.system).replace(/^Textbook: /, '') }),
     heading:
       blocked.length > 0
         ? t('cut.blocked', { blocked: formatList(blocked) })
@@ -77,7 +66,7 @@ function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step
     figure: { kind: 'cut', round, own },
     notes: [
       ...(own === null ? [] : ownCutNotes(round, own, roleNotes(chapter, own))),
-      ...(chapter.setup === 'quorum-loss' ? [plain(t.parts('cut.quorum'))] : []),
+      ...ruleNotes(chapter, own, rule),
       ...(way === null ? [] : [plain(canvasText('oneWay', oneWay))]),
       ...(sides.length === 0 && cut.sides.length > 1
         ? [plain(t('cut.sides', { sides: formatList(cut.sides) }))]
@@ -85,6 +74,12 @@ function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step
     ],
     at: paintedAt,
   };
+}
+
+/** How the system answers a stroke. In the ready rounds, a student learns that from their own node. */
+function ruleNotes({ setup }: RoundChapter, own: OwnPart | null, rule: readonly string[]): Note[] {
+  if (setup === 'quorum-loss') return [plain(t.parts('cut.quorum'))];
+  return rule.length === 0 || (setup !== null && own !== null) ? [] : [plain(rule.join(' '))];
 }
 
 function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] {
@@ -101,19 +96,13 @@ function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] 
   return [{ kind: 'own', text }, ...role, ...told];
 }
 
-/** What became of the strokes and why, how the prediction fared, and what the system gave up. */
-function resultStep(
-  chapter: RoundChapter,
-  round: Round,
-  own: OwnPart | null,
-  prediction: Question | undefined,
-): Step {
+/** What became of the strokes, and why. */
+function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step {
   const headline = headlineText(round.verdict);
   const strokes = own?.strokes ?? [];
   const verdict = strokes.length === 0 ? headline : verdictOn(strokes);
   const statuses = byStatus(strokes);
-  const why = own === null ? [] : whyNotes(chapter, own);
-  const sacrifice = SACRIFICES[round.verdict.kind];
+  const addsToHeading = statuses.length > 1 || strokes.some(({ rival }) => rival !== null);
   return {
     key: 'result',
     entrance: 'heal',
@@ -122,14 +111,11 @@ function resultStep(
     tone: verdict.tone,
     figure: { kind: 'result', round, own },
     notes: [
-      // The heading has said all that there is to say about a single status.
-      ...(statuses.length > 1 ? statuses : []).map(({ status, strokes: alike }): Note => {
+      ...(addsToHeading ? statuses : []).map(({ status, strokes: alike }): Note => {
         return { kind: 'own', mark: status, text: statusText(status, alike) };
       }),
-      ...why,
+      ...(own === null ? [] : whyNotes(chapter, own)),
       plain(strokes.length === 0 ? headline.detail : t.parts('result.class', { text: headline.text })),
-      ...(prediction === undefined ? [] : predictionNotes(prediction, why.length > 0)),
-      ...(sacrifice === null ? [] : [{ kind: 'takeaway', text: t.parts(`takeaway.${sacrifice}`) } as const]),
     ],
     at: round.revealedAt,
   };
@@ -146,14 +132,24 @@ const SACRIFICES = {
   waited: 'availability',
 } as const satisfies Record<Round['verdict']['kind'], string | null>;
 
-/** `isExplained`: the reader has been told why, so the class's reason would repeat it. */
-function predictionNotes(question: Question, isExplained: boolean): Note[] {
-  const { isRight, why } = question;
-  const answer = happenedIn(question);
-  const reason = why === null || (isExplained && answer !== null) ? [] : [plain(why)];
-  if (answer === null) return reason;
-  const mark = isRight === null ? 'answer' : isRight ? 'right' : 'wrong';
-  return [plain(t.parts(`prediction.${mark}`, { answer })), ...reason];
+function takeawayNotes({ verdict }: Round): Note[] {
+  const sacrifice = SACRIFICES[verdict.kind];
+  return sacrifice === null ? [] : [{ kind: 'takeaway', text: t.parts(`takeaway.${sacrifice}`) }];
+}
+
+/** The prediction with its votes and its answer. A student whose answer was marked has just read the reason. */
+function answerStep(question: Question): Step {
+  const { text, rule, lang, isRight, why } = question;
+  return {
+    key: 'answer',
+    entrance: 'answer',
+    label: t(isRight === null ? 'prediction.unmarked' : isRight ? 'prediction.right' : 'prediction.wrong'),
+    heading: text,
+    isQuoted: rule.length === 0,
+    lang,
+    figure: { kind: 'votes', question, showsAnswer: true },
+    notes: why === null || isRight !== null ? [] : [plain(why)],
+  };
 }
 
 function dropOutSteps(

@@ -2,7 +2,6 @@ import type { FreePlayChapter, LessonChapter, Moment, OwnPart } from '../../../.
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
-import { predictionStep } from './round-steps.ts';
 import { plain, type Note, type Question, type Section, type Step } from './step.ts';
 import { guaranteeLines } from './trade-off-text.ts';
 
@@ -50,6 +49,18 @@ export function lessonSteps(
       ...(others.length === 0 ? [] : [more]),
     ],
     outcome: learned === null ? [] : [{ kind: 'plain', text: learned.answer, lang: 'en' }],
+  };
+}
+
+function predictionStep(question: Question): Step {
+  return {
+    key: 'question',
+    entrance: 'question',
+    heading: question.text,
+    isQuoted: true,
+    lang: question.lang,
+    figure: { kind: 'votes', question, showsAnswer: false },
+    notes: [],
   };
 }
 

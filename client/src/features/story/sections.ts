@@ -110,7 +110,7 @@ function comparisonSteps(
         key: use,
         entrance: 'step',
         heading: question.text,
-        figure: { kind: 'votes', question },
+        figure: { kind: 'votes', question, showsAnswer: false },
         notes,
       },
     ];

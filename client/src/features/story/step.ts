@@ -11,7 +11,7 @@ export type Step = {
   /** Unique in its chapter. */
   readonly key: string;
   /** What the button that leads here says. */
-  readonly entrance: 'question' | 'cut' | 'heal' | 'dropOut' | 'merge' | 'result' | 'step';
+  readonly entrance: 'question' | 'cut' | 'heal' | 'answer' | 'dropOut' | 'merge' | 'result' | 'step';
   /** Stands above the heading. */
   readonly label?: string;
   readonly heading: string;
@@ -29,7 +29,7 @@ export type Step = {
 };
 
 export type Figure =
-  | { readonly kind: 'votes'; readonly question: Question }
+  | { readonly kind: 'votes'; readonly question: Question; readonly showsAnswer: boolean }
   | { readonly kind: 'cut' | 'result' | 'merge'; readonly round: Round; readonly own: OwnPart | null }
   | { readonly kind: 'moment'; readonly moment: Moment }
   | { readonly kind: 'comparison'; readonly chapter: ComparisonChapter; readonly own: OwnPart | null };

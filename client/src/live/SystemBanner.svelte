@@ -21,7 +21,7 @@
     </p>
   </div>
 {:else if connection.banner === 'back'}
-  <div class="banner back h-stack gap-3 text-strong">
+  <div class="banner back h-stack gap-3 text-strong tint-ok text-ok">
     <Icon path={plugZap} size={22} />
     <p>{common('connection.back')}</p>
   </div>
@@ -40,8 +40,6 @@
     color: var(--on-system);
   }
   .back {
-    background: var(--ok-tint);
-    color: var(--ok);
     border-bottom: 2px solid var(--ok);
   }
 </style>

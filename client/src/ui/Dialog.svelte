@@ -39,7 +39,7 @@
 >
   <div class="sheet v-stack gap-4">
     <header class="h-stack gap-3">
-      <h2 id="{id}-title">{title}</h2>
+      <h2 class="text-l" id="{id}-title">{title}</h2>
       <button class="centered" type="button" aria-label={t('close')} onclick={() => dialog?.close()}
         ><Icon path={x} size={22} /></button
       >
@@ -70,9 +70,6 @@
   }
   header {
     justify-content: space-between;
-  }
-  h2 {
-    font-size: var(--text-l);
   }
   header button {
     width: var(--target);

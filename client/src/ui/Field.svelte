@@ -46,8 +46,10 @@
     />
     {@render aside?.()}
   </div>
-  {#if error !== null}<p class="error text-fail text-strong" id="{id}-error" role="alert">{error}</p>{/if}
-  {#if hint !== undefined}<p class="hint" id="{id}-hint">{hint}</p>{/if}
+  {#if error !== null}<p class="error text-fail text-strong text-s" id="{id}-error" role="alert">
+      {error}
+    </p>{/if}
+  {#if hint !== undefined}<p class="hint text-s text-faint" id="{id}-hint">{hint}</p>{/if}
 </div>
 
 <style>
@@ -74,12 +76,5 @@
   input[aria-invalid] {
     border-color: var(--fail);
     background: var(--fail-tint);
-  }
-  .error {
-    font-size: var(--text-s);
-  }
-  .hint {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
 </style>

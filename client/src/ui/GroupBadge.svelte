@@ -8,7 +8,7 @@
   let { group }: { readonly group: string | null } = $props();
 </script>
 
-<span class="badge" data-group={group === null ? undefined : groupStyle(group).hue}>
+<span class="badge text-s text-strong" data-group={group === null ? undefined : groupStyle(group).hue}>
   <GroupShape {group} size={22} />
   <span>{group === null ? common('noGroup') : groupName(group)}</span>
 </span>
@@ -22,8 +22,6 @@
     border: 1.5px solid var(--group-line, var(--line-strong));
     border-radius: var(--radius-pill);
     background: var(--group-tint, transparent);
-    font-size: var(--text-s);
-    font-weight: 650;
     white-space: nowrap;
   }
 </style>

@@ -13,7 +13,7 @@
 </script>
 
 <fieldset class={{ compact }}>
-  <legend class={{ unseen: hideLabel }}>{label}</legend>
+  <legend class={['text-s text-strong', { unseen: hideLabel }]}>{label}</legend>
   <div class="row">
     {#each options as option (option.value)}
       <label>
@@ -34,8 +34,6 @@
   legend {
     padding: 0;
     margin-bottom: var(--space-1);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   legend.unseen {
     margin: -1px;

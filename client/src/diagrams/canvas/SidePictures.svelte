@@ -66,7 +66,7 @@
     style={area && areaStyle(area)}
   >
     {#if isHidden}
-      <p>{t('hidden')}</p>
+      <p class="centered">{t('hidden')}</p>
     {:else if world === null}
       <CanvasGrid {size} colours={coloursOf(panel.cells)} {marks} isDimmed={harm !== null} />
     {:else}
@@ -119,8 +119,6 @@
     visibility: hidden;
   }
   p {
-    display: grid;
-    place-items: center;
     height: 100%;
     border-radius: 0.3em;
     background: var(--sunken);

@@ -65,7 +65,7 @@
       <button onclick={() => diagram.choose(null)}>{words.letGo}</button>
     </span>
   {/if}
-  <p class={['state', { wait: !diagram.isWhole }]}>{state}</p>
+  <p class={['state text-xs text-faint', { wait: !diagram.isWhole }]}>{state}</p>
 </div>
 
 <style>
@@ -85,9 +85,7 @@
   }
   .state {
     flex: 0 1 auto;
-    font-size: var(--text-xs);
     text-align: right;
-    color: var(--ink-faint);
   }
   .wait {
     color: var(--info);

@@ -30,19 +30,19 @@
       </caption>
       <thead>
         <tr>
-          <th class="text-soft text-strong" scope="col">{words.columns.at}</th>
-          <th class="text-soft text-strong" scope="col">{words.columns.node}</th>
-          <th class="text-soft text-strong" scope="col">{words.columns.what}</th>
+          <th class="text-soft text-strong break-anywhere" scope="col">{words.columns.at}</th>
+          <th class="text-soft text-strong break-anywhere" scope="col">{words.columns.node}</th>
+          <th class="text-soft text-strong break-anywhere" scope="col">{words.columns.what}</th>
         </tr>
       </thead>
       <tbody>
         {#each shown as event, index (index)}
           <tr class={{ chosen: event.item === diagram.chosen }}>
-            <td class="tabular">
+            <td class="tabular break-anywhere">
               <button onclick={() => onseek(event.at)}>{exactTime(event.at)}</button>
             </td>
-            <td>{diagram.teller.node(event.node)}</td>
-            <td>{diagram.teller.event(event)}</td>
+            <td class="break-anywhere">{diagram.teller.node(event.node)}</td>
+            <td class="break-anywhere">{diagram.teller.event(event)}</td>
           </tr>
         {/each}
       </tbody>
@@ -61,10 +61,6 @@
     padding: var(--space-2) 0;
     font-weight: 600;
     text-align: left;
-  }
-  th,
-  td {
-    overflow-wrap: anywhere;
   }
   td:first-child,
   td:nth-child(2) {

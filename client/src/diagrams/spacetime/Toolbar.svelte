@@ -26,7 +26,7 @@
   <button aria-label={label} title={label} onclick={press}><Icon {path} size={18} /></button>
 {/snippet}
 
-<div class="bar" role="group" aria-label={words.controls}>
+<div class="bar h-stack h-wrap gap-1 text-s" role="group" aria-label={words.controls}>
   {@render button(minus, words.zoomOut, () => diagram.zoom(1.5, around))}
   {@render button(plus, words.zoomIn, () => diagram.zoom(1 / 1.5, around))}
   {@render button(LEFT, words.earlier, () => diagram.move(-span * STRIDE))}
@@ -35,7 +35,7 @@
   <label class="check"><input type="checkbox" bind:checked={diagram.following} /> {words.follow}</label>
   <label class="check"><input type="checkbox" bind:checked={asTable} /> {words.table}</label>
   <label class="check"><input type="checkbox" bind:checked={withLegend} /> {words.legend}</label>
-  <span class="search">
+  <span class="search h-stack h-wrap gap-1 text-s">
     <input
       type="search"
       aria-label={words.search}
@@ -52,7 +52,7 @@
     {/if}
   </span>
   {#if diagram.hidden.size > 0}
-    <span class="hidden">
+    <span class="hidden h-stack h-wrap gap-1 text-s">
       {words.hidden}
       {#each [...diagram.hidden] as node (node)}
         <button
@@ -70,15 +70,6 @@
 </div>
 
 <style>
-  .bar,
-  .search,
-  .hidden {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1);
-    font-size: var(--text-s);
-  }
   /* The finds may take a second line: the rest of the bar stays where it is. */
   .bar {
     align-items: flex-start;

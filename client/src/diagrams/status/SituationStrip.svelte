@@ -86,7 +86,7 @@
     {/if}
   </ul>
   {#if situation.conflicts > 0 && situation.headline !== 'conflicts'}
-    <p class="conflicts">{t('conflictCount', situation)}</p>
+    <p class="conflicts text-s text-info">{t('conflictCount', situation)}</p>
   {/if}
 </section>
 
@@ -169,8 +169,6 @@
     }
   }
   .conflicts {
-    color: var(--info);
-    font-size: var(--text-s);
     font-weight: 700;
   }
 </style>

@@ -19,9 +19,9 @@
 </script>
 
 {#if anomalies.length === 0}
-  <p>{words.noAnomalies(gap)}</p>
+  <p class="text-s">{words.noAnomalies(gap)}</p>
 {:else}
-  <ul>
+  <ul class="text-s">
     {#each anomalies as anomaly, index (index)}
       <li>
         <details>
@@ -42,10 +42,6 @@
 {/if}
 
 <style>
-  p,
-  ul {
-    font-size: var(--text-s);
-  }
   li {
     padding: var(--space-1) 0;
     border-bottom: 1px solid var(--line);

@@ -10,7 +10,7 @@
   let { analysis, script }: Props = $props();
 </script>
 
-<div class="form v-stack contained gap-3">
+<div class="v-stack contained gap-3 text-s">
   <p>{words.compareText}</p>
   <div class="h-wrap">
     <Button tone="primary" disabled={analysis.work !== null} onclick={() => analysis.compare(script)}>
@@ -31,9 +31,3 @@
     <p class="text-soft">{words.available}</p>
   {/if}
 </div>
-
-<style>
-  .form {
-    font-size: var(--text-s);
-  }
-</style>

@@ -10,7 +10,7 @@
   const { findings, onreplay }: Props = $props();
 </script>
 
-<ul>
+<ul class="text-s">
   {#each findings as finding (finding.id)}
     {@const { moment } = finding}
     <li class="v-stack gap-1 break-anywhere">
@@ -25,9 +25,6 @@
 </ul>
 
 <style>
-  ul {
-    font-size: var(--text-s);
-  }
   li {
     justify-items: start;
     padding: var(--space-2) 0;

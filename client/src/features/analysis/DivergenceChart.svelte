@@ -29,7 +29,7 @@
   {/each}
 {/snippet}
 
-<figure>
+<figure class="text-xs">
   <figcaption class="text-strong">{words.timeChart}</figcaption>
   <svg viewBox="0 0 {WIDTH} {HEIGHT + 14}" role="img" aria-label={words.timeChart}>
     {@render bands(scorecard.withoutQuorum, 'without', words.withoutQuorum)}
@@ -71,9 +71,6 @@
 </figure>
 
 <style>
-  figure {
-    font-size: var(--text-xs);
-  }
   svg {
     width: 100%;
     height: auto;

@@ -50,7 +50,7 @@
 <section class="judge" aria-label={words.title} tabindex="0">
   <div class="v-stack contained gap-3">
     {#if analysis.failure !== null}
-      <p class="failure" role="alert">{words.failed(analysis.failure)}</p>
+      <p class="failure tint-fail text-fail" role="alert">{words.failed(analysis.failure)}</p>
     {/if}
     {#if analysis.work !== null && analysis.work.kind !== 'live'}
       <p class="work">
@@ -90,8 +90,6 @@
   }
   .failure {
     padding: var(--space-2) var(--space-3);
-    background: var(--fail-tint);
-    color: var(--fail);
   }
   .work,
   .note {

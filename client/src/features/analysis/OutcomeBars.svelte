@@ -25,7 +25,7 @@
 </script>
 
 <figure>
-  <figcaption>{words.outcomesChart}</figcaption>
+  <figcaption class="text-xs text-strong">{words.outcomesChart}</figcaption>
   <svg viewBox="0 0 {WIDTH} {rows.length * LINE}" role="img" aria-label={words.outcomesChart}>
     {#each rows as { name, tally }, index (index)}
       <text x="0" y={index * LINE + 11}>{name}</text>
@@ -47,16 +47,12 @@
       {/each}
     {/each}
   </svg>
-  <p class="h-wrap gap-3 text-strong" aria-hidden="true">
+  <p class="h-wrap gap-3 text-strong text-xs" aria-hidden="true">
     {#each KINDS as kind (kind)}<span class={kind}>{words.legend[kind]}</span>{/each}
   </p>
 </figure>
 
 <style>
-  figcaption {
-    font-size: var(--text-xs);
-    font-weight: 650;
-  }
   svg {
     width: 100%;
     height: auto;
@@ -87,9 +83,6 @@
   }
   rect.down {
     fill: var(--line-strong);
-  }
-  p {
-    font-size: var(--text-xs);
   }
   span.ok {
     color: var(--ok);

@@ -28,7 +28,7 @@
 {#if revealed.length === 0}
   <p>{words.revealNone(node)}</p>
 {:else}
-  <ol class="v-stack">
+  <ol class="v-stack text-s">
     {#each revealed as { operation, truth, why } (operation.id)}
       {@const { mark, word } = styleOf(truth)}
       <li class={mark}>
@@ -50,9 +50,6 @@
 {/if}
 
 <style>
-  ol {
-    font-size: var(--text-s);
-  }
   li {
     padding: var(--space-1) var(--space-3);
     border-left: 5px solid var(--ok);

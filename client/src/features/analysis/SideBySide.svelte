@@ -47,7 +47,7 @@
   }
 </script>
 
-<div class="both v-stack gap-3">
+<div class="both v-stack gap-3 text-s">
   {#if other.from > 0}<p class="text-soft">{words.oneUntil(other.from)}</p>{/if}
   {#if other.handedOver !== null}
     <p class="text-soft">
@@ -86,9 +86,6 @@
 </div>
 
 <style>
-  .both {
-    font-size: var(--text-s);
-  }
   table {
     font-variant-numeric: tabular-nums;
   }

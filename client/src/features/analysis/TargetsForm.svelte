@@ -28,7 +28,7 @@
   {/if}
 {/snippet}
 
-<div class="form v-stack gap-1">
+<div class="v-stack gap-1 text-s">
   <label>
     <span>{words.availabilityAim}</span>
     <input
@@ -62,9 +62,6 @@
 </div>
 
 <style>
-  .form {
-    font-size: var(--text-s);
-  }
   label {
     display: flex;
     flex-wrap: wrap;

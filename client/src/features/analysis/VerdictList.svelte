@@ -48,7 +48,7 @@
           <p class="text-soft">{words.meanings[verdict.consistency]}</p>
           {#if verdict.story !== null}<p class="story">{name(verdict.story)}</p>{/if}
           {#if verdict.witness.length > 0}
-            <h4>{words.witness}</h4>
+            <h4 class="text-xs text-soft">{words.witness}</h4>
             <Timeline
               timeline={drawWitness(verdict.witness, verdict.consistency === 'linearizable')}
               isList
@@ -126,8 +126,6 @@
   }
   h4 {
     margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink-soft);
   }
   button {
     justify-self: start;

@@ -79,7 +79,7 @@
   const isReplaced = $derived(change.from > 0 && (change.system !== undefined || change.knobs !== undefined));
 </script>
 
-<div class="form v-stack contained gap-3">
+<div class="v-stack contained gap-3 text-s">
   <label class="system h-stack text-strong">
     <span>{words.system}</span>
     <select value={system} onchange={({ currentTarget }) => choose(currentTarget.value)}>
@@ -148,9 +148,6 @@
 </div>
 
 <style>
-  .form {
-    font-size: var(--text-s);
-  }
   select {
     flex: 1;
     min-width: 0;

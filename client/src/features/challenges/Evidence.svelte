@@ -40,13 +40,13 @@
 
 {#if hasPicture}
   <div><RunPlayer runs={runs.map(({ chapters }) => chapters)} /></div>
-  {#if unshownKey !== undefined}<p class="soft">{words.noCopies(unshownKey)}</p>{/if}
+  {#if unshownKey !== undefined}<p class="text-xs text-soft">{words.noCopies(unshownKey)}</p>{/if}
 {/if}
 <div class="runs" bind:clientWidth={width}>
   {#each runs as { example, chapters, witness, notes }, index (index)}
     <div class="run v-stack contained">
       {#if witness !== null}
-        <h3>{isPair ? runWords.run(index + 1) : words.witness}</h3>
+        <h3 class="text-m">{isPair ? runWords.run(index + 1) : words.witness}</h3>
         {#if isPair}<p>{example.failure?.summary ?? words.rightByChance}</p>{/if}
         <div class:lanes={!isList} style:--lanes={witness.lanes.length + Number(witness.copy !== null)}>
           <Timeline timeline={witness} {isList} />
@@ -55,7 +55,7 @@
       {#if notes.length > 0}
         <details open={witness === null}>
           <summary>{words.notes(notes.length)}</summary>
-          <ul translate="no" class="mono">
+          <ul translate="no" class="mono text-xs text-soft">
             {#each notes as note, i (i)}<li>{note}</li>{/each}
           </ul>
         </details>
@@ -83,16 +83,8 @@
     align-items: start;
     gap: 0.75em;
   }
-  h3 {
-    font-size: var(--text-m);
-  }
   .lanes {
     height: calc(6em + var(--lanes) * 3.5em);
-  }
-  ul,
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
   }
   li {
     white-space: pre-wrap;

@@ -25,10 +25,10 @@
 
 <section class="card v-stack contained gap-3" aria-label={words.result} {@attach reveal}>
   <header class={verdict}>
-    <h2>{words.verdicts[verdict]}</h2>
+    <h2 class="text-l text-fail">{words.verdicts[verdict]}</h2>
     <p>{report.summary}</p>
   </header>
-  {#if isOutdated}<p class="soft">{words.outdated}</p>{/if}
+  {#if isOutdated}<p class="text-s text-soft">{words.outdated}</p>{/if}
   {#if verdict === 'passes'}{@render afterPass?.()}{/if}
   {#if isProof}<p>{words.proof}</p>{/if}
   <Evidence {report} />
@@ -44,10 +44,6 @@
     background: var(--fail-tint);
     overflow-wrap: anywhere;
   }
-  h2 {
-    color: var(--fail);
-    font-size: var(--text-l);
-  }
   .passes {
     --fail: var(--ok);
     --fail-tint: var(--ok-tint);
@@ -55,9 +51,5 @@
   .undecided {
     --fail: var(--info);
     --fail-tint: var(--info-tint);
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

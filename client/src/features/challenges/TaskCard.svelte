@@ -20,13 +20,15 @@
     <dl>
       {#each words.api.entries as [name, meaning] (name)}
         <dt><code translate="no">{name}</code></dt>
-        <dd>{meaning}</dd>
+        <dd class="text-s text-soft">{meaning}</dd>
       {/each}
     </dl>
     <a href={serverPath('/manual/reference/challenges.html')} target="_blank">{words.api.more}</a>
   </details>
   <ol class="v-stack contained" aria-label={words.hints} aria-live="polite">
-    {#each task.hints.slice(0, hintsShown) as hint, i (i)}<li>{@render marked(hint)}</li>{/each}
+    {#each task.hints.slice(0, hintsShown) as hint, i (i)}<li class="callout tint-info">
+        {@render marked(hint)}
+      </li>{/each}
   </ol>
   {#if hintsShown < task.hints.length}
     <div>
@@ -53,12 +55,5 @@
   }
   dd {
     margin-bottom: var(--space-2);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-  li {
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
-    background: var(--info-tint);
   }
 </style>

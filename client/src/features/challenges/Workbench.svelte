@@ -49,7 +49,7 @@
     <details class="card" bind:open={workspace.isTaskOpen}>
       <summary
         ><h1>{task.title}</h1>
-        <span>{words.taskAndHints}</span></summary
+        <span class="text-s text-soft">{words.taskAndHints}</span></summary
       >
       <TaskCard {task} bind:hintsShown={workspace.hintsShown} />
     </details>
@@ -94,8 +94,6 @@
   summary span {
     display: inline-block;
     margin-left: var(--space-2);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .program {
     height: 70vh;

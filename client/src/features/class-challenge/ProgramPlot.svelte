@@ -39,8 +39,8 @@
   <PlotAxes xLabel={words.answered} yLabel={words.staleReads}>
     <div class="panel">
       <div class="area tabular text-soft text-strong" role="group" aria-label={words.plot}>
-        <div class="band available"><b>{words.available}</b></div>
-        <div class="band fresh"><b>{words.fresh}</b></div>
+        <div class="band available tint-ok text-ok"><b>{words.available}</b></div>
+        <div class="band fresh tint-ok text-ok"><b>{words.fresh}</b></div>
         {#each ticks(staleMax) as tick (tick)}
           <div class="rule" aria-hidden="true" style:bottom={y(tick)}><span>{tick}</span></div>
         {/each}
@@ -90,8 +90,6 @@
   }
   .band {
     border-radius: var(--radius-pill);
-    background: var(--ok-tint);
-    color: var(--ok);
   }
   .band b {
     position: absolute;

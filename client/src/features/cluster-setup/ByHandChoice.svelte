@@ -20,7 +20,7 @@
       />
       {t('byHand')}
     </label>
-    <p {id}>{decisions.map(({ text }) => text).join(' ')} {t('byHandText')}</p>
+    <p class="text-s text-soft" {id}>{decisions.map(({ text }) => text).join(' ')} {t('byHandText')}</p>
   </div>
 {/if}
 
@@ -32,9 +32,5 @@
     width: 1.5rem;
     height: 1.5rem;
     accent-color: var(--ink);
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

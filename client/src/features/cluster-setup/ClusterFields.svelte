@@ -50,7 +50,7 @@
 
 <Systems {systems} value={first.system} onchange={(system) => (draft.first = { system, knobs: {} })} />
 {#if strokeRule.length > 0}
-  <p class="rule" role="status">
+  <p class="rule tint-info text-s" role="status">
     <b>{t('strokeRule', { system: system?.title ?? '' })}</b>
     {strokeRule.join(' ')}
   </p>
@@ -91,7 +91,7 @@
   <NumberField label={t('groups')} hint={t('groupsHint')} min={1} max={26} bind:value={draft.groups} />
 </div>
 {#if isCrowded}
-  <p class="rule">
+  <p class="rule tint-info text-s">
     {hubs > 0 ? t('withHubs', { hubs }) : t('withoutHubs', { max: draft.nodesMax })}
   </p>
 {/if}
@@ -119,8 +119,6 @@
   .rule {
     padding: var(--space-2) var(--space-3);
     border-inline-start: 4px solid var(--info);
-    background: var(--info-tint);
-    font-size: var(--text-s);
   }
   .rule b {
     display: block;

@@ -40,7 +40,7 @@
       {#snippet icon()}<Icon path={plus} size={20} />{/snippet}
     </Button>
   </div>
-  <p id="{id}-hint">{hint}</p>
+  <p class="text-s text-faint" id="{id}-hint">{hint}</p>
 </div>
 
 <style>
@@ -63,9 +63,5 @@
   }
   input::-webkit-inner-spin-button {
     appearance: none;
-  }
-  p {
-    font-size: var(--text-s);
-    color: var(--ink-faint);
   }
 </style>

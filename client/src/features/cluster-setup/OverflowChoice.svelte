@@ -14,13 +14,11 @@
 
 <div>
   <Segmented label={t('overflow.title')} {options} bind:value />
-  <p>{t(`overflow.${value}.text`)}</p>
+  <p class="text-s text-faint">{t(`overflow.${value}.text`)}</p>
 </div>
 
 <style>
   p {
     margin-top: var(--space-1);
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
 </style>

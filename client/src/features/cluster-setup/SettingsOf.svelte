@@ -16,7 +16,7 @@
 <!-- A wrong value that is put away must be seen: a browser cannot point to what is hidden. -->
 <details bind:open oninvalidcapture={() => (open = true)}>
   <summary>{t('settings', { system: system.title })}</summary>
-  <p lang="en">{system.pacelc}</p>
+  <p class="text-s text-soft" lang="en">{system.pacelc}</p>
   <SettingFields
     knobs={system.knobs}
     {values}
@@ -47,7 +47,5 @@
   }
   p {
     margin-bottom: var(--space-4);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

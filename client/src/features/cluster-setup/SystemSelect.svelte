@@ -29,7 +29,7 @@
       <option value={system.id} lang="en">{system.title} · {system.label}</option>
     {/each}
   </select>
-  <p id="{id}-text">{text}</p>
+  <p class="text-s text-faint" id="{id}-text">{text}</p>
 </div>
 
 <style>
@@ -39,9 +39,5 @@
     border-radius: var(--radius-m);
     font-weight: 600;
     text-overflow: ellipsis;
-  }
-  p {
-    font-size: var(--text-s);
-    color: var(--ink-faint);
   }
 </style>

@@ -7,11 +7,7 @@
   const isLocal = hasLocalAddress();
 </script>
 
-{#if isLocal}<p class="text-info text-strong">{lessonsWords.share.local}</p>{/if}
-{#if isTunnelUrl(location.href)}<p class="text-info text-strong">{lessonsWords.share.temporary}</p>{/if}
-
-<style>
-  p {
-    font-size: var(--text-s);
-  }
-</style>
+{#if isLocal}<p class="text-info text-strong text-s">{lessonsWords.share.local}</p>{/if}
+{#if isTunnelUrl(location.href)}<p class="text-info text-strong text-s">
+    {lessonsWords.share.temporary}
+  </p>{/if}

@@ -23,11 +23,11 @@
       {#if position !== null}<span class="text-faint">{position}</span>{/if}
       {title}
     </p>
-    <p class="soft">{details}</p>
+    <p class="text-s text-soft">{details}</p>
     {#if concepts.length > 0}
       <p class="concepts h-wrap gap-1">
         <span class="unseen">{t.concepts}:</span>
-        {#each concepts as concept (concept)}<span class="concept">{concept}</span>{/each}
+        {#each concepts as concept (concept)}<span class="concept tint-accent text-xs">{concept}</span>{/each}
       </p>
     {/if}
   </div>
@@ -52,10 +52,6 @@
     font-weight: 700;
     line-height: 1.25;
   }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
   .concepts,
   .actions {
     position: relative;
@@ -63,8 +59,6 @@
   .concept {
     padding: 1px var(--space-2);
     border-radius: var(--radius-pill);
-    background: var(--accent-tint);
-    font-size: var(--text-xs);
   }
   .actions {
     align-items: center;

@@ -27,19 +27,15 @@
   <b>{label}</b>
   <CopyText {label} text={address} />
   {#if ownLesson !== null && address.length >= LINK_MAX}
-    <p class="warning">{t.long(address.length)}</p>
+    <p class="warning text-s text-soft">{t.long(address.length)}</p>
     <ShortLink lesson={ownLesson} />
   {/if}
   <AddressWarning />
-  <p>{text} <a href={resultsLink()} target="_blank">{t.results}</a></p>
+  <p class="text-s text-soft">{text} <a href={resultsLink()} target="_blank">{t.results}</a></p>
   {#if hasPackage}{#key address}<ScormButton fragment={new URL(address).hash} />{/key}{/if}
 </div>
 
 <style>
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
   .warning {
     color: var(--info);
     font-weight: 600;

@@ -74,7 +74,7 @@
   {#each sectionsOf(found, shownOrder) as section (section.title)}
     {@const coreClass = isSearching ? undefined : section.coreClass}
     <header>
-      <h3>{section.title}</h3>
+      <h3 class="text-l">{section.title}</h3>
       {#if coreClass !== undefined}
         <p class="soft">{t.classMinutes(classMinutes(coreClass, minutesOf(section.lessons)))}</p>
       {/if}
@@ -127,9 +127,6 @@
     align-items: baseline;
     gap: 0 var(--space-3);
     margin-top: var(--space-3);
-  }
-  h3 {
-    font-size: var(--text-l);
   }
   ul {
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 18.5rem), 1fr));

@@ -9,12 +9,12 @@
 </script>
 
 {#if pick.kind === 'busy'}
-  <p class="text-strong break-anywhere" role="status" {@attach reveal}>
+  <p class="text-strong break-anywhere callout text-s" role="status" {@attach reveal}>
     <progress aria-hidden="true"></progress>
     {pick.text}
   </p>
 {:else}
-  <p class="refused text-strong break-anywhere" role="alert" {@attach reveal}>{pick.text}</p>
+  <p class="refused text-strong break-anywhere callout text-s" role="alert" {@attach reveal}>{pick.text}</p>
 {/if}
 
 <style>
@@ -22,10 +22,7 @@
     flex: 1 0 100%;
     min-width: 0;
     max-width: 100%;
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
     background: var(--pending-tint);
-    font-size: var(--text-s);
   }
   progress {
     width: 3rem;

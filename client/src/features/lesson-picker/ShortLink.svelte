@@ -24,10 +24,4 @@
     >{t.saveFile}</Button
   >
 </div>
-<p class="text-soft break-anywhere">{t.withFile(file)} {isStaticSite ? t.besideSite : ''}</p>
-
-<style>
-  p {
-    font-size: var(--text-s);
-  }
-</style>
+<p class="text-soft break-anywhere text-s">{t.withFile(file)} {isStaticSite ? t.besideSite : ''}</p>

@@ -49,7 +49,7 @@
         {/if}
       {/each}
     {/if}
-    {#if !compact}<p>{text}</p>{/if}
+    {#if !compact}<p class="text-xs text-soft">{text}</p>{/if}
   </fieldset>
 {/if}
 
@@ -61,9 +61,5 @@
     width: 1.4rem;
     height: 1.4rem;
     accent-color: var(--ink);
-  }
-  p {
-    font-size: var(--text-xs);
-    color: var(--ink-soft);
   }
 </style>

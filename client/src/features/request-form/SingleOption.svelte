@@ -74,7 +74,7 @@
       />
     {/if}
   {/if}
-  {#if text !== '' && !compact}<p>{text}</p>{/if}
+  {#if text !== '' && !compact}<p class="text-xs text-soft">{text}</p>{/if}
 </div>
 
 <style>
@@ -98,9 +98,5 @@
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
     font-size: var(--text-s);
-  }
-  p {
-    font-size: var(--text-xs);
-    color: var(--ink-soft);
   }
 </style>

@@ -19,7 +19,7 @@
 
 {#if !isSolo && !browserStudent.isExtraSeat}
   <Button aria-haspopup="dialog" onclick={() => (isOpen = true)}>
-    <span>
+    <span class="break-anywhere">
       {#if shownName === ''}{t('notMeUnnamed')}{:else}<Sentence
           parts={t.parts('notMe', { name: shownName })}
         />{/if}
@@ -27,9 +27,3 @@
   </Button>
   {#if isOpen}<LeaveDialog exit="clear" {...details} onclose={() => (isOpen = false)} />{/if}
 {/if}
-
-<style>
-  span {
-    overflow-wrap: anywhere;
-  }
-</style>

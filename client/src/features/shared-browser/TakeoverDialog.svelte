@@ -21,7 +21,7 @@
 </script>
 
 <Dialog bind:open title={t('takeover.title')}>
-  <p>
+  <p class="break-anywhere">
     {#if name !== ''}<b><Sentence parts={t.parts('takeover.last', { name })} /></b>{/if}
     {t('takeover.text')}
   </p>
@@ -30,9 +30,3 @@
     <ClearButton label={t('takeover.other')} deletesHomework onconfirm={() => answer('other')} />
   </div>
 </Dialog>
-
-<style>
-  p {
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -52,13 +52,6 @@
       bind:element={input}
     />
     <Button type="submit" tone="primary" wide>{words.signIn}</Button>
-    <p class="students">{words.students}</p>
+    <p class="students text-s text-soft">{words.students}</p>
   </form>
 </Dialog>
-
-<style>
-  .students {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-</style>

@@ -15,7 +15,7 @@
   <p>{words.preparing}</p>
 {:else}
   {@const { simulation, trace, since, situation } = run}
-  <div class="what-if">
+  <div class="what-if v-stack gap-1">
     <SituationStrip {situation} />
     <div class="box">
       <div class="cluster">
@@ -29,10 +29,8 @@
 
 <style>
   .what-if {
-    display: grid;
     grid-template: minmax(3.9em, auto) minmax(0, 1fr) / minmax(0, 1fr);
     align-items: start;
-    gap: var(--space-1);
     height: 100%;
   }
   .box,

@@ -30,64 +30,43 @@
 </script>
 
 <Page title="{t.title} · {PRODUCT_NAME}">
-  <div class="card">
-    <h1>{t.title}</h1>
+  <div class="card v-stack contained gap-4">
+    <h1 class="text-xl">{t.title}</h1>
     <p class="verdict">
       {#if verdict === null}{t.running}{:else}<b>{t[verdict]}</b>{/if}
     </p>
     <ul>
       {#each findings as finding (finding.name)}
-        <li>
+        <li class="v-stack gap-3">
           <OutcomeMark outcome={finding.class} size={26} />
           <div>
-            <p class="name">{t.names[finding.name]}</p>
-            <p class="text">{finding.text}</p>
+            <p class="name text-strong">{t.names[finding.name]}</p>
+            <p class="text text-s text-soft">{finding.text}</p>
           </div>
         </li>
       {/each}
     </ul>
     <Button onclick={run} disabled={running} wide>{t.again}</Button>
   </div>
-  <section>
-    <h2>{t.copyTitle}</h2>
+  <section class="v-stack contained gap-4">
+    <h2 class="text-m">{t.copyTitle}</h2>
     <p>{networkText}</p>
     <CopyText text={networkText} label={t.copyTitle} />
   </section>
 </Page>
 
 <style>
-  .card,
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
   .card {
     padding: var(--space-5) var(--space-4);
-  }
-  h1 {
-    font-size: var(--text-xl);
-  }
-  h2 {
-    font-size: var(--text-m);
   }
   .verdict {
     min-height: 2.9em;
     font-size: var(--text-l);
   }
   li {
-    display: grid;
     grid-template-columns: auto minmax(0, 1fr);
-    gap: var(--space-3);
     padding: var(--space-3) 0;
     border-top: 1px solid var(--line);
-  }
-  .name {
-    font-weight: 650;
-  }
-  .text {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   section {
     margin-top: var(--space-5);

@@ -88,16 +88,18 @@
   </div>
   <div class="side">
     <div class="status v-stack contained">
-      {#each notices as notice (notice)}<p class="notice" role="alert">{notice}</p>{/each}
-      {#if draft.sideEffect !== null}<p class="notice" role="alert">{draft.sideEffect}</p>{/if}
+      {#each notices as notice (notice)}<p class="notice tint-info text-s" role="alert">{notice}</p>{/each}
+      {#if draft.sideEffect !== null}<p class="notice tint-info text-s" role="alert">
+          {draft.sideEffect}
+        </p>{/if}
       <Status />
       <UndoButtons />
     </div>
     <section class="card v-stack contained" aria-labelledby="findings">
-      <h2 id="findings">{checkWords.title}</h2>
+      <h2 class="text-m" id="findings">{checkWords.title}</h2>
       <Findings />
       <Actions />
-      <p class="soft">{checkWords.reread} {draft.failure === null ? t.stored : ''}</p>
+      <p class="text-xs text-soft">{checkWords.reread} {draft.failure === null ? t.stored : ''}</p>
     </section>
   </div>
 </div>
@@ -129,19 +131,10 @@
   :global(html):has(.editor) {
     scroll-padding-bottom: 11rem;
   }
-  h2 {
-    font-size: var(--text-m);
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
-  }
   .notice {
     padding: var(--space-2) var(--space-3);
     border-left: 4px solid var(--info);
     border-radius: var(--radius-s);
-    background: var(--info-tint);
-    font-size: var(--text-s);
   }
   @media (min-width: 60rem) {
     .editor {

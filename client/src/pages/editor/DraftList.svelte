@@ -41,8 +41,8 @@
       <li class="break-anywhere">
         <div>
           <a class="text-strong" href={pathOf({ name: 'editor', id: draft.id })}>{title}</a>
-          {#if failureOf(draft.id) !== null}<b>({t.unstored})</b>{/if}
-          <p class="break-anywhere">{question}</p>
+          {#if failureOf(draft.id) !== null}<b class="text-s text-soft">({t.unstored})</b>{/if}
+          <p class="break-anywhere text-s text-soft">{question}</p>
         </div>
         <RemoveButton label={t.deleteDraft(title)} onclick={() => (doomed = draft)} />
       </li>
@@ -65,10 +65,5 @@
     align-items: center;
     padding: var(--space-2) 0;
     border-top: 1px solid var(--line);
-  }
-  li p,
-  b {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

@@ -23,8 +23,14 @@
 <Page title={t.title} wide>
   {#snippet links()}
     <nav aria-label={t.title}>
-      {#if json !== null}<a href={pathOf({ name: 'editor', id: null })}>{t.allDrafts}</a>{/if}
-      <a href={serverPath('/manual/teaching/writing-a-lesson.html')} target="_blank">{t.help}</a>
+      {#if json !== null}<a class="text-s text-strong" href={pathOf({ name: 'editor', id: null })}
+          >{t.allDrafts}</a
+        >{/if}
+      <a
+        class="text-s text-strong"
+        href={serverPath('/manual/teaching/writing-a-lesson.html')}
+        target="_blank">{t.help}</a
+      >
     </nav>
   {/snippet}
   {#if id === null || json === null}
@@ -48,7 +54,5 @@
   }
   a {
     padding: var(--space-3) 0;
-    font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

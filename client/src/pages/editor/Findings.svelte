@@ -20,15 +20,17 @@
 {#if played !== null}
   {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
   {#if lesson.goal !== undefined}
-    <p><b>{answer === null ? t.goalMissed : t.goalReached}</b></p>
+    <p class="text-s break-anywhere"><b>{answer === null ? t.goalMissed : t.goalReached}</b></p>
   {:else if lesson.number !== undefined}
-    {#if answer !== null}<p><b>{t.number(answer, lesson.words.unit ?? '')}</b></p>{/if}
+    {#if answer !== null}<p class="text-s break-anywhere">
+        <b>{t.number(answer, lesson.words.unit ?? '')}</b>
+      </p>{/if}
   {:else}
     <ul>
       {#each played.choices as is, i (i)}
         <li class={['v-stack', { right: is === true }]}>
           {#if is === true}<OutcomeMark outcome="ok" size={18} />{:else}<span></span>{/if}
-          <p>
+          <p class="text-s break-anywhere">
             <b>{letterOf(i)}</b>
             {lesson.words.choices[i]}:
             <i>{is === null ? t.untested : is ? t.comesTrue : t.isFalse}</i>
@@ -58,10 +60,6 @@
     align-items: center;
     padding: 2px var(--space-2);
     border-radius: var(--radius-s);
-  }
-  p {
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
   i {
     color: var(--ink-soft);

@@ -21,23 +21,23 @@
 </script>
 
 <section class="card">
-  <h2><Presentation aria-hidden="true" /> {t.course}</h2>
+  <h2 class="h-stack text-l"><Presentation aria-hidden="true" /> {t.course}</h2>
   <ol>
     {#each CORE_CLASS_TITLES as title, index (title)}
       <li>
-        <span aria-hidden="true">{index + 1}</span>
-        <p><b>{title}</b> {t.classes[index]}</p>
+        <span class="centered tint-accent text-accent" aria-hidden="true">{index + 1}</span>
+        <p class="text-s text-soft"><b>{title}</b> {t.classes[index]}</p>
       </li>
     {/each}
   </ol>
-  <div class="buttons">
+  <div class="buttons h-wrap">
     <Button onclick={showLessons}>{t.choose}</Button>
     <Button aria-haspopup="dialog" onclick={() => (isSharing = true)}>{t.homework}</Button>
   </div>
 </section>
 
 <Dialog title={t.homework} bind:open={isSharing}>
-  <p>{t.homeworkText}</p>
+  <p class="text-s text-soft">{t.homeworkText}</p>
   <label><input type="checkbox" bind:checked={isLiveClassOnly} /> {t.homeworkLiveClass}</label>
   {#if isLiveClassOnly}
     <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(LIVE_CLASS_ALONE.id)} />
@@ -51,12 +51,6 @@
     display: flex;
     flex-direction: column;
     gap: var(--space-4);
-  }
-  h2 {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-l);
   }
   h2 :global(svg) {
     flex: none;
@@ -83,30 +77,17 @@
     border-left: 2px solid var(--line);
   }
   span {
-    display: grid;
     flex: none;
-    place-items: center;
     width: 2rem;
     height: 2rem;
     border-radius: 50%;
-    background: var(--accent-tint);
-    color: var(--accent);
     font-weight: 750;
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   b {
     display: block;
     color: var(--ink);
     font-size: var(--text-m);
     line-height: 2rem;
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .buttons > :global(.button) {
     flex-grow: 1;

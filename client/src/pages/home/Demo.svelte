@@ -65,7 +65,7 @@
   });
 </script>
 
-<div class="demo">
+<div class="demo v-stack gap-3">
   <p aria-live="polite" class={headline?.tone}><b>{text}</b> {detail}</p>
   <div class="pictures" bind:clientWidth style:font-size="{FONT_PX}px" style:height="{height}em">
     {#if width > 0}<SidePictures {pictures} picture={PICTURE} {layout} />{/if}
@@ -78,9 +78,7 @@
 
 <style>
   .demo {
-    display: grid;
     grid-template: auto 1fr auto / minmax(0, 1fr);
-    gap: var(--space-3);
     height: 100%;
   }
   .pictures {

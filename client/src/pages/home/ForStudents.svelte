@@ -9,9 +9,9 @@
 
 <!-- What a student comes for: joining a class, and what to do after it. -->
 <section class="card">
-  <h2><Smartphone aria-hidden="true" /> {isStaticSite ? t.noServer : t.joinLink}</h2>
-  {#if isStaticSite}<p>{t.noServerText}</p>{:else}<CodeForm />{/if}
-  <nav aria-label={t.alone}>
+  <h2 class="h-stack text-l"><Smartphone aria-hidden="true" /> {isStaticSite ? t.noServer : t.joinLink}</h2>
+  {#if isStaticSite}<p class="text-s text-soft">{t.noServerText}</p>{:else}<CodeForm />{/if}
+  <nav class="text-s text-soft" aria-label={t.alone}>
     <span>{t.alone}:</span>
     <a href={pathOf({ name: 'revision' })}>{t.revision}</a>
     <a href={freePlayLink()}>{t.aloneFree}</a>
@@ -25,20 +25,9 @@
     gap: var(--space-2);
     padding-bottom: var(--space-2);
   }
-  h2 {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-l);
-  }
   h2 :global(svg) {
     flex: none;
     color: var(--accent);
-  }
-  p,
-  nav {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   nav {
     display: flex;

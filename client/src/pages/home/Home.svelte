@@ -34,12 +34,12 @@
   <div class="home">
     {#if !isStaticSite}<ReturningStudent />{/if}
     <div class="hero">
-      <div class="lead">
+      <div class="lead v-stack contained gap-3">
         <h1>{t.lead}</h1>
-        <p>{t.text}</p>
+        <p class="text-soft">{t.text}</p>
         {#if isStaticSite}
           <Button tone="primary" size="l" href={liveClassLink()}>{t.playAlone}</Button>
-          <p class="text-s">{t.aloneText(LIVE_CLASS_ALONE.minutes)}</p>
+          <p class="text-s text-soft">{t.aloneText(LIVE_CLASS_ALONE.minutes)}</p>
         {:else}
           <LiveClass />
         {/if}
@@ -79,19 +79,13 @@
     gap: var(--space-5);
   }
   .lead {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
-    gap: var(--space-3);
   }
   h1 {
     font-size: var(--text-3xl);
     font-weight: 820;
     line-height: 1.05;
     letter-spacing: -0.035em;
-  }
-  .lead > p {
-    color: var(--ink-soft);
   }
   .demo {
     min-height: 23rem;

@@ -59,8 +59,8 @@
         <h1>{words.title}</h1>
         <p class="soft">{t.needs(minutes, systemTitle, Number(script.nodes))}</p>
       </header>
-      <div class="actions card screen">
-        <div class="buttons">
+      <div class="actions card screen v-stack contained gap-4">
+        <div class="buttons h-wrap">
           {#if !isStaticSite}<TeachButton label={t.teach} lesson={id} title={words.title} />{/if}
           <Button href={rehearsalLink(id)}>{lessonsWords.rehearse}</Button>
           <Button href={soloLink(id)}>{lessonsWords.tryAlone}</Button>
@@ -161,16 +161,6 @@
   }
   .choices {
     list-style: upper-alpha;
-  }
-  .actions {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .buttons > :global(*) {
     flex-grow: 1;

@@ -12,7 +12,7 @@
   }
 </script>
 
-<section aria-labelledby="lessons">
+<section class="v-stack contained" aria-labelledby="lessons">
   <header>
     <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
     <p>{t.lessonsText}</p>
@@ -26,11 +26,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
   h2 {
     scroll-margin-top: var(--space-4);
     font-size: var(--text-2xl);

@@ -35,18 +35,18 @@
   }
 </script>
 
-<div class="buttons">
+<div class="buttons h-stack h-wrap">
   <Button tone="primary" size="l" aria-disabled={isOpening} onclick={() => void start()}>
     {#snippet icon()}<ArrowRight size={22} aria-hidden="true" />{/snippet}
     {t.start}
   </Button>
   <Button size="l" href={liveClassLink()}>{t.playAlone}</Button>
 </div>
-<div class="facts">
+<div class="facts text-s text-soft">
   <span>{t.startText(LIVE_CLASS_MINUTES, LIVE_CLASS_ALONE.minutes)}</span>
   <Button tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
 </div>
-{#if failure !== null}<p role="alert">{failure}</p>{/if}
+{#if failure !== null}<p class="text-fail text-strong break-anywhere" role="alert">{failure}</p>{/if}
 
 <Dialog wide title={t.open} bind:open={isChoosing}>
   <h3>{t.rounds}</h3>
@@ -56,12 +56,6 @@
 </Dialog>
 
 <style>
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
   .buttons > :global(.button) {
     flex-grow: 1;
   }
@@ -70,8 +64,6 @@
     align-items: center;
     justify-content: space-between;
     margin-block: calc(-1 * var(--space-2));
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   /* Keeps the room code on a phone's first screen. */
   @media (max-width: 40rem) {
@@ -91,10 +83,5 @@
     font-size: var(--text-s);
     text-decoration: underline;
     text-underline-offset: 0.18em;
-  }
-  p {
-    color: var(--fail);
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -32,11 +32,14 @@
   <ol>
     {#each slides as { kind, option, words: { caption, outcome, say, faq = [] } }, i (i)}
       <li>
-        {#if kind === 'fork'}<p class="soft">{t.fork}</p>{/if}
-        {#if option !== null}<p class="soft">{t.branch(option)}</p>{/if}
+        {#if kind === 'fork'}<p class="text-s text-soft">{t.fork}</p>{/if}
+        {#if option !== null}<p class="text-s text-soft">{t.branch(option)}</p>{/if}
         <p><b>{caption ?? t.slides[kind]}</b> {outcome}</p>
-        {#if say !== undefined}<p class="soft">{t.say}: {say}</p>{/if}
-        {#each faq as entry (entry.question)}<p class="soft"><i>{entry.question}</i> {entry.answer}</p>{/each}
+        {#if say !== undefined}<p class="text-s text-soft">{t.say}: {say}</p>{/if}
+        {#each faq as entry (entry.question)}<p class="text-s text-soft">
+            <i>{entry.question}</i>
+            {entry.answer}
+          </p>{/each}
       </li>
     {/each}
   </ol>
@@ -77,9 +80,5 @@
   li {
     margin-bottom: var(--space-3);
     break-inside: avoid;
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

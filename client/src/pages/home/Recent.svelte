@@ -24,9 +24,14 @@
         <li>
           <a href={pathOf({ name: 'console', code })}>
             <b translate="no" class="mono">{code}</b>
-            <span>{title}, {t.recentOpened(dates.format(openedAt))}</span>
+            <span class="text-s text-soft">{title}, {t.recentOpened(dates.format(openedAt))}</span>
           </a>
-          <button type="button" aria-label="{t.forget}: {code}" onclick={() => forget(code)}>
+          <button
+            class="centered text-soft"
+            type="button"
+            aria-label="{t.forget}: {code}"
+            onclick={() => forget(code)}
+          >
             <Icon path={x} size={18} />
           </button>
         </li>
@@ -51,18 +56,10 @@
   a:hover b {
     text-decoration: underline;
   }
-  span {
-    font-size: var(--text-s);
-    color: var(--ink-soft);
-  }
   button {
-    display: grid;
-    place-items: center;
     width: var(--target);
     height: var(--target);
     border: 0;
     background: none;
-    color: var(--ink-soft);
-    cursor: pointer;
   }
 </style>

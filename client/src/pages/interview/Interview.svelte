@@ -57,15 +57,17 @@
           <summary>{interview}</summary>
           <p><b>{t.answer}:</b> {answer}</p>
           {#if question !== undefined}
-            <div class="evidence">
+            <div class="evidence tint-ok break-anywhere">
               <p><b>{t.evidence}</b></p>
-              <p class="soft">{question.text}</p>
+              <p class="text-s text-soft">{question.text}</p>
               <p>{happenedIn(question)}</p>
-              {#if question.by !== null}<p class="soft">{decidingRequestText(question.by)}</p>{/if}
+              {#if question.by !== null}<p class="text-s text-soft">
+                  {decidingRequestText(question.by)}
+                </p>{/if}
               {#if question.why !== null}<p>{question.why}</p>{/if}
             </div>
           {:else}
-            <p class="soft">{room === null ? '' : t.notTried} {title}</p>
+            <p class="text-s text-soft">{room === null ? '' : t.notTried} {title}</p>
             {#if isStaticSite}<Button size="s" href={soloLink(id)}>{t.tryAlone}</Button>{:else}<Button
                 size="s"
                 onclick={() => void play(id, title)}>{t.play}</Button
@@ -102,11 +104,5 @@
     margin: var(--space-2) 0;
     padding: var(--space-2) var(--space-3);
     border-left: 4px solid var(--ok);
-    background: var(--ok-tint);
-    overflow-wrap: anywhere;
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

@@ -31,7 +31,7 @@
     {#if scene === undefined}
       {words.captions.after}
     {:else}
-      <small>{words.captions.step(index + 1, scenes.length)}</small>
+      <small class="text-s text-soft">{words.captions.step(index + 1, scenes.length)}</small>
       {scene.caption}
       {#if isOver && scene.outcome !== null}<strong>{scene.outcome}</strong>{/if}
     {/if}
@@ -56,7 +56,5 @@
   }
   small {
     display: block;
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

@@ -25,10 +25,14 @@
   <ol class="v-stack">
     {#each run.chapters.slice(first, first + LISTED_MAX) as { phase, at, fact }, i (first + i)}
       <li>
-        <button aria-current={first + i === current ? 'step' : undefined} onclick={() => goTo(at)}>
+        <button
+          class="callout"
+          aria-current={first + i === current ? 'step' : undefined}
+          onclick={() => goTo(at)}
+        >
           <b>{phaseTitle(phase)}</b>
           <small class="tabular text-soft">{clockTime(at)}</small>
-          <span>{factText(fact)}</span>
+          <span class="text-s break-anywhere">{factText(fact)}</span>
         </button>
       </li>
     {/each}
@@ -46,9 +50,7 @@
     display: grid;
     grid-template-columns: 1fr auto;
     width: 100%;
-    padding: var(--space-2) var(--space-3);
     border: 2px solid var(--line);
-    border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
     text-align: left;
@@ -59,7 +61,5 @@
   }
   span {
     grid-column: 1 / -1;
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
 </style>

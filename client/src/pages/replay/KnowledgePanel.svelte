@@ -19,8 +19,8 @@
 
 <!-- A part that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="card v-stack" aria-labelledby="knows" tabindex="0">
-  <h2 id="knows">{words.knows(knowledge.node)}</h2>
+<section class="card v-stack text-s" aria-labelledby="knows" tabindex="0">
+  <h2 class="text-l" id="knows">{words.knows(knowledge.node)}</h2>
   {#if !knowledge.up}
     <p>{words.down}</p>
   {:else}
@@ -76,12 +76,6 @@
 </section>
 
 <style>
-  section {
-    font-size: var(--text-s);
-  }
-  h2 {
-    font-size: var(--text-l);
-  }
   h3 {
     margin-top: var(--space-1);
     font-size: var(--text-s);

@@ -43,7 +43,7 @@
     {#each shown as moment, index (first + index)}
       <MomentItem sign={moment.sign} isCurrent={first + index === current} data-index={first + index}>
         <button
-          class={{ past: moment.at <= at }}
+          class={['text-s text-soft', { past: moment.at <= at }]}
           onclick={() => onseek(moment.at)}
           aria-current={first + index === current ? 'true' : undefined}
         >
@@ -68,9 +68,7 @@
     padding: 0.35rem var(--space-2);
     border: 0;
     background: none;
-    font-size: var(--text-s);
     text-align: left;
-    color: var(--ink-soft);
   }
   .past {
     color: var(--ink);

@@ -81,7 +81,7 @@
 <div class={['player v-stack gap-4', { judged: isAnalysisTab(tab) && tab !== 'what-if' }]}>
   <div class={['stage v-stack contained', { drawn: stage === 'diagram' || run.comparison !== null }]}>
     <div class="bar">
-      <h1>{heading}</h1>
+      <h1 class="text-l">{heading}</h1>
       {#if run.comparison === null}
         <Segmented
           label={spacetimeWords.views}
@@ -118,7 +118,7 @@
         onseek={(at) => run.seekSoon(at)}
       />
       <Transport {run} />
-      <p class="hint">
+      <p class="hint text-xs text-faint">
         <span class="keys">{words.keys}</span>
         {#if run.disagreement === null && run.surveyed < 1}
           {words.checking(Math.floor(run.surveyed * 100))}
@@ -151,9 +151,6 @@
     align-items: baseline;
     gap: 0 var(--space-4);
   }
-  h1 {
-    font-size: var(--text-l);
-  }
   .sentence {
     flex: 1 0 100%;
     min-height: 2.5em;
@@ -164,10 +161,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-1);
-  }
-  .hint {
-    font-size: var(--text-xs);
-    color: var(--ink-faint);
   }
   @media (max-width: 900px) {
     .player {

@@ -108,7 +108,7 @@
       <circle r="9" />
     </g>
   </svg>
-  <p class="tabular"><span>{clockTime(at)}</span><span>{clockTime(end)}</span></p>
+  <p class="tabular text-s text-soft"><span>{clockTime(at)}</span><span>{clockTime(end)}</span></p>
 </div>
 
 <style>
@@ -197,8 +197,6 @@
   p {
     display: flex;
     justify-content: space-between;
-    font-size: var(--text-s);
-    color: var(--ink-soft);
   }
   p span:first-child {
     font-weight: 700;

@@ -87,14 +87,14 @@
   </header>
   <main>
     {#if opened?.errorMessage}
-      <div class="notice" role="alert">
+      <div class="notice tint-fail text-fail" role="alert">
         <strong>{run === null ? '' : words.damageTitle}</strong>
         {opened.errorMessage}
       </div>
     {/if}
-    {#if opened?.note}<p class="note">{opened.note}</p>{/if}
+    {#if opened?.note}<p class="text-s text-soft">{opened.note}</p>{/if}
     {#if run !== null && run.disagreement !== null}
-      <div class="notice" role="alert">{words.disagrees(run.disagreement.at)}</div>
+      <div class="notice tint-fail text-fail" role="alert">{words.disagrees(run.disagreement.at)}</div>
     {/if}
     {#if loading}
       <p class="wait">{words.loading}</p>
@@ -159,12 +159,6 @@
     padding: var(--space-2) var(--space-4);
     border-left: 6px solid var(--fail);
     border-radius: var(--radius-s);
-    background: var(--fail-tint);
-    color: var(--fail);
-  }
-  .note {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .wait {
     padding: var(--space-6);

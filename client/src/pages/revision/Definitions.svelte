@@ -9,7 +9,10 @@
   <ul class="v-stack gap-3">
     {#each PROPERTIES as { letter, name, definition, note, evidence } (letter)}
       <li class="card">
-        <h3 class="h-stack"><span class="badge centered text-accent">{letter}</span> {name}</h3>
+        <h3 class="h-stack text-m">
+          <span class="badge centered text-accent tint-accent text-l">{letter}</span>
+          {name}
+        </h3>
         <p><b class="text-strong">{definition}</b></p>
         <p class="text-soft">{note}</p>
         <RunLink {evidence} subject={name} />
@@ -23,7 +26,10 @@
   <ul class="v-stack gap-3">
     {#each CHOICES as { name, meaning, facts, evidence } (name)}
       <li class="card">
-        <h3 class="h-stack"><span class="badge centered text-accent">{name}</span> {meaning}</h3>
+        <h3 class="h-stack text-m">
+          <span class="badge centered text-accent tint-accent text-l">{name}</span>
+          {meaning}
+        </h3>
         <dl>
           {#each facts as [label, text] (label)}
             <dt class="text-soft text-strong">{label}</dt>
@@ -48,17 +54,12 @@
   li > :global(a) {
     margin-top: auto;
   }
-  h3 {
-    font-size: var(--text-m);
-  }
   .badge {
     flex: none;
     min-width: 2rem;
     height: 2rem;
     padding: 0 var(--space-2);
     border-radius: var(--radius-s);
-    background: var(--accent-tint);
-    font-size: var(--text-l);
     font-weight: 800;
   }
   dl {

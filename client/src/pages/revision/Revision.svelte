@@ -47,7 +47,7 @@
       <h2>{t.terms}</h2>
       <dl>
         {#each TERMS as [term, meaning] (term)}
-          <dt>{term}</dt>
+          <dt class="text-strong">{term}</dt>
           <dd>{meaning}</dd>
         {/each}
       </dl>
@@ -113,9 +113,6 @@
     padding-left: 1.9em;
     font-size: var(--text-s);
     list-style: decimal;
-  }
-  dt {
-    font-weight: 650;
   }
   dd {
     margin-bottom: var(--space-2);

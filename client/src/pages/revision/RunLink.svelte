@@ -10,7 +10,12 @@
   const label = $derived('system' in evidence ? t.results : t.watch);
 </script>
 
-<a href={evidenceLink(evidence)} target="_blank" aria-label={t.linkTo(label, subject)}>
+<a
+  class="text-s text-strong"
+  href={evidenceLink(evidence)}
+  target="_blank"
+  aria-label={t.linkTo(label, subject)}
+>
   <Play size={14} aria-hidden="true" />{label}
 </a>
 
@@ -21,8 +26,6 @@
     gap: var(--space-1);
     width: fit-content;
     min-height: 1.75rem;
-    font-size: var(--text-s);
-    font-weight: 600;
     white-space: nowrap;
   }
   @media (pointer: coarse) {

@@ -35,7 +35,7 @@
         </div>
         <div class="screen" aria-live="polite">
           {#if answer !== undefined}
-            <p class={['reason', { right: answer === isTrue }]}>
+            <p class={['reason callout tint-info', { right: answer === isTrue }]}>
               <b>{answer === isTrue ? t.right : t.wrong} {t.verdictOn(isTrue)}</b>
               {reason}
               <RunLink {evidence} subject={claim} />
@@ -73,9 +73,6 @@
   }
   .reason {
     margin-top: var(--space-2);
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
-    background: var(--info-tint);
   }
   .right {
     background: var(--ok-tint);

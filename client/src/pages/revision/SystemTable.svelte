@@ -7,7 +7,7 @@
 <section>
   <h2>{t.systems}</h2>
   <table>
-    <thead>
+    <thead class="text-s text-soft">
       <tr>
         <th scope="col">{t.system}</th>
         <th scope="col">{t.usualLabel}</th>
@@ -45,10 +45,6 @@
   th,
   .verdict {
     white-space: nowrap;
-  }
-  thead {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   @media screen and (max-width: 44rem) {
     thead {

@@ -20,7 +20,7 @@
 <div class="stage" bind:this={stage} tabindex="0" data-scrolls>
   <section class="wall" aria-label={t.wall} data-slide={slide.index} data-kind={slide.content.kind}>
     {#if slide.content.kind === 'lobby'}
-      <div class="cover">
+      <div class="cover v-stack gap-3">
         <h2 dir="auto">{slide.lesson.title}</h2>
         <p>{t.about(slide.lesson.minutes)}</p>
       </div>
@@ -54,9 +54,7 @@
     }
   }
   .cover {
-    display: grid;
     place-content: center;
-    gap: var(--space-3);
     height: 100%;
     padding: var(--space-5);
     text-align: center;

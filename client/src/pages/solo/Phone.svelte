@@ -34,9 +34,9 @@
 {#if student.phase === 'seated'}
   <Student {student} />
 {:else if student.ended}
-  <p class="notice">{t.phone.ended}</p>
+  <p class="notice v-stack gap-4 text-soft">{t.phone.ended}</p>
 {:else if student.phase !== 'resuming'}
-  <div class="notice">
+  <div class="notice v-stack gap-4 text-soft">
     <p>{t.phone.noSeat}</p>
     {#if student.phase === 'joining'}
       <Button onclick={() => void student.join(null)}>{t.phone.joinAgain}</Button>
@@ -47,10 +47,7 @@
 
 <style>
   .notice {
-    display: grid;
-    gap: var(--space-4);
     padding: var(--space-6) var(--space-4);
-    color: var(--ink-soft);
     text-align: center;
   }
 </style>

@@ -7,7 +7,7 @@
   let { rack }: { readonly rack: PhoneRack } = $props();
 </script>
 
-<div style:--places={rack.shown.length}>
+<div class="v-stack" style:--places={rack.shown.length}>
   {#each rack.statuses as _, index (index)}
     {@const place = rack.shown.indexOf(index)}
     {#if rack.mayLoad(index)}<iframe
@@ -21,9 +21,7 @@
 
 <style>
   div {
-    display: grid;
     grid-template: minmax(0, 1fr) / repeat(var(--places), var(--phone-width));
-    gap: var(--space-2);
     height: 100%;
   }
   iframe {

@@ -12,21 +12,10 @@
 </script>
 
 <Page title="{title} · {PRODUCT_NAME}">
-  <div class="card" role="alert">
-    <h1>{title}</h1>
+  <div class="card v-stack gap-4 break-anywhere" role="alert">
+    <h1 class="text-xl">{title}</h1>
     <p dir="auto">{text}</p>
     {@render children?.()}
     <Button href={pathOf({ name: 'home' })} wide>{common('toStart')}</Button>
   </div>
 </Page>
-
-<style>
-  .card {
-    display: grid;
-    gap: var(--space-4);
-    overflow-wrap: anywhere;
-  }
-  h1 {
-    font-size: var(--text-xl);
-  }
-</style>

@@ -108,7 +108,7 @@
   <div class="notice">
     <StorageNotice storage={props.storage} isHomework={false} />
     {#if lesson === null && classroom.summary?.act === 1 && !classroom.summary.ended && opened === null}<p
-        class="hint"
+        class="hint tint-accent text-s"
       >
         {t.freePlayHint}
       </p>{/if}
@@ -165,8 +165,6 @@
   }
   .hint {
     padding: var(--space-1) var(--space-3);
-    background: var(--accent-tint);
-    font-size: var(--text-s);
   }
   .switcher,
   aside {

@@ -20,7 +20,7 @@
   let isConfirming = $state(false);
 </script>
 
-<header>
+<header class="h-stack">
   {#if !isScormPackage}
     <a class="home" href={pathOf({ name: 'home' })} aria-label={PRODUCT_NAME}><Logo /></a>
   {/if}
@@ -41,10 +41,7 @@
 
 <style>
   header {
-    display: flex;
     grid-area: header;
-    align-items: center;
-    gap: var(--space-2);
     padding: calc(var(--space-1) + env(safe-area-inset-top)) var(--space-3) var(--space-1);
     border-bottom: 1px solid var(--line);
     background: var(--surface);

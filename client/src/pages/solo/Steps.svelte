@@ -20,7 +20,7 @@
 </script>
 
 {#if due === null || onphone === null}
-  {#if due !== null}<p class="hint" role="status">{t.hint[due]}</p>{/if}
+  {#if due !== null}<p class="hint tint-info text-strong" role="status">{t.hint[due]}</p>{/if}
   <section>
     <StepButtons {classroom} {slide} {notes} variant="bar"><PlayAgainButton {controls} /></StepButtons>
   </section>
@@ -66,8 +66,6 @@
     margin-bottom: var(--space-2);
     padding: var(--space-1) var(--space-3);
     border-radius: var(--radius-s);
-    background: var(--info-tint);
-    font-weight: 650;
     text-align: end;
   }
 </style>

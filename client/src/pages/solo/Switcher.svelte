@@ -23,14 +23,20 @@
   }
 </script>
 
-<nav aria-label={t.screens}>
+<nav class="h-stack gap-1" aria-label={t.screens}>
   {#if stage === null}
     <span class="eyebrow">{t.phones}</span>
   {:else}
-    <button type="button" aria-pressed={!wantsPhone} onclick={() => (wantsPhone = false)}>{stage}</button>
+    <button
+      class="h-stack gap-1 text-s text-strong"
+      type="button"
+      aria-pressed={!wantsPhone}
+      onclick={() => (wantsPhone = false)}>{stage}</button
+    >
   {/if}
   {#each phones as { phone, label } (phone)}
     <button
+      class="h-stack gap-1 text-s text-strong"
       type="button"
       aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
       onclick={() => show(phone)}
@@ -43,9 +49,6 @@
 
 <style>
   nav {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
     min-height: 2.75rem;
     padding: var(--space-1) var(--space-2);
     overflow-x: auto;
@@ -54,19 +57,14 @@
     margin-inline: var(--space-1);
   }
   button {
-    display: flex;
     flex: none;
-    align-items: center;
     justify-content: center;
-    gap: var(--space-1);
     min-width: 2.75rem;
     min-height: 2.25rem;
     padding: 0 var(--space-3);
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-pill);
     background: var(--surface);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   button[aria-pressed='true'] {
     border-color: var(--ink);

@@ -50,6 +50,7 @@
   {@const isUp = link.bundle.state === 'up'}
   {@const label = `${describeBundle(link.bundle, networkView)}. ${isUp ? t('pressToCut') : t('pressToHeal')}`}
   <button
+    class="centered"
     type="button"
     aria-label={label}
     title={label}
@@ -68,8 +69,6 @@
     top: 0;
     left: 0;
     z-index: 4;
-    display: grid;
-    place-items: center;
     padding: 0;
     border: 0.1em solid var(--line-strong);
     border-radius: 50%;

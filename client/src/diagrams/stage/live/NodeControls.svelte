@@ -121,7 +121,6 @@
     border: 0;
     background: none;
     font: inherit;
-    cursor: pointer;
     pointer-events: auto;
     outline-offset: 0.3em;
     touch-action: none;

@@ -71,7 +71,7 @@
             countSoFar={state === null || isAnswered || showsVerdicts ? null : acknowledgementsOf(request)}
           />{/if}
         {#if request.anomaly !== null}
-          <b class="anomaly" style:visibility={hiddenUnless(showsVerdicts)}
+          <b class="anomaly tint-fail text-fail" style:visibility={hiddenUnless(showsVerdicts)}
             ><SceneIcon name="anomaly" />{request.anomaly}</b
           >
         {/if}
@@ -164,7 +164,5 @@
     padding: 0.05em 0.3em;
     border: 0.08em solid;
     border-radius: 0.3em;
-    background: var(--fail-tint);
-    color: var(--fail);
   }
 </style>

@@ -70,7 +70,7 @@
   >
     <p style:height="{TITLE_HEIGHT}em">
       <b class:long={section.title.length > 2}><bdi translate="no">{section.title}</bdi></b>
-      {#if section.title.length <= 2}<span>{countTiles(section.nodes)}</span>{/if}
+      {#if section.title.length <= 2}<span class="truncate">{countTiles(section.nodes)}</span>{/if}
     </p>
     {#each section.nodes.filter(hasTile) as id (id)}
       {@const node = byId.get(id)}
@@ -136,9 +136,6 @@
     font-size: 0.9em;
   }
   p span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
     font-size: 0.85em;
     font-weight: 700;
   }

@@ -24,34 +24,33 @@
   }
 </script>
 
-<ul>
+<ul class="v-stack">
   {#each READY_SETUPS as setup (setup.id)}
     <li>
       <button
+        class="v-stack gap-1"
         type="button"
         aria-label={roundName(setup.id)}
         aria-describedby="{id}-{setup.id}"
         aria-disabled={isStarting}
         onclick={() => void start(setup)}
       >
-        <b><Play size={16} aria-hidden="true" />{roundName(setup.id)}</b>
-        <span id="{id}-{setup.id}">{t(`ready.${setup.id}.text`)}</span>
+        <b class="h-stack text-accent text-strong"
+          ><Play size={16} aria-hidden="true" />{roundName(setup.id)}</b
+        >
+        <span class="text-s text-soft" id="{id}-{setup.id}">{t(`ready.${setup.id}.text`)}</span>
       </button>
     </li>
   {/each}
 </ul>
-{#if failure !== null}<p role="alert">{failure}</p>{/if}
+{#if failure !== null}<p class="text-fail text-strong break-anywhere" role="alert">{failure}</p>{/if}
 
 <style>
   ul {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 10.5rem), 1fr));
-    gap: var(--space-2);
   }
   button {
-    display: grid;
     align-content: start;
-    gap: var(--space-1);
     width: 100%;
     height: 100%;
     padding: var(--space-3);
@@ -59,14 +58,6 @@
     border-radius: var(--radius-m);
     background: var(--surface);
     text-align: left;
-    cursor: pointer;
-  }
-  b {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--accent);
-    font-weight: 650;
   }
   b :global(svg) {
     flex: none;
@@ -75,14 +66,5 @@
   button:hover {
     border-color: var(--accent);
     background: var(--accent-tint);
-  }
-  span {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
-  p {
-    color: var(--fail);
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -72,7 +72,7 @@
   <p role="alert">{t.unreadableNames(course.unreadableNames)}</p>
 {/if}
 {#if course.advice !== undefined}<p>{fileName} {course.advice}.</p>{/if}
-<div class="fields">
+<div class="fields v-stack gap-3">
   <label>
     {t.column}
     <select bind:value={columnIndex} onchange={() => (typedMaximum = null)}>
@@ -160,16 +160,14 @@
   </div>
   {#if course.site !== null}<p>{t.onlyFilledRows} {course.site === 'moodle' ? t.moodleImport : ''}</p>{/if}
 {/if}
-<div class="save">
+<div class="save h-stack h-wrap gap-3 text-s">
   <Button tone="primary" disabled={plan === null || plan.filled.length === 0} onclick={save}>{t.save}</Button>
   <span role="status">{plan !== null && plan === savedPlan ? t.saved(savedName) : ''}</span>
 </div>
 
 <style>
   .fields {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
-    gap: var(--space-3);
   }
   .fields label {
     display: grid;
@@ -193,12 +191,5 @@
   [role='alert'] {
     color: var(--fail);
     font-weight: 600;
-  }
-  .save {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
-    font-size: var(--text-s);
   }
 </style>

@@ -29,7 +29,7 @@
 </script>
 
 <p>{t.intro}</p>
-<label>
+<label class="v-stack contained gap-1 text-strong">
   {t.file}
   <input type="file" onchange={(event) => void open(event.currentTarget.files?.[0])} />
 </label>
@@ -38,7 +38,7 @@
   {@const { file, course } = opened}
   {#if course.encodingGuess !== null}
     {#if !course.encodingGuess.isClear}<p role="alert">{t.unclearEncoding}</p>{/if}
-    <label>
+    <label class="v-stack contained gap-1 text-strong">
       {t.encoding}
       <select
         value={course.file.encoding}
@@ -58,12 +58,6 @@
   label {
     font-size: var(--text-s);
     overflow-wrap: anywhere;
-  }
-  label {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-1);
-    font-weight: 600;
   }
   select {
     font-weight: 400;

@@ -64,17 +64,11 @@
 {#if isOpen}
   <Dialog bind:open={isOpen} title={t(`${outcome.kind}.title`)}>
     {#if outcome.kind === 'started'}
-      <p><Sentence parts={t.parts('started.text', { file: outcome.file })} /></p>
-      <p class="text-s text-soft">{t('started.missing')}</p>
+      <p class="break-anywhere"><Sentence parts={t.parts('started.text', { file: outcome.file })} /></p>
+      <p class="text-s text-soft break-anywhere">{t('started.missing')}</p>
     {:else}
-      <p>{t(`${outcome.kind}.text`)}</p>
+      <p class="break-anywhere">{t(`${outcome.kind}.text`)}</p>
     {/if}
     {#if seat !== undefined && outcome.kind !== 'empty'}<StoryLink {seat} />{/if}
   </Dialog>
 {/if}
-
-<style>
-  p {
-    overflow-wrap: anywhere;
-  }
-</style>

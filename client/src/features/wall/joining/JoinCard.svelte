@@ -23,8 +23,12 @@
 <JoinPanel title={t('joinTitle')} {join} students={joined}>
   {#if chips.length > 0}
     <ul class={{ many: chips.length > 14 }}>
-      {#each chips as name, index (index)}<li translate="no" dir="auto">{name}</li>{/each}
-      {#if chips.length < list.length}<li>{t('more', { count: list.length - chips.length })}</li>{/if}
+      {#each chips as name, index (index)}<li class="tint-accent text-strong" translate="no" dir="auto">
+          {name}
+        </li>{/each}
+      {#if chips.length < list.length}<li class="tint-accent text-strong">
+          {t('more', { count: list.length - chips.length })}
+        </li>{/if}
     </ul>
   {/if}
 </JoinPanel>
@@ -42,8 +46,6 @@
   li {
     padding: 0.15em 0.6em;
     border-radius: var(--radius-pill);
-    background: var(--accent-tint);
-    font-weight: 600;
   }
   .many {
     font-size: var(--type-s);

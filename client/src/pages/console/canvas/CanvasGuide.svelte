@@ -57,7 +57,7 @@
     <p class={{ steady: phase === 'drop-out' }}>
       {isPaused ? guideText('paused') : step.hint}
     </p>
-    {#if shapeNote !== null}<p class="note">{shapeNote}</p>{/if}
+    {#if shapeNote !== null}<p class="text-s text-soft">{shapeNote}</p>{/if}
     {#if ownPoll === null}<MoveButtons {clusterConsole} moves={step.options ?? []} />{/if}
   </SideSection>
   {#if poll !== null && canvas.isPredictionShown}
@@ -73,10 +73,6 @@
 {/if}
 
 <style>
-  .note {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
   /* The buttons below are pressed repeatedly while the hint changes. */
   .steady {
     min-height: 6.5em;

@@ -83,12 +83,12 @@
     </SideSection>
     <SideSection title={words.partition}>
       <PartitionEditor cutOff={round.cutOff} onchange={(cutOff) => void change({ cutOff })} />
-      <p class="soft">{words.howToCut}</p>
+      <p class="text-s text-soft">{words.howToCut}</p>
     </SideSection>
     {#if wall === null}
       <SideSection title={words.next}>
         <p>{advice}</p>
-        <p class="soft">{words.ungraded}</p>
+        <p class="text-s text-soft">{words.ungraded}</p>
       </SideSection>
     {/if}
   </div>
@@ -150,9 +150,5 @@
     padding-inline: var(--space-2);
     border-radius: var(--radius-m);
     outline-offset: -3px;
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

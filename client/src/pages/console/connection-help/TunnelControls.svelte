@@ -51,7 +51,10 @@
       {:else if status.state === 'failed'}{status.message}
       {:else}{t('offer')}{/if}
     </p>
-    <p class="terms break-anywhere"><b>{t('carrier')}</b> {t('limits', { max: TUNNEL_STUDENTS_MAX })}</p>
+    <p class="break-anywhere text-s text-soft">
+      <b>{t('carrier')}</b>
+      {t('limits', { max: TUNNEL_STUDENTS_MAX })}
+    </p>
     {#if !canControl}
       <p class="break-anywhere">{t('localOnly')}</p>
     {:else if status.state === 'starting' || sharedUrlOf(status) !== null}
@@ -72,10 +75,6 @@
 {/if}
 
 <style>
-  .terms {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
   .failure {
     color: var(--fail);
     font-weight: 600;

@@ -32,7 +32,7 @@
       >
         {preset.name}
       </Button>
-      <p id="{id}-{preset.id}" hidden={isCompact}>{preset.models}</p>
+      <p class="text-xs text-soft" id="{id}-{preset.id}" hidden={isCompact}>{preset.models}</p>
     </li>
   {/each}
 </ul>
@@ -45,9 +45,5 @@
   }
   li {
     justify-items: start;
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
   }
 </style>

@@ -13,7 +13,7 @@
   <QrCode text={url} label={consoleText('joinCard.qr', { url })} />
   <p>
     {t('joinAt')} <b translate="no">{typedAddress(url)}</b>
-    <strong translate="no" class="mono">{formatRoomCode(code)}</strong>
+    <strong translate="no" class="mono text-xl">{formatRoomCode(code)}</strong>
   </p>
 </div>
 
@@ -25,8 +25,5 @@
   p {
     display: grid;
     font-size: var(--text-s);
-  }
-  strong {
-    font-size: var(--text-xl);
   }
 </style>

@@ -30,7 +30,7 @@
       type="checkbox"
       bind:checked={() => shortcuts.enabled, (on: boolean) => (shortcuts.enabled = on)}
     />
-    <span>{t('keys.switch')}<small>{t('keys.switchText')}</small></span>
+    <span>{t('keys.switch')}<small class="text-s text-faint">{t('keys.switchText')}</small></span>
   </label>
 </Dialog>
 
@@ -66,8 +66,6 @@
   }
   small {
     display: block;
-    color: var(--ink-faint);
-    font-size: var(--text-s);
     font-weight: 400;
   }
 </style>

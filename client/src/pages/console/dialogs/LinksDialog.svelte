@@ -38,16 +38,16 @@
   }
 >
   <section>
-    <h3>{t('links.join')}</h3>
+    <h3 class="text-s">{t('links.join')}</h3>
     {#each clusterConsole.live.joinUrls as url (url)}<CopyText text={url} label={t('links.join')} />{/each}
   </section>
   <section>
-    <h3>{t('links.screen')}</h3>
+    <h3 class="text-s">{t('links.screen')}</h3>
     <CopyText text={screenUrl} label={t('links.screen')} />
   </section>
   <section>
-    <h3>{t('links.privateTitle')}</h3>
-    <p>{t('links.shown')} {t('links.rotateText')}</p>
+    <h3 class="text-s">{t('links.privateTitle')}</h3>
+    <p class="text-s text-soft">{t('links.shown')} {t('links.rotateText')}</p>
     <Button tone="danger" onclick={rotate}>{t('links.rotate')}</Button>
     <Refused commands={clusterConsole.commands} control="rotate" />
   </section>
@@ -70,12 +70,5 @@
   }
   section > :global(.copy) {
     width: 100%;
-  }
-  h3 {
-    font-size: var(--text-s);
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

@@ -51,12 +51,12 @@
     ontargets={setTargets}
   >
     {#snippet first()}
-      <p class="models">
+      <p class="models text-s text-soft">
         <Button onclick={() => judge(true)}>{words.askAll}</Button>
         <span>{words.asOf(analysis.analysed?.asOf ?? null)}</span>
       </p>
       {#if since !== null && backfill.recalled === null}
-        <p class="models">
+        <p class="models text-s text-soft">
           {#if backfill.share === null}
             <span>{words.seenSince(since)}</span>
             <Button onclick={() => clusterConsole.backfill()}>{words.backfill}</Button>
@@ -88,7 +88,5 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-1) var(--space-3);
-    font-size: var(--text-s);
-    color: var(--ink-soft);
   }
 </style>

@@ -54,7 +54,7 @@
       <span role="status">{words.lookingBack}</span>
       <Button size="s" tone="primary" onclick={() => (diagram.following = true)}>{words.followAgain}</Button>
     {/if}
-    <span class="kept">{words.keptSince(exactTime(diagram.begin))}</span>
+    <span class="kept text-xs text-faint">{words.keptSince(exactTime(diagram.begin))}</span>
   </p>
 </div>
 
@@ -77,8 +77,6 @@
   }
   .kept {
     margin-left: auto;
-    font-size: var(--text-xs);
     font-weight: 400;
-    color: var(--ink-faint);
   }
 </style>

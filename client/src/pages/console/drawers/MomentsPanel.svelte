@@ -26,7 +26,7 @@
   }
 </script>
 
-<section class="v-stack" aria-label={momentText('title')}>
+<section class="v-stack text-s" aria-label={momentText('title')}>
   <p class="text-soft">{isOver ? momentText('over') : momentText('text')}</p>
   <Refused commands={clusterConsole.commands} {control} />
   {#if newestFirst.length === 0}<p>{momentText('none')}</p>{/if}
@@ -65,9 +65,6 @@
 </section>
 
 <style>
-  section {
-    font-size: var(--text-s);
-  }
   ol {
     display: grid;
     gap: 2px;

@@ -16,24 +16,21 @@
 </script>
 
 <section class="v-stack">
-  <h3>{words.title} <span class="tabular">{isPaused ? exactTime(now) : clockTime(now)}</span></h3>
+  <h3 class="text-s">
+    {words.title} <span class="tabular text-xs text-soft">{isPaused ? exactTime(now) : clockTime(now)}</span>
+  </h3>
   <div class="h-stack" role="group" aria-label={words.pace}>
     <Button size="s" disabled={slower(pace) === undefined} onclick={controls.slower}>{words.slower}</Button>
     <output class="tabular" aria-label={words.paceText(paceText(pace))}>{paceText(pace)}</output>
     <Button size="s" disabled={faster(pace) === undefined} onclick={controls.faster}>{words.faster}</Button>
     <Button size="s" disabled={!isPaused} onclick={controls.step}>{words.step}</Button>
   </div>
-  <p>{words.stepText}</p>
+  <p class="text-xs text-soft">{words.stepText}</p>
 </section>
 
 <style>
-  h3 {
-    font-size: var(--text-s);
-  }
   span,
   p {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
     font-weight: 400;
   }
   output {

@@ -19,7 +19,7 @@
 
 <section class="v-stack" aria-labelledby="standing-title">
   <header class="h-stack">
-    <h3 id="standing-title">
+    <h3 class="text-s" id="standing-title">
       {faultWords.activeFaults}{clusterConsole.faults.length > 0 ? ` · ${clusterConsole.faults.length}` : ''}
     </h3>
     {#if clusterConsole.faults.length > 1}
@@ -34,15 +34,17 @@
   </header>
   <Refused commands={clusterConsole.commands} control="undo-every" />
   {#if newestFirst.length === 0}
-    <p class="none">{faultWords.none}</p>
+    <p class="none text-s text-faint">{faultWords.none}</p>
   {:else}
     <ul class="v-stack gap-1">
       {#each newestFirst as fault (fault.key)}
         {@const text = faultText(fault.what)}
         <li>
           <div class="what">
-            <strong>{text}</strong>
-            {#if fault.made !== null}<span class="since tabular">{faultWords.since(fault.made.at)}</span>{/if}
+            <strong class="text-s break-anywhere">{text}</strong>
+            {#if fault.made !== null}<span class="since tabular text-xs text-faint"
+                >{faultWords.since(fault.made.at)}</span
+              >{/if}
           </div>
           <Button size="s" aria-label={faultWords.undoNamed(text)} onclick={() => undo(fault)}>
             {#snippet icon()}<Undo2 size={16} />{/snippet}
@@ -59,13 +61,6 @@
   header {
     justify-content: space-between;
     min-height: 2.25rem;
-  }
-  h3 {
-    font-size: var(--text-s);
-  }
-  .none {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
   ul {
     max-height: 17rem;
@@ -90,13 +85,5 @@
     display: grid;
     min-width: 0;
     line-height: 1.25;
-  }
-  strong {
-    overflow-wrap: anywhere;
-    font-size: var(--text-s);
-  }
-  .since {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
 </style>

@@ -50,9 +50,9 @@
 {/snippet}
 
 <div class="v-stack gap-3">
-  <p class="intro">{words.intro}</p>
+  <p class="text-xs text-faint">{words.intro}</p>
   <section class="v-stack gap-3">
-    <h3>{words.atTitle}</h3>
+    <h3 class="text-s">{words.atTitle}</h3>
     {@render place(words.at, groups, from?.name ?? '', (name) => (chosen.from = name))}
     <Presets
       presets={presets.filter(({ isBetween }) => !isBetween)}
@@ -61,9 +61,9 @@
     />
   </section>
   <section class="v-stack gap-3">
-    <h3>{words.betweenTitle}</h3>
+    <h3 class="text-s">{words.betweenTitle}</h3>
     {#if to === undefined}
-      <p class="intro">{words.needTwo}</p>
+      <p class="text-xs text-faint">{words.needTwo}</p>
     {:else}
       {@render place(words.between(from?.name ?? ''), others, to.name, (name) => (chosen.to = name))}
     {/if}
@@ -77,13 +77,6 @@
 </div>
 
 <style>
-  h3 {
-    font-size: var(--text-s);
-  }
-  .intro {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
-  }
   label {
     display: grid;
     gap: 2px;

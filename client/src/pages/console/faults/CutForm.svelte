@@ -73,7 +73,7 @@
 
 <div class="v-stack gap-3">
   {#if groups.length < 2}
-    <p class="note">{words.needMoreGroups}</p>
+    <p class="text-xs text-faint">{words.needMoreGroups}</p>
   {:else}
     <GroupChips
       legend={words.choose}
@@ -95,7 +95,7 @@
     {/if}
     <label class="check h-stack"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
     <details>
-      <summary>{words.advanced}</summary>
+      <summary class="text-s text-strong">{words.advanced}</summary>
       <label class="traffic h-stack h-wrap">
         {words.traffic}
         <select value={traffic} onchange={(event) => setTraffic(event.currentTarget.value)}>
@@ -107,7 +107,7 @@
       <FlapField {flap} onchange={(changed: Flap | undefined) => (flap = changed)} />
     </details>
     {#if oneWay && chosen.length === 2}
-      <p class="direction h-stack h-wrap">
+      <p class="direction h-stack h-wrap text-s">
         {words.direction} <strong>{what}</strong>
         <Button
           size="s"
@@ -127,15 +127,15 @@
     </div>
     <Refused commands={clusterConsole.commands} control="cut" />
   {/if}
-  {#if traffic !== 'all'}<p class="models">{words.trafficModels[traffic]}</p>{/if}
-  <p class="models">{oneWay ? words.oneWayModels : mode === 'split' ? words.splitModels : words.models}</p>
+  {#if traffic !== 'all'}<p class="text-xs text-faint">{words.trafficModels[traffic]}</p>{/if}
+  <p class="text-xs text-faint">
+    {oneWay ? words.oneWayModels : mode === 'split' ? words.splitModels : words.models}
+  </p>
 </div>
 
 <style>
   summary {
     padding-block: var(--space-2);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   .check {
     width: fit-content;
@@ -150,13 +150,5 @@
   }
   .traffic {
     font-size: var(--text-s);
-  }
-  .direction {
-    font-size: var(--text-s);
-  }
-  .models,
-  .note {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
 </style>

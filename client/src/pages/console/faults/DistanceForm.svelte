@@ -17,18 +17,8 @@
 </script>
 
 <section class="v-stack gap-3" aria-labelledby="distances-title">
-  <h3 id="distances-title">{words.title}</h3>
-  <p>{words.intro}</p>
+  <h3 class="text-s" id="distances-title">{words.title}</h3>
+  <p class="text-xs text-faint">{words.intro}</p>
   <Presets {presets} onpress={set} />
   <Refused commands={clusterConsole.commands} control="distances" />
 </section>
-
-<style>
-  h3 {
-    font-size: var(--text-s);
-  }
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
-  }
-</style>

@@ -37,7 +37,7 @@
     <CutForm {clusterConsole} />
     <hr />
     <section>
-      <h3>{words.isolate.title}</h3>
+      <h3 class="text-s">{words.isolate.title}</h3>
       <div class="row v-stack">
         <NodePicker
           label={words.isolate.node}
@@ -60,7 +60,7 @@
         </Button>
       {/if}
       <Refused commands={clusterConsole.commands} control="isolate" />
-      <p class="models">{nodeText('models.isolate')}</p>
+      <p class="text-xs text-faint">{nodeText('models.isolate')}</p>
     </section>
   {:else if kind === 'quality'}
     <QualityForm {clusterConsole} />
@@ -68,18 +68,18 @@
     <DistanceForm {clusterConsole} />
   {:else}
     <section aria-labelledby="shapes-title">
-      <h3 id="shapes-title">{words.kind.shape}</h3>
+      <h3 class="text-s" id="shapes-title">{words.kind.shape}</h3>
       <ShapeForm {clusterConsole} />
     </section>
     <hr />
     <section aria-labelledby="causes-title">
-      <h3 id="causes-title">{words.kind.cause}</h3>
+      <h3 class="text-s" id="causes-title">{words.kind.cause}</h3>
       <CauseForm {clusterConsole} />
     </section>
     {#if hasMembers}
       <hr />
       <section aria-labelledby="members-title">
-        <h3 id="members-title">{words.kind.members}</h3>
+        <h3 class="text-s" id="members-title">{words.kind.members}</h3>
         <MembersForm {clusterConsole} />
       </section>
     {/if}
@@ -96,9 +96,6 @@
   .faults > :global(*) {
     width: 100%;
   }
-  h3 {
-    font-size: var(--text-s);
-  }
   hr {
     width: 100%;
     margin: 0;
@@ -108,9 +105,5 @@
   .row {
     grid-template-columns: 1fr auto;
     width: 100%;
-  }
-  .models {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
 </style>

@@ -39,7 +39,7 @@
         {words.unit}
       </label>
     {/each}
-    <p>{words.models}</p>
+    <p class="text-xs text-faint">{words.models}</p>
   {/if}
 </div>
 
@@ -64,9 +64,5 @@
   }
   input[type='number'] {
     width: 4.5rem;
-  }
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
 </style>

@@ -60,7 +60,7 @@
 </script>
 
 <section class="v-stack gap-3" aria-label={words.title}>
-  <p class="models">{words.models}</p>
+  <p class="text-xs text-faint">{words.models}</p>
   <p>{words.now(voters)}</p>
   <NodePicker
     label={words.node}
@@ -88,7 +88,7 @@
           {#each option.choices as choice (choice)}<option value={String(choice)}>{choice}</option>{/each}
         </select>
       </label>
-      <p class="models" id="members-{option.name}">{option.text}</p>
+      <p class="text-xs text-faint" id="members-{option.name}">{option.text}</p>
     {/if}
   {/each}
   <div class="row h-wrap">
@@ -119,9 +119,5 @@
   }
   select {
     font-weight: 400;
-  }
-  .models {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
 </style>

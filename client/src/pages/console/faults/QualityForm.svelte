@@ -102,15 +102,15 @@
             bind:value={values[name]}
           /><span>{unit}</span>
         </span>
-        <span class="models" id="{name}-models">{text}</span>
+        <span class="models text-xs text-faint" id="{name}-models">{text}</span>
       </label>
     {/each}
   </div>
   <label class="check"><input type="checkbox" bind:checked={oneWay} />{words.oneWay}</label>
   <Button type="submit" size="s">{words.set}</Button>
-  {#if problem !== null}<p class="problem text-fail text-strong" role="alert">{problem}</p>{/if}
+  {#if problem !== null}<p class="problem text-fail text-strong text-s" role="alert">{problem}</p>{/if}
   <Refused commands={clusterConsole.commands} control="link" />
-  <p class="models">{words.models}</p>
+  <p class="models text-xs text-faint">{words.models}</p>
 </form>
 
 <style>
@@ -160,11 +160,6 @@
     accent-color: var(--ink);
   }
   .models {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
     font-weight: 400;
-  }
-  .problem {
-    font-size: var(--text-s);
   }
 </style>

@@ -20,14 +20,14 @@
 </script>
 
 <fieldset>
-  <legend>{legend}</legend>
+  <legend class="text-s text-strong">{legend}</legend>
   <div class="h-wrap">
     {#each groups as group (group.name)}
       <label data-group={groupStyle(group.name).hue}>
         <input type="checkbox" checked={chosen.includes(group.name)} onchange={() => toggle(group.name)} />
         <GroupShape group={group.name} size={22} />
         <span>{group.name}</span>
-        <span class="count tabular">{groupWords.count(group.nodes.length)}</span>
+        <span class="count tabular text-xs text-soft">{groupWords.count(group.nodes.length)}</span>
       </label>
     {/each}
   </div>
@@ -37,8 +37,6 @@
   legend {
     padding: 0;
     margin-bottom: var(--space-1);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   label {
     position: relative;
@@ -69,8 +67,6 @@
     outline: none;
   }
   .count {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
     font-weight: 500;
   }
 </style>

@@ -21,14 +21,16 @@
 
 {#if links.length > 0}
   <section class="v-stack" aria-labelledby="links-title">
-    <h3 id="links-title">{groupWords.links}</h3>
+    <h3 class="text-s" id="links-title">{groupWords.links}</h3>
     <ul>
       {#each links as { a, b, state } (`${a} ${b}`)}
         <li class="h-stack">
           <span class="pair"
             ><GroupShape group={a} size={20} />{a} – <GroupShape group={b} size={20} />{b}</span
           >
-          <span class="state text-ok text-strong" class:cut={state !== 'up'}>{groupWords.pair[state]}</span>
+          <span class="state text-ok text-strong text-s" class:cut={state !== 'up'}
+            >{groupWords.pair[state]}</span
+          >
           {#if state !== 'cut'}
             <Button
               size="s"
@@ -53,9 +55,6 @@
 {/if}
 
 <style>
-  h3 {
-    font-size: var(--text-s);
-  }
   li {
     padding: 2px 0;
     border-bottom: 1px solid var(--line);
@@ -66,9 +65,6 @@
     align-items: center;
     gap: 3px;
     font-weight: 600;
-  }
-  .state {
-    font-size: var(--text-s);
   }
   .cut {
     color: var(--fail);

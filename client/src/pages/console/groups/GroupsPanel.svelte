@@ -30,7 +30,7 @@
 
 <div class="v-stack gap-3">
   <section class="v-stack gap-3">
-    <h3>{groupWords.arrange}</h3>
+    <h3 class="text-s">{groupWords.arrange}</h3>
     <div class="row h-wrap">
       {#each ARRANGEMENTS as arrangement (arrangement)}
         <Button
@@ -48,7 +48,7 @@
     <Refused commands={clusterConsole.commands} control="arrange" />
   </section>
   <section class="v-stack gap-3">
-    <h3>{groupWords.title}</h3>
+    <h3 class="text-s">{groupWords.title}</h3>
     <ul>
       {#each clusterConsole.shownGroups as group (group.name)}
         <li class="h-stack">
@@ -74,7 +74,7 @@
               {groupWords.hide}
             </Button>
           {:else}
-            <span class="note">{groupWords.count(group.nodes.length)}</span>
+            <span class="note text-xs text-faint">{groupWords.count(group.nodes.length)}</span>
             <span class="members truncate text-soft">{group.nodes.join(' ')}</span>
           {/if}
         </li>
@@ -87,17 +87,14 @@
       </label>
       <Button size="s" type="submit">{groupWords.createButton}</Button>
     </form>
-    {#if problem !== null}<p class="problem text-fail text-strong" role="alert">{problem}</p>{/if}
+    {#if problem !== null}<p class="problem text-fail text-strong text-s" role="alert">{problem}</p>{/if}
     <Refused commands={clusterConsole.commands} control="group" />
-    <p class="note">{groupWords.hint}</p>
+    <p class="note text-xs text-faint">{groupWords.hint}</p>
   </section>
   <GroupLinks {clusterConsole} />
 </div>
 
 <style>
-  h3 {
-    font-size: var(--text-s);
-  }
   ul {
     display: grid;
     gap: 2px;
@@ -105,10 +102,6 @@
   li {
     min-height: 2.25rem;
     border-bottom: 1px solid var(--line);
-  }
-  .note {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
   li .note {
     white-space: nowrap;
@@ -139,8 +132,5 @@
   input::placeholder {
     color: var(--ink-faint);
     opacity: 1;
-  }
-  .problem {
-    font-size: var(--text-s);
   }
 </style>

@@ -18,7 +18,7 @@
 </script>
 
 {#if others.length > 0}
-  <div class="move v-stack gap-1">
+  <div class="move v-stack gap-1 text-s">
     <span class="text-strong" id="move-label">{groupWords.moveTo}</span>
     <div class="row h-wrap" role="group" aria-labelledby="move-label">
       {#each others as group (group.name)}
@@ -34,9 +34,3 @@
     <Refused commands={clusterConsole.commands} {control} />
   </div>
 {/if}
-
-<style>
-  .move {
-    font-size: var(--text-s);
-  }
-</style>

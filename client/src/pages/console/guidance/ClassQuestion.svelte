@@ -35,17 +35,11 @@
   <QuestionBar {classroom} question={classroom.poll} />
 {:else if move !== null}
   <SideSection title={t('ask')}>
-    <p lang="en">{text}</p>
-    {#if asked !== null}<p class="status tabular text-strong" role="status">{statusOf(asked)}</p>{/if}
-    {#if asked !== null && asked.why !== null}<p lang="en">{asked.why}</p>{/if}
+    <p class="text-s" lang="en">{text}</p>
+    {#if asked !== null}<p class="status tabular text-strong text-s" role="status">{statusOf(asked)}</p>{/if}
+    {#if asked !== null && asked.why !== null}<p class="text-s" lang="en">{asked.why}</p>{/if}
     <!-- One button takes the question through all its states, and so keeps the keyboard's focus. -->
     <Button wide onclick={({ detail }) => detail <= 1 && move.press()}>{move.label}</Button>
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>
 {/if}
-
-<style>
-  p {
-    font-size: var(--text-s);
-  }
-</style>

@@ -36,7 +36,7 @@
 <MergeGuide {clusterConsole} />
 {#if step !== null}
   <SideSection title={t('next')}>
-    <p class="hint">{step.hint}</p>
+    <p class="hint text-s">{step.hint}</p>
     {#if step.button !== undefined}
       <Button wide aria-busy={isBusy} onclick={makeMove}>{step.button.label}</Button>
     {/if}
@@ -49,8 +49,5 @@
   .sentence {
     min-height: 3.9em;
     font-weight: 650;
-  }
-  .hint {
-    font-size: var(--text-s);
   }
 </style>

@@ -17,23 +17,17 @@
 {#if merge?.phase === 'open'}
   {@const [choice] = merge.options}
   <SideSection title={mergeText('section')}>
-    <p class="tabular" role="status">
+    <p class="tabular text-s" role="status">
       <b>{mergeText('proposed', { count: merge.proposed, of: merge.students })}</b>
     </p>
     {#if choice !== undefined && merge.proposed > 0}
-      <p>{t('merge.choice', { kept: valueText(choice.keep) })}</p>
+      <p class="text-s">{t('merge.choice', { kept: valueText(choice.keep) })}</p>
     {/if}
-    <p>{t('merge.hint')}</p>
+    <p class="text-s">{t('merge.hint')}</p>
   </SideSection>
 {:else if merge?.phase === 'written'}
   <SideSection title={mergeText('section')}>
-    <p>{mergeResultText(merge)}</p>
+    <p class="text-s">{mergeResultText(merge)}</p>
   </SideSection>
 {/if}
 <MoveButtons {clusterConsole} moves={mergeOptionsOf(clusterConsole)} />
-
-<style>
-  p {
-    font-size: var(--text-s);
-  }
-</style>

@@ -37,13 +37,13 @@
     <input type="number" step="1" min="-86400000" max="86400000" bind:value={offset} />
     <span class="unit">{words.skewUnit}</span>
   </label>
-  <p>{words.models.skew}</p>
+  <p class="text-xs text-soft">{words.models.skew}</p>
   <label>
     <span>{words.drift}</span>
     <input type="number" step="any" min="-500" max="1000" bind:value={drift} />
     <span class="unit">{words.driftUnit}</span>
   </label>
-  <p>{words.models.drift}</p>
+  <p class="text-xs text-soft">{words.models.drift}</p>
   <Button size="s" type="submit">{words.skewSet}</Button>
 </form>
 <form class="v-stack" onsubmit={jumpClock}>
@@ -52,7 +52,7 @@
     <input type="number" step="1" min="-86400000" max="86400000" required bind:value={jump} />
     <span class="unit">{words.jumpUnit}</span>
   </label>
-  <p>{words.models.jump}</p>
+  <p class="text-xs text-soft">{words.models.jump}</p>
   <Button size="s" type="submit">{words.jumpDo}</Button>
 </form>
 
@@ -70,10 +70,6 @@
   }
   input {
     width: 100%;
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
   }
   .unit {
     color: var(--ink-faint);

@@ -28,22 +28,26 @@
     onchange={(node: string) => clusterConsole.select(node)}
   />
   {#if found === null}
-    <p class="note">{nodeWords.none}</p>
+    <p class="text-s text-faint">{nodeWords.none}</p>
   {:else}
     <p class="who">
-      <strong>{found.node}</strong>
-      <span class="role">{found.machine === 'up' ? roleLabel(found.role) : nodeWords[found.machine]}</span>
+      <strong class="text-l">{found.node}</strong>
+      <span class="role text-s text-strong"
+        >{found.machine === 'up' ? roleLabel(found.role) : nodeWords[found.machine]}</span
+      >
       <GroupBadge group={row?.group ?? null} />
-      <span class="note" translate={row?.name ? 'no' : 'yes'}>{row?.name ?? rosterWords.bot}</span>
+      <span class="text-s text-faint" translate={row?.name ? 'no' : 'yes'}
+        >{row?.name ?? rosterWords.bot}</span
+      >
     </p>
     {#key found.node}
       <section class="v-stack gap-3" aria-labelledby="node-faults-title">
-        <h3 id="node-faults-title">{nodeWords.faults}</h3>
+        <h3 class="text-s" id="node-faults-title">{nodeWords.faults}</h3>
         <NodeActions {clusterConsole} node={found.node} />
         <MoveTo {clusterConsole} node={found.node} />
       </section>
       <section class="v-stack gap-3" aria-labelledby="operate-title">
-        <h3 id="operate-title">{nodeWords.operate}</h3>
+        <h3 class="text-s" id="operate-title">{nodeWords.operate}</h3>
         <OperateForm {clusterConsole} node={found.node} />
         {#if found.operations.length > 0}
           <OperationList operations={found.operations} hideNode />
@@ -65,21 +69,9 @@
     align-items: center;
     gap: var(--space-1) var(--space-2);
   }
-  .who strong {
-    font-size: var(--text-l);
-  }
   .role {
     padding: 1px var(--space-2);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-s);
-    font-size: var(--text-s);
-    font-weight: 650;
-  }
-  h3 {
-    font-size: var(--text-s);
-  }
-  .note {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
 </style>

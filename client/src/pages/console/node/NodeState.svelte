@@ -35,9 +35,9 @@
 </script>
 
 <section class="v-stack" aria-labelledby="data-title">
-  <h3 id="data-title">{nodeWords.data}</h3>
+  <h3 class="text-s" id="data-title">{nodeWords.data}</h3>
   {#if found.data.length === 0}
-    <p class="note">{nodeWords.noData}</p>
+    <p class="text-xs text-faint">{nodeWords.noData}</p>
   {:else}
     <table>
       <thead>
@@ -57,7 +57,7 @@
                 >{/if}
               {#each values as value, index (index)}<span class="value">{valueText(value)}</span>{/each}
             </td>
-            <td class="mono">{version}</td>
+            <td class="mono text-xs text-soft">{version}</td>
           </tr>
         {/each}
       </tbody>
@@ -65,27 +65,20 @@
   {/if}
 </section>
 <section class="v-stack" aria-labelledby="facts-title">
-  <h3 id="facts-title">{nodeWords.facts}</h3>
+  <h3 class="text-s" id="facts-title">{nodeWords.facts}</h3>
   <dl>
     {#each rows as [label, text] (label)}
       <dt class="text-faint">{label}</dt>
       <dd class="tabular break-anywhere">{text}</dd>
     {/each}
   </dl>
-  <p class="note">{nodeWords.truth} {nodeWords.knowsText}</p>
+  <p class="text-xs text-faint">{nodeWords.truth} {nodeWords.knowsText}</p>
 </section>
 
 <style>
   section {
     padding-top: var(--space-3);
     border-top: 1px solid var(--line);
-  }
-  h3 {
-    font-size: var(--text-s);
-  }
-  .note {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
   }
   table {
     width: 100%;
@@ -122,10 +115,6 @@
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-s);
     background: var(--surface);
-  }
-  .mono {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
   }
   dl {
     display: grid;

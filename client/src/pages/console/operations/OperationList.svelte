@@ -18,7 +18,7 @@
 </script>
 
 {#if operations.length === 0}
-  <p class="none">{listWords.none}</p>
+  <p class="none text-s text-faint">{listWords.none}</p>
 {:else}
   <table class:single={hideNode}>
     <thead class="unseen">
@@ -37,7 +37,7 @@
         {@const request = operationText(operation) + optionsText(operation.options)}
         {@const answer = operation.error ?? resultText(operation.result)}
         <tr>
-          <td class="at tabular">{seconds(operation.invoked)}</td>
+          <td class="at tabular text-xs text-faint">{seconds(operation.invoked)}</td>
           {#if !hideNode}
             <td class="node text-strong">
               {#if onselect === undefined}{operation.node}{:else}
@@ -52,7 +52,7 @@
             class:error={operation.error !== null}
             title={outcomeWords[kind].meaning}>{answer}</td
           >
-          <td class="latency tabular">
+          <td class="latency tabular text-xs text-faint">
             {operation.returned === null ? '' : latency(operation.returned - operation.invoked)}
           </td>
         </tr>
@@ -62,10 +62,6 @@
 {/if}
 
 <style>
-  .none {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
-  }
   table {
     width: 100%;
     border-collapse: collapse;
@@ -84,8 +80,6 @@
   .at,
   .latency {
     width: 1%;
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
     white-space: nowrap;
   }
   .latency {

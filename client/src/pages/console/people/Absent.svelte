@@ -16,7 +16,7 @@
 </script>
 
 {#if goesOn && areManyAway(here, away)}
-  <div>
+  <div class="tint-info text-s">
     <WifiOff size={20} aria-hidden="true" />
     <p role="status">
       <strong>{t('absent.title', { away, students: here + away })}</strong>
@@ -42,8 +42,6 @@
     padding: 2px var(--space-3);
     border: 2px solid var(--info);
     border-radius: var(--radius-m);
-    background: var(--info-tint);
-    font-size: var(--text-s);
   }
   p {
     flex: 1 1 14rem;

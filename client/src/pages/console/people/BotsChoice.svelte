@@ -18,13 +18,6 @@
 
 <div class="bots v-stack gap-1">
   <Segmented label={words.title} compact {options} bind:value={() => load, choose} />
-  <p>{words.text}</p>
+  <p class="text-xs text-faint">{words.text}</p>
   <Refused commands={clusterConsole.commands} control="bots" />
 </div>
-
-<style>
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
-  }
-</style>

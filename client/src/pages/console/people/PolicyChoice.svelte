@@ -18,13 +18,6 @@
 
 <div class="v-stack gap-1">
   <Segmented label={words.title} compact {options} bind:value={() => policy, choose} />
-  <p>{words[policy][1]}</p>
+  <p class="text-xs text-faint">{words[policy][1]}</p>
   <Refused commands={clusterConsole.commands} control="policy" />
 </div>
-
-<style>
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
-  }
-</style>

@@ -20,7 +20,7 @@
 
 {#if seated.length > 0}
   <section class="v-stack gap-1" aria-label={words.title}>
-    <p>{words.count(ready, seated.length)}</p>
+    <p class="text-s text-strong">{words.count(ready, seated.length)}</p>
     <ul>
       {#each shown as { node, name, is } (node)}
         <li>
@@ -38,10 +38,6 @@
 {/if}
 
 <style>
-  p {
-    font-size: var(--text-s);
-    font-weight: 650;
-  }
   ul {
     display: flex;
     flex-wrap: wrap;

@@ -56,11 +56,13 @@
         ontoggle={() => (open = open === row.node ? null : row.node)}
       />
     {:else}
-      <li class="none">{rosterWords.noMatch}</li>
+      <li class="none text-s text-faint">{rosterWords.noMatch}</li>
     {/each}
   </ul>
-  {#if rows.length > ROWS_MAX}<p class="none">{rosterWords.more(rows.length - ROWS_MAX)}</p>{/if}
-  {#if clusterConsole.class?.locked}<p class="locked">
+  {#if rows.length > ROWS_MAX}<p class="none text-s text-faint">
+      {rosterWords.more(rows.length - ROWS_MAX)}
+    </p>{/if}
+  {#if clusterConsole.class?.locked}<p class="text-s text-faint">
       {lockWords.locked}
       {lockWords.text}
     </p>{/if}
@@ -87,11 +89,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-1) var(--space-2);
-    font-size: var(--text-s);
-  }
-  .locked,
-  .none {
-    color: var(--ink-faint);
     font-size: var(--text-s);
   }
 </style>

@@ -51,7 +51,7 @@
         {#if row.leads}<Crown size={15} aria-hidden="true" /><span class="unseen">{rosterWords.leads}</span
           >{/if}
       </span>
-      <span translate="no" class="name" class:all={isShared}>{row.name ?? ''}</span>
+      <span translate="no" class="name text-s break-anywhere" class:all={isShared}>{row.name ?? ''}</span>
       <span class={['presence', row.presence, { slow: row.slow }]} title={presenceText}>
         <span class="dot" aria-hidden="true"></span><span class="tabular">{presence}</span>
       </span>
@@ -122,10 +122,8 @@
   .name {
     display: -webkit-box;
     overflow: hidden;
-    font-size: var(--text-s);
     font-weight: 550;
     line-height: 1.15;
-    overflow-wrap: anywhere;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     line-clamp: 2;

@@ -102,7 +102,10 @@
       {/if}
     </div>
     {#if isPerson}
-      <p>{rosterWords.remove}: {removeText} {rosterWords.block}: {rosterWords.blockText}</p>
+      <p class="text-xs text-soft">
+        {rosterWords.remove}: {removeText}
+        {rosterWords.block}: {rosterWords.blockText}
+      </p>
     {/if}
     <MoveTo {clusterConsole} node={row.node} />
   {/if}
@@ -125,9 +128,5 @@
     display: grid;
     font-size: var(--text-xs);
     font-weight: 600;
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-xs);
   }
 </style>

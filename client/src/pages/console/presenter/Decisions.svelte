@@ -31,7 +31,7 @@
 </script>
 
 {#if deciding !== null}
-  <section class={{ strip: canSkip }} aria-label={t('decisions.title')}>
+  <section class={['callout text-s', { strip: canSkip }]} aria-label={t('decisions.title')}>
     <label class="h-stack text-strong">
       {t('decisions.limit')}
       <select value={String(deciding.seconds ?? '')} onchange={(event) => void setLimit(event.currentTarget)}>
@@ -66,10 +66,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-2) var(--space-4);
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
     background: var(--pending-tint);
-    font-size: var(--text-s);
   }
   select {
     width: auto;

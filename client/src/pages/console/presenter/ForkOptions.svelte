@@ -16,7 +16,7 @@
 </script>
 
 <div class={{ compact: isCompact }} role="group" aria-label={t('fork.title')}>
-  {#if isCompact}<span>{t('fork.playOption')}</span>{/if}
+  {#if isCompact}<span class="text-s text-soft">{t('fork.playOption')}</span>{/if}
   {#each fork.options as { text, votes, isPlayed }, option (option)}
     <Button
       size="s"
@@ -31,7 +31,9 @@
     {#if !isCompact}
       <p>
         <bdi>{text}</bdi>
-        <small>{slideText('votes', { count: votes })}{isPlayed ? ` · ${t('fork.played')}` : ''}</small>
+        <small class="text-s text-soft"
+          >{slideText('votes', { count: votes })}{isPlayed ? ` · ${t('fork.played')}` : ''}</small
+        >
       </p>
     {/if}
   {/each}
@@ -50,8 +52,6 @@
   }
   span,
   small {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
     white-space: nowrap;
   }
 </style>

@@ -43,7 +43,7 @@
 {:else}
   {#if ['lobby', 'scene', 'round'].includes(slide.content.kind)}<Decisions {classroom} />{/if}
   {#if waiting.length > 0}
-    <section class="waiting">
+    <section class="waiting callout">
       <h2>{t('waitingFor')}</h2>
       {#each waiting as { card, names } (card)}<p><b>{card}:</b> <bdi translate="no">{names}</bdi></p>{/each}
     </section>
@@ -84,8 +84,6 @@
     line-height: 1.4;
   }
   .waiting {
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
     background: var(--pending-tint);
   }
   .waiting h2 {

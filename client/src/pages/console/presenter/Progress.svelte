@@ -17,7 +17,10 @@
 
 <ol aria-label={t('progress')}>
   {#each sections as section, index (section)}
-    <li class={{ reached: index <= reached }} aria-current={index === reached ? 'step' : undefined}>
+    <li
+      class={['text-s text-faint', { reached: index <= reached }]}
+      aria-current={index === reached ? 'step' : undefined}
+    >
       <span>{isByHand && section === 'setup' ? t('decisions.section') : sectionTitle(section)}</span>
     </li>
   {/each}
@@ -33,8 +36,6 @@
     min-width: 0;
     padding-top: var(--space-1);
     border-top: 6px solid var(--line);
-    color: var(--ink-faint);
-    font-size: var(--text-s);
     white-space: nowrap;
   }
   .reached {

@@ -10,7 +10,12 @@
 </script>
 
 <p dir="auto">{question.text}</p>
-<button type="button" aria-expanded={isShown} onclick={() => (isShown = !isShown)}>
+<button
+  class="text-accent text-strong"
+  type="button"
+  aria-expanded={isShown}
+  onclick={() => (isShown = !isShown)}
+>
   {isShown ? t('hideAnswer') : t('showAnswer')}
 </button>
 {#if isShown}
@@ -36,8 +41,6 @@
     padding: 0;
     border: 0;
     background: none;
-    color: var(--accent);
-    font-weight: 600;
     text-align: left;
     text-decoration: underline;
     text-underline-offset: 0.18em;

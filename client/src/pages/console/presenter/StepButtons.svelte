@@ -52,7 +52,7 @@
   {/if}
   {@render children?.()}
   <div class="message">
-    {#if message !== null}<p role="alert">{message}</p>{/if}
+    {#if message !== null}<p class="tint-info text-s text-strong" role="alert">{message}</p>{/if}
   </div>
   {#if notes.canVoteAgain && classroom.foreground !== 'poll' && !controls.isConfirmingClose}
     <span class="again">
@@ -97,9 +97,6 @@
     padding: var(--space-1) var(--space-3);
     border-left: 4px solid var(--info);
     border-radius: var(--radius-s);
-    background: var(--info-tint);
-    font-size: var(--text-s);
-    font-weight: 650;
     line-height: 1.25;
   }
   .bar {

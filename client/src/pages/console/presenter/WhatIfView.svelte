@@ -77,7 +77,7 @@
   <section class="v-stack contained gap-4" aria-label={dashboardText('guide')} tabindex="0" data-scrolls>
     {#if run !== null && selected !== null}
       {@const found = inspect(run.simulation, selected)}
-      <h2>{selected}</h2>
+      <h2 class="text-l">{selected}</h2>
       <NodeFaults node={selected} machine={found.machine} isCompact={wall !== null} oncommand={add} />
       {#if wall === null}<NodeState {found} others={run.networkView.nodes.length - 1} agrees={null} />{/if}
     {:else}
@@ -129,8 +129,5 @@
   section {
     align-content: start;
     overflow-y: auto;
-  }
-  h2 {
-    font-size: var(--text-l);
   }
 </style>

@@ -67,7 +67,7 @@
 
 <Page {title}>
   <div class="card v-stack gap-4">
-    <h1><Sentence text={title} /></h1>
+    <h1 class="text-xl"><Sentence text={title} /></h1>
     <p class="break-anywhere">{text}</p>
     {#if resumeError !== null}<p class="break-anywhere">
         {t('accessError.comesBack')}
@@ -98,9 +98,3 @@
     <Button href={pathOf({ name: 'home' })} wide>{t('accessError.home')}</Button>
   </div>
 </Page>
-
-<style>
-  h1 {
-    font-size: var(--text-xl);
-  }
-</style>

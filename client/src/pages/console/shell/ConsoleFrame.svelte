@@ -20,7 +20,9 @@
   <header class="h-stack">
     <div class="title">
       <h1 class="truncate" dir="auto">{title}</h1>
-      <p><span lang="en">{setupNames.map((name) => `${name} · `).join('')}</span><Sentence text={facts} /></p>
+      <p class="text-s text-faint">
+        <span lang="en">{setupNames.map((name) => `${name} · `).join('')}</span><Sentence text={facts} />
+      </p>
     </div>
     <nav aria-label={t('views')}>{@render links?.()}</nav>
   </header>
@@ -54,10 +56,6 @@
     max-width: 100%;
     font-size: var(--text-m);
     line-height: 1.3;
-  }
-  p {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
   nav {
     display: flex;

@@ -4,13 +4,7 @@
 </script>
 
 <SideSection title={t('title')}>
-  <ul class="v-stack gap-1">
+  <ul class="v-stack gap-1 text-s">
     {#each ['cut', 'heal', 'move', 'node'] as const as hint (hint)}<li>{t(`hint.${hint}`)}</li>{/each}
   </ul>
 </SideSection>
-
-<style>
-  ul {
-    font-size: var(--text-s);
-  }
-</style>

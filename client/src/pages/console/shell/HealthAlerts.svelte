@@ -6,18 +6,15 @@
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 </script>
 
-{#if clusterConsole.live.problem !== null}<p class="text-fail text-strong" role="alert">
+{#if clusterConsole.live.problem !== null}<p class="text-fail text-strong callout tint-fail" role="alert">
     {t('problem', { why: clusterConsole.live.problem })}
   </p>{/if}
-{#if clusterConsole.live.failure !== null}<p class="text-fail text-strong" role="alert">
+{#if clusterConsole.live.failure !== null}<p class="text-fail text-strong callout tint-fail" role="alert">
     {t('stopped', { why: clusterConsole.live.failure })}
   </p>{/if}
 
 <style>
   p {
-    padding: var(--space-2) var(--space-3);
     border: 2px solid var(--fail);
-    border-radius: var(--radius-m);
-    background: var(--fail-tint);
   }
 </style>

@@ -14,8 +14,8 @@
 <section class="recovery" aria-labelledby="recovery-title">
   <KeyRound size={18} aria-hidden="true" />
   <div class="text">
-    <h2 id="recovery-title">{t('recovery.title')}</h2>
-    <p>{t('recovery.text')}</p>
+    <h2 class="text-s" id="recovery-title">{t('recovery.title')}</h2>
+    <p class="text-xs">{t('recovery.text')}</p>
   </div>
   <div class="link">
     {#key shown}<CopyText text={link} label={t('links.privateTitle')} secret={!shown} size="s" />{/key}
@@ -49,11 +49,5 @@
     flex: 1 1 16rem;
     min-width: 0;
     max-width: 24rem;
-  }
-  h2 {
-    font-size: var(--text-s);
-  }
-  p {
-    font-size: var(--text-xs);
   }
 </style>

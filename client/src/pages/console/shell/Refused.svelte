@@ -7,14 +7,12 @@
   const text = $derived(commands.refusal(control));
 </script>
 
-{#if text !== null}<p class="text-fail text-strong" role="alert">{text}</p>{/if}
+{#if text !== null}<p class="text-fail text-strong tint-fail text-xs" role="alert">{text}</p>{/if}
 
 <style>
   p {
     padding: var(--space-1) var(--space-2);
     border-left: 4px solid var(--fail);
     border-radius: var(--radius-s);
-    background: var(--fail-tint);
-    font-size: var(--text-xs);
   }
 </style>

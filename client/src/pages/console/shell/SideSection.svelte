@@ -6,7 +6,7 @@
 </script>
 
 <section class="v-stack contained gap-1" aria-label={title}>
-  <h2>{title}</h2>
+  <h2 class="text-xs text-faint">{title}</h2>
   {@render children()}
 </section>
 
@@ -18,8 +18,6 @@
     margin-top: var(--space-1);
   }
   h2 {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
     letter-spacing: 0.05em;
     text-transform: uppercase;
   }

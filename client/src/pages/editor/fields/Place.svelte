@@ -14,7 +14,7 @@
   data-problem={problem === null ? undefined : ''}
 >
   {@render children()}
-  {#if problem !== null}<p class="text-fail text-strong break-anywhere">
+  {#if problem !== null}<p class="text-fail text-strong break-anywhere text-s">
       {problem.where}: {problem.text}
     </p>{/if}
 </div>
@@ -26,8 +26,5 @@
   .wrong {
     outline: 2px solid var(--fail);
     outline-offset: 5px;
-  }
-  p {
-    font-size: var(--text-s);
   }
 </style>

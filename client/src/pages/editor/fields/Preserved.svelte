@@ -15,10 +15,4 @@
   );
 </script>
 
-{#if fields.length > 0}<p class="text-faint break-anywhere">{t.preserved(fields.join('; '))}</p>{/if}
-
-<style>
-  p {
-    font-size: var(--text-xs);
-  }
-</style>
+{#if fields.length > 0}<p class="text-faint break-anywhere text-xs">{t.preserved(fields.join('; '))}</p>{/if}

@@ -8,19 +8,14 @@
 
 <section class="card v-stack contained gap-4" aria-labelledby={id}>
   <header>
-    <h2 {id}>{title}</h2>
-    {#if text !== undefined}<p>{text}</p>{/if}
+    <h2 class="text-l" {id}>{title}</h2>
+    {#if text !== undefined}<p class="text-s text-soft">{text}</p>{/if}
   </header>
   {@render children()}
 </section>
 
 <style>
-  h2 {
-    font-size: var(--text-l);
-  }
   p {
     margin-top: var(--space-1);
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

@@ -61,7 +61,7 @@
       onchange={(knobs) => setSettings(lesson, knobs)}
     />
     <fieldset>
-      <legend>{t.groups}</legend>
+      <legend class="text-s text-strong">{t.groups}</legend>
       <div class="v-stack">
         {#each nodesOf(script) as node (node)}
           <Select
@@ -80,8 +80,6 @@
 <style>
   legend {
     padding: 0 0 var(--space-1);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   div {
     grid-template-columns: repeat(auto-fill, minmax(5.5rem, 1fr));

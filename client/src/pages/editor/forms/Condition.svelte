@@ -49,7 +49,7 @@
     {:else if 'not' in fact}
       {@render condition(fact.not, (not) => onchange({ not }), null)}
     {:else if 'none' in fact || 'greater' in fact || kindOf(fact) === null}
-      <p>{describeFact(fact, session.lesson.words.runs)}</p>
+      <p class="text-s">{describeFact(fact, session.lesson.words.runs)}</p>
     {:else}
       <SimpleCondition {fact} {onchange} />
     {/if}
@@ -62,8 +62,5 @@
   .condition {
     padding-left: var(--space-3);
     border-left: 3px solid var(--line);
-  }
-  p {
-    font-size: var(--text-s);
   }
 </style>

@@ -22,7 +22,7 @@
 </script>
 
 <details bind:open>
-  <summary>
+  <summary class="text-s break-anywhere">
     {#if isNeeded || open}
       <b>{lead}</b>
       {text}
@@ -38,8 +38,6 @@
 <style>
   summary {
     padding: var(--space-1) 0;
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
   summary :global(svg) {
     color: var(--accent);

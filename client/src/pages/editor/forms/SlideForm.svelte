@@ -20,7 +20,7 @@
 
 <Item at="slides[{index}]" label={problemWords.slide(index + 1)}>
   <details bind:open>
-    <summary>
+    <summary class="text-s break-anywhere">
       <b>{index + 1}</b>
       {#if spec?.kind === 'fork'}<i>{t.fork}:</i>{:else if option !== undefined}<i>{t.inBranch(option)}:</i
         >{/if}
@@ -41,10 +41,6 @@
 </Item>
 
 <style>
-  summary {
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
-  }
   span {
     padding: 1px var(--space-2);
     border-radius: var(--radius-pill);

@@ -37,7 +37,7 @@
         onchange={(at) => (lesson.asks = at)}
         onclear={() => (lesson.asks = undefined)}
       />
-      <ol>
+      <ol class="text-s break-anywhere">
         {#each automatic as caption, i (i)}<li>{caption}</li>{/each}
       </ol>
       <Row>
@@ -61,7 +61,7 @@
       onchange={(text) => (slideWords(lesson, 'summary').takeaway = unlessEmpty(text))}
     />
     {#if tooLong.length > 0}
-      <div class="warning">
+      <div class="warning tint-info text-s text-info">
         <p class="text-strong">{t.tooLong}</p>
         <ul>
           {#each tooLong as { name, words, max } (name)}<li>{t.wordCount(name, words, max)}</li>{/each}
@@ -74,15 +74,10 @@
 <style>
   ol {
     padding-left: 1.75em;
-    font-size: var(--text-s);
     list-style: decimal;
-    overflow-wrap: anywhere;
   }
   .warning {
     padding: var(--space-2) var(--space-3);
     border-radius: var(--radius-s);
-    background: var(--info-tint);
-    color: var(--info);
-    font-size: var(--text-s);
   }
 </style>

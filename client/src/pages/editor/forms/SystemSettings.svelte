@@ -24,7 +24,7 @@
 
 {#if found !== undefined}
   <details bind:open>
-    <summary>{t('settings', { system: found.title })}</summary>
+    <summary class="text-s text-strong">{t('settings', { system: found.title })}</summary>
     {#if open}
       <SettingFields
         knobs={offered}
@@ -42,7 +42,5 @@
 <style>
   summary {
     padding: var(--space-1) 0;
-    font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

@@ -44,7 +44,7 @@
       {@const name = words.className(summary)}
       <li class="card row">
         <div class="about">
-          <h2><bdi>{name}</bdi></h2>
+          <h2 class="text-l"><bdi>{name}</bdi></h2>
           <p>{subjectOf(summary)}</p>
           <ClassFacts {summary} />
         </div>
@@ -75,8 +75,5 @@
   .about {
     flex: 1 1 20rem;
     overflow-wrap: anywhere;
-  }
-  h2 {
-    font-size: var(--text-l);
   }
 </style>

@@ -44,7 +44,7 @@
 </script>
 
 <section class="card">
-  <h2>{words.results}</h2>
+  <h2 class="text-l">{words.results}</h2>
   <div class="h-wrap">
     <GradebookButton {code} {secret} />
     <Button onclick={() => void saveQuestions().catch(showError)}>{words.questions}</Button>
@@ -52,9 +52,9 @@
       >{words.exportAll}</Button
     >
   </div>
-  <p>{words.resultsHint}</p>
+  <p class="text-s text-soft">{words.resultsHint}</p>
   {#if isRecovered}
-    <p role="status">{words.newLink}</p>
+    <p class="text-s text-soft" role="status">{words.newLink}</p>
     <CopyText
       text={new InstructorKey(code).linkTo(secret, location.origin)}
       label={words.privateLink}
@@ -73,13 +73,6 @@
     display: flex;
     flex-direction: column;
     gap: var(--space-3);
-  }
-  h2 {
-    font-size: var(--text-l);
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .last {
     justify-content: space-between;

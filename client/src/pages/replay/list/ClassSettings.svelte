@@ -39,22 +39,19 @@
 </script>
 
 <form class="card v-stack gap-3" onsubmit={save}>
-  <h2>{words.settings}</h2>
+  <h2 class="text-l">{words.settings}</h2>
   <Field label={words.name} hint={words.nameHint} maxlength={CLASS_NAME_MAX} dir="auto" bind:value={name} />
   <div class="v-stack gap-1">
     <label class="text-strong" for={id}>{words.keep}</label>
     <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
       {#each choices as days (days)}<option value={days}>{words.days(days)}</option>{/each}
     </select>
-    <p id="{id}-hint">{choices.length === 1 ? words.keepFixed : words.keepHint}</p>
+    <p class="text-s text-soft" id="{id}-hint">{choices.length === 1 ? words.keepFixed : words.keepHint}</p>
   </div>
   <div><Button type="submit" tone="primary">{words.save}</Button></div>
 </form>
 
 <style>
-  h2 {
-    font-size: var(--text-l);
-  }
   select {
     min-height: var(--target);
     padding: 0 var(--space-3);
@@ -62,9 +59,5 @@
     border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

@@ -44,7 +44,9 @@
   <div>
     <p class="title">{title}</p>
     <p>{details}</p>
-    <p class="mono text-faint break-anywhere">{recording.id}{recording.live ? ` · ${words.live}` : ''}</p>
+    <p class="mono text-faint break-anywhere text-s">
+      {recording.id}{recording.live ? ` · ${words.live}` : ''}
+    </p>
     {#if recording.damaged !== null}<p class="text-fail">
         {refusalText('cannotResume')}: {recording.damaged}
       </p>{/if}
@@ -67,8 +69,5 @@
   .title {
     font-size: var(--text-l);
     font-weight: 700;
-  }
-  .mono {
-    font-size: var(--text-s);
   }
 </style>

@@ -40,7 +40,7 @@
 
 <Page title="{t.title} · {PRODUCT_NAME}">
   <div class="card v-stack contained gap-4">
-    <h1>{t.title}</h1>
+    <h1 class="text-xl">{t.title}</h1>
     <p role="alert">{isScormPackage ? t.inPackage : t.text}</p>
     {#if !isScormPackage}
       <Button tone="primary" wide href={location.href} target="_blank">{t.ownTab}</Button>
@@ -49,9 +49,3 @@
     <Button wide onclick={stay}>{t.stay}</Button>
   </div>
 </Page>
-
-<style>
-  h1 {
-    font-size: var(--text-xl);
-  }
-</style>

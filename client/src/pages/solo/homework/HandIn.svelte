@@ -58,11 +58,11 @@
 </script>
 
 <form class="card v-stack contained gap-3" onsubmit={save} novalidate>
-  <h2>{t.handIn}</h2>
+  <h2 class="text-m">{t.handIn}</h2>
   <Field label={t.name} bind:value={progress.name} {error} maxlength={NAME_MAX} autocomplete="name" />
   <Button type="submit" tone={unfinished === 0 ? 'primary' : 'plain'} wide>{t.save}</Button>
   <Button wide onclick={() => void copy()}>{t.copy}</Button>
-  <p role="status">{status === null ? '' : status + t.unfinished(unfinished)}</p>
+  <p class="text-s text-strong" role="status">{status === null ? '' : status + t.unfinished(unfinished)}</p>
   {#if uncopied !== null}
     <textarea
       translate="no"
@@ -72,17 +72,10 @@
       value={uncopied}
       onfocus={(event) => event.currentTarget.select()}></textarea>
   {/if}
-  <p class="soft">{about}</p>
+  <p class="soft text-s text-strong">{about}</p>
 </form>
 
 <style>
-  h2 {
-    font-size: var(--text-m);
-  }
-  p {
-    font-size: var(--text-s);
-    font-weight: 600;
-  }
   .soft {
     color: var(--ink-soft);
     font-weight: 400;

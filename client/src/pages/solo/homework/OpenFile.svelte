@@ -52,7 +52,7 @@
 {#if isAsking}
   <Page title="{title} · {PRODUCT_NAME}">
     <div class="card v-stack gap-4 break-anywhere">
-      <h1>{title}</h1>
+      <h1 class="text-xl">{title}</h1>
       {#if problem !== undefined}<p role="alert">{problem}</p>{/if}
       <p>{fileName === null ? t.anyFile : t.named(fileName)}</p>
       <FileButton label={t.choose} onchoose={choose} />
@@ -60,9 +60,3 @@
     </div>
   </Page>
 {/if}
-
-<style>
-  h1 {
-    font-size: var(--text-xl);
-  }
-</style>

@@ -26,18 +26,18 @@
 </script>
 
 <Page title="{t.homework}: {assignment.title} · {PRODUCT_NAME}">
-  <div class="overview">
+  <div class="overview v-stack contained gap-3 break-anywhere">
     <div>
       <p class="eyebrow">{t.homework}</p>
       <h1 dir="auto">{assignment.title}</h1>
       <p class="soft">{t.finished(lessons.length - unfinished.length, lessons.length)}</p>
     </div>
     <StorageNotice storage="saved" warning={progress.warning} isHomework />
-    <ol>
+    <ol class="v-stack contained gap-3 break-anywhere">
       {#each lessons as lesson (lesson.key)}
         {@const result = progress.results[lesson.key]}
         {@const action = result === undefined ? t.start : result.isFinished ? t.review : t.resume}
-        <li class="card">
+        <li class="card v-stack gap-3">
           <div>
             <h2 dir="auto">{lesson.title}</h2>
             <p class={result?.isFinished ? 'done' : 'soft'}>
@@ -74,13 +74,6 @@
 </Page>
 
 <style>
-  .overview,
-  ol {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-    overflow-wrap: anywhere;
-  }
   h1 {
     margin-block: var(--space-1);
     font-size: var(--text-xl);
@@ -90,10 +83,8 @@
     text-wrap: wrap;
   }
   li {
-    display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-4);
   }
   .soft,

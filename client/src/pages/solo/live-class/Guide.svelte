@@ -28,7 +28,7 @@
   });
 </script>
 
-<section aria-label={t('guide')}>
+<section class="h-stack gap-4 tint-accent text-l" aria-label={t('guide')}>
   <p role="status">
     {#if driver.hasEnded}
       {t('prompt.ended')}
@@ -64,15 +64,10 @@
 
 <style>
   section {
-    display: flex;
-    align-items: center;
-    gap: var(--space-4);
     min-height: 5.5rem;
     padding: var(--space-2) var(--space-4);
     border: 2px solid var(--accent);
     border-radius: var(--radius-l);
-    background: var(--accent-tint);
-    font-size: var(--text-l);
     line-height: 1.3;
   }
   p {

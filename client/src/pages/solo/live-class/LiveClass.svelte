@@ -102,11 +102,11 @@
   </div>
   {#if hasLanguage}
     <main class="wall">
-      <h2>{t('wallCaption')}</h2>
+      <h2 class="text-s text-soft">{t('wallCaption')}</h2>
       <WallFrame code={keys.code} />
     </main>
     <aside class="phone" aria-label={t('phone')}>
-      <h2><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
+      <h2 class="text-s text-soft"><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
       {#key language.chosen}<iframe title={t('phone')} src={paneUrl({ kind: 'phone', index: 0 })}
         ></iframe>{/key}
     </aside>
@@ -154,8 +154,6 @@
   }
   h2 {
     padding: var(--space-1) 0;
-    color: var(--ink-soft);
-    font-size: var(--text-s);
     text-align: center;
   }
   iframe {

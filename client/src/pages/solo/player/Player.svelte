@@ -46,7 +46,9 @@
 
 <div class="player">
   <RoomHeader {title} onresults={homework?.onleave ?? null} onstartover={props.onstartover}>
-    {#if isSeated && index !== 0}<b class="seat" dir="auto">{t.youAre(nameOf(play.active))}</b>{/if}
+    {#if isSeated && index !== 0}<b class="seat tint-accent text-s text-accent" dir="auto"
+        >{t.youAre(nameOf(play.active))}</b
+      >{/if}
   </RoomHeader>
   <div class="notice">
     {#if slide !== null}
@@ -88,9 +90,6 @@
     padding: 0.1em 0.6em;
     overflow: hidden;
     border-radius: var(--radius-pill);
-    background: var(--accent-tint);
-    color: var(--accent);
-    font-size: var(--text-s);
     text-overflow: ellipsis;
   }
   .progress {

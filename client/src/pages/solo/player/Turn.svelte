@@ -37,7 +37,7 @@
   <section aria-label={t.yourDecision}>
     <h3>{decision.title}</h3>
     <DecisionFacts facts={decision.facts} />
-    <div class="options">
+    <div class="options v-stack">
       {#each open.options as option (option)}
         <button type="button" disabled={!isReady} onclick={() => sender.choose(option)}>
           {decision.option(option).button}
@@ -67,10 +67,8 @@
     line-height: 1.15;
   }
   .options {
-    display: grid;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
-    gap: var(--space-2);
   }
   /* All options look alike: none is the suggested one. */
   button {

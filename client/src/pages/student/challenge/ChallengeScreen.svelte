@@ -55,7 +55,7 @@
 
 <SystemBanner connection={student.connection} />
 <Workbench {workspace} ontest={(source) => void entry.enter(round, source)}>
-  <p role="status" class={{ problem: entry.problem !== null }}>
+  <p role="status" class={['callout tint-accent text-s break-anywhere', { problem: entry.problem !== null }]}>
     <b>{words.classRun}</b>
     {plotWords.partition(round)}
     {status}
@@ -66,11 +66,6 @@
 <style>
   p {
     flex: 1;
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-m);
-    background: var(--accent-tint);
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
   .problem {
     background: var(--fail-tint);

@@ -33,15 +33,15 @@
   }
 </script>
 
-<main aria-label={t.yourDecision}>
+<main class="tint-accent break-anywhere" aria-label={t.yourDecision}>
   <div class="content v-stack contained gap-3">
     <Countdown leftMs={open.leftMs} limitMs={turn.limitMs} {since} isPaused={turn.isHeld} />
     <h2 tabindex="-1" {@attach takeFocus}>{text.title}</h2>
-    <div class="card"><DecisionFacts facts={text.facts} /></div>
-    {#if turn.queued > 0}<p>{t.queued(turn.queued)}</p>{/if}
+    <div class="card text-l"><DecisionFacts facts={text.facts} /></div>
+    {#if turn.queued > 0}<p class="text-s text-strong">{t.queued(turn.queued)}</p>{/if}
   </div>
   <div class="options v-stack contained gap-3">
-    <p role="status">
+    <p class="text-s text-strong" role="status">
       {#if tap !== null}{tap.isRetrying ? t.retrying : t.sending}{/if}
     </p>
     {#each open.options as option (option)}
@@ -63,8 +63,6 @@
     flex: 1;
     flex-direction: column;
     align-items: center;
-    background: var(--accent-tint);
-    overflow-wrap: anywhere;
   }
   .content,
   .options {
@@ -82,9 +80,6 @@
     font-weight: 800;
     line-height: 1.15;
   }
-  .card {
-    font-size: var(--text-l);
-  }
   .options {
     position: sticky;
     bottom: 0;
@@ -92,8 +87,6 @@
     background: var(--accent-tint);
   }
   p {
-    font-size: var(--text-s);
-    font-weight: 650;
     text-align: center;
   }
   /* All options look alike: none is the suggested one. */

@@ -14,9 +14,15 @@
     {@const text = wordDecision(move, move.node)}
     <li class={['card', { damaging: move.caused.length > 0 }]}>
       <b>{t.did(move.by === 'student' ? t.you : t.rule, text.option(move.option).deed)}</b>
-      {#each move.caused as damage, j (j)}<p class="damage">{t.caused(describeDamage(damage))}</p>{/each}
-      {#each move.nearby as damage, j (j)}<p>{t.nearby(describeDamage(damage))}</p>{/each}
-      {#if move.caused.length + move.nearby.length === 0}<p>{text.option(move.option).effect}</p>{/if}
+      {#each move.caused as damage, j (j)}<p class="damage text-s text-soft">
+          {t.caused(describeDamage(damage))}
+        </p>{/each}
+      {#each move.nearby as damage, j (j)}<p class="text-s text-soft">
+          {t.nearby(describeDamage(damage))}
+        </p>{/each}
+      {#if move.caused.length + move.nearby.length === 0}<p class="text-s text-soft">
+          {text.option(move.option).effect}
+        </p>{/if}
     </li>
   {:else}
     <li>{t.noMoves}</li>
@@ -26,10 +32,6 @@
 <style>
   .card {
     padding: var(--space-2) var(--space-3);
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .damaging {
     border-color: var(--info);

@@ -17,12 +17,12 @@
 {#if exercise.isRevealed}
   <h2>{t.result}</h2>
 {:else}
-  <p class="label">{t.label}</p>
+  <p class="label text-s text-soft">{t.label}</p>
   <h2 dir="auto">{exercise.text}</h2>
-  {#if exercise.given !== null}<p dir="auto">{exercise.given}</p>{/if}
+  {#if exercise.given !== null}<p class="text-s text-soft" dir="auto">{exercise.given}</p>{/if}
 {/if}
 <ExerciseForm {exercise} {voting} />
-{#if !exercise.isRevealed}<p class={{ warning: voting.needsAttention }} role="status">
+{#if !exercise.isRevealed}<p class={['text-s text-soft', { warning: voting.needsAttention }]} role="status">
     {status}
   </p>{/if}
 
@@ -31,10 +31,6 @@
     font-size: var(--text-l);
     line-height: 1.2;
     text-wrap: pretty;
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .label {
     color: var(--accent);

@@ -28,7 +28,7 @@
   aria-live={isRevealed ? 'polite' : 'off'}
 >
   {#if isRight !== null}
-    <p class="verdict"><Mark isGood={isRight} text={isRight ? t.right : t.wrong} /></p>
+    <p class="verdict text-xl"><Mark isGood={isRight} text={isRight ? t.right : t.wrong} /></p>
   {:else if isRevealed && vote === null}
     <p>{t.noAnswer}</p>
   {/if}
@@ -51,8 +51,5 @@
 <style>
   fieldset {
     min-width: 0;
-  }
-  .verdict {
-    font-size: var(--text-xl);
   }
 </style>

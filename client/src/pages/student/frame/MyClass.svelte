@@ -45,7 +45,7 @@
   const target = $derived(isOver ? undefined : '_blank');
 </script>
 
-<div class="class">
+<div class="class v-stack contained gap-3">
   {#if isOver && seat !== undefined}<NotMeButton name={own?.name} {seat} {loaded} />{/if}
   {#if loaded === null}
     <StoryStatus {loader} />
@@ -69,9 +69,6 @@
 
 <style>
   .class {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
     width: 100%;
     color: var(--ink);
     font-size: 1rem;

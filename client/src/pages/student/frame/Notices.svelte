@@ -31,7 +31,7 @@
 {#if ended}
   <section class="notice end">
     <div>
-      <h2>{t('ended')}</h2>
+      <h2 class="text-l">{t('ended')}</h2>
       <p class="text-soft">{t('endedText')}</p>
       {#await myClass() then { default: MyClass }}
         <MyClass {code} isOver />
@@ -42,7 +42,7 @@
   <section class="notice held">
     <Icon path={eye} size={30} />
     <div role="status">
-      <h2>{t('nodeAt', { time: clockTime(lookingAt) })}</h2>
+      <h2 class="text-l">{t('nodeAt', { time: clockTime(lookingAt) })}</h2>
       <p class="text-soft">{t('nodeAtText')}</p>
     </div>
   </section>
@@ -50,19 +50,19 @@
   <section class="notice held">
     <Icon path={eye} size={30} />
     <div>
-      <h2>{t('paused')}</h2>
+      <h2 class="text-l">{t('paused')}</h2>
       <p class="text-soft">{t('pausedText')}</p>
     </div>
   </section>
 {:else if showsPace && summary !== null && summary.pacePerMille !== 1000}
-  <p class="pace text-soft">{paceNotice(summary.pacePerMille)}</p>
+  <p class="pace text-soft text-s text-strong">{paceNotice(summary.pacePerMille)}</p>
 {/if}
 
 {#if !nodeView.up}
   <section class="notice own">
     <Icon path={powerOff} size={26} />
     <div>
-      <h2>{t('crashed')}</h2>
+      <h2 class="text-l">{t('crashed')}</h2>
       <p class="text-soft">{t('crashedText')}</p>
     </div>
   </section>
@@ -70,7 +70,7 @@
   <section class="notice own">
     <Icon path={pause} size={26} />
     <div>
-      <h2>{t('frozen')}</h2>
+      <h2 class="text-l">{t('frozen')}</h2>
       <p class="text-soft">{t('frozenText')}</p>
     </div>
   </section>
@@ -90,9 +90,6 @@
     display: grid;
     justify-items: start;
     gap: var(--space-1);
-  }
-  h2 {
-    font-size: var(--text-l);
   }
   .end {
     grid-template-columns: minmax(0, 1fr);
@@ -120,7 +117,5 @@
     padding: 2px var(--space-3);
     border-radius: var(--radius-pill);
     background: var(--sunken);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
 </style>

@@ -75,12 +75,12 @@
       <span class="node">{others === 0 ? node : t('sharedNode', { node, others })}</span>
       <span translate="no" class="name text-soft">{student.seat.summary?.name ?? ''}</span>
     </h1>
-    <p class={['group text-soft text-strong', { steady: badge !== null }]}>
+    <p class={['group text-soft text-strong text-xs', { steady: badge !== null }]}>
       {#each places as place, index (index)}<span>{index === 0 ? '' : '· '}{place}</span>{/each}
     </p>
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
-  <p class={['line h-stack text-soft text-strong', { online: connection.online }]}>
+  <p class={['line h-stack text-soft text-strong text-xs', { online: connection.online }]}>
     <span class="dot" aria-hidden="true"></span>{word}
   </p>
   <button class="centered" type="button" aria-label={t('menu')} onclick={openMenu}
@@ -135,9 +135,6 @@
     margin-right: 0.3em;
     overflow-wrap: anywhere;
   }
-  .group {
-    font-size: var(--text-xs);
-  }
   /* A role can change under a finger, so it must not change the bar's height. */
   .steady {
     overflow: hidden;
@@ -146,9 +143,6 @@
   }
   .steady span {
     display: inline;
-  }
-  .line {
-    font-size: var(--text-xs);
   }
   /* A full dot and an empty ring: the word beside it says the same. */
   .dot {

@@ -15,7 +15,7 @@
 <Button onclick={ondismiss}>{t('back')}</Button>
 <section class="v-stack gap-3 break-anywhere" role="alert">
   <OutcomeMark outcome="lost" size={56} />
-  <h2>{t('lost', { count: lost.length })}</h2>
+  <h2 class="text-xl text-fail">{t('lost', { count: lost.length })}</h2>
   {#each lost.slice(-LISTED_MAX) as { id, text } (id)}<p>{text}</p>{/each}
 </section>
 
@@ -31,8 +31,6 @@
     text-align: center;
   }
   h2 {
-    color: var(--fail);
-    font-size: var(--text-xl);
     line-height: 1.15;
   }
 </style>

@@ -62,7 +62,7 @@
       />
       <div class="node" hidden={!takesRequests}>
         {#if hasConflict && merging.isReserved}
-          <p class="reserved" role="status">{playText('reserved')}</p>
+          <p class="reserved tint-info text-info" role="status">{playText('reserved')}</p>
         {:else if quickKey !== undefined}
           <QuickButtons {writes} enabled={canOperate} onpress={send} />
         {:else}
@@ -105,8 +105,6 @@
   .reserved {
     padding: var(--space-4);
     border-radius: var(--radius-m);
-    background: var(--info-tint);
-    color: var(--info);
     font-weight: 700;
     text-align: center;
   }

@@ -26,7 +26,7 @@
 
 <Page title={PRODUCT_NAME}>
   <div class="card" role="alert">
-    <h1>{text}</h1>
+    <h1 class="text-xl">{text}</h1>
     {#if reason === 'superseded'}
       <Button tone="primary" size="l" wide onclick={() => student.useHere()}>{t('gone.useHere')}</Button>
     {:else if reason === 'flooding'}
@@ -52,8 +52,5 @@
     gap: var(--space-5);
     padding: var(--space-5) var(--space-4) var(--space-4);
     box-shadow: var(--shadow);
-  }
-  h1 {
-    font-size: var(--text-xl);
   }
 </style>

@@ -75,8 +75,8 @@
   }
 </script>
 
-<form class="card" onsubmit={submit} novalidate>
-  <h1>{t('title')}</h1>
+<form class="card v-stack contained gap-4" onsubmit={submit} novalidate>
+  <h1 class="text-xl">{t('title')}</h1>
   {#if code === null}
     <Field
       label={t('code')}
@@ -94,7 +94,7 @@
     />
   {:else}
     <div class="code">
-      <p class="label">{t('code')}</p>
+      <p class="label text-s text-strong">{t('code')}</p>
       <p translate="no" class="big mono">{formatRoomCode(code)}</p>
       <Button tone="quiet" onclick={onchange}>{t('change')}</Button>
     </div>
@@ -137,7 +137,9 @@
     </div>
   {/if}
   {#if codeError !== null || refused !== null}
-    <p class="error" role="alert"><Sentence text={refused ?? codeError ?? ''} /></p>
+    <p class="error tint-fail text-s text-fail text-strong" role="alert">
+      <Sentence text={refused ?? codeError ?? ''} />
+    </p>
   {/if}
   {#if closed && code !== null}
     {#await myClass() then { default: MyClass }}
@@ -149,28 +151,24 @@
           >{t('join')}</span
         >{/if}
     </Button>
-    <p class="small">{t('recorded')} <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a></p>
+    <p class="text-s text-faint">
+      {t('recorded')} <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a>
+    </p>
   {/if}
   {#if isKnown && !hasSaidWho}
     {#await sharedBrowser() then { NotMeButton, TakeoverDialog }}
       <NotMeButton />
       <TakeoverDialog bind:open={isAskingWho} onanswer={joinAs} />
     {:catch}
-      <p class="error" role="alert">{common('loadFailed')}</p>
+      <p class="error tint-fail text-s text-fail text-strong" role="alert">{common('loadFailed')}</p>
     {/await}
   {/if}
 </form>
 
 <style>
   form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
     padding: var(--space-5) var(--space-4) var(--space-4);
     box-shadow: var(--shadow);
-  }
-  h1 {
-    font-size: var(--text-xl);
   }
   .code {
     display: flex;
@@ -180,8 +178,6 @@
   }
   .label {
     width: 100%;
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   .big {
     font-size: var(--text-2xl);
@@ -201,20 +197,12 @@
   .error {
     padding: var(--space-3);
     border-radius: var(--radius-m);
-    background: var(--fail-tint);
-    color: var(--fail);
-    font-size: var(--text-s);
-    font-weight: 600;
   }
   .waiting {
     padding: var(--space-3);
     border-radius: var(--radius-m);
     background: var(--pending-tint);
     color: var(--pending);
-  }
-  .small {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
   @media (max-height: 36rem) {
     form {

@@ -126,7 +126,7 @@
   <Student {student} />
 {:else}
   {@const text = codeError ?? (student.seat.changedAct ? t('nextAct') : t('finding'))}
-  <div class="wait">
+  <div class="wait v-stack gap-3 text-soft">
     <p><Sentence {text} /></p>
     {#if codeError !== null}
       {#await sharedBrowser() then { NotMeButton }}<NotMeButton />{/await}
@@ -141,11 +141,8 @@
     padding: var(--space-3) var(--space-4) 0;
   }
   .wait {
-    display: grid;
-    gap: var(--space-3);
     justify-items: center;
     padding: var(--space-7) var(--space-4);
-    color: var(--ink-soft);
     text-align: center;
   }
   a {

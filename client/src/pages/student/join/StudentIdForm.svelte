@@ -48,13 +48,5 @@
   >
     {#snippet aside()}<Button type="submit">{phoneText('studentId.save')}</Button>{/snippet}
   </Field>
-  <p aria-live="polite">{status}</p>
+  <p class="text-s text-strong break-anywhere" aria-live="polite">{status}</p>
 </form>
-
-<style>
-  p {
-    font-size: var(--text-s);
-    font-weight: 600;
-    overflow-wrap: anywhere;
-  }
-</style>

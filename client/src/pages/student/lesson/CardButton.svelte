@@ -21,7 +21,7 @@
 
 <section class="break-anywhere" aria-label={t.yourTurn}>
   {#if showsPrompt}<p class="prompt"><b>{t.yourTurn}.</b> <bdi>{card.prompt ?? ''}</bdi></p>{/if}
-  <p class="progress" role="status">
+  <p class="progress text-s text-strong" role="status">
     {#if lesson.progress !== null}{lesson.progress === 'retrying' ? t.retrying : t.sending}{/if}
   </p>
   <button type="button" dir="auto" disabled={lesson.progress !== null} onclick={play}>
@@ -36,8 +36,6 @@
     line-height: 1.3;
   }
   .progress {
-    font-size: var(--text-s);
-    font-weight: 650;
     line-height: 2;
     text-align: center;
   }

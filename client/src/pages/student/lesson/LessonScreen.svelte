@@ -74,7 +74,7 @@
     {:else if focus.kind === 'watch'}
       <h2>{t.watch}</h2>
       {#if activity.caption !== null}<p class="caption" dir="auto">{activity.caption}</p>{/if}
-      {#if activity.hasTurnAhead}<p class="ahead">{t.turnAhead}</p>{/if}
+      {#if activity.hasTurnAhead}<p class="ahead tint-accent text-accent">{t.turnAhead}</p>{/if}
       {@render node()}
     {:else if activity.section === 'lobby'}
       {@render heading(activity.lesson.title, t.joined)}
@@ -159,8 +159,6 @@
     justify-self: start;
     padding: var(--space-1) var(--space-3);
     border-radius: var(--radius-pill);
-    background: var(--accent-tint);
-    color: var(--accent);
     font-weight: 700;
   }
   .actions {

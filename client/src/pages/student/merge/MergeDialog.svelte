@@ -55,7 +55,7 @@
 
 <Dialog bind:open title={t('merging.title', { key: keyValues.key })}>
   <form class="v-stack gap-3" onsubmit={submit}>
-    <p class="how">{t('merging.text')}</p>
+    <p class="text-s text-soft">{t('merging.text')}</p>
     {#if isSet}
       <fieldset class="v-stack gap-3" disabled={runs}>
         <legend>{t('merging.items')}</legend>
@@ -98,10 +98,6 @@
   legend {
     padding: 0;
     font-weight: 600;
-  }
-  .how {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .choices {
     grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));

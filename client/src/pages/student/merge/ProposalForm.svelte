@@ -86,7 +86,7 @@
       <p>{t('noConflict')}</p>
       <Button onclick={read}>{t('readAgain')}</Button>
     {:else if isSet}
-      <ol>
+      <ol class="text-s text-soft">
         {#each versions as version, i (i)}<li>
             <b>{t('version', { number: i + 1 })}</b>
             {valueText(version)}
@@ -106,7 +106,9 @@
             onchange={() => toggle(item)}
           />
           <bdi>{valueText(item)}</bdi>
-          {#if isSet && versions.length > 1}<small>{whereText(numbers, versions.length)}</small>{/if}
+          {#if isSet && versions.length > 1}<small class="text-s text-soft"
+              >{whereText(numbers, versions.length)}</small
+            >{/if}
           {#if stake !== undefined}
             <span class="stake">
               {t('stake', { request: requestLabel(stake) })}
@@ -186,11 +188,6 @@
     flex: 1;
     font-size: var(--text-l);
     font-weight: 700;
-  }
-  ol,
-  small {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   footer {
     position: sticky;

@@ -14,7 +14,7 @@
 {#if question !== null && foreground === 'poll'}
   <div class="card"><QuestionCard {question} {voting} /></div>
 {:else if question?.kind === 'goal' && question.is !== 'graded'}
-  <div class="card goal">
+  <div class="card goal text-s break-anywhere">
     {t('label.goal')}
     <h2 dir="auto">{question.text}</h2>
   </div>
@@ -46,8 +46,6 @@
   }
   .goal {
     padding: var(--space-2) var(--space-3);
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
   details {
     padding: 0 var(--space-3);

@@ -7,7 +7,7 @@
   let { lost, ondismiss }: { readonly lost: LostVote; readonly ondismiss: () => void } = $props();
 </script>
 
-<div class="text-info text-strong">
+<div class="text-info text-strong tint-info text-s">
   <p role="alert">{t(`lost.${lost}`)}</p>
   <button class="centered" type="button" aria-label={t('dismiss')} onclick={ondismiss}
     ><Icon path={x} size={20} /></button
@@ -21,8 +21,6 @@
     align-items: center;
     padding: var(--space-1) var(--space-1) var(--space-1) var(--space-4);
     border-bottom: 2px solid var(--info);
-    background: var(--info-tint);
-    font-size: var(--text-s);
   }
   button {
     width: var(--target);

@@ -39,7 +39,7 @@
 {:else}
   <section aria-labelledby="question">
     <div class="prompt">
-      <p class="label">{label}</p>
+      <p class="label text-s text-accent">{label}</p>
       {@render children?.()}
       <h2 id="question" class={{ long: question.text.length > 110 }} dir="auto">{question.text}</h2>
     </div>
@@ -57,7 +57,7 @@
         <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
       {/if}
     </div>
-    <p class={['status', { warning: voting.needsAttention }]} role="status">{status}</p>
+    <p class={['status text-s text-soft', { warning: voting.needsAttention }]} role="status">{status}</p>
   </section>
 {/if}
 
@@ -71,8 +71,6 @@
     overflow-wrap: anywhere;
   }
   .label {
-    color: var(--accent);
-    font-size: var(--text-s);
     font-weight: 700;
   }
   h2 {
@@ -86,10 +84,6 @@
   .number {
     font-size: var(--text-l);
     font-weight: 700;
-  }
-  .status {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .warning {
     color: var(--info);

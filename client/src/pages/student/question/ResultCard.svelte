@@ -22,17 +22,17 @@
     {/if}
     {takesVotes || verdict === 'neutral' ? t(`verdict.${verdict}`) : t(`goalVerdict.${verdict}`)}
   </h2>
-  <p class="question" dir="auto">{result.question}</p>
+  <p class="question text-s text-soft" dir="auto">{result.question}</p>
   <p class="headline" dir="auto">{result.headline}</p>
   {#if result.mine !== null}
     <p class="mine text-soft">{t('label.yourAnswer')} <bdi>{result.mine}</bdi></p>
   {:else if takesVotes}
     <p class="mine text-soft">{t('didNotVote')}</p>
   {/if}
-  {#if result.changed}<p class="changed">{t('changed')}</p>{/if}
+  {#if result.changed}<p class="changed tint-info text-s">{t('changed')}</p>{/if}
   {#if result.term !== null}
     <dl class="card v-stack gap-1">
-      <dt dir="auto">{result.term.name}</dt>
+      <dt class="text-l text-accent" dir="auto">{result.term.name}</dt>
       <dd dir="auto">{result.term.definition}</dd>
     </dl>
   {/if}
@@ -73,10 +73,6 @@
     color: var(--on-ink);
     animation: pop var(--gentle) ease-out;
   }
-  .question {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
-  }
   .headline {
     font-size: var(--text-l);
     font-weight: 750;
@@ -89,15 +85,11 @@
   .changed {
     padding: var(--space-2) var(--space-3);
     border-left: 4px solid var(--info);
-    background: var(--info-tint);
-    font-size: var(--text-s);
   }
   .card {
     padding: var(--space-3) var(--space-4);
   }
   dt {
-    color: var(--accent);
-    font-size: var(--text-l);
     font-weight: 750;
     line-height: 1.25;
   }

@@ -14,7 +14,9 @@
 
 <section class="card v-stack" id="history" aria-labelledby="history-title">
   <h2 class="eyebrow" id="history-title">{t('history')}</h2>
-  {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}<p class="empty">
+  {#if nodeView.operations.length === 0 && seat.pendingRequests.list.length === 0}<p
+      class="text-s text-faint"
+    >
       {t('historyEmpty')}
     </p>{/if}
   <ol>
@@ -27,7 +29,7 @@
   </ol>
   {#if earlier.length > 0}
     <details>
-      <summary>{t('earlier', { count: earlier.length })}</summary>
+      <summary class="text-s text-strong">{t('earlier', { count: earlier.length })}</summary>
       <ol>
         {#each earlier as record (record.id)}
           <li><RequestOutcome {record} now={seat.clock.now} form="entry" /></li>
@@ -52,11 +54,5 @@
     min-height: var(--target);
     padding-top: var(--space-3);
     border-top: 1px solid var(--line);
-    font-size: var(--text-s);
-    font-weight: 600;
-  }
-  .empty {
-    color: var(--ink-faint);
-    font-size: var(--text-s);
   }
 </style>

@@ -144,7 +144,7 @@
       {/await}
     </div>
   {/if}
-  {#if errorMessage !== null}<p class="complaint text-fail text-strong" role="alert">{errorMessage}</p>{/if}
+  {#if errorMessage !== null}<p class="text-fail text-strong text-s" role="alert">{errorMessage}</p>{/if}
   <div class="buttons">
     {#each offers as { kind }, index (kind)}
       <Button
@@ -233,8 +233,5 @@
     font-size: var(--text-xs);
     font-weight: 500;
     text-overflow: ellipsis;
-  }
-  .complaint {
-    font-size: var(--text-s);
   }
 </style>

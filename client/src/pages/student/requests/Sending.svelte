@@ -21,7 +21,7 @@
       <span class="request text-strong break-anywhere">{operationText(pending.request)}</span>
       <b>{word}</b>
     </p>
-    {#if pending.refused !== null}<p class="why" role="alert">
+    {#if pending.refused !== null}<p class="why text-s text-soft" role="alert">
         {failureText({ code: pending.refused })}
       </p>{/if}
   </div>
@@ -47,10 +47,6 @@
   .refused b {
     background: var(--fail-tint);
     color: var(--fail);
-  }
-  .why {
-    font-size: var(--text-s);
-    color: var(--ink-soft);
   }
   button {
     width: var(--target);

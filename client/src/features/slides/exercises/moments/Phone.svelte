@@ -37,7 +37,7 @@
       {placement}
       onmove={(index, slot) => (draft = moveMoment(requests, placement, index, slot))}
     />
-    <p aria-live="polite">
+    <p class="text-s text-soft" aria-live="polite">
       {#if sent === null || isSent}{words.instruction}{:else}<strong class="text-info">{words.unsent}</strong
         >{/if}
     </p>
@@ -54,12 +54,12 @@
       >
     </div>
   {:else if outcome.isPossible && outcome.isMisplaced && sent !== null}
-    <p>{words.own}</p>
+    <p class="text-s text-soft">{words.own}</p>
     <Board {requests} placement={sent} />
-    <p>{words.solution}</p>
+    <p class="text-s text-soft">{words.solution}</p>
     <Board {requests} placement={outcome.solution} />
   {:else}
-    <p>{outcome.isPossible ? words.solution : words.noSolution}</p>
+    <p class="text-s text-soft">{outcome.isPossible ? words.solution : words.noSolution}</p>
     <Board {requests} placement={sent ?? outcome.solution} />
   {/if}
 </div>
@@ -67,9 +67,5 @@
 <style>
   .buttons {
     grid-template-columns: 1fr 1fr;
-  }
-  p {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
 </style>

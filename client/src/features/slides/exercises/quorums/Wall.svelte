@@ -36,7 +36,7 @@
               {:else if count === 0}
                 <td></td>
               {:else}
-                <td class="chosen">{t.votes(count ?? 0)}</td>
+                <td class="chosen tint-accent text-accent">{t.votes(count ?? 0)}</td>
               {/if}
             {/each}
           </tr>
@@ -68,8 +68,6 @@
   }
   .chosen {
     border-color: var(--accent);
-    background: var(--accent-tint);
-    color: var(--accent);
     font-weight: 750;
   }
   .stale {

@@ -16,7 +16,7 @@
 </script>
 
 <Fitted>
-  <section>
+  <section class="tint-accent text-strong">
     <h2>{t('clocks.title')}</h2>
     {#if strokes === null}
       <p class="text-soft">{t('clocks.waiting')}</p>
@@ -46,8 +46,6 @@
     align-content: start;
     padding: 0.7em;
     border-radius: 0.4em;
-    background: var(--accent-tint);
-    font-weight: 600;
     line-height: 1.15;
   }
   h2 {

@@ -17,13 +17,13 @@
     <Button onclick={() => saveBlob('programs.zip', programsZip(rows))}>{words.savePrograms}</Button>
     <Button onclick={() => saveText('programs.csv', 'text/csv', programsCsv(rows))}>{words.saveCsv}</Button>
   </header>
-  <p class="soft">{words.unverified}</p>
+  <p class="text-s text-soft">{words.unverified}</p>
   {#each rows as { name, verdict, savedAt, source, file } (file)}
     <details class="card">
       <summary>
         <bdi translate="no">{name}</bdi>
         <b class={{ passes: verdict === 'passes' }}>{words.verdictText(verdict)}</b>
-        <span class="soft"><bdi>{file}</bdi> · {dates.format(new Date(savedAt))}</span>
+        <span class="text-s text-soft"><bdi>{file}</bdi> · {dates.format(new Date(savedAt))}</span>
       </summary>
       <pre translate="no" class="mono">{source}</pre>
     </details>
@@ -45,10 +45,6 @@
   }
   .passes {
     color: var(--ok);
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   pre {
     margin-top: var(--space-2);

@@ -75,7 +75,7 @@
         <textarea rows="2" spellcheck="false" bind:value={pasted}></textarea>
       </label>
       {#if pasted.trim() !== ''}<Button onclick={() => void addPasted()}>{t.addPasted}</Button>{/if}
-      <p class="soft">{t.private}</p>
+      <p class="text-s text-soft">{t.private}</p>
     </div>
     {#if isTooMany}<p class="problems" role="alert">{t.tooMany(RESULT_LIMITS.files)}</p>{/if}
     {#if refused.length > 0}
@@ -128,10 +128,6 @@
     border-radius: var(--radius-m);
     font-family: var(--font-mono);
     resize: vertical;
-  }
-  .soft {
-    color: var(--ink-soft);
-    font-size: var(--text-s);
   }
   .problems,
   .warning {

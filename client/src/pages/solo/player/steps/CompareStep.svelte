@@ -22,12 +22,15 @@
   {#if content.outcome !== null}<p class="outcome" dir="auto">{content.outcome}</p>{/if}
 </Lead>
 <div data-area="detail">
-  <div class="runs">
+  <div class="runs v-stack">
     {#each cards as { labels, cells, scene }, i (i)}
       <section class="card">
         <h3 dir="auto">{labels.map(t.run).join(' · ')}</h3>
         {#if scene !== null}<div class="picture"><Picture {scene} /></div>{/if}
-        {#each cells as cell, j (j)}<p class="check"><bdi>{columns[j]}</bdi> <Verdict {cell} /></p>{/each}
+        {#each cells as cell, j (j)}<p class="check">
+            <bdi class="text-soft">{columns[j]}</bdi>
+            <Verdict {cell} />
+          </p>{/each}
       </section>
     {/each}
   </div>
@@ -40,9 +43,7 @@
     font-weight: 720;
   }
   .runs {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
-    gap: var(--space-2);
   }
   .card {
     display: grid;
@@ -63,8 +64,5 @@
     flex-wrap: wrap;
     justify-content: space-between;
     gap: 0 0.6em;
-  }
-  bdi {
-    color: var(--ink-soft);
   }
 </style>

@@ -11,7 +11,7 @@
   const nodes = $derived((play.voter.seat.nodeView?.peers.length ?? 0) + 1);
 </script>
 
-<div class="cover">
+<div class="cover v-stack gap-4 text-soft">
   <h2 dir="auto">{slide.lesson.title}</h2>
   <div class="card">
     <p class="seat" dir="auto">{t.youAre(nameOf(play.voter))}</p>
@@ -23,11 +23,8 @@
 
 <style>
   .cover {
-    display: grid;
     flex: 1;
     align-content: center;
-    gap: var(--space-4);
-    color: var(--ink-soft);
     text-align: center;
   }
   .cover h2 {

@@ -33,9 +33,9 @@
       {#if damage === undefined}
         {roundWords.noDamage(report.score, labels)}
       {:else}
-        <b>{describeDamage(damage)}</b>
+        <b class="text-fail">{describeDamage(damage)}</b>
         {damage.move === null ? roundWords.byRule : t.move(damage.move, play.isOwn(damage.move.node))}
-        {#each moreDamage.slice(0, 1) as next, i (i)}<b>{describeDamage(next)}</b>{/each}
+        {#each moreDamage.slice(0, 1) as next, i (i)}<b class="text-fail">{describeDamage(next)}</b>{/each}
         {#if moreDamage.length > 1}{roundWords.moreDamage(moreDamage.length - 1)}{/if}
       {/if}
     </p>
@@ -54,8 +54,5 @@
   }
   .damaged {
     background: var(--fail-tint);
-  }
-  b {
-    color: var(--fail);
   }
 </style>

@@ -15,7 +15,7 @@
 
 <div data-area="form">
   <GoalBar {goal} showsText />
-  <div class="nodes" role="group" aria-label={t.sendFrom}>
+  <div class="nodes h-stack h-wrap gap-1" role="group" aria-label={t.sendFrom}>
     <span aria-hidden="true">{t.sendFrom}</span>
     {#each seats as student (student)}
       {@const isChosen = student === play.chosen}
@@ -33,12 +33,3 @@
         enabled={canOperate}
       />{/key}{/if}
 </div>
-
-<style>
-  .nodes {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1);
-  }
-</style>

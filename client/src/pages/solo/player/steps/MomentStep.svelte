@@ -29,7 +29,7 @@
   <div data-area="detail">
     {#if side !== 'cluster'}
       <section>
-        <p><span>{t.saw(move.node, isOwn)}:</span> <b>{text.title}</b></p>
+        <p><span class="text-soft">{t.saw(move.node, isOwn)}:</span> <b>{text.title}</b></p>
         <DecisionFacts facts={text.facts} />
       </section>
     {/if}
@@ -50,9 +50,6 @@
     padding: 0.5em 0.6em;
     border-radius: var(--radius-m);
     background: var(--accent-tint);
-  }
-  span {
-    color: var(--ink-soft);
   }
   .outcome {
     color: var(--accent);

@@ -25,7 +25,7 @@
 </script>
 
 <Lead text={question.text}>
-  {#if given !== null}<p class="given"><b>{t('given')}</b> <bdi>{given}</bdi></p>{/if}
+  {#if given !== null}<p class="given text-accent"><b>{t('given')}</b> <bdi>{given}</bdi></p>{/if}
 </Lead>
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
 {#if question.kind !== 'goal'}
@@ -44,9 +44,6 @@
 {/if}
 
 <style>
-  .given {
-    color: var(--accent);
-  }
   [data-area='picture'] {
     --picture-min: 12rem;
   }

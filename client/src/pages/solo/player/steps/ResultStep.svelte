@@ -76,7 +76,7 @@
     {#if beat === null && evidence.length > 0}<Evidence lines={evidence} />{/if}
     {#if picture !== undefined}
       <details class="card">
-        <summary>{t('why')}</summary>
+        <summary class="text-strong">{t('why')}</summary>
         <p dir="auto">{content.explanation}</p>
       </details>
     {:else if content.explanation !== ''}
@@ -116,9 +116,6 @@
   .question {
     color: var(--ink-soft);
     font-size: 0.9375em;
-  }
-  summary {
-    font-weight: 650;
   }
   .card {
     padding: 0.6em 0.8em;

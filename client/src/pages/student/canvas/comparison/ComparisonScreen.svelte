@@ -96,7 +96,6 @@
   }
   button.system {
     border-color: var(--line-strong);
-    cursor: pointer;
   }
   button.system[aria-pressed='true'] {
     border-color: var(--accent);

@@ -34,7 +34,7 @@
         ><MarkIcon kind={outcome} /> {text}</span
       >
     {/each}
-    <span class="sacrifice">{comparisonText(`sacrifice.${run.sacrifice ?? 'none'}`)}</span>
+    <span class="sacrifice text-soft">{comparisonText(`sacrifice.${run.sacrifice ?? 'none'}`)}</span>
   </span>
 </span>
 
@@ -66,8 +66,5 @@
   }
   .kept {
     color: var(--ok);
-  }
-  .sacrifice {
-    color: var(--ink-soft);
   }
 </style>

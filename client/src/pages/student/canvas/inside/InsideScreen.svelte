@@ -38,7 +38,7 @@
     .sort((a, b) => b.versions.length - a.versions.length)}
   <div class="page">
     <LeadershipNotice role={(student.seat.nodeView ?? nodeView).work.role} />
-    <main>
+    <main class="text-s break-anywhere">
       <div class="round"><RoundLine {student} {nodeView} {view} /></div>
       <section class="card v-stack">
         <h2 class="eyebrow">{t('job')}</h2>
@@ -99,9 +99,7 @@
     max-width: 56rem;
     margin: 0 auto;
     padding: 8px 12px 16px;
-    font-size: var(--text-s);
     line-height: 1.3;
-    overflow-wrap: anywhere;
   }
   .round {
     grid-column: 1 / -1;

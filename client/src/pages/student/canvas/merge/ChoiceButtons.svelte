@@ -52,7 +52,6 @@
     font-size: min(var(--text-m), max(0.8rem, 4.6vw));
     font-weight: 750;
     line-height: 1.15;
-    cursor: pointer;
   }
   [data-group] {
     flex-basis: 8rem;

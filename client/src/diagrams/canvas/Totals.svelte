@@ -64,16 +64,16 @@
     text-align: center;
   }
   .small {
-    font-size: 0.8em;
+    font-size: var(--type-xs);
   }
   .name {
     color: var(--group-line);
-    font-size: 1.7em;
+    font-size: var(--type-2xl);
     font-weight: 850;
   }
   .total {
     color: var(--ink-soft);
-    font-size: 0.92em;
+    font-size: var(--type-s);
   }
   .harmful {
     color: var(--fail);
@@ -83,7 +83,7 @@
     gap: 0.18em;
     align-items: center;
     justify-content: center;
-    font-size: 2.15em;
+    font-size: var(--type-3xl);
     font-weight: 850;
   }
   b :global(svg) {
@@ -114,7 +114,7 @@
   }
   .list b,
   .list .name {
-    font-size: 1.15em;
+    font-size: var(--type-m);
   }
   .list b {
     display: inline-flex;

@@ -129,7 +129,7 @@
       gap: var(--space-3) var(--space-5);
     }
     h1 {
-      font-size: 2.25rem;
+      font-size: var(--text-2xl);
     }
   }
 </style>

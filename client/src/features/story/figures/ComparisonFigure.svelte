@@ -89,11 +89,11 @@
     width: calc(0.55 * var(--picture-size));
   }
   .text {
-    font-size: 0.85em;
+    font-size: var(--type-s);
     line-height: 1.25;
   }
   .name {
-    font-size: 1.15em;
+    font-size: var(--type-m);
     font-weight: 750;
   }
   .harm {

@@ -46,7 +46,7 @@
     overflow-wrap: break-word;
   }
   .screen :global(h2) {
-    font-size: 1.125em;
+    font-size: var(--type-m);
     font-weight: 720;
     line-height: 1.2;
     text-wrap: pretty;
@@ -62,7 +62,7 @@
     flex: 1 0 var(--picture-min, 14rem);
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     margin-inline: calc(var(--space-1) - var(--gutter));
-    font-size: 0.9375em;
+    font-size: var(--type-s);
     overflow-wrap: normal;
   }
   .screen > :global([data-area='actions']) {
@@ -74,7 +74,7 @@
   }
   @media (max-width: 22rem) {
     .screen {
-      font-size: 0.9375rem;
+      font-size: var(--text-s);
     }
   }
   @media (min-width: 36rem) and (min-height: 36rem) {
@@ -83,10 +83,10 @@
       gap: var(--space-4);
       max-width: 48rem;
       padding-top: var(--space-5);
-      font-size: 1.1875rem;
+      font-size: var(--text-l);
     }
     .screen :global(h2) {
-      font-size: 1.3em;
+      font-size: var(--type-l);
     }
     .screen > :global(:is([data-area='lead'], [data-area='detail'], [data-area='form'])) {
       gap: var(--space-3);

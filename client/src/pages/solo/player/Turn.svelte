@@ -62,7 +62,7 @@
     gap: 0.5em;
   }
   h3 {
-    font-size: 1.2em;
+    font-size: var(--type-l);
     font-weight: 800;
     line-height: 1.15;
   }
@@ -84,7 +84,7 @@
   }
   .send {
     background: var(--accent);
-    font-size: 1.125em;
+    font-size: var(--type-m);
   }
   button:active:enabled {
     transform: translateY(1px);

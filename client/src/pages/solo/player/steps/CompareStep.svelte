@@ -57,7 +57,7 @@
   }
   .picture {
     height: 16rem;
-    font-size: 0.875rem;
+    font-size: var(--text-s);
   }
   .check {
     display: flex;

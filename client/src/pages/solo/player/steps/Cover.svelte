@@ -29,13 +29,13 @@
   }
   .cover h2 {
     color: var(--ink);
-    font-size: 1.9em;
+    font-size: var(--type-3xl);
     font-weight: 800;
     text-wrap: balance;
   }
   .seat {
     color: var(--accent);
-    font-size: 1.5em;
+    font-size: var(--type-xl);
     font-weight: 800;
   }
 </style>

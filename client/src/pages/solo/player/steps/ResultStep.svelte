@@ -95,7 +95,7 @@
     flex: 1;
     align-content: center;
     gap: var(--space-5);
-    font-size: 1.15em;
+    font-size: var(--type-m);
   }
   .answer {
     padding: 0.5em 0.8em;
@@ -115,7 +115,7 @@
   }
   .question {
     color: var(--ink-soft);
-    font-size: 0.9375em;
+    font-size: var(--type-s);
   }
   .card {
     padding: 0.6em 0.8em;

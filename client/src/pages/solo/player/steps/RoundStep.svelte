@@ -46,6 +46,6 @@
   }
   p {
     color: var(--ink-soft);
-    font-size: 0.9375em;
+    font-size: var(--type-s);
   }
 </style>

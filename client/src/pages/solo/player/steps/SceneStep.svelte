@@ -46,13 +46,13 @@
     padding: 0.1em 0.6em;
     border-radius: var(--radius-s);
     background: var(--sunken);
-    font-size: 0.875em;
+    font-size: var(--type-s);
   }
   /* Its room is kept, so that the picture does not move when it arrives. */
   .outcome {
     min-height: 2.4em;
     color: var(--accent);
-    font-size: 1.125em;
+    font-size: var(--type-m);
     font-weight: 720;
     line-height: 1.2;
   }

@@ -59,7 +59,7 @@
   table {
     width: 100%;
     border-collapse: collapse;
-    font-size: 0.875em;
+    font-size: var(--type-s);
     line-height: 1.15;
   }
   th,

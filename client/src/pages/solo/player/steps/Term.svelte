@@ -19,7 +19,7 @@
     color: var(--on-ink);
   }
   dt {
-    font-size: 1.25em;
+    font-size: var(--type-l);
     font-weight: 800;
     line-height: 1.15;
   }

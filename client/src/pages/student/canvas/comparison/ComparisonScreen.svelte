@@ -103,7 +103,7 @@
     box-shadow: 0 0 0 2px var(--accent);
   }
   .votes {
-    font-size: 0.8125rem;
+    font-size: var(--text-xs);
   }
   p {
     font-weight: 700;

@@ -52,7 +52,7 @@
   .text {
     display: grid;
     flex: 1 1 7rem;
-    font-size: 0.875rem;
+    font-size: var(--text-s);
     line-height: 1.25;
   }
   strong {

@@ -133,7 +133,7 @@
     font-weight: 850;
   }
   .long {
-    font-size: 0.9em;
+    font-size: var(--type-s);
   }
   p span {
     font-size: 0.85em;

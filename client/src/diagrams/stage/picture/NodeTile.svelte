@@ -124,7 +124,7 @@
     background: #ffd54a;
     box-shadow: 0 0 0 0.08em var(--ink);
     color: #0f172a;
-    font-size: 0.8em;
+    font-size: var(--type-xs);
   }
   [data-flash] {
     background: var(--group);

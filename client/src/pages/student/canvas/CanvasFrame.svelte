@@ -91,7 +91,7 @@
   footer > :global(.button) {
     min-height: 44px;
     padding-inline: 4px;
-    font-size: min(var(--text-m), max(0.8rem, 4.2vw));
+    font-size: var(--text-fit-m);
   }
   @media (min-aspect-ratio: 5/4) {
     .split {

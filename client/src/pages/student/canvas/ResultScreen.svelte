@@ -75,7 +75,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 3px;
-    font-size: min(0.9375rem, max(0.72rem, 4.3vw));
+    font-size: var(--text-fit-s);
     line-height: 1.25;
   }
   p > :global(svg),

@@ -15,7 +15,7 @@
     padding: var(--gap) 10px;
     border-radius: var(--radius-m);
     background: var(--surface);
-    font-size: min(1rem, max(0.72rem, 4.3vw));
+    font-size: var(--text-fit-s);
     line-height: 1.25;
   }
   .ok {

@@ -49,7 +49,7 @@
     border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
-    font-size: min(var(--text-m), max(0.8rem, 4.6vw));
+    font-size: var(--text-fit-m);
     font-weight: 750;
     line-height: 1.15;
   }

@@ -33,7 +33,7 @@
 
 <style>
   .next {
-    font-size: min(0.9375rem, max(0.72rem, 4.2vw));
+    font-size: var(--text-fit-s);
     text-align: center;
   }
 </style>

@@ -43,7 +43,7 @@
   }
   .label {
     height: 1.15em;
-    font-size: 0.8em;
+    font-size: var(--type-xs);
     line-height: 1.15;
     text-align: center;
   }

@@ -51,7 +51,7 @@
   p {
     min-height: 2.4em;
     color: var(--ink-soft);
-    font-size: 0.92em;
+    font-size: var(--type-s);
   }
   /* With large text the page scrolls anyway, so the panel takes the room that its words need. */
   @media (max-width: 18rem) {

@@ -67,7 +67,7 @@
     justify-content: center;
     gap: 2px;
     width: 100%;
-    font-size: 0.8em;
+    font-size: var(--type-xs);
   }
   .small li {
     width: 31%;

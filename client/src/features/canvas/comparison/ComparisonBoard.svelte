@@ -93,12 +93,12 @@
     justify-content: space-between;
   }
   .title {
-    font-size: 1.25em;
+    font-size: var(--type-l);
     font-weight: 650;
   }
   h2 {
     color: var(--accent);
-    font-size: 1.55em;
+    font-size: var(--type-xl);
     font-weight: 850;
   }
   ul {
@@ -109,7 +109,7 @@
   }
   /* The votes take room from the text as well as from the pictures. */
   .compact {
-    font-size: 0.88em;
+    font-size: var(--type-s);
   }
   li {
     display: grid;
@@ -122,7 +122,7 @@
   }
   h3,
   .sacrifice {
-    font-size: 1.3em;
+    font-size: var(--type-l);
     font-weight: 800;
   }
   .room {
@@ -134,7 +134,7 @@
     width: 97cqmin;
   }
   .cost {
-    font-size: 1.08em;
+    font-size: var(--type-m);
     font-weight: 750;
   }
   .takeaway {

@@ -39,12 +39,12 @@
     --tone: var(--fail);
   }
   p {
-    font-size: 1.25em;
+    font-size: var(--type-l);
     font-weight: 750;
   }
   strong {
     color: var(--tone);
-    font-size: 2.6em;
+    font-size: var(--type-4xl);
     line-height: 1;
   }
   .gauge {
@@ -69,7 +69,7 @@
     inset-inline: -0.3em 0;
     padding-inline-start: 4.8em;
     border-bottom: 0.18em solid var(--ink);
-    font-size: 1.3em;
+    font-size: var(--type-l);
     font-weight: 850;
     line-height: 1.1;
     text-align: end;

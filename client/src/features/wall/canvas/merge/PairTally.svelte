@@ -54,13 +54,13 @@
     display: flex;
     align-items: baseline;
     gap: 0.5em;
-    font-size: 1.1em;
+    font-size: var(--type-m);
     font-weight: 700;
   }
   .tally b {
     flex: none;
     min-width: 2ch;
-    font-size: 2em;
+    font-size: var(--type-3xl);
     font-weight: 850;
     text-align: end;
   }
@@ -87,7 +87,7 @@
     animation: appear var(--gentle) ease-out;
   }
   li > :global(svg) {
-    font-size: 1.2em;
+    font-size: var(--type-l);
   }
   li.kept {
     background: var(--ok-tint);

@@ -22,19 +22,19 @@
     <div class="track"><div style:scale="{lost / atStake} 1"></div></div>
   </div>
 {/each}
-{#if pairs.settled > 0}<small>{t('paid.pairs', { count: pairs.settled })}</small>{/if}
+{#if pairs.settled > 0}<div class="pairs">{t('paid.pairs', { count: pairs.settled })}</div>{/if}
 
 <style>
   h2 {
     margin-top: 0.3em;
-    font-size: 1.15em;
+    font-size: var(--type-m);
     font-weight: 850;
   }
   p {
     display: flex;
     align-items: center;
     gap: 0.3em;
-    font-size: 1.5em;
+    font-size: var(--type-xl);
     font-weight: 850;
   }
   p > :global(svg) {
@@ -51,8 +51,7 @@
     transform-origin: left;
     transition: scale var(--gentle);
   }
-  small {
-    font-size: 1em;
+  .pairs {
     font-weight: 600;
   }
 </style>

@@ -65,7 +65,7 @@
 
 <style>
   .aside {
-    font-size: 0.9em;
+    font-size: var(--type-s);
   }
   @media (max-height: 400px) {
     .aside {

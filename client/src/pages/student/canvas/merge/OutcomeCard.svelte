@@ -23,7 +23,7 @@
     font-weight: 800;
   }
   p {
-    font-size: 0.9em;
+    font-size: var(--type-s);
   }
   p :global(strong) {
     font-weight: inherit;

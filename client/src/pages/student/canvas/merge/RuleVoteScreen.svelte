@@ -66,7 +66,7 @@
     cursor: pointer;
   }
   button b {
-    font-size: 1.3em;
+    font-size: var(--type-l);
     font-weight: 800;
   }
   [aria-pressed='true'] {

@@ -12,6 +12,9 @@
   /** A further cell that this student decides alone. Only a merge that was cued without `pairsOnly` has these. */
   const { student, view, cells, task }: PhaseScreenProps & { readonly task: MergeTask } = $props();
 
+  const areGroupsDistinct = $derived(
+    new Set(task.versions.map((value) => authorOf(value).group)).size === task.versions.length,
+  );
   let chosen = $state<string | null>(null);
   let failure = $state.raw<SendFailure | null>(null);
 
@@ -35,7 +38,10 @@
       return {
         value,
         group,
-        label: painter === view.painter ? t.parts('keep.mine') : t.parts('keep.theirs', { name: group }),
+        label:
+          painter === view.painter
+            ? t.parts('keep.mine')
+            : t.parts('keep.theirs', { name: areGroupsDistinct ? group : `${group} (${painter})` }),
       };
     })}
     {chosen}

@@ -62,8 +62,10 @@ test('after class and offline, a student saves and gives up the browser in all o
   await tab.getByRole('link', { name: 'Recordings' }).waitFor();
   await phone.reload();
   await button(phone, 'Save the class').waitFor();
+  await expectNow(phone.locator('body').textContent()).not.toContain('Ada');
+  // The start page's lessons have an Ada of their own.
   for (const page of [phone, tab]) {
-    await expectNow(page.locator('body').textContent()).not.toMatch(/\bAda\b|Your answer/);
+    await expectNow(page.locator('body').textContent()).not.toMatch(/Welcome back|Not Ada|Your answer/);
     await expectNow(storageOf(page)).not.toMatch(/Ada|seat/);
   }
   expect(opened.errors).toEqual([]);
@@ -89,7 +91,7 @@ test('a link takes the story out of a browser that drops downloads, and leaves n
   expect(opened.errors).toEqual([]);
   await addForeignStylesheet(other);
   const html = await download(other, button(other, 'Save my class'));
-  expect(html).toMatch(/<style>.*--ink:.*Ada.*Your answer:.*Never/s);
+  expect(html).toMatch(/<style>.*--ink:.*<bdi>Ada<.*Never.*Your answer/s);
   expect([html, other.url(), ...sent].join()).not.toContain(key);
   await expectNow(storageOf(other)).toBe('[{},{}]');
   await expectNow(other.getByText(/Analyse|Get a link/).count()).toBe(0);

@@ -188,7 +188,7 @@ test.each(['0.5.0', '0.6.0'])(
     await page.getByRole('link', { name: 'Watch my class' }).waitFor();
     await page.getByRole('link', { name: 'Back to my class' }).click();
     await page.getByRole('button', { name: /Certainly/, pressed: true }).waitFor();
-    expect(page.url()).toContain(running.code);
+    expect(page.url()).toContain(running.code.replace('-', ''));
     await page.goto(`${origin}/j/${ended.code}`);
     await page.getByText('Your answer: Never').first().waitFor();
     await page.goto(origin + homework.link);

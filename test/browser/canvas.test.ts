@@ -50,7 +50,8 @@ test('the whole class can be played in a longer language, on a small phone, with
   await playThreeRounds(live, async (screen) => {
     await expectSameAsWall(oneScreen, live.wall, screen);
     await expectTranslatable(oneScreen, `${screen}: one screen`, NAMES);
-    if (screen !== 'clear') await expectFewControls(live.console, screen);
+    // A confirmation has been opened from “All controls”, and an ended class lists its chapters.
+    if (screen !== 'clear' && screen !== 'end') await expectFewControls(live.console, screen);
     if (screen === 'partition 2') await expectAccessible(live.console);
     for (const page of ['phone', 'wall', 'console'])
       await expectTranslatable(live[page], `${screen}: ${page}`, NAMES);

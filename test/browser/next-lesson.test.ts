@@ -51,7 +51,7 @@ test('without students, the console prompts no class, states the rule, and offer
   for (const name of ['Start with bots', ...rounds, 'Switch a bot off']) {
     await page.getByRole('button', { name, exact: true }).waitFor();
     await expectNow(guide.innerText()).not.toMatch(/\bAsk\b|everybody|hands|somebody/);
-    await expectNow(guide.getByRole('link').getAttribute('href')).toBe('/solo.html#live');
+    await expectNow(guide.getByRole('link').getAttribute('href')).toBe('/solo.html#play&lesson=live-class');
     await expectFewControls(page, name);
     if (name === 'Cut the network') await guide.getByText('a majority of all nodes').waitFor();
     if (name === 'Heal the network') await stage.clock.pass(5000);

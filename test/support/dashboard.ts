@@ -30,7 +30,16 @@ export async function expectFewControls(page: Page, screen = ''): Promise<void> 
 
 /** A console that presents on its own screen has the wall's text, and beside it only the labels of its buttons. */
 export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = ''): Promise<void> {
-  const textOf = (page: Page) => page.locator('[data-wall]').innerText();
+  // A cluster's picture labels as many messages as its box has room for, so its description stands for its text.
+  const textOf = (page: Page) =>
+    page
+      .locator('[data-wall]')
+      .evaluate((root: HTMLElement) =>
+        [...root.querySelectorAll<HTMLElement>('[data-stage] [role=img][lang=en]')].reduce(
+          (text, picture) => text.replace(picture.innerText.trim(), () => picture.ariaLabel),
+          root.innerText,
+        ),
+      );
   const difference = async () => {
     const [own, walls] = await Promise.all([textOf(oneScreen), textOf(wall)]);
     return own === walls && own !== '' ? null : { own, walls };

@@ -115,7 +115,11 @@ function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): S
         return { kind: 'own', mark: status, text: statusText(status, alike) };
       }),
       ...(own === null ? [] : whyNotes(chapter, own)),
-      plain(strokes.length === 0 ? headline.detail : t.parts('result.class', { text: headline.text })),
+      plain(
+        strokes.length === 0
+          ? headline.detail
+          : t.parts('result.class', { text: `${headline.text} ${headline.detail}` }),
+      ),
     ],
     at: round.revealedAt,
   };

@@ -1,4 +1,4 @@
-import { impossible } from '../../shared/base/assert.ts';
+import { failInvariant } from '../../shared/base/assert.ts';
 import { formatRoomCode, parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 
@@ -16,6 +16,6 @@ export function linksOf(roomCode: RoomCode, id: string, secret: string): ClassLi
 
 /** Only the hash of a secret is stored, so a lost link is replaced by a new one. Throws StoreError. */
 export async function issueConsoleLink(stored: StoredClassroom): Promise<ClassLinks> {
-  const code = parseRoomCode(stored.code) ?? impossible('a class has a room code');
+  const code = parseRoomCode(stored.code) ?? failInvariant('a class has a room code');
   return linksOf(code, stored.id, await stored.keys.offer());
 }

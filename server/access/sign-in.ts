@@ -12,7 +12,7 @@ const TOKEN_LIFETIME_MS = 12 * 3600 * 1000;
 const TOKEN = /^signin\.(\d{1,12})\.[0-9a-f]{40}$/;
 const WRONG_PER_MINUTE = { oneAddress: 10, allAddresses: 100 };
 
-export type Verdict = 'accepted' | 'wrong' | 'too-fast';
+export type SignInResult = 'accepted' | 'wrong' | 'too-fast';
 
 /**
  * Checks INSTRUCTOR_PASSWORD, and issues tokens in its place. A token is an expiry time signed with a key derived from
@@ -45,7 +45,7 @@ export class SignIn {
   }
 
   /** A right password is refused too while the limit is reached, or the limit would not slow guessing. */
-  checkPassword(password: string, address: string, source: 'form' | 'bearer'): Verdict {
+  checkPassword(password: string, address: string, source: 'form' | 'bearer'): SignInResult {
     if (!this.#wrong[source].allows(address)) return 'too-fast';
     // No password begins or ends with a space, but one that is pasted often does.
     if (this.#secret !== null && isSecret(password.trim().normalize(), this.#secret.hash)) return 'accepted';
@@ -57,7 +57,7 @@ export class SignIn {
    * Checks a token or the password itself. Tokens cannot be guessed, so they are never rate-limited. Nor is a
    * class's secret or seat token a guess at the password. If the password has their form too, `isClassProof` decides.
    */
-  checkBearer(bearer: string, address: string, isClassProof: () => boolean): Verdict {
+  checkBearer(bearer: string, address: string, isClassProof: () => boolean): SignInResult {
     if (TOKEN.test(bearer)) return this.isValidToken(bearer) ? 'accepted' : 'wrong';
     if (looksLikeSecret(bearer) && (!this.#looksLikeSecret || isClassProof())) return 'wrong';
     return this.checkPassword(bearer, address, 'bearer');

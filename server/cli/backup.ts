@@ -10,10 +10,10 @@ import {
   storeLocation,
   withPlace,
 } from './support/location.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import { concludeTransfer } from './support/report.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'backup',
   usage: ['BACKUP [--data FOLDER | --redis URL]'],
   text: `Copies all classes into the new folder BACKUP, including running and set-aside ones. The server can keep

@@ -10,9 +10,9 @@ import { startThread } from '../sandbox/start-thread.ts';
 import { superviseTest } from '../sandbox/supervise-test.ts';
 import { readSourceInput } from './support/input.ts';
 import { writeOutput } from './support/output.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'challenge',
   usage: ['NAME FILE.js [--record FILE]', 'NAME'],
   text: `Tests a JavaScript program against a challenge in a sandbox, and prints the verdict as JSON. Use - as FILE.js

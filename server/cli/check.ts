@@ -3,13 +3,13 @@ import { checkParts, CONSISTENCIES, type Consistency } from '../../shared/checke
 import type { OrderBy } from '../../shared/checker/formats/event-order.ts';
 import { HistoryError, MODELS, type Label, type Model } from '../../shared/checker/history.ts';
 import type { Judgement } from '../../shared/checker/judgement.ts';
-import { partOf, partsOf, type Part } from '../../shared/checker/parts.ts';
-import { countedBy, readHistory, type ReadHistory } from '../../shared/checker/read-history.ts';
+import { partOf, partsOf, type HistoryPart } from '../../shared/checker/parts.ts';
+import { withPositionUnit, readHistory, type ReadHistory } from '../../shared/checker/read-history.ts';
 import { hintsFor } from './support/check-hints.ts';
 import { readInput } from './support/input.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'check',
   usage: ['HISTORY [--model MODEL] [--consistency CONSISTENCY] [--bound MS] [--steps N]'],
   text: `Checks a history against a consistency model and prints the verdict as JSON. Use - as HISTORY to read
@@ -39,7 +39,7 @@ await runProgram(MANUAL, (args) => {
   const { file, model, consistency, bound, steps } = readArguments(args);
   const text = readInput(file);
   const start = performance.now();
-  const judge = (parts: readonly Part[]): Judgement =>
+  const judge = (parts: readonly HistoryPart[]): Judgement =>
     checkParts(parts, consistency, {
       findsEarliest: true,
       ...(bound === null ? {} : { bound }),
@@ -119,7 +119,7 @@ function wholeNumber(text: string | undefined, option: string): number | null {
 }
 
 /** `untested`: the keys whose lines have `judged: false`. */
-type Parsed = Omit<ReadHistory, 'lines'> & { readonly parts: Part[]; readonly untested: Label[] };
+type Parsed = Omit<ReadHistory, 'lines'> & { readonly parts: HistoryPart[]; readonly untested: Label[] };
 
 function parseOrRefuse(file: string, text: string, model: Model | null): Parsed {
   const parsed = parse(text, model, 'index');
@@ -131,7 +131,7 @@ function parse(text: string, model: Model | null, orderBy: OrderBy): Parsed | Hi
   try {
     const { lines, unit, doubt } = readHistory(text, orderBy);
     const unjudged = lines.flatMap(({ line }) => (line.judged === false ? [line.key] : []));
-    const parts = countedBy(unit, () => (model === null ? partsOf(lines) : [partOf(lines, model)]));
+    const parts = withPositionUnit(unit, () => (model === null ? partsOf(lines) : [partOf(lines, model)]));
     return { parts, untested: [...new Set(unjudged)], unit, doubt };
   } catch (error) {
     if (error instanceof HistoryError) return error;

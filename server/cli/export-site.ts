@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { projectRoot } from '../platform/project-root.ts';
 import { exportSite } from './support/static-site.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'export-site',
   usage: ['FOLDER', '--scorm LESSON [PACKAGE.zip]'],
   text: `Writes a static site to FOLDER: the start page, lesson previews, the lesson editor, Try it alone, homework,

@@ -6,10 +6,10 @@ import {
   reportingStoreErrors,
   withPlace,
 } from './support/location.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import { concludeTransfer } from './support/report.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'move',
   usage: ['FROM TO [--unchecked]'],
   text: `Checks all classes, copies them to another store byte for byte, and deletes nothing. FROM and TO are each a

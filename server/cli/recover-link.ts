@@ -7,11 +7,11 @@ import { issueConsoleLink } from '../access/console-link.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { isoTime } from '../base/clock.ts';
 import { usageByClass } from '../retention/expiry.ts';
-import type { Place } from '../stores/transfer/place.ts';
+import type { TransferEndpoint } from '../stores/transfer/place.ts';
 import { reportingStoreErrors, STORE_OPTIONS, storeLocation, withPlace } from './support/location.ts';
-import { ProgramError, reasonOf, runProgram, usageOf, type Manual } from './support/program.ts';
+import { ProgramError, reasonOf, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'recover-link',
   usage: ['[CLASS] --server URL', '[CLASS] [--data FOLDER | --redis URL]'],
   text: `Issues a new private link for a class whose instructor has lost it. CLASS is a room code or a class ID.
@@ -58,7 +58,7 @@ function readArguments(args: string[]) {
   return { values, wanted: positionals[0] };
 }
 
-async function changeStore(place: Place, wanted: string | undefined): Promise<object> {
+async function changeStore(place: TransferEndpoint, wanted: string | undefined): Promise<object> {
   const classes = [];
   const damaged = [];
   for (const { id, touched } of usageByClass(await place.store.list())) {

@@ -8,10 +8,10 @@ import { reportOf } from './support/run-report.ts';
 import { loadEngine } from '../platform/load-engine.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readRecordingInput } from './support/input.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import type { ProgressListener } from './support/progress.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'replay',
   usage: ['RECORDING [--at MS | --verify] [--history FILE [--format jsonl|edn|porcupine|shiviz]]'],
   text: `Replays a recording and prints the outcome as JSON. Use - as RECORDING to read standard input.

@@ -11,10 +11,10 @@ import {
   storeLocation,
   withPlace,
 } from './support/location.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import { concludeTransfer } from './support/report.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'restore',
   usage: [
     'BACKUP [--class CLASS] [--dry-run] [--data FOLDER | --redis URL]',

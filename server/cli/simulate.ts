@@ -9,10 +9,10 @@ import { systemFor } from '../../shared/systems/system.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readInput } from './support/input.ts';
 import { writeOutput } from './support/output.ts';
-import { parseArguments, ProgramError, runProgram, usageOf, type Manual } from './support/program.ts';
+import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
 import type { ProgressListener } from './support/progress.ts';
 
-const MANUAL: Manual = {
+const MANUAL: CommandHelp = {
   name: 'simulate',
   usage: [
     'SCRIPT.json [--record FILE] [--history FILE [--format jsonl|edn|porcupine|shiviz]]',

@@ -1,5 +1,5 @@
 import { Zip, ZipDeflate } from 'fflate';
-import { readIncrementally, type Reading } from '../../shared/recording/read.ts';
+import { readIncrementally, type RecordingReadResult } from '../../shared/recording/read.ts';
 import type { ClassSummary } from '../../shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { gradebookOf } from '../classrooms/views/gradebook.ts';
@@ -89,7 +89,7 @@ async function* decodingInto(text: string[], bytes: AsyncIterable<Uint8Array>): 
   }
 }
 
-async function readInSlices(text: string, clock: Clock): Promise<Reading> {
+async function readInSlices(text: string, clock: Clock): Promise<RecordingReadResult> {
   const reading = readIncrementally(text, null);
   for (;;) {
     const { done, value } = reading.next();

@@ -3,7 +3,7 @@ import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../../share
 import { isLoopback } from './urls.ts';
 
 /** What the startup banner shows. */
-export interface Started {
+export interface StartupInfo {
   /** The server's addresses, best first. */
   readonly addresses: readonly string[];
   readonly port: number;
@@ -16,7 +16,7 @@ export interface Started {
 }
 
 /** Says where to open a classroom, where students join, and where recordings are stored. */
-export function banner({ addresses, port, where, hasPassword, isTerminal }: Started): string {
+export function banner({ addresses, port, where, hasPassword, isTerminal }: StartupInfo): string {
   const [first = `http://localhost:${port}`] = addresses;
   const open = addresses.find(isLoopback) ?? first;
   const lines = [

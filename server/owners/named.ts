@@ -2,7 +2,7 @@ import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
 
 /** How a request identifies its class. */
-export type Named = { readonly code: RoomCode } | { readonly id: string };
+export type ClassReference = { readonly code: RoomCode } | { readonly id: string };
 
 const CLASSROOM = /^\/api\/classrooms\/([^/]+)/;
 /** Only a class's owner may change it. Anyone can read it from the store. */
@@ -17,7 +17,7 @@ export function nameIn({
 }: {
   readonly method?: string;
   readonly url?: string;
-}): Named | null {
+}): ClassReference | null {
   try {
     const { pathname, searchParams } = new URL(url, 'http://server');
     const isSocket = /^\/socket\.io(\/|$)/.test(pathname);

@@ -4,8 +4,8 @@ import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import { sleep, type Clock } from '../base/clock.ts';
 import { addressOf, setForwardedAddress } from '../access/client-address.ts';
 import type { Owner, SharedOwners } from './owners.ts';
-import { nameIn, type Named } from './named.ts';
-import { MISDIRECTED, FORWARDED_FOR, Pipes, type Outcome, type Passed } from './proxy.ts';
+import { nameIn, type ClassReference } from './named.ts';
+import { MISDIRECTED, FORWARDED_FOR, Pipes, type ProxyOutcome, type ForwardedRequest } from './proxy.ts';
 import { peekBody } from './peek-body.ts';
 
 /** The largest body of a request about a class: a custom lesson. */
@@ -34,12 +34,12 @@ export interface OwnerRouterDeps {
   readonly open: (code: RoomCode) => Promise<unknown>;
 }
 
-type Target = Omit<Passed, 'request'>;
+type Target = Omit<ForwardedRequest, 'request'>;
 
 /** The ways to handle a request: locally, by forwarding to the owner, or by reporting that neither is possible. */
 type Way = {
   readonly here: () => void;
-  readonly pass: (to: Target) => Promise<Outcome>;
+  readonly pass: (to: Target) => Promise<ProxyOutcome>;
   readonly refuse: (status: number) => void;
   /** Whether the browser has stopped waiting. */
   readonly isGone: () => boolean;
@@ -95,7 +95,12 @@ export class OwnerRouter {
   }
 
   /** Handles a request that another process forwarded to this one as the owner. */
-  async #receive(request: IncomingMessage, named: Named, passedFor: string, way: Way): Promise<void> {
+  async #receive(
+    request: IncomingMessage,
+    named: ClassReference,
+    passedFor: string,
+    way: Way,
+  ): Promise<void> {
     const [nonce = '', browser = ''] = passedFor.split(' ');
     const id = await this.#idOf(named);
     if (id === undefined || !this.#deps.owners.isOwn(id, nonce)) return way.refuse(MISDIRECTED);
@@ -103,7 +108,7 @@ export class OwnerRouter {
     way.here();
   }
 
-  async #direct(request: IncomingMessage, named: Named, way: Way): Promise<void> {
+  async #direct(request: IncomingMessage, named: ClassReference, way: Way): Promise<void> {
     const { owners, clock, isOpen, open, trustedProxies } = this.#deps;
     const id = await this.#idOf(named);
     if (id === undefined) return way.here();
@@ -133,7 +138,7 @@ export class OwnerRouter {
   }
 
   /** Cached, because a polling browser sends several requests a second. */
-  async #idOf(named: Named): Promise<string | undefined> {
+  async #idOf(named: ClassReference): Promise<string | undefined> {
     if ('id' in named) return named.id;
     const id = this.#ids.get(named.code) ?? (await this.#deps.idOf(named.code));
     if (this.#ids.size >= CODES_MAX) this.#ids.clear();

@@ -12,14 +12,14 @@ export const MISDIRECTED = 421;
  * connection attempt got no answer) or `misdirected` (that process does not own the class). `cut`: the connection
  * closed before any response, so the effect is unknown.
  */
-export type Outcome = 'passed' | 'refused' | 'unreachable' | 'misdirected' | 'cut';
+export type ProxyOutcome = 'passed' | 'refused' | 'unreachable' | 'misdirected' | 'cut';
 
 const CONNECT_WITHIN_MS = 1000;
 /** These headers apply to a single connection and must not be forwarded. */
 const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'transfer-encoding', 'te', 'trailer', FORWARDED_FOR]);
 
 /** A request to forward. */
-export type Passed = {
+export type ForwardedRequest = {
   readonly request: IncomingMessage;
   /** The class's ID. */
   readonly id: string;
@@ -49,7 +49,7 @@ export class Pipes {
   }
 
   /** Forwards a request whose body has been read. */
-  request(passed: Passed, body: Buffer, response: ServerResponse): Promise<Outcome> {
+  request(passed: ForwardedRequest, body: Buffer, response: ServerResponse): Promise<ProxyOutcome> {
     const { request, owner, browser } = passed;
     const headers = [...endToEnd(request.rawHeaders), FORWARDED_FOR, `${owner.nonce} ${browser}`];
     if (body.length > 0 || request.method === 'POST') {
@@ -94,7 +94,7 @@ export class Pipes {
   }
 
   /** Forwards a WebSocket upgrade as raw bytes. `head`: the bytes received after the request. */
-  upgrade(passed: Passed, line: Socket, head: Buffer): Promise<Outcome> {
+  upgrade(passed: ForwardedRequest, line: Socket, head: Buffer): Promise<ProxyOutcome> {
     const { request, owner, browser } = passed;
     return new Promise((resolve) => {
       const { host, port } = placeOf(owner.address);
@@ -141,7 +141,7 @@ export class Pipes {
   }
 }
 
-function failureOf(error: Error): Outcome {
+function failureOf(error: Error): ProxyOutcome {
   return (error as { code?: unknown }).code === 'ECONNREFUSED' ? 'refused' : 'unreachable';
 }
 

@@ -12,7 +12,7 @@ import { ClassroomFile } from '../classrooms/state/classroom-file.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 
 /** Why a recording cannot resume, and how many of its bytes are valid (null: all). */
-export type Damaged = {
+export type DamagedRecording = {
   readonly bytes: number | null;
   readonly message: string;
   readonly obstacle: ResumeError;
@@ -33,14 +33,14 @@ export class DamagedRecordings {
   readonly #store: Store;
   readonly #log: Log;
   /** `stamp`: identifies the state of the files when the damage was found. */
-  readonly #known = new Map<string, Damaged & { readonly stamp: string }>();
+  readonly #known = new Map<string, DamagedRecording & { readonly stamp: string }>();
 
   constructor(store: Store, log: Log) {
     this.#store = store;
     this.#log = log;
   }
 
-  get(id: string): Damaged | undefined {
+  get(id: string): DamagedRecording | undefined {
     return this.#known.get(id);
   }
 
@@ -51,7 +51,7 @@ export class DamagedRecordings {
     return known.stamp === (await this.#store.stamp(id));
   }
 
-  async add(id: string, why: Damaged): Promise<void> {
+  async add(id: string, why: DamagedRecording): Promise<void> {
     const { message } = why;
     if (this.#known.get(id)?.message !== message) {
       this.#log.error({ recording: id, message }, 'cannot resume recording; file left unchanged');

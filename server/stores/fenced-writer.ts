@@ -11,7 +11,7 @@ export type ClassroomLease = { readonly classroom: string; readonly token: strin
  * `differs`: the stored data does not have the length that the sender expects.
  * Only `done` changes anything.
  */
-export type Outcome = 'done' | 'not-owner' | 'differs';
+export type FencedWriteOutcome = 'done' | 'not-owner' | 'differs';
 
 /** What happens to the classroom file when a recording is set aside. */
 export type SidePlan = 'with it' | 'deleted' | 'stays';
@@ -77,7 +77,7 @@ export type WriteCommand =
 /** Fenced writes: only a classroom's lease holder can change it. */
 export interface FencedWriter {
   /** Throws RedisRefusal if nothing was done, or RedisNoReply. Orders are idempotent, so a retry is safe. */
-  order(lease: ClassroomLease, order: WriteCommand): Promise<Outcome>;
+  order(lease: ClassroomLease, order: WriteCommand): Promise<FencedWriteOutcome>;
   /** The lease holder's fencing token; null if the classroom has no owner. */
   ownerOf(classroom: string): Promise<string | null>;
 }
@@ -183,7 +183,7 @@ export class RedisFencedWriter implements FencedWriter {
     this.#redis = redis;
   }
 
-  async order(lease: ClassroomLease, order: WriteCommand): Promise<Outcome> {
+  async order(lease: ClassroomLease, order: WriteCommand): Promise<FencedWriteOutcome> {
     const {
       text,
       packed,

@@ -12,7 +12,7 @@ import {
   placeOfThis,
   type Entry,
   type Holder,
-  type Place,
+  type ProcessLocation,
 } from './lock-entry.ts';
 import { beat, LockHeartbeat, HEARTBEAT_VALID_MS } from './lock-heartbeat.ts';
 import { reasonOf, StoreError } from './store.ts';
@@ -44,14 +44,14 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
 
 class AcquiredLock implements FolderLock {
   readonly #folder: string;
-  readonly #place: Place;
+  readonly #place: ProcessLocation;
   #lockFile: Taken;
   /** Keeps the lock file readable after it is unlinked, to find the mark that a takeover leaves. */
   #handle: fs.FileHandle;
   #heartbeat: LockHeartbeat;
   #pendingCheck: Promise<void> | null = null;
 
-  constructor(folder: string, place: Place, lockFile: Taken, lockHandle: fs.FileHandle) {
+  constructor(folder: string, place: ProcessLocation, lockFile: Taken, lockHandle: fs.FileHandle) {
     this.#folder = folder;
     this.#place = place;
     this.#lockFile = lockFile;
@@ -126,7 +126,7 @@ export type Taken = { readonly file: string; readonly at: number; readonly fromS
  * one therefore sees the other, and the one with the greater name backs off. Names are never reused, so it is always
  * safe to delete a dead server's file.
  */
-export async function acquireLockFile(folder: string, place: Place): Promise<Taken> {
+export async function acquireLockFile(folder: string, place: ProcessLocation): Promise<Taken> {
   const name = newSecret(16);
   const file = entryFile(folder, name);
   const first = `${JSON.stringify(await describeThis(place))}\n`;
@@ -180,7 +180,7 @@ async function sleepAndBeat(ownLock: Taken, ms = POLL_EVERY_MS): Promise<void> {
  */
 async function entryStatusOf(
   file: string,
-  place: Place,
+  place: ProcessLocation,
   ownLock: Taken,
 ): Promise<Entry | 'dead' | 'silent' | 'gone'> {
   const startedAt = machineMs();
@@ -201,7 +201,7 @@ async function entryStatusOf(
 }
 
 /** The first version used a single `lock` file, with a PID and no heartbeat. */
-async function removeOldLock(folder: string, place: Place): Promise<void> {
+async function removeOldLock(folder: string, place: ProcessLocation): Promise<void> {
   const file = path.join(folder, 'lock');
   const text = await readText(file);
   if (text === null) return;
@@ -222,7 +222,7 @@ async function readText(file: string): Promise<string | null> {
   }
 }
 
-function inUse(folder: string, holder: Holder, place: Place): StoreError {
+function inUse(folder: string, holder: Holder, place: ProcessLocation): StoreError {
   const { pid, host, machine, processes, since } = holder;
   const isLocal = host === '' || (machine === place.machine && processes === place.processes);
   const where = isLocal ? '' : ` on ${host}, another container or machine${since && `, since ${since}`}`;

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { hashSecret } from '../base/secrets.ts';
 
 /** Where a process runs. It determines whether two processes can compare PIDs and clocks. */
-export type Place = {
+export type ProcessLocation = {
   /** Identifies the booted machine. Processes with the same value share a monotonic clock. */
   readonly machine: string;
   /** The PID namespace. A PID is meaningful only within it. */
@@ -53,7 +53,7 @@ export function machineMs(): number {
   return Number(process.hrtime.bigint() / 1_000_000n);
 }
 
-export async function placeOfThis(): Promise<Place> {
+export async function placeOfThis(): Promise<ProcessLocation> {
   const boot = await fs.readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => null);
   // Each time namespace has its own monotonic clock, so it counts as another machine.
   const time = await fs.readlink('/proc/self/ns/time').catch(() => '');
@@ -68,13 +68,13 @@ function networkCards(): string {
   return [os.hostname(), ...new Set(cards.map(({ mac }) => mac).sort())].join(' ');
 }
 
-export async function describeThis(place: Place): Promise<Holder> {
+export async function describeThis(place: ProcessLocation): Promise<Holder> {
   const since = new Date().toISOString();
   return { pid: process.pid, started: await startOf(process.pid), ...place, since };
 }
 
 /** Whether the holder's process is running; null if its PID cannot tell. */
-export async function isRunning(holder: Holder, place: Place): Promise<boolean | null> {
+export async function isRunning(holder: Holder, place: ProcessLocation): Promise<boolean | null> {
   if (holder.machine !== place.machine || holder.processes !== place.processes) return null;
   try {
     process.kill(holder.pid, 0);

@@ -2,13 +2,13 @@ import {
   readHeader,
   readIncrementally,
   type RecordingPosition,
-  type Reading,
+  type RecordingReadResult,
 } from '../../shared/recording/read.ts';
 import { LINE_BREAK, linesBefore } from './chain.ts';
 import type { OpenOptions, Pause } from './store.ts';
 
 /** `whole`: whether it was parsed from the first line. `valid`: the byte offset at which the valid lines end. */
-type Stored = { readonly whole: boolean; readonly reading: Reading; readonly valid: number };
+type Stored = { readonly whole: boolean; readonly reading: RecordingReadResult; readonly valid: number };
 
 /** Reads the whole recording without yielding. */
 export const AT_ONCE: OpenOptions = { from: null, pause: () => Promise.resolve() };
@@ -23,7 +23,7 @@ export async function readStored(bytes: Buffer, { from, pause }: OpenOptions): P
 }
 
 /** Whether a recording can be resumed: it is intact, or only its unacknowledged last line is torn. */
-export function isResumable(reading: Reading): boolean {
+export function isResumable(reading: RecordingReadResult): boolean {
   return reading.recording !== null && (reading.damage === null || reading.damage.torn);
 }
 

@@ -1,10 +1,10 @@
-import type { Reading } from '../../shared/recording/read.ts';
+import type { RecordingReadResult } from '../../shared/recording/read.ts';
 
 /**
  * Why a stored recording cannot be resumed, as a sentence without its subject; null if it can. `id`: the recording that
  * the file must hold; null if any will do.
  */
-export function recordingFault({ recording, damage }: Reading, id: string | null): string | null {
+export function recordingFault({ recording, damage }: RecordingReadResult, id: string | null): string | null {
   if (damage?.code === 'newer') return 'was written by a newer version, which is needed to check it';
   if (damage?.code === 'header' && damage.line === 1) return 'is empty';
   if (damage !== null && (recording === null || !damage.torn))

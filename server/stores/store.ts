@@ -1,4 +1,4 @@
-import type { RecordingPosition, Reading } from '../../shared/recording/read.ts';
+import type { RecordingPosition, RecordingReadResult } from '../../shared/recording/read.ts';
 
 /**
  * Storage for recordings. Failures throw StoreError. Every store is tested for these guarantees:
@@ -87,7 +87,7 @@ export type OpenedRecording = {
   /** Whether it was parsed from the beginning, which also happens if `from` does not match. */
   readonly whole: boolean;
   /** The valid part. */
-  readonly reading: Reading;
+  readonly reading: RecordingReadResult;
   /** The byte offset at which the valid part ends. */
   readonly bytes: number;
   /** Null if the recording is corrupt before its last line and must be left unchanged. */

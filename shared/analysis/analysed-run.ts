@@ -1,6 +1,6 @@
 import { fatesOf } from './fates/fates.ts';
 import { damageByHand } from './find-damage.ts';
-import { traceDamage, type Finding } from './trace-damage.ts';
+import { traceDamage, type AttributedDamage } from './trace-damage.ts';
 import { kindsByHand } from '../systems/system.ts';
 import { keysOf } from '../base/table.ts';
 import type { ServiceTargets, StableInterval } from '../checker/scorecard.ts';
@@ -19,7 +19,7 @@ export type AnalysisResult = {
   readonly operations: readonly OperationRecord[];
   readonly intervals: readonly StableInterval[];
   /** For a finished run with decisions by hand: its damage, traced to the moves. */
-  readonly findings?: readonly Finding[];
+  readonly findings?: readonly AttributedDamage[];
   /** For a live class, the time up to which all models were checked, or null. Absent for a finished run. */
   readonly asOf?: number | null;
 };

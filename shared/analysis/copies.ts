@@ -1,6 +1,6 @@
 import { memoizeLast } from '../base/memoize.ts';
 import { lookUp, unorderedKeysOf } from '../base/table.ts';
-import type { NodeId, Stored } from '../sim/operation.ts';
+import type { NodeId, StoredValue } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../workloads/programs.ts';
@@ -10,7 +10,7 @@ import { upgradeView } from './legacy-views.ts';
 
 /** One node's copy of a key. No values: nobody has written it there yet. */
 export type Copy = {
-  readonly values: readonly Stored[];
+  readonly values: readonly StoredValue[];
   /** Kept for a replica that is out of reach. */
   readonly isStandIn: boolean;
 };
@@ -61,7 +61,7 @@ const nestedKeys = memoizeLast((data: ReplicaView['data']) =>
 );
 
 /** The values of a key; of a lock that is a lease or a queue of entries, whoever holds it. */
-function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly Stored[] {
+function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly StoredValue[] {
   const held = lookUp(data, key)?.values ?? [];
   if (held.length > 0) return held;
   const lease = lookUp(leases, key);
@@ -75,6 +75,6 @@ function storedIn({ data, leases = {} }: ReplicaView, key: string): readonly Sto
 }
 
 /** etcd's locks hold the id of the operation that took them: the node is what people know. */
-function requester(value: Stored): Stored {
+function requester(value: StoredValue): StoredValue {
   return typeof value === 'string' ? value.replace(/^(n\d+)-\d+$/, '$1') : value;
 }

@@ -4,7 +4,7 @@ import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS } from '../checker/anomaly.ts';
 import { checkParts, CONSISTENCIES, type Consistency } from '../checker/check.ts';
 import type { Operation } from '../checker/history.ts';
-import { timeOf, type Judgement, type Options } from '../checker/judgement.ts';
+import { timeOf, type Judgement, type CheckOptions } from '../checker/judgement.ts';
 import {
   availabilityResult,
   score,
@@ -13,7 +13,7 @@ import {
   type Scorecard,
   type StableInterval,
 } from '../checker/scorecard.ts';
-import { servedAs, type Served } from '../checker/served.ts';
+import { servedAs, type ServiceOutcome } from '../checker/served.ts';
 import { isCorrectRefusal } from '../describe/outcome.ts';
 import { describeDamage, type Damage } from './damage.ts';
 import { coverageGapOf, type CoverageGap } from './coverage.ts';
@@ -39,7 +39,7 @@ export type AnalysedRun = {
 };
 
 /** The verdict of one model on a run. Operations are named by their ids. */
-export type Verdict = {
+export type ConsistencyVerdict = {
   readonly consistency: Consistency;
   readonly verdict: Judgement['verdict'];
   readonly reason: string;
@@ -67,7 +67,7 @@ export type RunAnomaly = {
 
 /** Everything the judge says of a run. */
 export type RunJudgement = {
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly ConsistencyVerdict[];
   readonly anomalies: readonly RunAnomaly[];
   readonly scorecard: Scorecard;
   readonly targets: { readonly availability: TargetResult | null; readonly window: TargetResult | null };
@@ -105,18 +105,18 @@ export function judge(run: AnalysedRun, targets: ServiceTargets): RunJudgement {
 /** A run whose anomalies are found and counted. A model is checked when its verdict is first asked for. */
 export type Examination = {
   readonly counted: Omit<RunJudgement, 'verdicts'>;
-  readonly verdictOn: (consistency: Consistency) => Verdict;
+  readonly verdictOn: (consistency: Consistency) => ConsistencyVerdict;
 };
 
 /** A lesson asks only whether a model holds, and must stay within its work budget, so it leaves `options` out. */
 export function examine(
   run: AnalysedRun,
   targets: ServiceTargets,
-  options: Pick<Options, 'findsEarliest'> = {},
+  options: Pick<CheckOptions, 'findsEarliest'> = {},
 ): Examination {
   const judgeable = judgeableOf({ header: run.header, operations: dataOperations(run.operations) });
   const counted = count(run, find(run, judgeable, targets), targets);
-  const verdicts: Partial<Record<Consistency, Verdict>> = {};
+  const verdicts: Partial<Record<Consistency, ConsistencyVerdict>> = {};
   const bounded = { ...options, ...(targets.window === null ? {} : { bound: targets.window }) };
   return { counted, verdictOn: (model) => (verdicts[model] ??= verdictOf(run, judgeable, bounded, model)) };
 }
@@ -143,7 +143,8 @@ export function count(
     }),
     intervals,
   );
-  const idsOf = (wanted: Served) => asked.flatMap(({ id }, index) => (served[index] === wanted ? [id] : []));
+  const idsOf = (wanted: ServiceOutcome) =>
+    asked.flatMap(({ id }, index) => (served[index] === wanted ? [id] : []));
   const scorecard = score({
     operations: answered.map(({ id, node, invoked, returned, class: outcome }, index) => {
       const took = outcome === 'ok' && returned !== null ? returned - invoked : null;
@@ -204,9 +205,9 @@ function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets
 function verdictOf(
   run: AnalysedRun,
   { parts }: Judgeable,
-  options: Options,
+  options: CheckOptions,
   consistency: Consistency,
-): Verdict {
+): ConsistencyVerdict {
   const operations = dataOperations(run.operations);
   const judgement = checkParts(parts, consistency, { ...options, cuts: cutsOf(run.intervals) });
   const { verdict, reason, story = null, witness = [] } = judgement;

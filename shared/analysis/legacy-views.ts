@@ -1,5 +1,5 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
-import type { NodeId, Stored } from '../sim/operation.ts';
+import type { NodeId, StoredValue } from '../sim/operation.ts';
 import type { DataView, HintView, LeaseView, ReplicaView } from '../sim/protocol.ts';
 import { timestampIn, type Run } from './legacy-versions.ts';
 
@@ -80,7 +80,7 @@ function upgradeData(held: DataView, run: Run): DataView {
 }
 
 /** A hint's value, which these views do not tell: the one that was last answered to a node that it can hear. */
-function lastHeard(key: string, node: NodeId, { world }: Run): Stored[] {
+function lastHeard(key: string, node: NodeId, { world }: Run): StoredValue[] {
   const last = world.operations.findLast(
     (asked) =>
       asked.key === key && asked.returned !== null && asked.class === 'ok' && !world.isCut(asked.node, node),

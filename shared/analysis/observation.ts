@@ -8,7 +8,7 @@ import type { Header } from '../engine/header.ts';
 import { distinctData } from '../engine/key-snapshot.ts';
 import { sampleTimes } from '../recording/sample-times.ts';
 import { Replay } from '../recording/replay.ts';
-import { acceptsWrites, assess, type Situation } from './situation.ts';
+import { acceptsWrites, assess, type ClusterStatus } from './situation.ts';
 
 /** Notes of somebody who watches the whole cluster: how it stood when, only where that changed. */
 export class Observation {
@@ -16,7 +16,7 @@ export class Observation {
   #last = '';
 
   /** The cluster as it stands now. Times never go back. */
-  look(at: number, { sides, isSplit, diverged, conflicts }: Situation): void {
+  look(at: number, { sides, isSplit, diverged, conflicts }: ClusterStatus): void {
     const seen: readonly ScoredSide[] = sides.map((side) => ({
       nodes: side.nodes,
       groups: side.parts,
@@ -50,7 +50,7 @@ export function observe(
   { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
   progress: (share: number) => void = () => undefined,
-  look: (simulation: Simulation, situation: Situation) => void = () => undefined,
+  look: (simulation: Simulation, situation: ClusterStatus) => void = () => undefined,
 ): Observed {
   const replay = new Replay({ header, entries: [...entries], checkpoints: [] });
   const observation = new Observation();

@@ -3,7 +3,7 @@ import type { Simulation, World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { hubsIn } from './hubs.ts';
 import { partName } from './part-name.ts';
-import type { SideReport, Situation } from './situation.ts';
+import type { SideReport, ClusterStatus } from './situation.ts';
 
 /** Longer names are shortened. */
 const NAME_MAX = 16;
@@ -16,14 +16,14 @@ export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
 /** A side, or the part of one that is cut off from its leader, `unreachableLeader`. It lacks the engine's sentence. */
 export type SideView = Omit<SideReport, 'text'> & { readonly unreachableLeader?: NodeId };
-export type SituationView = Omit<Situation, 'sides'> & { readonly sides: readonly SideView[] };
+export type SituationView = Omit<ClusterStatus, 'sides'> & { readonly sides: readonly SideView[] };
 
 /**
  * Nodes that hear each other by way of others are one side, and where nobody passes writes on, some of them may still
  * be cut off from the leader: these are a part of their own, that cannot write.
  */
 export function withStranded(
-  situation: Situation,
+  situation: ClusterStatus,
   { world, plan }: Pick<Simulation, 'world' | 'plan'>,
 ): SituationView {
   const { system } = plan;

@@ -42,7 +42,7 @@ export type Headline =
  * The state of the cluster: computed from the nodes as they are, never from what the
  * instructor did.
  */
-export type Situation = {
+export type ClusterStatus = {
   readonly headline: Headline;
   readonly sides: readonly SideReport[];
   /**
@@ -84,7 +84,7 @@ const SELLING_ALONE: SideStatus = {
 };
 
 /** Judges the cluster as it stands. */
-export function assess(simulation: Simulation): Situation {
+export function assess(simulation: Simulation): ClusterStatus {
   const { world, header } = simulation;
   const { system, workload, knobs } = simulation.plan;
   const initial = membersOf(header);
@@ -168,7 +168,7 @@ function hasUnsharedSale(
   });
 }
 
-function lateIn(world: World): Situation['late'] {
+function lateIn(world: World): ClusterStatus['late'] {
   const waiting = world.wholeSince === null ? [] : (world.waiting?.() ?? []);
   if (waiting.length === 0) return null;
   return {
@@ -275,7 +275,7 @@ function compareData(
   views: ReadonlyMap<NodeId, ReplicaView>,
   replicasOf: (key: string) => readonly NodeId[],
   isWrittenOnce: boolean,
-): Pick<Situation, 'conflictingKeys' | 'divergedKeys'> {
+): Pick<ClusterStatus, 'conflictingKeys' | 'divergedKeys'> {
   const firstCopies = new Map<string, DataView>();
   const conflicting = new Set<string>();
   const diverging = new Set<string>();

@@ -7,7 +7,7 @@ import type { SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { fatesOf } from './fates/fates.ts';
 import { idsWith } from './fates/model.ts';
-import { assess, type Headline, type Situation } from './situation.ts';
+import { assess, type Headline, type ClusterStatus } from './situation.ts';
 
 /**
  * How the writes of a run have ended. `lost`: how many of the confirmed ones have that fate. A correct refusal is
@@ -62,7 +62,7 @@ export function summarize(simulation: Simulation, lost = countLost(simulation)):
   };
 }
 
-function englishText({ headline, sides, rivals, conflicts, diverged }: Situation): string {
+function englishText({ headline, sides, rivals, conflicts, diverged }: ClusterStatus): string {
   if (headline === 'split-brain') return `${rivals} sides accept writes and cannot reach each other.`;
   if (headline === 'healing')
     return `The links are up, but replicas still differ on ${diverged} ${diverged === 1 ? 'key' : 'keys'}.`;

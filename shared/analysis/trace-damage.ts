@@ -3,16 +3,16 @@ import type { Simulation, State } from '../engine/api.ts';
 import { createSimulation } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { openDecisions } from '../engine/open-decisions.ts';
-import type { Move } from '../sim/decision.ts';
-import { known } from '../systems/decisions.ts';
+import type { AppliedDecision } from '../sim/decision.ts';
+import { asKnownDecision } from '../systems/decisions.ts';
 import type { Damage } from './damage.ts';
 import { damageOf } from './find-damage.ts';
 
-export type Finding = Damage & {
+export type AttributedDamage = Damage & {
   /** The move that caused it. Null: it would have happened if every node had followed the rule. */
-  readonly move: Move | null;
+  readonly move: AppliedDecision | null;
   /** The decision to replay: `move`, or else the one by the rule that led to it, if one can be named. */
-  readonly moment: Move | null;
+  readonly moment: AppliedDecision | null;
 };
 
 const MONEY = 'money made or lost';
@@ -21,7 +21,7 @@ const MONEY = 'money made or lost';
 type Departure = { readonly index: number; readonly state: State };
 
 /** A move against the rule, and the damage that the run would have had if the rule had taken over just before it. */
-type Branch = { readonly move: Move; readonly damage: readonly Damage[] };
+type Branch = { readonly move: AppliedDecision; readonly damage: readonly Damage[] };
 
 /**
  * Finds the damage that a run did from `since` to `end`, and the cause of each piece. For each choice against the rule,
@@ -32,7 +32,7 @@ export function traceDamage(
   { header, entries }: { readonly header: Header; readonly entries: readonly Entry[] },
   end: number,
   since = 0,
-): Finding[] {
+): AttributedDamage[] {
   const played = entries.filter(({ at }) => at <= end);
   const first = played.filter(({ at }) => at < since).length;
   const simulation = createSimulation(header);
@@ -50,7 +50,7 @@ export function traceDamage(
   const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= since);
   const all = damageOf(simulation);
   const fresh = all.filter(({ id, kind }) => kind !== MONEY && !old.some((other) => other.id === id));
-  const causes = new Map<string, Move>();
+  const causes = new Map<string, AppliedDecision>();
   const branches: Branch[] = [];
   for (const { index, state } of departures.reverse()) {
     const move = moveOf(played[index], moves);
@@ -75,7 +75,10 @@ function isDeparture({ world }: Simulation, { command }: Entry): boolean {
 }
 
 /** The move that a choice became. There is none if its node crashed before the decision closed. */
-export function moveOf(choice: Entry | undefined, moves: readonly Move[]): Move | undefined {
+export function moveOf(
+  choice: Entry | undefined,
+  moves: readonly AppliedDecision[],
+): AppliedDecision | undefined {
   if (choice?.command.kind !== 'decide') return undefined;
   const { node, decision } = choice.command;
   return moves.find(
@@ -92,10 +95,10 @@ function traceMoney(
   branches: readonly Branch[],
   all: readonly Damage[],
   at: number,
-): Omit<Finding, 'moment'>[] {
+): Omit<AttributedDamage, 'moment'>[] {
   const totalOf = (damage: readonly Damage[]): number =>
     damage.find(({ kind }) => kind === MONEY)?.amount ?? 0;
-  const shares = new Map<string, { amount: number; move: Move | null }>();
+  const shares = new Map<string, { amount: number; move: AppliedDecision | null }>();
   shares.set('rule', { amount: totalOf(branches[0]?.damage ?? all) - totalOf(old), move: null });
   branches.forEach(({ move, damage }, index) => {
     const change = totalOf(branches[index + 1]?.damage ?? all) - totalOf(damage);
@@ -109,7 +112,7 @@ function traceMoney(
     });
 }
 
-function transactionOf({ facts: { transaction } }: Move): string | null {
+function transactionOf({ facts: { transaction } }: AppliedDecision): string | null {
   return typeof transaction === 'string' ? transaction : null;
 }
 
@@ -127,11 +130,11 @@ function play(simulation: Simulation, entry: Entry): void {
 }
 
 /** Of a double booking the sale that had the fewest nodes behind it; of wrong balances the first guess. */
-function momentByRule({ kind, key, at }: Damage, moves: readonly Move[]): Move | null {
+function momentByRule({ kind, key, at }: Damage, moves: readonly AppliedDecision[]): AppliedDecision | null {
   if (kind === MONEY) return moves.find((move) => move.kind === 'doubt' && move.option !== 'wait') ?? null;
   if (kind !== 'double booking') return null;
   const sales = moves.flatMap((move) => {
-    const decision = known(move);
+    const decision = asKnownDecision(move);
     const isSale = decision.kind === 'serve' && move.option === 'sell' && decision.facts.seat === key;
     return isSale && move.at <= at ? [{ move, support: decision.facts.yes.length }] : [];
   });

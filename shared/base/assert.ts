@@ -14,6 +14,6 @@ export function unreachable(value: never): never {
 }
 
 /** Throws for a code path that an invariant rules out. */
-export function impossible(claim: string): never {
+export function failInvariant(claim: string): never {
   throw new InvariantError(`invariant broken: ${claim}`);
 }

@@ -14,7 +14,7 @@ export function mix(value: number): number {
 }
 
 /** The uint32 at position `counter` in the stream for `seed`. */
-export function draw(seed: number, counter: number): number {
+export function randomAt(seed: number, counter: number): number {
   return mix(Math.imul(counter, 0x9e3779b9 | 0) ^ mix(seed));
 }
 
@@ -26,6 +26,6 @@ export function streamSeed(seed: number, name: string): number {
 }
 
 /** Maps a uint32 draw to an integer from 0 to `bound - 1`. Modulo bias is negligible for bounds far below 2^32. */
-export function below(random: number, bound: number): number {
+export function randomBelow(random: number, bound: number): number {
   return random % bound;
 }

@@ -1,5 +1,5 @@
 /*
- * A deterministic limit on computation. Loops whose length the input does not bound call `spend`, so the same input runs
+ * A deterministic limit on computation. Loops whose length the input does not bound call `chargeBudget`, so the same input runs
  * out at the same point on every machine. A unit is about a microsecond on a laptop. The budget is ambient, because
  * those loops lie many calls deep; that is safe, since all work under a budget is synchronous.
  */
@@ -33,7 +33,7 @@ export function withBudget<T>(units: number, work: () => T, onPlace = current.on
 }
 
 /** Charges the current budget, and throws BudgetExceeded if it is exhausted. Outside `withBudget` there is no limit. */
-export function spend(units: number): void {
+export function chargeBudget(units: number): void {
   current.left -= units;
   if (current.left < 0) throw new BudgetExceeded(current.place);
 }

@@ -1,7 +1,7 @@
 import { hubsIn, type Hubs } from '../analysis/hubs.ts';
 import { namedSides } from '../analysis/narrative/partition.ts';
 import { withStranded } from '../analysis/sides.ts';
-import { isRunning, type Situation } from '../analysis/situation.ts';
+import { isRunning, type ClusterStatus } from '../analysis/situation.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { canHear } from './panels.ts';
@@ -55,7 +55,7 @@ export type CanvasHeadline =
 export function canvasHeadline(
   { phase, picture }: Pick<CanvasRound, 'phase' | 'picture'>,
   simulation: Simulation,
-  situation: Situation,
+  situation: ClusterStatus,
 ): CanvasHeadline {
   const strokes = strokesIn(simulation.world.operations, picture);
   if (hasCut(simulation.world))
@@ -89,7 +89,7 @@ function membersAmong(nodes: readonly NodeId[], simulation: Simulation): MemberC
 function duringPartition(
   strokes: readonly Stroke[],
   simulation: Simulation,
-  situation: Situation,
+  situation: ClusterStatus,
 ): CanvasHeadline {
   const { world, now } = simulation;
   const sides = namedSides(simulation, withStranded(situation, simulation));

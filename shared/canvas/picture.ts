@@ -1,5 +1,5 @@
 import { memoizeLast } from '../base/memoize.ts';
-import type { OperationRecord, Stored } from '../sim/operation.ts';
+import type { OperationRecord, StoredValue } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 
 /** A square grid with one key per cell. Cells are numbered row by row, from 0. A new number gives a blank picture. */
@@ -53,7 +53,7 @@ export function strokeValue(group: string | null, painter: string): string {
   return `${group ?? ''} ${painter}`;
 }
 
-export function authorOf(value: Stored): { readonly group: string; readonly painter: string } {
+export function authorOf(value: StoredValue): { readonly group: string; readonly painter: string } {
   const text = String(value);
   const space = text.lastIndexOf(' ');
   return { group: text.slice(0, Math.max(0, space)), painter: text.slice(space + 1) };
@@ -68,7 +68,7 @@ const cellKeys = memoizeLast((picture: Picture) =>
 export function cellsIn(views: readonly ReplicaView[], picture: Picture): Cells {
   const tables = [...new Set(views.map(({ data }) => data))];
   return cellKeys(picture).map((key) => {
-    let most: readonly Stored[] = BLANK;
+    let most: readonly StoredValue[] = BLANK;
     for (const data of tables) {
       const values = data[key]?.values ?? BLANK;
       if (values.length > most.length) most = values;
@@ -80,9 +80,9 @@ export function cellsIn(views: readonly ReplicaView[], picture: Picture): Cells 
 const BLANK: readonly string[] = [];
 
 /** A wall reads the picture many times a second, and redraws only the cells whose array is new. */
-const knownVersions = new WeakMap<readonly Stored[], readonly string[]>();
+const knownVersions = new WeakMap<readonly StoredValue[], readonly string[]>();
 
-function versionsOf(values: readonly Stored[]): readonly string[] {
+function versionsOf(values: readonly StoredValue[]): readonly string[] {
   let versions = knownVersions.get(values);
   if (versions === undefined) {
     versions = values

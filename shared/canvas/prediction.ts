@@ -69,4 +69,4 @@ export type Prediction = v.InferOutput<typeof Prediction>;
 
 /** Stored votes depend on this order. No system can give the first answer: that is the theorem. */
 export const OUTCOMES = ['taken', 'unavailable', 'lost', 'conflict'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type PredictedOutcome = (typeof OUTCOMES)[number];

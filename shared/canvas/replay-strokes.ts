@@ -8,7 +8,7 @@ import { authorOf, cellOf, type Picture } from './picture.ts';
 import { catchUpOf, lostStrokes, resultOf, type JudgedStroke } from './results.ts';
 import { hasError, isDelayed, promisedTwice } from './strokes.ts';
 
-export type Step = Pick<Entry, 'at' | 'command'>;
+export type TimedCommand = Pick<Entry, 'at' | 'command'>;
 
 /** Long enough for an election, and for every stroke to time out. Virtual milliseconds. */
 const LEAD_MS = 5000;
@@ -19,7 +19,7 @@ const CLASS_COMMANDS: ReadonlySet<string> = new Set(
   ClassCommand.options.map(({ entries }) => entries.kind.literal),
 );
 
-export function isStroke({ command }: Step): boolean {
+export function isStroke({ command }: TimedCommand): boolean {
   return command.kind === 'operate';
 }
 
@@ -27,7 +27,7 @@ export function isStroke({ command }: Step): boolean {
  * A picture's strokes and the faults around them, for a fresh cluster. Their timing is kept, but not the time in which
  * the class only talked: earlier faults come just before the first stroke, and the heal soon after the last.
  */
-export function stepsOf(entries: readonly Entry[], picture: Picture): Step[] {
+export function stepsOf(entries: readonly Entry[], picture: Picture): TimedCommand[] {
   const relevant = entries.filter(({ command }) =>
     command.kind === 'operate'
       ? command.operation.kind === 'reserve' && cellOf(command.operation.key, picture) !== null
@@ -35,7 +35,7 @@ export function stepsOf(entries: readonly Entry[], picture: Picture): Step[] {
   );
   const start = (relevant.find(isStroke)?.at ?? 0) - LEAD_MS;
   const end = (relevant.findLast(isStroke)?.at ?? 0) + TAIL_MS;
-  const heal: Step = { at: end, command: { kind: 'heal', between: null } };
+  const heal: TimedCommand = { at: end, command: { kind: 'heal', between: null } };
   return [...relevant.filter(({ at }) => at < end), heal].map(({ at, command }) => ({
     at: LEAD_MS + Math.max(0, at - start),
     command,
@@ -46,7 +46,7 @@ export type StrokeReplay = {
   readonly header: Header;
   readonly system: string;
   readonly picture: Picture;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TimedCommand[];
 };
 
 export type ReplayedStroke = {

@@ -1,6 +1,6 @@
 import { fatesOf } from '../analysis/fates/fates.ts';
 import type { Fate, Fates } from '../analysis/fates/model.ts';
-import { isRunning, type Situation } from '../analysis/situation.ts';
+import { isRunning, type ClusterStatus } from '../analysis/situation.ts';
 import type { Simulation, World } from '../engine/api.ts';
 import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
@@ -134,7 +134,7 @@ export type CatchUp = {
 
 export function catchUpOf(
   { world, now }: Simulation,
-  { divergedKeys }: Situation,
+  { divergedKeys }: ClusterStatus,
   picture: Picture,
 ): CatchUp {
   const differing = divergedKeys.filter((key) => cellOf(key, picture) !== null).length;

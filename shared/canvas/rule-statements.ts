@@ -1,4 +1,4 @@
-import type { Outcome, Premise, StrokeRule } from './prediction.ts';
+import type { PredictedOutcome, Premise, StrokeRule } from './prediction.ts';
 import { isExclusive } from './stroke-rule.ts';
 
 /** One sentence of a rule: a message key and its arguments. */
@@ -13,7 +13,7 @@ export type Statement = {
   readonly values: Readonly<Record<string, string | number>>;
 };
 
-const OUTCOME_OF_HEAL: Readonly<Record<StrokeRule['heal'], Outcome | null>> = {
+const OUTCOME_OF_HEAL: Readonly<Record<StrokeRule['heal'], PredictedOutcome | null>> = {
   'one-history': null,
   'later-wins': 'lost',
   'keeps-one': 'lost',
@@ -22,7 +22,10 @@ const OUTCOME_OF_HEAL: Readonly<Record<StrokeRule['heal'], Outcome | null>> = {
 };
 
 /** What the premise implies for a cell that both sides paint. Null if that depends on timing or placement. */
-export function impliedOutcome({ rule: { needs, heal, exception }, sides }: Premise): Outcome | null {
+export function impliedOutcome({
+  rule: { needs, heal, exception },
+  sides,
+}: Premise): PredictedOutcome | null {
   if (exception !== undefined) return null;
   if (isExclusive(needs)) return 'unavailable';
   if (needs.kind === 'copies') return null;

@@ -1,4 +1,4 @@
-import { impossible } from '../base/assert.ts';
+import { failInvariant } from '../base/assert.ts';
 import { CLIENT_TIMEOUT_MS } from '../systems/program/driver.ts';
 import { diagnose } from './diagnose.ts';
 import { judge } from './judge.ts';
@@ -23,7 +23,7 @@ export function proveImpossible(rules: Rules, sandbox: Sandbox): Omit<Report, 'c
   const [first] = examples.flatMap(({ schedule, failure }) =>
     failure === null ? [] : { schedule, failure },
   );
-  const { schedule, failure } = first ?? impossible('a program told two identical runs apart');
+  const { schedule, failure } = first ?? failInvariant('a program told two identical runs apart');
   const { verdict, summary, line } = diagnose(sandbox, rules, schedule, failure);
   return { verdict, summary, line, runs: examples.length, examples };
 }

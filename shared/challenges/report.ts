@@ -11,11 +11,11 @@ export const VERDICTS = [
   'crashed',
   'undecided',
 ] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type ChallengeVerdict = (typeof VERDICTS)[number];
 
 /** What went wrong in one run. */
 export type Failure = {
-  readonly verdict: Exclude<Verdict, 'passes'>;
+  readonly verdict: Exclude<ChallengeVerdict, 'passes'>;
   /** One sentence, or more with a JavaScript slip. It may quote the program's output, so show it as text. */
   readonly summary: string;
   /** The line of the program, from 1, for a crash or slip that has one. */
@@ -34,7 +34,7 @@ export type Example = {
 /** The result of a test, as plain data. */
 export type Report = Pick<Failure, 'summary' | 'line'> & {
   readonly challenge: ChallengeId;
-  readonly verdict: Verdict;
+  readonly verdict: ChallengeVerdict;
   /** How many schedules were tried, not counting those of shrinking. */
   readonly runs: number;
   /** The shrunk failing run, or the two runs of `both`. Empty for a pass, and for a test that had to be stopped. */

@@ -10,7 +10,7 @@ import { initLine } from '../systems/program/messages.ts';
 import { headerOf } from './header.ts';
 import { OutputBuffer } from './output-buffer.ts';
 import type { Crash, Process, Sandbox } from './sandbox.ts';
-import { commandsOf, nodeNames, type Schedule, type Step } from './schedule.ts';
+import { commandsOf, nodeNames, type Schedule, type ScheduledAction } from './schedule.ts';
 
 /** Inputs and printed lines of all nodes. A rate, so that long runs do not fail programs with frequent heartbeats. */
 const EVENTS_PER_SECOND_MAX = 20_000;
@@ -106,7 +106,7 @@ export class Run {
     this.#serveInbox();
   }
 
-  #perform(step: Step): void {
+  #perform(step: ScheduledAction): void {
     for (const command of commandsOf(step, this.#simulation.world.wholeSince === null)) this.#apply(command);
   }
 

@@ -1,7 +1,7 @@
-import { draw } from '../base/random.ts';
+import { randomAt } from '../base/random.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { Service } from '../systems/program/driver.ts';
-import { nodeNames, type Action, type Schedule, type Step } from './schedule.ts';
+import { nodeNames, type Action, type Schedule, type ScheduledAction } from './schedule.ts';
 
 /** Keys are letters: in a diagram, "read 0" would look like a result. */
 const KEYS: Readonly<Record<Service, readonly [string, ...string[]]>> = {
@@ -18,7 +18,7 @@ export class ScheduleBuilder {
   readonly keys: readonly string[];
   readonly #seed: number;
   readonly #service: Service;
-  readonly #steps: Step[] = [];
+  readonly #steps: ScheduledAction[] = [];
   readonly #unusedValues = Array.from({ length: VALUE_MAX }, (_, index) => index + 1);
   #draws = 0;
   #now = 0;
@@ -35,7 +35,7 @@ export class ScheduleBuilder {
   }
 
   below(bound: number): number {
-    return draw(this.#seed, this.#draws++) % bound;
+    return randomAt(this.#seed, this.#draws++) % bound;
   }
 
   oneIn(count: number): boolean {

@@ -25,12 +25,16 @@ export type Action =
   | { readonly kind: 'skew'; readonly node: NodeId; readonly offset: number };
 
 /** An action at a virtual time, in milliseconds. */
-export type Step = Action & { readonly at: number };
+export type ScheduledAction = Action & { readonly at: number };
 
 /** Everything that determines a run, apart from the program. Plain data. */
-export type Schedule = { readonly seed: number; readonly size: number; readonly steps: readonly Step[] };
+export type Schedule = {
+  readonly seed: number;
+  readonly size: number;
+  readonly steps: readonly ScheduledAction[];
+};
 
-export type NetworkChange = Extract<Step, { kind: 'partition' | 'heal' }>;
+export type NetworkChange = Extract<ScheduledAction, { kind: 'partition' | 'heal' }>;
 
 /** Jitter is drawn by a message's number, so with any by default, removing one step would change all later delays. */
 export const NETWORK = { delay: 10, jitter: 0 };
@@ -80,7 +84,7 @@ export function commandsOf(action: Action, isPartitioned: boolean): ClusterComma
 }
 
 /** A step as one line: `5.10 s: a client sends n1 a write of x = 3`. */
-export function describeStep(step: Step): string {
+export function describeStep(step: ScheduledAction): string {
   return `${seconds(step.at)}: ${describeAction(step)}`;
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../sim/operation.ts';
-import { nodeNames, type Schedule, type Step } from './schedule.ts';
+import { nodeNames, type Schedule, type ScheduledAction } from './schedule.ts';
 
 const SMALLEST_CLUSTER = 3;
 
@@ -37,7 +37,7 @@ function smallerClusters({ seed, size, steps }: Schedule): Schedule[] {
 }
 
 /** A step among the kept nodes, which are renamed from n1 on; nothing if it no longer has a subject. */
-function renumber(step: Step, kept: readonly NodeId[]): Step[] {
+function renumber(step: ScheduledAction, kept: readonly NodeId[]): ScheduledAction[] {
   const rename = (nodes: readonly NodeId[]): NodeId[] =>
     nodes.filter((node) => kept.includes(node)).map((node) => `n${kept.indexOf(node) + 1}`);
   switch (step.kind) {

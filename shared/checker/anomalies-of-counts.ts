@@ -1,13 +1,13 @@
 // `part` is the operations on one counter, in call order.
 
 import { lookUp } from '../base/table.ts';
-import type { Anomaly, Ending } from './anomaly.ts';
-import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts';
+import type { Anomaly, FinalReplicaState } from './anomaly.ts';
+import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { Overwrites } from './overwrites.ts';
 import { pastTense, nameOf, seconds } from './story.ts';
 
 /** Counter anomalies: oversold stock, lost updates, stale reads and updates applied twice. */
-export function countAnomalies(part: readonly Operation[], ending: Ending): Anomaly[] {
+export function countAnomalies(part: readonly Operation[], ending: FinalReplicaState): Anomaly[] {
   return [...oversoldStock(part), ...negativeStock(part), ...lostUpdates(part, ending), ...wrongCounts(part)];
 }
 
@@ -18,7 +18,7 @@ function oversoldStock(part: readonly Operation[]): Anomaly[] {
   const stock = stockWrites.reduce((sum, { value }) => sum + (value as number), 0);
   const sales: Operation[] = [];
   let sold = 0;
-  for (const sale of part.filter((each) => each.kind === 'take' && isCertain(each))) {
+  for (const sale of part.filter((each) => each.kind === 'take' && hasReturned(each))) {
     sales.push(sale);
     sold += sale.value as number;
     if (sold > stock && !part.some(({ kind }) => kind === 'increment')) {
@@ -44,7 +44,7 @@ function negativeStock(part: readonly Operation[]): Anomaly[] {
  * Reports updates that returned the same count as lost, but only as many as the final count is short of. With
  * replicas that merge their counts, two updates can return the same count and both survive.
  */
-function lostUpdates(part: readonly Operation[], ending: Ending): Anomaly[] {
+function lostUpdates(part: readonly Operation[], ending: FinalReplicaState): Anomaly[] {
   let missing = missingAmount(part, ending);
   return sameCounts(part).flatMap(([first, other]): Anomaly[] => {
     if (missing <= 0) return [];
@@ -60,18 +60,18 @@ function lostUpdates(part: readonly Operation[], ending: Ending): Anomaly[] {
  */
 export function sameCounts(part: readonly Operation[]): [first: Operation, other: Operation][] {
   if (directionOf(part) === 0) return [];
-  const changes = part.filter((each) => isChange(each) && isCertain(each) && typeof each.out === 'number');
-  return [...groupBy(changes, ({ out }) => textOf(out)).values()].flatMap(([first, ...others]) =>
+  const changes = part.filter((each) => isChange(each) && hasReturned(each) && typeof each.out === 'number');
+  return [...groupBy(changes, ({ out }) => canonicalText(out)).values()].flatMap(([first, ...others]) =>
     others.flatMap((other): [Operation, Operation][] => (first === undefined ? [] : [[first, other]])),
   );
 }
 
 /** The acknowledged amount that is missing once the replicas have converged; 0 if that is unknown. */
-function missingAmount(part: readonly Operation[], { held, since }: Ending): number {
-  const changes = part.filter((each) => isChange(each) && isCertain(each));
+function missingAmount(part: readonly Operation[], { held, since }: FinalReplicaState): number {
+  const changes = part.filter((each) => isChange(each) && hasReturned(each));
   const last = changes.reduce((time, { ret }) => Math.max(time, ret), since);
   const kept = held === null ? [] : (lookUp(held, String(part[0]?.line.key)) ?? []).map(Number);
-  const reads = part.filter((each) => each.kind === 'read' && isCertain(each) && each.call > last);
+  const reads = part.filter((each) => each.kind === 'read' && hasReturned(each) && each.call > last);
   const counts = [...kept, ...reads.map(({ out }) => Number(out))].filter(Number.isSafeInteger);
   if (counts.length === 0 || since === Infinity || new Set(kept).size > 1) return 0;
   const acknowledged = changes.reduce((sum, { value }) => sum + Math.abs(value as number), 0);

@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts';
 import type { Anomaly } from './anomaly.ts';
-import { byCall, groupBy, isCertain, textOf, type Operation } from './history.ts';
+import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds, show } from './story.ts';
 
 /** Set and list anomalies: a read misses an added item, shows a removed one, or shows one too often. */
@@ -10,7 +10,7 @@ export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
   if (part.some(({ kind }) => kind === 'write' || kind === 'cas')) return [];
   const changes: Changes = groupBy(
     part.filter(({ kind }) => kind !== 'read'),
-    ({ value }) => textOf(value),
+    ({ value }) => canonicalText(value),
   );
   return part.flatMap((read) => {
     if (read.kind !== 'read') return [];
@@ -29,7 +29,8 @@ type Changes = ReadonlyMap<string, readonly Operation[]>;
 function countItems(out: Json): Map<string, number> {
   const counts = new Map<string, number>();
   if (!Array.isArray(out)) return counts;
-  for (const item of (out as readonly Json[]).map(textOf)) counts.set(item, (counts.get(item) ?? 0) + 1);
+  for (const item of (out as readonly Json[]).map(canonicalText))
+    counts.set(item, (counts.get(item) ?? 0) + 1);
   return counts;
 }
 
@@ -43,7 +44,7 @@ function missing(
   const expected = new Map<string, number>();
   for (const put of puts) {
     if (put.ret >= read.call) continue;
-    const item = textOf(put.value);
+    const item = canonicalText(put.value);
     const count = put.kind === 'add' ? 1 : (expected.get(item) ?? 0) + 1;
     expected.set(item, count);
     if (count <= (shown.get(item) ?? 0)) continue;
@@ -86,12 +87,12 @@ function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: 
 export function removedTooOften(part: readonly Operation[]): Anomaly[] {
   const added = new Map<string, number>();
   for (const { kind, value } of part) {
-    if (kind === 'add') added.set(textOf(value), (added.get(textOf(value)) ?? 0) + 1);
+    if (kind === 'add') added.set(canonicalText(value), (added.get(canonicalText(value)) ?? 0) + 1);
   }
   const taken = new Map<string, Operation[]>();
   return part.flatMap((remove): Anomaly[] => {
-    if (remove.kind !== 'remove' || remove.out !== true || !isCertain(remove)) return [];
-    const item = textOf(remove.value);
+    if (remove.kind !== 'remove' || remove.out !== true || !hasReturned(remove)) return [];
+    const item = canonicalText(remove.value);
     const takers = [...(taken.get(item) ?? []), remove];
     taken.set(item, takers);
     if (takers.length <= (added.get(item) ?? 0)) return [];

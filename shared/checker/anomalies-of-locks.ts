@@ -1,5 +1,5 @@
 import type { Anomaly } from './anomaly.ts';
-import { byClient, isCertain, type Operation } from './history.ts';
+import { byClient, hasReturned, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds } from './story.ts';
 
 /** Finds pairs of clients that definitely held the lock at the same time. */
@@ -7,7 +7,7 @@ export function twoHolders(part: readonly Operation[]): Anomaly[] {
   const holds = [...byClient(part).values()].flatMap((own) => {
     const releases = own.filter(({ kind, out }) => kind === 'release' && out !== false);
     return own.flatMap((acquire) => {
-      if (acquire.kind !== 'acquire' || acquire.out === false || !isCertain(acquire)) return [];
+      if (acquire.kind !== 'acquire' || acquire.out === false || !hasReturned(acquire)) return [];
       const release = releases.find(({ call }) => call >= acquire.ret);
       return [{ acquire, from: acquire.ret, until: release?.call ?? Infinity }];
     });

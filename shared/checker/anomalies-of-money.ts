@@ -1,6 +1,6 @@
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { Anomaly } from './anomaly.ts';
-import { byCall, groupBy, isCertain, type Operation } from './history.ts';
+import { byCall, groupBy, hasReturned, type Operation } from './history.ts';
 import type { Transfer } from './models/bank.ts';
 import { pastTense } from './story.ts';
 
@@ -71,7 +71,7 @@ export function doubleSpends(part: readonly Operation[]): Anomaly[] {
     funds.set(String(to), (funds.get(String(to)) ?? 0) + amount);
   }
   const spent = new Map<string, Operation[]>();
-  return transfers.filter(isCertain).flatMap((transfer): Anomaly[] => {
+  return transfers.filter(hasReturned).flatMap((transfer): Anomaly[] => {
     const account = String((transfer.value as Transfer).from);
     const spends = [...(spent.get(account) ?? []), transfer];
     spent.set(account, spends);

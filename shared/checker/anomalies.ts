@@ -2,7 +2,7 @@
 // anomalies-of-*.ts the other data types. `part` is always the operations on one key.
 
 import type { Json } from '../base/json.ts';
-import type { Anomaly, AnomalyKind, Ending } from './anomaly.ts';
+import type { Anomaly, AnomalyKind, FinalReplicaState } from './anomaly.ts';
 import { countAnomalies } from './anomalies-of-counts.ts';
 import { itemAnomalies, removedTooOften } from './anomalies-of-items.ts';
 import { twoHolders } from './anomalies-of-locks.ts';
@@ -11,9 +11,9 @@ import {
   byCall,
   byKey,
   groupBy,
-  isCertain,
+  hasReturned,
   isReadOnly,
-  textOf,
+  canonicalText,
   type History,
   type Operation,
 } from './history.ts';
@@ -27,7 +27,7 @@ import { pastTense, nameOf, seconds, show } from './story.ts';
 const MAX_PER_KIND = 20;
 
 /** The default when the replicas' final state is unknown, so only the history can show how they converged. */
-const UNKNOWN_ENDING: Ending = { held: null, since: -Infinity };
+const UNKNOWN_ENDING: FinalReplicaState = { held: null, since: -Infinity };
 
 /** Finds the named anomalies of a history, ordered by key and time, and at most `most` of each kind. */
 export function anomaliesOf(history: History, most = MAX_PER_KIND, ending = UNKNOWN_ENDING): Anomaly[] {
@@ -61,7 +61,7 @@ export function anomaliesOf(history: History, most = MAX_PER_KIND, ending = UNKN
 
 function registerAnomalies(part: readonly Operation[], failed: readonly Operation[]): Anomaly[] {
   const writes = part.filter((each) => isWrite(each));
-  const writers = groupBy(writes, (write) => textOf(valueWritten(write)));
+  const writers = groupBy(writes, (write) => canonicalText(valueWritten(write)));
   const overwrites = new Overwrites(writes);
   const reads = part.filter(({ kind }) => kind === 'read');
   return [
@@ -88,7 +88,7 @@ function staleRead(
   if (sources.length === 0 && value !== 'null') return [];
   const newer = overwrites.latestBefore(read.call);
   if (newer === undefined || !sources.every(({ ret }) => ret < newer.call)) return [];
-  if (textOf(valueWritten(newer)) === value) return [];
+  if (canonicalText(valueWritten(newer)) === value) return [];
   const isDeleted = valueShown(newer) === null;
   const what = isDeleted ? 'deletion' : `write of ${show(valueShown(newer), newer)}`;
   const story = `${pastTense(read)}, after the ${what} by ${nameOf(newer)} was acknowledged at ${seconds(newer.ret)}.`;
@@ -113,7 +113,7 @@ function lostWrites(
     const isAcknowledged = write.ret < last.call && sources.every(({ ret }) => ret < write.call);
     if (
       !isAcknowledged ||
-      seen.has(textOf(valueWritten(write))) ||
+      seen.has(canonicalText(valueWritten(write))) ||
       (sources.length === 0 && value !== 'null')
     )
       return [];
@@ -127,11 +127,11 @@ function lostUpdates(part: readonly Operation[]): Anomaly[] {
   const replaced = new Map<string, Operation>();
   const writeCounts = new Map<string, number>();
   for (const each of part.filter(isWrite)) {
-    const value = textOf(valueWritten(each));
+    const value = canonicalText(valueWritten(each));
     writeCounts.set(value, (writeCounts.get(value) ?? 0) + 1);
   }
   return part.flatMap((cas): Anomaly[] => {
-    if (cas.line.op !== 'cas' || cas.out === false || !isCertain(cas)) return [];
+    if (cas.line.op !== 'cas' || cas.out === false || !hasReturned(cas)) return [];
     const value = valueSeenBy(cas)[0] ?? '';
     const other = replaced.get(value);
     replaced.set(value, cas);
@@ -144,7 +144,7 @@ function lostUpdates(part: readonly Operation[]): Anomaly[] {
 
 /** Finds a seat or lock that was granted to a second holder before the first released it. */
 function doubleClaims(part: readonly Operation[]): Anomaly[] {
-  const claims = part.filter((each) => isClaim(each) && isCertain(each)).sort((a, b) => a.ret - b.ret);
+  const claims = part.filter((each) => isClaim(each) && hasReturned(each)).sort((a, b) => a.ret - b.ret);
   const releases = part.filter((each) => isWrite(each) && !isClaim(each));
   const holds = claims.map((claim) => {
     const end = releases.find(({ ret }) => ret >= claim.call);
@@ -153,7 +153,10 @@ function doubleClaims(part: readonly Operation[]): Anomaly[] {
   return holds.flatMap(({ claim }, index): Anomaly[] => {
     const other = holds
       .slice(0, index)
-      .find((hold) => hold.until > claim.ret && textOf(hold.claim.line.value) !== textOf(claim.line.value));
+      .find(
+        (hold) =>
+          hold.until > claim.ret && canonicalText(hold.claim.line.value) !== canonicalText(claim.line.value),
+      );
     if (other === undefined) return [];
     const isLock = claim.line.op === 'hold';
     const story = `${pastTense(claim)}, while ${nameOf(other.claim)} had held it for ${show(other.claim.line.value, other.claim)} since ${seconds(other.claim.ret)}.`;
@@ -176,7 +179,7 @@ function dirtyRead(
   const value = valueSeenBy(read)[0] ?? '';
   if (writers.has(value) || read.out === null) return [];
   const source = failed.find(
-    (each) => (each.kind === 'write' || each.kind === 'cas') && textOf(valueWritten(each)) === value,
+    (each) => (each.kind === 'write' || each.kind === 'cas') && canonicalText(valueWritten(each)) === value,
   );
   if (source === undefined) return [];
   const story = `${pastTense(read)}, although the write of ${show(read.out, read)} by ${nameOf(source)} had failed.`;
@@ -193,9 +196,9 @@ function divergedReplicas(part: readonly Operation[]): Anomaly[] {
   const late = part.filter(({ kind, call }) => kind === 'read' && call > last);
   const [first] = late;
   // A write with an unknown outcome may still take effect between two reads.
-  if (first === undefined || writes.some((write) => !isCertain(write))) return [];
+  if (first === undefined || writes.some((write) => !hasReturned(write))) return [];
   const other = late.find(
-    (read) => textOf(comparableResult(read, part)) !== textOf(comparableResult(first, part)),
+    (read) => canonicalText(comparableResult(read, part)) !== canonicalText(comparableResult(first, part)),
   );
   if (other === undefined) return [];
   const story = `Nobody wrote after ${seconds(last)}, yet ${pastTense(first)} and ${pastTense(other)}.`;
@@ -205,5 +208,5 @@ function divergedReplicas(part: readonly Operation[]): Anomaly[] {
 /** The value that was read, with a set's items sorted so that results can be compared. */
 function comparableResult({ out }: Operation, part: readonly Operation[]): Json {
   const isSet = part.some(({ kind }) => kind === 'add');
-  return isSet && Array.isArray(out) ? (out as readonly Json[]).map(textOf).sort() : out;
+  return isSet && Array.isArray(out) ? (out as readonly Json[]).map(canonicalText).sort() : out;
 }

@@ -27,7 +27,7 @@ export type Anomaly = {
 };
 
 /** The final state of a run's replicas, where the caller has access to them. */
-export type Ending = {
+export type FinalReplicaState = {
   /** The distinct values that the replicas hold for each key; null if they were not inspected. */
   readonly held: Readonly<Table<readonly Json[]>> | null;
   /** When the replicas finished exchanging updates, in milliseconds; Infinity if they have not. */

@@ -1,4 +1,4 @@
-import { groupBy, isCertain, textOf, type Operation } from './history.ts';
+import { groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
 import type { Precedence } from './zones.ts';
 
@@ -54,7 +54,7 @@ function tookEffect(
   readsFrom: Certificate['readsFrom'],
   visited: ReadonlySet<Operation> = new Set(),
 ): boolean {
-  if (isCertain(operation)) return true;
+  if (hasReturned(operation)) return true;
   if (visited.has(operation)) return false;
   const more = new Set(visited).add(operation);
   return readsFrom.some(({ reader, source }) => source === operation && tookEffect(reader, readsFrom, more));
@@ -91,13 +91,13 @@ class WriteIndex {
 
   constructor(history: readonly Operation[]) {
     this.#writes = history.filter(({ kind, out }) => kind === 'write' || (kind === 'cas' && out !== false));
-    this.#byValue = groupBy(this.#writes, (write) => textOf(valueWritten(write)));
+    this.#byValue = groupBy(this.#writes, (write) => canonicalText(valueWritten(write)));
   }
 
   /** True if `source` wrote the value that `reader` saw, and no other write can have supplied it. */
   onlySees(reader: Operation, source: Operation | null): boolean {
     const value = valueSeenBy(reader)[0];
-    const isSame = value === textOf(source === null ? null : valueWritten(source));
+    const isSame = value === canonicalText(source === null ? null : valueWritten(source));
     return isSame && this.seenBy(reader).every((each) => each === source);
   }
 
@@ -110,7 +110,7 @@ class WriteIndex {
     const writers = (this.#byValue.get(value) ?? []).filter(
       (write) => write !== reader && write.call <= reader.ret && write.ret >= overwritten,
     );
-    return value === textOf(null) && overwritten === -Infinity ? [...writers, null] : writers;
+    return value === canonicalText(null) && overwritten === -Infinity ? [...writers, null] : writers;
   }
 }
 

@@ -11,11 +11,11 @@ import { assert } from '../base/assert.ts';
 import { isProof } from './certificate.ts';
 import { byCall, byKey, type History, type HistoryLine } from './history.ts';
 import { impliedBy, linearizability } from './implied.ts';
-import { DEFAULT_BOUND, timeOf, type PartJudgement, type Judgement, type Options } from './judgement.ts';
-import type { Part } from './parts.ts';
+import { DEFAULT_BOUND, timeOf, type PartJudgement, type Judgement, type CheckOptions } from './judgement.ts';
+import type { HistoryPart } from './parts.ts';
 import { pastTense, type Cut } from './story.ts';
 import { describeWitness } from './describe-witness.ts';
-import type { Weaker } from './weak/contradiction.ts';
+import type { WeakModel } from './weak/contradiction.ts';
 import { judgeWeaker, undecidedAcrossKeys } from './weak/judge.ts';
 import { GUARANTEES } from './weak/sessions.ts';
 import { explain, upTo } from './witness.ts';
@@ -33,7 +33,7 @@ export const CONSISTENCIES = [
 export type Consistency = (typeof CONSISTENCIES)[number];
 
 /** Checks a history against a consistency model. */
-export function check(history: History, consistency: Consistency, options: Options = {}): Judgement {
+export function check(history: History, consistency: Consistency, options: CheckOptions = {}): Judgement {
   const size = { operations: history.size, keys: byKey(history.operations).size };
   const relevant = consistency === 'eventual' ? withoutEarlyReads(history, options.cuts ?? []) : history;
   if (relevant.operations.length === 0)
@@ -47,9 +47,9 @@ export function check(history: History, consistency: Consistency, options: Optio
 
 /** Checks a history that was split by object type (parts.ts), and combines the verdicts. */
 export function checkParts(
-  parts: readonly Part[],
+  parts: readonly HistoryPart[],
   consistency: Consistency,
-  options: Options = {},
+  options: CheckOptions = {},
 ): Judgement {
   const judged = parts.map((part) => checkPart(part, consistency, options));
   const acrossParts =
@@ -84,10 +84,10 @@ const STRICTER_THAN_MAELSTROM: Readonly<Record<NonNullable<HistoryLine['inferred
  * if no such check is needed or it passes.
  */
 function checkAcrossParts(
-  parts: readonly Part[],
+  parts: readonly HistoryPart[],
   judged: readonly PartJudgement[],
-  model: Weaker,
-  options: Options,
+  model: WeakModel,
+  options: CheckOptions,
 ): PartJudgement | null {
   const acrossParts = undecidedAcrossKeys(judged, model);
   if (acrossParts === null || parts.some(({ plural }) => plural.length > 0)) return acrossParts;
@@ -100,7 +100,11 @@ function checkAcrossParts(
 }
 
 /** A read that returns siblings violates only the models that require one total order. */
-function checkPart({ history, plural }: Part, consistency: Consistency, options: Options): Judgement {
+function checkPart(
+  { history, plural }: HistoryPart,
+  consistency: Consistency,
+  options: CheckOptions,
+): Judgement {
   const judgement = (options.findsEarliest === true ? checkEarliest : check)(history, consistency, options);
   const [read] = plural;
   if (read === undefined || !(consistency === 'linearizable' || consistency === 'sequential'))
@@ -120,7 +124,7 @@ function checkPart({ history, plural }: Part, consistency: Consistency, options:
 const EARLIER_ROUNDS_MAX = 40;
 
 /** `check` stops at the first violation that it finds, so this rechecks the history before that violation. */
-function checkEarliest(history: History, consistency: Consistency, options: Options): Judgement {
+function checkEarliest(history: History, consistency: Consistency, options: CheckOptions): Judgement {
   const whole = check(history, consistency, options);
   // Eventual consistency depends only on the end of the history.
   if (whole.verdict !== 'violated' || consistency === 'eventual') return whole;
@@ -146,7 +150,7 @@ function withoutEarlyReads(history: History, cuts: readonly Cut[]): History {
   return { ...history, operations };
 }
 
-function judgeLinearizable(history: History, { steps, cuts }: Options): PartJudgement {
+function judgeLinearizable(history: History, { steps, cuts }: CheckOptions): PartJudgement {
   const finding = linearizability(history, steps);
   if (finding.verdict !== 'violated') return finding;
   const { certificate, part } = finding.violation;

@@ -1,6 +1,6 @@
 import { anomaliesOf } from './anomalies.ts';
 import { sameCounts } from './anomalies-of-counts.ts';
-import { textOf, type Model, type Operation } from './history.ts';
+import { canonicalText, type Model, type Operation } from './history.ts';
 import { valueSeenBy, valueShown, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 import { pastTense, nameOf, seconds, show, type Cut } from './story.ts';
@@ -48,10 +48,10 @@ function staleRead(witness: readonly Operation[]): Description | null {
     if (read.kind !== 'read') continue;
     const value = valueSeenBy(read)[0];
     const newer = witness.find(
-      (write) => isWrite(write) && write.ret < read.call && textOf(valueWritten(write)) !== value,
+      (write) => isWrite(write) && write.ret < read.call && canonicalText(valueWritten(write)) !== value,
     );
     if (newer === undefined) continue;
-    const sources = witness.filter((each) => isWrite(each) && textOf(valueWritten(each)) === value);
+    const sources = witness.filter((each) => isWrite(each) && canonicalText(valueWritten(each)) === value);
     const what = newer.kind === 'cas' ? 'change to' : 'write of';
     const write = valueShown(newer) === null ? 'deletion' : `${what} ${show(valueShown(newer), newer)}`;
     const sentence = `${pastTense(read)}, after ${possessive(newer)} ${write} was acknowledged at ${seconds(newer.ret)}`;
@@ -108,7 +108,7 @@ function regression(model: Model, witness: readonly Operation[]): Description | 
   );
   const [first, second, ...more] = operations;
   if (first === undefined || second === undefined || more.length > 0) return null;
-  if (textOf(first.out) === textOf(second.out)) return null;
+  if (canonicalText(first.out) === canonicalText(second.out)) return null;
   const [early, late] = second.ret < first.call ? [second, first] : [first, second];
   if (Array.isArray(early.out) && Array.isArray(late.out) && model !== 'register' && witness.length === 2)
     return {

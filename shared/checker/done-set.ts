@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from './history.ts';
+import { hasReturned, type Operation } from './history.ts';
 
 /**
  * The operations that the search has linearized, as bitsets. Completed operations are linearized roughly in
@@ -20,7 +20,7 @@ export class DoneSet {
     let certain = 0;
     let unknown = 0;
     this.#bitIndex = Int32Array.from(operations, (operation) =>
-      isCertain(operation) ? certain++ : -1 - unknown++,
+      hasReturned(operation) ? certain++ : -1 - unknown++,
     );
     this.#certain = new Int32Array((certain >> 5) + 1);
     this.#unknown = new Int32Array((unknown + 31) >> 5);

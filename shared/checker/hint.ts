@@ -1,4 +1,4 @@
-import { isCertain, type Model, type Operation } from './history.ts';
+import { hasReturned, type Model, type Operation } from './history.ts';
 import { machineFor } from './models/index.ts';
 import { REFUSED } from './models/machine.ts';
 
@@ -8,7 +8,7 @@ import { REFUSED } from './models/machine.ts';
  */
 export function followHint(model: Model, operations: readonly Operation[]): boolean {
   const hinted = operations.filter(({ line }) => line.order !== undefined);
-  if (hinted.length === 0 || operations.some((each) => isCertain(each) && each.line.order === undefined))
+  if (hinted.length === 0 || operations.some((each) => hasReturned(each) && each.line.order === undefined))
     return false;
   const sorted = [...hinted].sort(
     (a, b) =>

@@ -98,7 +98,7 @@ export class HistoryError extends Error {
 }
 
 /** True if the operation returned, so that its outcome is known. */
-export function isCertain({ ret }: Operation): boolean {
+export function hasReturned({ ret }: Operation): boolean {
   return ret !== Infinity;
 }
 
@@ -118,7 +118,7 @@ function isReadStep(step: Json): boolean {
 
 /** True for a compare-and-set that replaces a value with itself. */
 function isNoOp([from, to]: readonly [Json, Json]): boolean {
-  return textOf(from) === textOf(to);
+  return canonicalText(from) === canonicalText(to);
 }
 
 const REJECTABLE_KINDS: readonly OperationKind[] = ['acquire', 'release', 'transfer', 'remove'];
@@ -139,7 +139,7 @@ export function byClient(operations: readonly Operation[]): Map<string, Operatio
 }
 
 /** A value's canonical form. Two values are equal exactly when these strings are. */
-export function textOf(value: Json): string {
+export function canonicalText(value: Json): string {
   return typeof value === 'number' ? String(value) : canonical(value);
 }
 

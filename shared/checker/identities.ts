@@ -1,4 +1,4 @@
-import { groupBy, isCertain, textOf, type Operation } from './history.ts';
+import { groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 
@@ -15,10 +15,10 @@ export function disambiguate(operations: readonly Operation[]): Operation[] {
 /** The only claim of a value must have found the key empty, so it is a compare-and-set from null. */
 function claimsAsCas(part: readonly Operation[]): readonly Operation[] {
   if (!part.some(({ kind }) => kind === 'claim')) return part;
-  const writers = groupBy(part.filter(isWrite), (write) => textOf(valueWritten(write)));
+  const writers = groupBy(part.filter(isWrite), (write) => canonicalText(valueWritten(write)));
   return part.map((operation) => {
     const { kind, value } = operation;
-    const isOnlyWriter = writers.get(textOf(value))?.length === 1;
+    const isOnlyWriter = writers.get(canonicalText(value))?.length === 1;
     return kind === 'claim' && isOnlyWriter
       ? { ...operation, kind: 'cas', value: [null, value], out: true }
       : operation;
@@ -38,8 +38,8 @@ class Versions {
   readonly #unknown: ReadonlySet<string>;
 
   constructor(part: readonly Operation[]) {
-    const unknown = part.filter((operation) => isWrite(operation) && !isCertain(operation));
-    this.#unknown = new Set(unknown.map((write) => textOf(valueWritten(write))));
+    const unknown = part.filter((operation) => isWrite(operation) && !hasReturned(operation));
+    this.#unknown = new Set(unknown.map((write) => canonicalText(valueWritten(write))));
     this.areUseful =
       hasRepeats(part) && this.#recordWrites(part) && part.every((each) => this.#hasValidVersion(each));
   }
@@ -56,7 +56,7 @@ class Versions {
   #recordWrites(part: readonly Operation[]): boolean {
     for (const operation of part) {
       if (operation.kind !== 'read' && operation.kind !== 'write') return false;
-      if (operation.kind === 'read' || operation.value === null || !isCertain(operation)) continue;
+      if (operation.kind === 'read' || operation.value === null || !hasReturned(operation)) continue;
       const { version } = operation.line;
       if (version === undefined || this.#written.has(version)) return false;
       this.#written.set(version, operation);
@@ -70,8 +70,8 @@ class Versions {
     const { version } = read.line;
     if (version === undefined) return false;
     const write = this.#written.get(version);
-    const value = textOf(read.out);
-    if (write !== undefined) return textOf(write.value) === value;
+    const value = canonicalText(read.out);
+    if (write !== undefined) return canonicalText(write.value) === value;
     return this.#unknown.has(value);
   }
 
@@ -86,11 +86,11 @@ function withVersion(value: Operation['value'], { line }: Operation): Operation[
 
 /** True for a completed write. Deletes are excluded: they all leave null, whatever their version. */
 function isVersionedWrite(operation: Operation): boolean {
-  return operation.kind === 'write' && isCertain(operation) && operation.value !== null;
+  return operation.kind === 'write' && hasReturned(operation) && operation.value !== null;
 }
 
 function hasRepeats(part: readonly Operation[]): boolean {
-  const written = part.filter(isWrite).map((write) => textOf(valueWritten(write)));
+  const written = part.filter(isWrite).map((write) => canonicalText(valueWritten(write)));
   return (
     new Set(written).size < written.length && part.some((operation) => valueSeenBy(operation).length > 0)
   );

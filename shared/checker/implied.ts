@@ -1,15 +1,15 @@
 import { byCall, byClient, type History, type Operation } from './history.ts';
-import type { PartJudgement, Options } from './judgement.ts';
+import type { PartJudgement, CheckOptions } from './judgement.ts';
 import { checkLinearizable, DEFAULT_STEPS, type LinearizabilityResult } from './linearizable.ts';
 import { describeWitness } from './describe-witness.ts';
-import { STEP_COST, type Weaker } from './weak/contradiction.ts';
+import { STEP_COST, type WeakModel } from './weak/contradiction.ts';
 import { hasSequentialOrder } from './weak/interleaving.ts';
 import { GUARANTEES } from './weak/sessions.ts';
 import { shrinkWitness } from './weak/witness.ts';
 import { relaxAllBut } from './witness.ts';
 
 /** The models that sequential consistency implies, including itself. */
-const IMPLIED_BY_SEQUENTIAL: readonly Weaker[] = [
+const IMPLIED_BY_SEQUENTIAL: readonly WeakModel[] = [
   'sequential',
   'causal-convergence',
   'causal',
@@ -25,8 +25,8 @@ const SHRINK_STEPS = 5000;
  */
 export function impliedBy(
   histories: readonly History[],
-  model: Weaker,
-  { steps = DEFAULT_STEPS, cuts }: Options,
+  model: WeakModel,
+  { steps = DEFAULT_STEPS, cuts }: CheckOptions,
 ): PartJudgement | null {
   if (areLinearizable(histories, steps)) return IMPLIED;
   if (!IMPLIED_BY_SEQUENTIAL.includes(model)) return null;
@@ -44,8 +44,8 @@ const IMPLIED: PartJudgement = { verdict: 'ok', reason: 'implied by linearizabil
 /** Skips the search for a sequentially consistent order if the history is linearizable. */
 export function sequentialShortcut(
   history: History,
-  model: Weaker,
-  { steps = DEFAULT_STEPS }: Options,
+  model: WeakModel,
+  { steps = DEFAULT_STEPS }: CheckOptions,
 ): PartJudgement | null {
   const isOk = () =>
     areClientsSequential(history.operations) && linearizability(history, steps).verdict === 'ok';

@@ -16,7 +16,7 @@ export type Judgement = {
   readonly story?: string;
 };
 
-export type Options = {
+export type CheckOptions = {
   /** Report the earliest violation, at the cost of extra checks. */
   readonly findsEarliest?: boolean;
   /** The step budget of a search. */

@@ -1,12 +1,12 @@
-import { spend } from '../base/work-budget.ts';
+import { chargeBudget } from '../base/work-budget.ts';
 import { accountsOf } from './accounts.ts';
 import type { Certificate } from './certificate.ts';
 import {
   byKey,
   groupBy,
-  isCertain,
+  hasReturned,
   isReadOnly,
-  textOf,
+  canonicalText,
   type History,
   type Model,
   type Operation,
@@ -96,7 +96,7 @@ export function partition(model: Model, operations: readonly Operation[]): Opera
   if (model !== 'set') return parts;
   return parts.flatMap((part) => {
     if (part.some(({ kind }) => kind === 'read')) return [part];
-    return [...groupBy(part, ({ value }) => textOf(value)).values()];
+    return [...groupBy(part, ({ value }) => canonicalText(value)).values()];
   });
 }
 
@@ -104,7 +104,7 @@ export function partition(model: Model, operations: readonly Operation[]): Opera
 function isTested(operations: readonly Operation[]): boolean {
   return operations.some(
     (operation) =>
-      isCertain(operation) &&
+      hasReturned(operation) &&
       (isReadOnly(operation) ||
         ['cas', 'claim', 'take', 'acquire', 'release', 'transfer'].includes(operation.kind) ||
         (operation.kind === 'transact' && accessesOf(operation).some(({ kind }) => kind === 'read')) ||
@@ -145,7 +145,7 @@ class KeyCheck {
   #isDone = true;
 
   constructor(model: Model, operations: readonly Operation[]) {
-    spend(operations.length);
+    chargeBudget(operations.length);
     this.#model = model;
     this.#operations = operations;
     this.key = operations[0]?.key ?? '';

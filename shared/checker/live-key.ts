@@ -1,4 +1,4 @@
-import { textOf, type Operation } from './history.ts';
+import { canonicalText, type Operation } from './history.ts';
 
 /**
  * The verdict on one key so far. `undecided`: a read could not be matched with one write, or that write was
@@ -29,7 +29,7 @@ const lastCall = ({ began }: Zone): number => began?.call ?? -Infinity;
 export class LiveKey {
   verdict: LiveVerdict;
   readonly #initial: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
-  readonly #zones = new Map<string, Zone[]>([[textOf(null), [this.#initial]]]);
+  readonly #zones = new Map<string, Zone[]>([[canonicalText(null), [this.#initial]]]);
   /** The zone of every write, in call order. */
   #written: Zone[] = [];
   /** The zones in which an operation has returned, sorted by first return. New ones are appended. */
@@ -94,7 +94,7 @@ export class LiveKey {
 
   #addZone(write: Operation): void {
     const zone: Zone = { write, ret: Infinity, version: undefined, ended: null, began: write };
-    const value = textOf(write.value);
+    const value = canonicalText(write.value);
     const others = this.#zones.get(value);
     if (others === undefined) this.#zones.set(value, [zone]);
     else others.push(zone);
@@ -104,13 +104,13 @@ export class LiveKey {
 
   /** The zone of a write, or null if it was evicted. */
   #zoneOf(write: Operation): Zone | null {
-    const zones = this.#zones.get(textOf(write.value)) ?? [];
+    const zones = this.#zones.get(canonicalText(write.value)) ?? [];
     return zones.find((zone) => zone.write?.at === write.at) ?? null;
   }
 
   /** The zone that a read belongs to. If there is none or it is ambiguous, sets the verdict and returns null. */
   #zoneSeenBy(read: Operation): Zone | null {
-    const zones = this.#zones.get(textOf(read.out)) ?? [];
+    const zones = this.#zones.get(canonicalText(read.out)) ?? [];
     const latest = this.#latestAt.get(read.at) ?? null;
     this.#latestAt.delete(read.at);
     const [only] = zones;
@@ -173,7 +173,7 @@ export class LiveKey {
     const dropped = this.#written.slice(0, MAX_WRITES >> 1);
     this.#written = this.#written.slice(MAX_WRITES >> 1);
     const evicted = new Set(dropped);
-    for (const value of new Set(dropped.map(({ write }) => textOf(write?.value ?? null)))) {
+    for (const value of new Set(dropped.map(({ write }) => canonicalText(write?.value ?? null)))) {
       const left = (this.#zones.get(value) ?? []).filter((zone) => !evicted.has(zone));
       if (left.length > 0) this.#zones.set(value, left);
       else this.#zones.delete(value);
@@ -182,7 +182,7 @@ export class LiveKey {
   }
 
   #drop(zone: Zone): void {
-    const value = textOf(zone.write?.value ?? null);
+    const value = canonicalText(zone.write?.value ?? null);
     this.#zones.set(
       value,
       (this.#zones.get(value) ?? []).filter((other) => other !== zone),

@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from './history.ts';
+import { hasReturned, type Operation } from './history.ts';
 import { LiveKey, type LiveVerdict } from './live-key.ts';
 
 /** The maximum number of keys tracked. Further keys are undecided. */
@@ -22,7 +22,7 @@ export class LiveCheck {
   /** Reports a return, and gives the key's current verdict. An operation that never returns needs no report. */
   returned(operation: Operation): LiveVerdict {
     const key = this.#of(operation.key);
-    if (isCertain(operation)) key.returned(operation);
+    if (hasReturned(operation)) key.returned(operation);
     return key.verdict;
   }
 
@@ -51,7 +51,7 @@ export function firstViolationTime(operations: readonly Operation[]): number | n
   const live = new LiveCheck();
   const events = operations.flatMap((operation) => {
     const call = { at: operation.call, isReturn: 0, operation };
-    return isCertain(operation) ? [call, { at: operation.ret, isReturn: 1, operation }] : [call];
+    return hasReturned(operation) ? [call, { at: operation.ret, isReturn: 1, operation }] : [call];
   });
   events.sort((a, b) => a.at - b.at || a.isReturn - b.isReturn);
   for (const { at, isReturn, operation } of events) {

@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from './history.ts';
+import { hasReturned, type Operation } from './history.ts';
 
 /**
  * Finds the last-called write among those completed by a given time. Any write that returned before that call
@@ -10,7 +10,7 @@ export class Overwrites {
   readonly #latest: Operation[] = [];
 
   constructor(writes: readonly Operation[]) {
-    const sorted = writes.filter(isCertain).sort((a, b) => a.ret - b.ret);
+    const sorted = writes.filter(hasReturned).sort((a, b) => a.ret - b.ret);
     this.#returns = Float64Array.from(sorted, ({ ret }) => ret);
     let latest = sorted[0];
     for (const write of sorted) {

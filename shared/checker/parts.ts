@@ -1,8 +1,8 @@
-import { textOf, type History, type Model, type Operation } from './history.ts';
-import { inferModel, prepare, type Numbered } from './prepare.ts';
+import { canonicalText, type History, type Model, type Operation } from './history.ts';
+import { inferModel, prepare, type NumberedLine } from './prepare.ts';
 
 /** The part of a history whose keys share one data type. */
-export type Part = {
+export type HistoryPart = {
   /** Excludes reads that returned siblings, because the single-value models do not cover them. */
   readonly history: History;
   /** The reads that returned siblings, sorted by return time. */
@@ -10,7 +10,7 @@ export type Part = {
 };
 
 /** Builds one part. Without a model, it is inferred from the operation names. Throws HistoryError. */
-export function partOf(lines: readonly Numbered[], model: Model | null = null): Part {
+export function partOf(lines: readonly NumberedLine[], model: Model | null = null): HistoryPart {
   const judged = lines.filter(isJudged);
   const resolved = model ?? inferModel(judged);
   const history = prepare(
@@ -26,9 +26,9 @@ export function partOf(lines: readonly Numbered[], model: Model | null = null): 
  * type is inferred from its operations. Transfers span keys, so all bank lines form one part. Throws
  * HistoryError.
  */
-export function partsOf(lines: readonly Numbered[]): Part[] {
+export function partsOf(lines: readonly NumberedLine[]): HistoryPart[] {
   const judged = lines.filter(isJudged);
-  const found = new Map<Model, Numbered[]>();
+  const found = new Map<Model, NumberedLine[]>();
   const keys = [...byKey(judged).values()].map((part) => ({ part, named: inferModel(part) }));
   const hasCounters = keys.some(({ named: inferred }) => inferred === 'counter');
   for (const { part, named: inferred } of keys) {
@@ -42,10 +42,10 @@ export function partsOf(lines: readonly Numbered[]): Part[] {
   return [...found].map(([model, part]) => partOf(part, model));
 }
 
-function byKey(lines: readonly Numbered[]): Map<string, Numbered[]> {
-  const keys = new Map<string, Numbered[]>();
+function byKey(lines: readonly NumberedLine[]): Map<string, NumberedLine[]> {
+  const keys = new Map<string, NumberedLine[]>();
   for (const numbered of lines) {
-    const key = textOf(numbered.line.key);
+    const key = canonicalText(numbered.line.key);
     const others = keys.get(key);
     if (others === undefined) keys.set(key, [numbered]);
     else others.push(numbered);
@@ -54,14 +54,14 @@ function byKey(lines: readonly Numbered[]): Map<string, Numbered[]> {
 }
 
 /** In a history with counters, a key whose reads all return 0 is taken for an untouched counter. */
-function isReadOfZero({ line: { op, status, out } }: Numbered): boolean {
+function isReadOfZero({ line: { op, status, out } }: NumberedLine): boolean {
   return op === 'read' && (status !== 'ok' || out === 0);
 }
 
-function isJudged({ line }: Numbered): boolean {
+function isJudged({ line }: NumberedLine): boolean {
   return line.judged !== false;
 }
 
-function hasSiblings({ line }: Numbered): boolean {
+function hasSiblings({ line }: NumberedLine): boolean {
   return line.siblings === true;
 }

@@ -4,7 +4,7 @@ import {
   byCall,
   HistoryError,
   isReadOnly,
-  textOf,
+  canonicalText,
   type History,
   type HistoryLine,
   type OperationKind,
@@ -16,7 +16,7 @@ import { hasSameSteps, isTransaction } from './models/transactions.ts';
 import { hasLookalikes } from './lookalikes.ts';
 
 /** A history line and its position in the file. */
-export type Numbered = { readonly at: number; readonly line: HistoryLine };
+export type NumberedLine = { readonly at: number; readonly line: HistoryLine };
 
 /** Maps the operation names used by various tools to our kinds. */
 const KINDS: Readonly<Table<OperationKind>> = {
@@ -63,7 +63,7 @@ const SUPPORTED_KINDS: Readonly<Record<Model, readonly OperationKind[]>> = {
  * Builds a `History`: normalises names, sorts by call time, and drops reads without a result. Throws
  * HistoryError for an operation that the model does not support or whose value is malformed.
  */
-export function prepare(lines: readonly Numbered[], model: Model | null = null): History {
+export function prepare(lines: readonly NumberedLine[], model: Model | null = null): History {
   const named = lines.map((numbered) => ({ numbered, kind: kindOf(numbered) }));
   const chosen = model ?? modelOf(named);
   const operations: Operation[] = [];
@@ -84,7 +84,7 @@ export function prepare(lines: readonly Numbered[], model: Model | null = null):
   return { model: chosen, operations: byCall(disambiguated), failed, size: lines.length };
 }
 
-function kindOf({ at, line }: Numbered): OperationKind {
+function kindOf({ at, line }: NumberedLine): OperationKind {
   const kind = lookUp(KINDS, line.op);
   if (kind === undefined) {
     const known = keysOf(KINDS).join(', ');
@@ -94,11 +94,11 @@ function kindOf({ at, line }: Numbered): OperationKind {
 }
 
 /** Infers the model from the operations' names. Throws HistoryError for an unknown one. */
-export function inferModel(lines: readonly Numbered[]): Model {
+export function inferModel(lines: readonly NumberedLine[]): Model {
   return modelOf(lines.map((numbered) => ({ numbered, kind: kindOf(numbered) })));
 }
 
-function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: OperationKind }[]): Model {
+function modelOf(named: readonly { readonly numbered: NumberedLine; readonly kind: OperationKind }[]): Model {
   const has = (...kinds: OperationKind[]) => named.some(({ kind }) => kinds.includes(kind));
   if (has('transact')) return 'txn';
   if (has('acquire', 'release')) return 'lock';
@@ -113,16 +113,16 @@ function modelOf(named: readonly { readonly numbered: Numbered; readonly kind: O
     if (answers.every(({ value, out }) => value === null && Array.isArray(out) && out.length === 0))
       return 'set';
   }
-  const keys = new Set(named.map(({ numbered }) => textOf(numbered.line.key)));
+  const keys = new Set(named.map(({ numbered }) => canonicalText(numbered.line.key)));
   return keys.size > 1 ? 'kv' : 'register';
 }
 
 /** Normalises one line, whatever its outcome. Throws HistoryError. */
-export function operationOf(numbered: Numbered, model: Model): Operation {
+export function operationOf(numbered: NumberedLine, model: Model): Operation {
   return toOperation(numbered, kindOf(numbered), model);
 }
 
-function toOperation({ at, line }: Numbered, kind: OperationKind, model: Model): Operation {
+function toOperation({ at, line }: NumberedLine, kind: OperationKind, model: Model): Operation {
   const named = model === 'counter' && kind === 'add' ? 'increment' : kind;
   if (!SUPPORTED_KINDS[model].includes(named)) {
     throw new HistoryError(at, `${JSON.stringify(line.op)} is not an operation of the model ${model}`);
@@ -131,8 +131,8 @@ function toOperation({ at, line }: Numbered, kind: OperationKind, model: Model):
     line,
     at,
     kind: model === 'set' && kind === 'read' && line.value !== null ? 'contains' : named,
-    client: textOf(line.client),
-    key: textOf(line.key),
+    client: canonicalText(line.client),
+    key: canonicalText(line.key),
     value: valueOf(line, named),
     out: line.out,
     call: line.call,

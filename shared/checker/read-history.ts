@@ -5,12 +5,12 @@ import { eventOf, linesOf } from './formats/events.ts';
 import type { Fields, HistoryEvent } from './formats/history-event.ts';
 import { readJson } from './formats/json-items.ts';
 import { isLog, readLog } from './formats/log.ts';
-import { ownLine } from './formats/own-line.ts';
+import { parseNativeLine } from './formats/own-line.ts';
 import { HistoryError, type Unit } from './history.ts';
-import type { Numbered } from './prepare.ts';
+import type { NumberedLine } from './prepare.ts';
 
 export type ReadHistory = {
-  readonly lines: readonly Numbered[];
+  readonly lines: readonly NumberedLine[];
   /** What each operation's `at` counts. */
   readonly unit: Unit;
   readonly doubt: TimeDoubt | null;
@@ -43,11 +43,11 @@ function readItems(items: readonly Item[], orderBy: OrderBy): ReadHistory {
   const isByLine = items.every(({ line }, index) => index === 0 || line > (items[index - 1]?.line ?? 0));
   const unit = isByLine ? 'line' : 'item';
   const placed = items.map(({ line, value }, index) => ({ at: isByLine ? line : index + 1, value }));
-  return { ...countedBy(unit, () => linesOfItems(placed, orderBy)), unit };
+  return { ...withPositionUnit(unit, () => linesOfItems(placed, orderBy)), unit };
 }
 
 /** Runs `work`, and rewords a HistoryError to count in the file's unit. */
-export function countedBy<T>(unit: Unit, work: () => T): T {
+export function withPositionUnit<T>(unit: Unit, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -71,7 +71,7 @@ function linesOfItems(
   const { op, type, f } = first?.fields ?? {};
   const isOwn = op !== undefined || (type === undefined && f === undefined);
   if (isOwn) {
-    return { lines: all.map(({ at, fields }) => ({ at, line: ownLine(fields, at) })), doubt: null };
+    return { lines: all.map(({ at, fields }) => ({ at, line: parseNativeLine(fields, at) })), doubt: null };
   }
   const events = all.flatMap(({ at, fields }): HistoryEvent[] => {
     const event = eventOf(fields, at);

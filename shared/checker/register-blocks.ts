@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts';
 import type { Certificate } from './certificate.ts';
-import { byCall, isCertain, textOf, type Operation } from './history.ts';
+import { byCall, hasReturned, canonicalText, type Operation } from './history.ts';
 import { valueWritten, withoutUnseenWrites } from './models/register.ts';
 import { findSources, isWrite, proofOf, UNWRITTEN, type Sources } from './sources.ts';
 import { findConflict, type Block, type Conflict, type Member, type Precedence } from './zones.ts';
@@ -38,9 +38,10 @@ function violated(certificate: Certificate): RegisterVerdict {
 /** True for a failed compare-and-set that constrains the order: the register held its expected value at some time. */
 function isConstrainingFailure({ kind, value, out }: Operation, all: readonly Operation[]): boolean {
   if (kind !== 'cas' || out !== false) return false;
-  const expected = textOf((value as [Json, Json])[0]);
+  const expected = canonicalText((value as [Json, Json])[0]);
   return (
-    expected === UNWRITTEN || all.some((other) => isWrite(other) && textOf(valueWritten(other)) === expected)
+    expected === UNWRITTEN ||
+    all.some((other) => isWrite(other) && canonicalText(valueWritten(other)) === expected)
   );
 }
 
@@ -48,7 +49,7 @@ function blocksOf(operations: readonly Operation[], chains: Chains): Block[] {
   const blocks = new Map<Operation | null, Member[]>();
   for (const operation of operations) {
     // A write with an unknown outcome that was never read need not have happened.
-    if (!isCertain(operation) && !chains.isSeen(operation)) continue;
+    if (!hasReturned(operation) && !chains.isSeen(operation)) continue;
     const { root, level } = chains.placeOf(operation);
     const members = blocks.get(root);
     if (members === undefined) blocks.set(root, [{ operation, level }]);

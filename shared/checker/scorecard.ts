@@ -1,12 +1,12 @@
 // Availability, latency and divergence statistics of a run, for the cluster, each group and each partition side.
 
-import type { Served } from './served.ts';
+import type { ServiceOutcome } from './served.ts';
 
 /** What the scorecard needs to know about an operation. Times are virtual milliseconds. */
 export type ScoredOperation = {
   readonly node: string;
   readonly invoked: number;
-  readonly served: Served;
+  readonly served: ServiceOutcome;
   /** Its latency, or null if it did not succeed. */
   readonly took: number | null;
   /** A read of a value that was overwritten before the read began. */
@@ -41,7 +41,7 @@ export type ScoredRun = {
 };
 
 /** Statistics for the operations of a set of nodes. Each operation is counted under one outcome. */
-export type Tally = Readonly<Record<Served, number>> & {
+export type Tally = Readonly<Record<ServiceOutcome, number>> & {
   /** The share that succeeded in time, from 0 to 1, not counting `open` and `down`. Null without any requests. */
   readonly availability: number | null;
   /** Latency of successful operations (nearest rank), in virtual milliseconds. Null if none succeeded. */
@@ -113,7 +113,7 @@ export function countOf({ ok, fail, info, late, open, down }: Tally): number {
 }
 
 /** The total duration of the intervals. */
-export function timeOf(intervals: readonly Interval[]): number {
+export function totalDuration(intervals: readonly Interval[]): number {
   return intervals.reduce((sum, { from, until }) => sum + until - from, 0);
 }
 

@@ -1,5 +1,5 @@
-import { spend } from '../base/work-budget.ts';
-import { isCertain, isReadOnly, type Operation } from './history.ts';
+import { chargeBudget } from '../base/work-budget.ts';
+import { hasReturned, isReadOnly, type Operation } from './history.ts';
 import { PendingEvents } from './agenda.ts';
 import { Configurations } from './configurations.ts';
 import { DoneSet } from './done-set.ts';
@@ -46,14 +46,14 @@ export class Search {
     this.#pending = new PendingEvents(operations);
     this.#classes = classesOf(operations);
     this.#isReadOnly = Uint8Array.from(operations, (operation) => (isReadOnly(operation) ? 1 : 0));
-    this.#unknown = Uint8Array.from(operations, (operation) => (isCertain(operation) ? 0 : 1));
+    this.#unknown = Uint8Array.from(operations, (operation) => (hasReturned(operation) ? 0 : 1));
     this.#byRank = byReturn(operations);
     this.#ranks = new Int32Array(operations.length);
     this.#byRank.forEach((operation, rank) => (this.#ranks[operation] = rank));
     this.#done = new DoneSet(operations);
     this.#seen = new Configurations(this.#done.unknownWords);
     this.#order = new Int32Array(operations.length);
-    this.#completedLeft = operations.filter(isCertain).length;
+    this.#completedLeft = operations.filter(hasReturned).length;
     this.#frames = new Frames(operations.length + 1);
     this.#bestRanks = new Int32Array(operations.length).fill(-1);
     this.#classesSeen = new Int32Array(operations.length);
@@ -91,7 +91,7 @@ export class Search {
       return;
     }
     this.#steps++;
-    spend(0.5);
+    chargeBudget(0.5);
     const operation = this.#byRank[rank] as number;
     const before = this.#frames.state;
     const after = this.#machine.step(before, operation);

@@ -17,7 +17,7 @@ export type ServedRequest = {
 };
 
 /** How an operation counts for availability. */
-export type Served =
+export type ServiceOutcome =
   | 'ok'
   | 'fail'
   | 'info'
@@ -41,14 +41,14 @@ const MAX_OBSERVATION_LAG = 1000;
 export function servedAs(
   operations: readonly ServedRequest[],
   intervals: readonly ObservedInterval[],
-): Served[] {
+): ServiceOutcome[] {
   const end = operations.reduce(
     (time, { invoked, returned }) => Math.max(time, returned ?? invoked),
     intervals.at(-1)?.until ?? 0,
   );
   const unserved = operations.filter((operation) => !isServed(operation));
   const outages = outagesOf(new Set(unserved.map(({ node }) => node)), intervals);
-  return operations.map((operation): Served => {
+  return operations.map((operation): ServiceOutcome => {
     if (isServed(operation)) return 'ok';
     const { node, invoked, returned, class: outcome, isPatient } = operation;
     const isStopped = (outages.get(node) ?? []).some(

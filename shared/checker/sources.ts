@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { groupBy, isCertain, textOf, type Operation } from './history.ts';
+import { groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
 import { Overwrites } from './overwrites.ts';
 
@@ -22,7 +22,7 @@ export type SourcesResult =
     };
 
 /** The initial value in canonical form. */
-export const UNWRITTEN = textOf(null);
+export const UNWRITTEN = canonicalText(null);
 
 /**
  * Matches every read and successful compare-and-set with the one write that it can have seen. If several
@@ -31,11 +31,11 @@ export const UNWRITTEN = textOf(null);
  */
 export function findSources(operations: readonly Operation[]): SourcesResult {
   const writes = operations.filter(isWrite);
-  const byValue = groupBy(writes, (write) => textOf(valueWritten(write)));
+  const byValue = groupBy(writes, (write) => canonicalText(valueWritten(write)));
   const writersByValue = new Map<string, Writers>();
   const overwrites = new Overwrites(writes);
   const sources = new Map<Operation, Operation | null>();
-  const queue = operations.filter((operation) => isCertain(operation) && valueSeenBy(operation).length > 0);
+  const queue = operations.filter((operation) => hasReturned(operation) && valueSeenBy(operation).length > 0);
   const queued = new Set(queue);
   for (let reader = queue.pop(); reader !== undefined; reader = queue.pop()) {
     const value = valueSeenBy(reader)[0] ?? UNWRITTEN;
@@ -65,7 +65,7 @@ export function findSources(operations: readonly Operation[]): SourcesResult {
 
 /** Proves that an operation with an unknown outcome took effect, by a chain of readers up to one that returned. */
 export function proofOf(operation: Operation, sources: Sources): Operation[] {
-  if (isCertain(operation)) return [];
+  if (hasReturned(operation)) return [];
   // Readers are inserted before their sources, so the first reader does not depend on this operation.
   const reader = [...sources].find(([, source]) => source === operation)?.[0];
   return reader === undefined ? [] : [reader, ...proofOf(reader, sources)];
@@ -84,8 +84,8 @@ class Writers {
   readonly #latestReturns: Float64Array;
 
   constructor(writers: readonly Operation[]) {
-    this.#certain = writers.filter(isCertain);
-    this.#unknown = writers.filter((writer) => !isCertain(writer));
+    this.#certain = writers.filter(hasReturned);
+    this.#unknown = writers.filter((writer) => !hasReturned(writer));
     let latest = -Infinity;
     this.#latestReturns = Float64Array.from(this.#certain, ({ ret }) => (latest = Math.max(latest, ret)));
   }

@@ -1,7 +1,7 @@
 // Phrases for describing operations in the checker's explanations.
 
 import type { Json } from '../base/json.ts';
-import { isCertain, textOf, type Label, type Operation } from './history.ts';
+import { hasReturned, canonicalText, type Label, type Operation } from './history.ts';
 import { accessesOf, type Access } from './models/transactions.ts';
 import type { Transfer } from './models/bank.ts';
 
@@ -27,7 +27,7 @@ export function seconds(time: number): string {
 export function show(value: Json, { alike }: Pick<Operation, 'alike'>): string {
   if (value === null) return 'nothing';
   if (value === '') return '"" (an empty string)';
-  return typeof value === 'string' && alike?.values !== true ? value : textOf(value);
+  return typeof value === 'string' && alike?.values !== true ? value : canonicalText(value);
 }
 
 /** An operation in the past tense, as in "n4 read 3 at 10.42 s". */
@@ -35,9 +35,9 @@ export function pastTense(operation: Operation): string {
   if (operation.ret < 0 && operation.line.client === null)
     return `the initial value was ${show(operation.line.value, operation)}`;
   const { key } = operation.line;
-  const where = operation.alike?.keys === true && key !== null ? ` under the key ${textOf(key)}` : '';
+  const where = operation.alike?.keys === true && key !== null ? ` under the key ${canonicalText(key)}` : '';
   const name = nameOf(operation);
-  const when = isCertain(operation)
+  const when = hasReturned(operation)
     ? `at ${seconds(operation.ret)}`
     : `at ${seconds(operation.call)}, with unknown outcome`;
   return `${name} ${verb(operation)}${where} ${when}`;

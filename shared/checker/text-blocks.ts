@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from './history.ts';
+import { hasReturned, type Operation } from './history.ts';
 import { textViewOf, type TextView } from './models/text.ts';
 import { findConflict, type Block, type Member } from './zones.ts';
 
@@ -113,7 +113,7 @@ class PrefixTree {
       if (operation.kind === 'read') continue;
       const node = this.#nodes.get(operation);
       if (node !== undefined) put(node.block, { operation, level: 2 * node.depth });
-      else if (isCertain(operation)) put(operation, { operation, level: 0 });
+      else if (hasReturned(operation)) put(operation, { operation, level: 0 });
     }
     for (const { read, node } of this.#reads) put(node.block, { operation: read, level: 2 * node.depth + 1 });
     return [...blocks].map(([block, members]) => ({ members, isFirst: block === UNWRITTEN }));

@@ -1,7 +1,7 @@
 // The per-key ordering constraints that transaction-order.ts uses.
 
 import type { Json } from '../base/json.ts';
-import { textOf } from './history.ts';
+import { canonicalText } from './history.ts';
 import type { Access } from './models/transactions.ts';
 
 /** What one transaction does to one key. `owner` is the transaction's index. */
@@ -66,7 +66,8 @@ class PendingReaders {
 
 /** Analyses a list. Its states are its lengths, and the longest read gives the order of the items. */
 function analyseList(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | null {
-  const itemsOf = (value: Json) => (Array.isArray(value) ? (value as readonly Json[]).map(textOf) : []);
+  const itemsOf = (value: Json) =>
+    Array.isArray(value) ? (value as readonly Json[]).map(canonicalText) : [];
   let longest: readonly string[] = [];
   const writers = new Map<string, number>();
   const parts: KeyPart[] = [];
@@ -75,9 +76,9 @@ function analyseList(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | 
     let found: number | null = null;
     for (const { kind, value } of accesses) {
       if (kind === 'append') {
-        if (writers.has(textOf(value))) return null;
-        writers.set(textOf(value), owner);
-        changes.push(textOf(value));
+        if (writers.has(canonicalText(value))) return null;
+        writers.set(canonicalText(value), owner);
+        changes.push(canonicalText(value));
         continue;
       }
       const items = itemsOf(value);
@@ -135,7 +136,7 @@ class ListState implements KeyState {
 
 /** Analyses a register. Its states are interned values, and reads do not reveal the order of two writes. */
 function analyseRegister(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | null {
-  const numbers = new Map<string, number>([[textOf(null), 0]]);
+  const numbers = new Map<string, number>([[canonicalText(null), 0]]);
   const numberOf = (text: string) => {
     const number = numbers.get(text) ?? numbers.size;
     numbers.set(text, number);
@@ -147,7 +148,7 @@ function analyseRegister(all: readonly Accesses[]): KeyAnalysis | InternalAnomal
     let ownWrite: string | null = null;
     let found: number | null = null;
     for (const { kind, value } of accesses) {
-      const text = textOf(value);
+      const text = canonicalText(value);
       if (kind === 'write') {
         ownWrite = text;
         continue;

@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from './history.ts';
+import { hasReturned, type Operation } from './history.ts';
 import { accessesOf, type Access } from './models/transactions.ts';
 import {
   analyseKey,
@@ -50,7 +50,7 @@ function withoutUnseen(operations: readonly Operation[]): Operation[] {
   }
   return operations.filter(
     (operation) =>
-      isCertain(operation) ||
+      hasReturned(operation) ||
       accessesOf(operation).some(({ key, value }) => seen.has(`${key} ${JSON.stringify(value)}`)),
   );
 }

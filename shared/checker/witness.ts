@@ -1,4 +1,4 @@
-import { byCall, isReadOnly, textOf, type Model, type Operation } from './history.ts';
+import { byCall, isReadOnly, canonicalText, type Model, type Operation } from './history.ts';
 import { firstViolationTime } from './live.ts';
 import { isLinearizable, violationOf, type Violation } from './linearizable.ts';
 import { valueSeenBy, valueWritten } from './models/register.ts';
@@ -144,10 +144,10 @@ export function relaxAllBut(known: readonly Operation[], kept: ReadonlySet<Opera
 function contextOf(operations: readonly Operation[], part: readonly Operation[]): Operation[] {
   if (part.some(({ kind }) => !['read', 'write', 'cas'].includes(kind))) return [];
   const seen = new Set(operations.flatMap(valueSeenBy));
-  const writers = part.filter((each) => isWrite(each) && seen.has(textOf(valueWritten(each))));
+  const writers = part.filter((each) => isWrite(each) && seen.has(canonicalText(valueWritten(each))));
   return writers.filter((writer) => {
-    const value = textOf(valueWritten(writer));
-    const sameValue = writers.filter((other) => textOf(valueWritten(other)) === value);
+    const value = canonicalText(valueWritten(writer));
+    const sameValue = writers.filter((other) => canonicalText(valueWritten(other)) === value);
     return sameValue.length === 1 && !operations.includes(writer);
   });
 }

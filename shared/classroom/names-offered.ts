@@ -1,4 +1,4 @@
-import { draw } from '../base/random.ts';
+import { randomAt } from '../base/random.ts';
 
 const ADJECTIVES = [
   'Amber',
@@ -71,7 +71,7 @@ const ANIMALS = [
 
 /** A friendly name for somebody who does not want to give one. `random` is a uint32. */
 export function offerName(random: number): string {
-  const adjective = ADJECTIVES[draw(random, 1) % ADJECTIVES.length] ?? 'Amber';
-  const animal = ANIMALS[draw(random, 2) % ANIMALS.length] ?? 'Otter';
+  const adjective = ADJECTIVES[randomAt(random, 1) % ADJECTIVES.length] ?? 'Amber';
+  const animal = ANIMALS[randomAt(random, 2) % ANIMALS.length] ?? 'Otter';
   return `${adjective} ${animal}`;
 }

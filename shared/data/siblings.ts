@@ -4,7 +4,7 @@ import {
   countOf,
   covers,
   descends,
-  type Event,
+  type ClockDot,
   incremented,
   joinClocks,
   type VectorClock,
@@ -17,7 +17,7 @@ export type Siblings<V extends Json> = {
   readonly values: readonly Sibling<V>[];
 };
 
-export type Sibling<V extends Json> = { readonly dot: Event; readonly value: V };
+export type Sibling<V extends Json> = { readonly dot: ClockDot; readonly value: V };
 
 export const NO_SIBLINGS: Siblings<never> = { seen: {}, values: [] };
 
@@ -82,7 +82,7 @@ function addTo<V extends Json>(
   return { seen, values: sorted([...rest, { dot: { actor, counter: countOf(seen, actor) }, value }]) };
 }
 
-function has<V extends Json>({ values }: Siblings<V>, dot: Event): boolean {
+function has<V extends Json>({ values }: Siblings<V>, dot: ClockDot): boolean {
   return values.some((value) => compareDots(value.dot, dot) === 0);
 }
 
@@ -91,7 +91,7 @@ function sorted<V extends Json>(values: Sibling<V>[]): Sibling<V>[] {
 }
 
 /** Orders dots by actor, then by counter. */
-export function compareDots(a: Event, b: Event): number {
+export function compareDots(a: ClockDot, b: ClockDot): number {
   if (a.actor !== b.actor) return a.actor < b.actor ? -1 : 1;
   return a.counter - b.counter;
 }

@@ -8,7 +8,7 @@ import { keysOf, lookUp, type Table, unorderedKeysOf } from '../base/table.ts';
 export type VectorClock = Readonly<Table<number>>;
 
 /** A dot, which identifies one write by its actor and that actor's counter. */
-export type Event = { readonly actor: string; readonly counter: number };
+export type ClockDot = { readonly actor: string; readonly counter: number };
 
 export type Order = 'same' | 'before' | 'after' | 'concurrent';
 
@@ -39,7 +39,7 @@ export function countOf(clock: VectorClock, actor: string): number {
   return lookUp(clock, actor) ?? 0;
 }
 
-export function covers(clock: VectorClock, { actor, counter }: Event): boolean {
+export function covers(clock: VectorClock, { actor, counter }: ClockDot): boolean {
   return countOf(clock, actor) >= counter;
 }
 

@@ -1,11 +1,11 @@
-import type { OperationRecord, Stored } from '../sim/operation.ts';
+import type { OperationRecord, StoredValue } from '../sim/operation.ts';
 import { failureOf, type Failure, type FailureCause } from './failure.ts';
 import { valuesOf } from './values.ts';
 
 /** How a request stands, as its client sees it. Every screen describes a request from this. */
 export type RequestOutcome =
   | { readonly kind: 'pending'; readonly waitedMs: number }
-  | { readonly kind: 'ok'; readonly values: readonly Stored[] }
+  | { readonly kind: 'ok'; readonly values: readonly StoredValue[] }
   /** A write was answered but changed nothing, for example because its condition did not hold. */
   | { readonly kind: 'not-applied' }
   /** It certainly had no effect. */

@@ -1,4 +1,4 @@
-import type { OperationRequest, Stored } from '../sim/operation.ts';
+import type { OperationRequest, StoredValue } from '../sim/operation.ts';
 import { requestLabel } from './request-words.ts';
 import { valueText } from './values.ts';
 
@@ -9,7 +9,7 @@ function quote(text: string): string {
   return `“${characters.length <= QUOTED_MAX ? text : `${characters.slice(0, QUOTED_MAX - 1).join('')}…`}”`;
 }
 
-export function quotedValue(value: Stored): string {
+export function quotedValue(value: StoredValue): string {
   return quote(valueText(value));
 }
 

@@ -1,12 +1,19 @@
 import type { Table } from '../base/table.ts';
 import type { Traffic } from '../sim/command.ts';
-import type { Move, OpenDecision } from '../sim/decision.ts';
+import type { AppliedDecision, OpenDecision } from '../sim/decision.ts';
 import type { Fault, Quality } from '../sim/faults.ts';
 import type { Leadership } from '../sim/ledger.ts';
-import type { Body, NodeState } from '../sim/node.ts';
+import type { MessageBody, NodeState } from '../sim/node.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import type { DataView, ReplicaView } from '../sim/protocol.ts';
-import type { Flight, LossCause, MirrorEvent, SeatInput, TimelineEvent, Waiting } from '../sim/timeline.ts';
+import type {
+  InFlightMessage,
+  LossCause,
+  MirrorEvent,
+  SeatInput,
+  TimelineEvent,
+  QueuedMessages,
+} from '../sim/timeline.ts';
 import type { Knobs, System } from '../systems/system.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Command, Entry, LossPolicy, Promised } from './command.ts';
@@ -50,7 +57,7 @@ export type Plan = {
   readonly workload: Workload;
   readonly knobs: Knobs;
   /** A one-line description of a message. */
-  describe(body: Body): string;
+  describe(body: MessageBody): string;
 };
 
 /** The header fields that are needed to run a single node. */
@@ -144,7 +151,7 @@ export interface World {
   /** Every time a replica declared itself leader. */
   readonly leaders: readonly Leadership[];
   /** Every decision that was left to a person and has taken effect, in order. Absent before engine 7. */
-  readonly moves?: readonly Move[];
+  readonly moves?: readonly AppliedDecision[];
   /** The decision that a node is waiting for. Absent before engine 7. */
   decision?(id: NodeId): OpenDecision | null;
   /** All that are open at a node, answered or not. Absent before engine 8, where there is at most one. */
@@ -171,9 +178,9 @@ export interface World {
   isCut(from: NodeId, to: NodeId, traffic?: Traffic): boolean;
   quality(from: NodeId, to: NodeId): Quality;
   /** Messages in flight, by arrival time. */
-  flights(): readonly Flight[];
+  flights(): readonly InFlightMessage[];
   /** Messages waiting for retransmission. Absent in engines where a partition drops them. */
-  waiting?(): readonly Waiting[];
+  waiting?(): readonly QueuedMessages[];
   digest(): string;
   /** The digest of one node, for comparison with `Mirror.digest`. */
   nodeDigest(id: NodeId): string;
@@ -209,7 +216,7 @@ export interface Mirror {
   readonly operations: readonly OperationRecord[];
   /** The decision that the node is waiting for, and its past ones in order. Absent before engine 7. */
   readonly decision?: OpenDecision | null;
-  readonly moves?: readonly Move[];
+  readonly moves?: readonly AppliedDecision[];
   /** Called for the node's events as it processes its inputs. */
   set observe(observer: Observer<[event: MirrorEvent]> | null);
   take(input: SeatInput): void;

@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts';
-import { textOf, type HistoryLine } from '../checker/history.ts';
+import { canonicalText, type HistoryLine } from '../checker/history.ts';
 import type { Header } from '../engine/header.ts';
 import type { Knobs } from '../systems/system.ts';
 import { planOf } from '../engine/engines.ts';
@@ -134,7 +134,7 @@ function seenBy(operation: OperationRecord): Json {
   const { class: outcome, result } = operation;
   if (outcome !== 'ok') return null;
   const { value, values = [] } = result ?? {};
-  if (isPlural(operation)) return [...values].sort((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
+  if (isPlural(operation)) return [...values].sort((a, b) => (canonicalText(a) < canonicalText(b) ? -1 : 1));
   return value !== undefined ? value : (values[0] ?? null);
 }
 

@@ -1,13 +1,13 @@
 import { HistoryError, type HistoryLine, type Model } from '../checker/history.ts';
-import { partsOf, type Part } from '../checker/parts.ts';
-import { prepare, type Numbered } from '../checker/prepare.ts';
+import { partsOf, type HistoryPart } from '../checker/parts.ts';
+import { prepare, type NumberedLine } from '../checker/prepare.ts';
 import { planOf } from '../engine/engines.ts';
 import { runLines, type RunLine, type RunHistory } from './history.ts';
 import { MODEL_OF, Roles } from './roles.ts';
 
 /** The part of a run that can be judged, and the keys without a rule, each with the reason in a sentence. */
 export type Judgeable = {
-  readonly parts: readonly Part[];
+  readonly parts: readonly HistoryPart[];
   readonly untested: readonly { readonly key: string; readonly why: string }[];
 };
 
@@ -69,6 +69,6 @@ function faultOf(part: readonly RunLine[], model: Model, key: string): string | 
   }
 }
 
-function numbered({ at, line }: RunLine): Numbered {
+function numbered({ at, line }: RunLine): NumberedLine {
   return { at: at ?? BEFORE_ALL, line };
 }

@@ -1,5 +1,5 @@
 import { LiveCheck } from '../checker/live.ts';
-import { isCertain, type Operation } from '../checker/history.ts';
+import { hasReturned, type Operation } from '../checker/history.ts';
 import { operationOf } from '../checker/prepare.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import type { System } from '../systems/system.ts';
@@ -81,7 +81,7 @@ function onePerLine(operations: readonly Operation[]): Operation[] {
   const known = new Map<number, Operation>();
   for (const operation of operations) {
     const other = known.get(operation.at);
-    if (other === undefined || isCertain(operation)) known.set(operation.at, operation);
+    if (other === undefined || hasReturned(operation)) known.set(operation.at, operation);
   }
   return [...known.values()];
 }

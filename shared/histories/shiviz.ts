@@ -2,7 +2,7 @@ import type { Plan } from '../engine/api.ts';
 import { unreachable } from '../base/assert.ts';
 import { keysOf, type Table } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { Flight, TimelineEvent } from '../sim/timeline.ts';
+import type { InFlightMessage, TimelineEvent } from '../sim/timeline.ts';
 
 /** How many events of each node and of those before it are known: a vector clock. */
 type Clock = Table<number>;
@@ -108,7 +108,7 @@ export class ShivizLog {
   }
 }
 
-function nameOf({ from, to, number }: Flight): string {
+function nameOf({ from, to, number }: InFlightMessage): string {
   return `${from} ${to} ${number}`;
 }
 

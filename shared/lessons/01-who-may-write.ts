@@ -1,10 +1,10 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
-const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const succeeds = (value: string): RunPredicate => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 const [blue, orange] = [succeeds('blue'), succeeds('orange')];
-const readInA = (became: { got: string } | { class: 'fail' }): Fact => ({
+const readInA = (became: { got: string } | { class: 'fail' }): RunPredicate => ({
   ops: { phase: 'during', kind: 'read', at: 'A' },
   are: became,
 });
@@ -12,7 +12,7 @@ const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
 
-export const whoMayWrite: LessonFacts = {
+export const whoMayWrite: LessonDefinition = {
   id: '01-who-may-write',
   claims: ['D4', 'D6', 'D7', 'D8', 'D12', 'T1', 'C2', 'R1', 'R2'],
   script: {

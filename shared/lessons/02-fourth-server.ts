@@ -1,17 +1,17 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-type Steps = LessonFacts['script']['steps'];
+type Steps = LessonDefinition['script']['steps'];
 
-const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
-const timesOut = (value: string): Fact => ({
+const succeeds = (value: string): RunPredicate => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const timesOut = (value: string): RunPredicate => ({
   ops: { kind: 'write', value },
   are: { class: 'info', took: { max: 11000 } },
 });
 const [blue, orange] = [succeeds('blue'), succeeds('orange')];
-const neither: Fact = { all: [{ not: blue }, { not: orange }] };
+const neither: RunPredicate = { all: [{ not: blue }, { not: orange }] };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 
 const counted: View = { kind: 'quorum', keys: ['colour'], messages: { hide: ['all'] } };
@@ -28,7 +28,7 @@ const splitAndWrite: Steps = [
   { at: 20000, do: 'write', node: 'n3', key: 'colour', value: 'orange' },
 ];
 
-export const fourthServer: LessonFacts = {
+export const fourthServer: LessonDefinition = {
   id: '02-fourth-server',
   claims: ['D17', 'D8', 'DP1', 'C3'],
   script: {

@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
 const counted: View = { kind: 'availability', from: 6000 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
@@ -12,10 +12,13 @@ const aroundCrash: View = {
 };
 const partitioned = { share: { kind: 'read' } } as const;
 const crashed = { run: 'crashed', share: { kind: 'read' } } as const;
-const sideAFailsFast: Fact = { ops: { kind: 'read', at: 'A' }, are: { class: 'fail', took: { max: 50 } } };
-const readsSucceed: Fact = { ops: { kind: 'read' }, are: { class: 'ok' } };
+const sideAFailsFast: RunPredicate = {
+  ops: { kind: 'read', at: 'A' },
+  are: { class: 'fail', took: { max: 50 } },
+};
+const readsSucceed: RunPredicate = { ops: { kind: 'read' }, are: { class: 'ok' } };
 
-export const everythingIsUp: LessonFacts = {
+export const everythingIsUp: LessonDefinition = {
   id: '03-everything-is-up',
   claims: ['D3', 'D11', 'D12', 'T6', 'M8', 'A7', 'DS3'],
   script: {

@@ -1,13 +1,13 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const sideBFails: Fact = { ops: { kind: 'read', at: 'B' }, are: { class: 'fail' } };
+const sideBFails: RunPredicate = { ops: { kind: 'read', at: 'B' }, are: { class: 'fail' } };
 const balance: View = { kind: 'copies', keys: ['balance'] };
 
-export const oneCopy: LessonFacts = {
+export const oneCopy: LessonDefinition = {
   id: '04-one-copy',
   claims: ['D1', 'M1', 'M2', 'M7', 'RF1', 'RF6'],
   script: {

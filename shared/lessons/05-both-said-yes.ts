@@ -1,15 +1,15 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
-const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const succeeds = (value: string): RunPredicate => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 // Nobody waits for the acknowledgements.
 const clocks: View = { kind: 'clocks', keys: ['colour'], messages: { hide: ['ok'] } };
-const staleRead: Fact = { ops: { kind: 'read', at: 'n5' }, are: { stale: true } };
+const staleRead: RunPredicate = { ops: { kind: 'read', at: 'n5' }, are: { stale: true } };
 /** A single copy ends with the later write. */
-const endsAsOneCopy: Fact = { held: 'colour', is: 'blue' };
+const endsAsOneCopy: RunPredicate = { held: 'colour', is: 'blue' };
 
-export const bothSaidYes: LessonFacts = {
+export const bothSaidYes: LessonDefinition = {
   id: '05-both-said-yes',
   claims: ['A1', 'A2', 'A3', 'T2', 'D9'],
   script: {

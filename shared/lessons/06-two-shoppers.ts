@@ -1,11 +1,14 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const added = (value: string): Fact => ({ ops: { kind: 'add', value }, are: { class: 'ok' } });
-const cartReads = (...got: string[]): Fact => ({ ops: { phase: 'after', kind: 'read' }, are: { got } });
+const added = (value: string): RunPredicate => ({ ops: { kind: 'add', value }, are: { class: 'ok' } });
+const cartReads = (...got: string[]): RunPredicate => ({
+  ops: { phase: 'after', kind: 'read' },
+  are: { got },
+});
 // Nobody waits for the acknowledgements.
 const carts: View = { kind: 'copies', keys: ['cart'], messages: { hide: ['ok'] } };
 const contact: View = { ...carts, keys: ['contact'] };
@@ -13,7 +16,7 @@ const contact: View = { ...carts, keys: ['contact'] };
 const pair: Partial<View> = { nodes: ['n1', 'n4'], places: { n1: [30, 45], n4: [70, 45] } };
 const shoppers = sequence(['n1', 'n4'], ['ok']);
 
-export const twoShoppers: LessonFacts = {
+export const twoShoppers: LessonDefinition = {
   id: '06-two-shoppers',
   claims: ['Q3', 'A8', 'DP4', 'R8', 'DS4'],
   script: {

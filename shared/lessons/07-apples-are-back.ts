@@ -1,14 +1,17 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const cartReads = (...got: string[]): Fact => ({ ops: { phase: 'after', kind: 'read' }, last: { got } });
+const cartReads = (...got: string[]): RunPredicate => ({
+  ops: { phase: 'after', kind: 'read' },
+  last: { got },
+});
 const carts = (...hide: string[]): View => ({ kind: 'copies', keys: ['cart'], messages: { hide } });
-const everything: Fact = { held: 'cart', is: ['apples', 'bread', 'cheese'] };
+const everything: RunPredicate = { held: 'cart', is: ['apples', 'bread', 'cheese'] };
 
-const conflict: LessonFacts['script']['steps'] = [
+const conflict: LessonDefinition['script']['steps'] = [
   { at: 2000, do: 'add', node: 'n2', key: 'cart', value: 'apples' },
   { at: 4000, do: 'add', node: 'n3', key: 'cart', value: 'bread' },
   { at: 6000, do: 'cut', between: ['A', 'B'] },
@@ -18,7 +21,7 @@ const conflict: LessonFacts['script']['steps'] = [
   { at: 14990, do: 'heal' },
 ];
 
-export const applesAreBack: LessonFacts = {
+export const applesAreBack: LessonDefinition = {
   id: '07-apples-are-back',
   claims: ['A2', 'A5', 'T5', 'R8', 'DP4'],
   script: {

@@ -1,10 +1,10 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const readsBoth: Fact = {
+const readsBoth: RunPredicate = {
   all: [
     { ops: { kind: 'read' }, last: { values: 2 } },
     { held: 'colour', distinct: 2 },
@@ -13,7 +13,7 @@ const readsBoth: Fact = {
 // Nobody waits for the acknowledgements.
 const siblings: View = { kind: 'siblings', keys: ['colour'], messages: { hide: ['ok'] } };
 
-const conflict: LessonFacts['script']['steps'] = [
+const conflict: LessonDefinition['script']['steps'] = [
   { at: 3000, do: 'write', node: 'n1', key: 'colour', value: 'grey' },
   { at: 6000, do: 'cut', between: ['A', 'B'] },
   { at: 8000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
@@ -24,7 +24,7 @@ const conflict: LessonFacts['script']['steps'] = [
   { at: 22000, do: 'read', node: 'n3', key: 'colour' },
 ];
 
-export const whoDecides: LessonFacts = {
+export const whoDecides: LessonDefinition = {
   id: '08-who-decides',
   claims: ['A4', 'A5', 'Q3'],
   script: {

@@ -1,12 +1,12 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
 const ONE = { consistency: 'ONE' };
 const isolatedReads = { phase: 'during', at: 'A', kind: 'read' } as const;
-const readsGreyThen = (last: { got: string } | { class: 'fail' }): Fact => ({
+const readsGreyThen = (last: { got: string } | { class: 'fail' }): RunPredicate => ({
   all: [{ ops: { ...isolatedReads, got: 'grey' } }, { ops: isolatedReads, last }],
 });
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
@@ -14,7 +14,7 @@ const overlapping: View = { ...quorum, sets: true };
 /** n1 stands apart, so that the outline around the other four cannot take it in. */
 const places: View['places'] = { n1: [32, 76], n2: [58, 26], n3: [82, 26], n4: [58, 76], n5: [82, 76] };
 
-export const askOneOrTwo: LessonFacts = {
+export const askOneOrTwo: LessonDefinition = {
   id: '09-ask-one-or-two',
   claims: ['QF', 'C4', 'D2', 'DP2'],
   script: {

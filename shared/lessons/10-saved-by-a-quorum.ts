@@ -1,15 +1,15 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const reads = (got: string): Fact => ({ ops: { kind: 'read' }, are: { got } });
-const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok' } };
+const reads = (got: string): RunPredicate => ({ ops: { kind: 'read' }, are: { got } });
+const blueConfirmed: RunPredicate = { ops: { value: 'blue' }, are: { class: 'ok' } };
 const timeline: View = { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], timestamps: true };
 const clocks: View = { kind: 'clocks', keys: ['colour'] };
 
-export const savedByAQuorum: LessonFacts = {
+export const savedByAQuorum: LessonDefinition = {
   id: '10-saved-by-a-quorum',
   claims: ['QF', 'A3', 'T3', 'C4'],
   script: {

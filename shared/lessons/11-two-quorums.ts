@@ -1,12 +1,12 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const succeeds = (value: string): Fact => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
+const succeeds = (value: string): RunPredicate => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 const [blue, orange] = [succeeds('blue'), succeeds('orange')];
-const sideAFails: Fact = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
+const sideAFails: RunPredicate = { ops: { phase: 'during', at: 'A', class: 'ok' }, count: 0 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
@@ -15,7 +15,7 @@ const writes = (view: View, ...hide: string[]): View => without(view, 'read', 'v
 const bothSets: View = { ...without(copies, 'handoff'), sets: true };
 const homes = ['n2', 'n4', 'n6'];
 
-export const twoQuorums: LessonFacts = {
+export const twoQuorums: LessonDefinition = {
   id: '11-two-quorums',
   claims: ['QF', 'D17', 'A1'],
   script: {

@@ -1,17 +1,17 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-const likesConfirmed = (count: number): Fact => ({ ops: { kind: 'like', class: 'ok' }, count });
-const counterReads = (got: number): Fact => ({ ops: { kind: 'read' }, last: { got } });
+const likesConfirmed = (count: number): RunPredicate => ({ ops: { kind: 'like', class: 'ok' }, count });
+const counterReads = (got: number): RunPredicate => ({ ops: { kind: 'read' }, last: { got } });
 const counter: View = { kind: 'copies', keys: ['likes'] };
 /** Three of the five nodes, without the messages that have these words. */
 const three = (...hide: string[]): View => ({ ...counter, nodes: ['n1', 'n2', 'n3'], messages: { hide } });
 const tills: View = { kind: 'timeline', keys: ['stock'], nodes: ['t1', 't2'] };
 
-export const pressLikeTogether: LessonFacts = {
+export const pressLikeTogether: LessonDefinition = {
   id: '12-press-like-together',
   claims: ['QF', 'A6', 'DS4'],
   script: {

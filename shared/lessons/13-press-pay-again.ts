@@ -1,10 +1,10 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
-type Steps = LessonFacts['script']['steps'];
+type Steps = LessonDefinition['script']['steps'];
 
 const pay = (at: number): Steps[number] => ({ at, do: 'increment', node: 'n2', key: 'paid', value: 20 });
 const loseReplies: Steps[number] = { at: 4000, do: 'cut', from: 'n1', to: 'n2' };
@@ -30,21 +30,25 @@ const account: View = { kind: 'replies', keys: ['paid'] };
 const customerOnly = sequence(['n2'], [], { from: 1000 });
 const heating: View = { kind: 'replies', keys: ['degrees'] };
 
-const timeouts = (count: number): Fact => ({ ops: { at: 'n2', class: 'info' }, count });
-const total = (got: number, run = 'main'): Fact => ({ ops: { kind: 'read', at: 'n1' }, last: { got }, run });
-const always = (got: number): Fact => ({
+const timeouts = (count: number): RunPredicate => ({ ops: { at: 'n2', class: 'info' }, count });
+const total = (got: number, run = 'main'): RunPredicate => ({
+  ops: { kind: 'read', at: 'n1' },
+  last: { got },
+  run,
+});
+const always = (got: number): RunPredicate => ({
   all: [total(got), total(got, 'one-arrives'), total(got, 'none-arrive')],
 });
-const atLeastOnce: Fact = {
+const atLeastOnce: RunPredicate = {
   all: ['main', 'one-arrives', 'none-arrive'].map((run) => ({ any: [total(40, run), total(60, run)] })),
 };
-const paidOnce: Fact = { held: 'payments', is: ['#1: 20', '#2: 20'] };
-const paidTwice: Fact = { held: 'paid', is: 60 };
-const unpaid: Fact = { held: 'paid', is: 20 };
-const undecidable: Fact = { all: [total(20, 'none-arrive'), total(40, 'one-arrives'), total(60)] };
+const paidOnce: RunPredicate = { held: 'payments', is: ['#1: 20', '#2: 20'] };
+const paidTwice: RunPredicate = { held: 'paid', is: 60 };
+const unpaid: RunPredicate = { held: 'paid', is: 20 };
+const undecidable: RunPredicate = { all: [total(20, 'none-arrive'), total(40, 'one-arrives'), total(60)] };
 const exchange = sequence(['n2', 'n1']);
 
-export const pressPayAgain: LessonFacts = {
+export const pressPayAgain: LessonDefinition = {
   id: '13-press-pay-again',
   claims: ['C5', 'D16'],
   script: {

@@ -1,12 +1,15 @@
 import type { View } from '../scene/view.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-import type { Fact } from '../teaching/grading/fact.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
 
 const cutOffRead = { phase: 'during', at: 'n1', kind: 'read' } as const;
-const staleRead: Fact = { ops: cutOffRead, are: { got: 'on', stale: true } };
-const syncedReadFails: Fact = { ops: { phase: 'during', at: 'n2', kind: 'read' }, are: { class: 'fail' } };
+const staleRead: RunPredicate = { ops: cutOffRead, are: { got: 'on', stale: true } };
+const syncedReadFails: RunPredicate = {
+  ops: { phase: 'during', at: 'n2', kind: 'read' },
+  are: { class: 'fail' },
+};
 const flag: View = { kind: 'copies', keys: ['feature'] };
 /** A client's first request also opens its session, which would make a local read look like a quorum round. */
 const quiet = (view: View, ...hide: string[]): View => ({
@@ -19,7 +22,7 @@ const photo = quiet(
   'ok',
 );
 
-export const oldFlag: LessonFacts = {
+export const oldFlag: LessonDefinition = {
   id: '14-old-flag',
   claims: ['C6z', 'D13', 'T3', 'C8', 'IM2'],
   script: {

@@ -1,27 +1,27 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const stepsWith = (w: number | 'majority'): Step[] => [
+const stepsWith = (w: number | 'majority'): ScriptStep[] => [
   { at: 16000, do: 'write', node: 'n1', key: 'colour', value: 'grey', options: { w: 'majority' } },
   { at: 19000, do: 'cut', between: ['A', 'B'] },
   { at: 21000, do: 'write', node: 'n1', key: 'colour', value: 'blue', options: { w } },
-  ...['n3', 'n4', 'n5'].map((node): Step => ({ at: 42000, do: 'read', node, key: 'colour' })),
+  ...['n3', 'n4', 'n5'].map((node): ScriptStep => ({ at: 42000, do: 'read', node, key: 'colour' })),
   { at: 46000, do: 'heal' },
   { at: 50000, do: 'read', node: 'n2', key: 'colour' },
 ];
-const blueConfirmed: Fact = { ops: { value: 'blue' }, are: { class: 'ok', took: { max: 1000 } } };
-const blueWaits: Fact = { ops: { value: 'blue', class: 'ok' }, count: 0 };
-const finalRead = (got: string): Fact => ({ ops: { phase: 'after', kind: 'read' }, last: { got } });
-const nothingLost: Fact = { ops: { lost: true }, count: 0 };
+const blueConfirmed: RunPredicate = { ops: { value: 'blue' }, are: { class: 'ok', took: { max: 1000 } } };
+const blueWaits: RunPredicate = { ops: { value: 'blue', class: 'ok' }, count: 0 };
+const finalRead = (got: string): RunPredicate => ({ ops: { phase: 'after', kind: 'read' }, last: { got } });
+const nothingLost: RunPredicate = { ops: { lost: true }, count: 0 };
 const log: View = { kind: 'log', keys: ['colour'] };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const quorum: View = { kind: 'quorum', keys: ['colour'] };
 const without = (view: View, ...hide: string[]): View => ({ ...view, messages: { hide } });
 
-export const mongoSaidOk: LessonFacts = {
+export const mongoSaidOk: LessonDefinition = {
   id: '15-mongo-said-ok',
   claims: ['D5', 'C1', 'C6m', 'IM4', 'DP2', 'M5', 'T3'],
   script: {

@@ -1,11 +1,11 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const accepted = (value: string): Fact => ({ ops: { value }, are: { class: 'ok' } });
-const refused = (value: string): Fact => ({ ops: { value, class: 'ok' }, count: 0 });
-const blueIsLost: Fact = { ops: { value: 'blue', class: 'ok', lost: true }, count: 1 };
+const accepted = (value: string): RunPredicate => ({ ops: { value }, are: { class: 'ok' } });
+const refused = (value: string): RunPredicate => ({ ops: { value, class: 'ok' }, count: 0 });
+const blueIsLost: RunPredicate = { ops: { value: 'blue', class: 'ok', lost: true }, count: 1 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
 /** The three masters and the colour's replica. The other two replicas have no part in the story. */
 const masters: View = { ...copies, nodes: ['n1', 'n2', 'n3', 'n5'] };
@@ -19,7 +19,7 @@ const pair = sequence(
   ['down', 'gossip', 'new owner', 'vote?', 'vote', 'ok', 'read', 'redirect'],
 );
 
-export const redisNeither: LessonFacts = {
+export const redisNeither: LessonDefinition = {
   id: '16-redis-neither',
   claims: ['D5', 'C1', 'C6r', 'PP1', 'IM2'],
   script: {

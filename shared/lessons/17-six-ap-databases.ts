@@ -1,11 +1,11 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
 /** `wait`: how long the nodes get to notice the partition, and then the heal. */
-const stepsWith = (wait: number, firstWriter = 'n3'): Step[] => [
+const stepsWith = (wait: number, firstWriter = 'n3'): ScriptStep[] => [
   { at: 5000, do: 'write', node: firstWriter, key: 'colour', value: 'grey' },
   { at: 9000, do: 'cut', between: ['A', 'B'] },
   { at: 9000 + wait, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
@@ -17,15 +17,18 @@ const stepsWith = (wait: number, firstWriter = 'n3'): Step[] => [
 ];
 /** Riak needs a minute to give up on a node. */
 const patient = { steps: stepsWith(75000), until: 174000, knobs: {} };
-const during = (got: string): Fact => ({ ops: { phase: 'during', at: 'A', kind: 'read' }, last: { got } });
-const finalOrange: Fact = { ops: { phase: 'after', kind: 'read' }, are: { got: 'orange' } };
-const bothAccepted: Fact = {
+const during = (got: string): RunPredicate => ({
+  ops: { phase: 'during', at: 'A', kind: 'read' },
+  last: { got },
+});
+const finalOrange: RunPredicate = { ops: { phase: 'after', kind: 'read' }, are: { got: 'orange' } };
+const bothAccepted: RunPredicate = {
   ops: { phase: 'during', kind: 'write' },
   are: { class: 'ok', took: { max: 5000 } },
 };
-const bothKept: Fact = { not: { held: 'colour', distinct: 1 } };
+const bothKept: RunPredicate = { not: { held: 'colour', distinct: 1 } };
 /** Riak also keeps grey, which neither writer had read. */
-const readsBoth: Fact = {
+const readsBoth: RunPredicate = {
   any: [2, 3].map((values) => ({ ops: { phase: 'after', kind: 'read' }, are: { values } })),
 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
@@ -38,7 +41,7 @@ const items: View = {
   messages: { hide: ['ok'] },
 };
 
-export const sixApDatabases: LessonFacts = {
+export const sixApDatabases: LessonDefinition = {
   id: '17-six-ap-databases',
   claims: ['A5', 'A5d', 'A5c', 'D5', 'T5'],
   script: {
@@ -165,7 +168,7 @@ export const sixApDatabases: LessonFacts = {
   expected: 1,
   also: {
     all: [
-      ...['cassandra', 'riak'].map((run): Fact => ({ held: 'colour', is: 'orange', run })),
+      ...['cassandra', 'riak'].map((run): RunPredicate => ({ held: 'colour', is: 'orange', run })),
       { held: 'colour', distinct: 2, run: 'couchdb' },
     ],
   },

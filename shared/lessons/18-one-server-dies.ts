@@ -1,9 +1,9 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const update = (key: string, took: { min?: number; max?: number }): Fact => ({
+const update = (key: string, took: { min?: number; max?: number }): RunPredicate => ({
   ops: { phase: 'during', kind: 'write', key },
   are: { class: 'ok', took },
 });
@@ -23,12 +23,12 @@ const inOrder: View = {
 };
 const page: View = { ...inOrder, nodes: ['n2', 'n3', 'n4'] };
 const AT_ONCE = { max: 5000 };
-const neverWritten = (key: string): Fact => ({
+const neverWritten = (key: string): RunPredicate => ({
   ops: { phase: 'during', kind: 'write', key, class: 'ok' },
   count: 0,
 });
 
-export const oneServerDies: LessonFacts = {
+export const oneServerDies: LessonDefinition = {
   id: '18-one-server-dies',
   claims: ['C6h', 'C6e', 'T1', 'D11', 'DS3'],
   script: {

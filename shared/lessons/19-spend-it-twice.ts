@@ -1,15 +1,15 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const payments = (count: number): Fact => ({
+const payments = (count: number): RunPredicate => ({
   ops: { phase: 'during', kind: 'transfer', class: 'ok' },
   count,
 });
-const moneyCreated: Fact = { mishap: 'money made or lost' };
-const paid = (at: string): Fact => ({ ops: { at, kind: 'transfer' }, are: { class: 'ok' } });
+const moneyCreated: RunPredicate = { mishap: 'money made or lost' };
+const paid = (at: string): RunPredicate => ({ ops: { at, kind: 'transfer' }, are: { class: 'ok' } });
 const accounts: View = { kind: 'copies', keys: ['alice', 'bob', 'carol'] };
 /** One node of each side, from this time on. */
 const branches = (from: number): View => ({
@@ -19,10 +19,10 @@ const branches = (from: number): View => ({
 });
 const balances: View = { ...accounts, nodes: ['n1', 'n2'], messages: { hide: ['all'] } };
 const balance: View = { kind: 'copies', keys: ['alice'], messages: { hide: ['ok'] } };
-const payBob: Step = { at: 9000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 };
-const payCarol: Step = { at: 12300, do: 'transfer', node: 'n2', key: 'alice', to: 'carol', value: 100 };
+const payBob: ScriptStep = { at: 9000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 100 };
+const payCarol: ScriptStep = { at: 12300, do: 'transfer', node: 'n2', key: 'alice', to: 'carol', value: 100 };
 
-export const spendItTwice: LessonFacts = {
+export const spendItTwice: LessonDefinition = {
   id: '19-spend-it-twice',
   claims: ['D10', 'D18', 'C7', 'C8', 'R3', 'A9', 'DS1'],
   script: {

@@ -1,10 +1,10 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const interrupted = (crash: string): Step => ({
+const interrupted = (crash: string): ScriptStep => ({
   at: 5000,
   do: 'transfer',
   node: 'n1',
@@ -13,14 +13,14 @@ const interrupted = (crash: string): Step => ({
   value: 25,
   options: { crash },
 });
-const first: Step = { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 };
+const first: ScriptStep = { at: 2000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 };
 const accounts: View = { kind: 'locks', keys: ['alice', 'bob'] };
 /** The coordinator and the two banks, without the messages that have these words. */
 const banks = (...hide: string[]): View => sequence(['n3', 'n1', 'n4'], hide);
 const second = { kind: 'transfer', value: 5 } as const;
-const blocked: Fact = { ops: second, are: { class: 'fail' } };
+const blocked: RunPredicate = { ops: second, are: { class: 'fail' } };
 /** Alice and Bob have 200 between them, whichever transfers were made. */
-const moneyIsRight: Fact = {
+const moneyIsRight: RunPredicate = {
   any: [90, 85, 65, 60].map((alice) => ({
     all: [
       { held: 'alice', is: alice },
@@ -28,14 +28,14 @@ const moneyIsRight: Fact = {
     ],
   })),
 };
-const later: Step[] = [
+const later: ScriptStep[] = [
   { at: 9000, do: 'transfer', node: 'n2', key: 'alice', to: 'bob', value: 5 },
   { at: 17000, do: 'restart', node: 'n1' },
   { at: 24000, do: 'read', node: 'n3', key: 'alice' },
   { at: 24000, do: 'read', node: 'n4', key: 'bob' },
 ];
 
-export const coordinatorDies: LessonFacts = {
+export const coordinatorDies: LessonDefinition = {
   id: '20-coordinator-dies',
   claims: ['C5', 'S1', 'C7'],
   script: {

@@ -1,13 +1,13 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const balance = (at: string, got: number): Fact => ({
+const balance = (at: string, got: number): RunPredicate => ({
   ops: { phase: 'during', at, kind: 'read' },
   last: { got },
 });
-const noAnswer = (at: string): Fact => ({
+const noAnswer = (at: string): RunPredicate => ({
   ops: { phase: 'during', at, kind: 'read', class: 'ok' },
   count: 0,
 });
@@ -20,7 +20,7 @@ const password: View = {
   places: { n1: [50, 50], n3: [24, 50] },
 };
 
-export const onlyLooking: LessonFacts = {
+export const onlyLooking: LessonDefinition = {
   id: '21-only-looking',
   claims: ['PP4', 'S1r', 'A8', 'D10', 'D13'],
   script: {

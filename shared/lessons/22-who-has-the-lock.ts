@@ -1,27 +1,27 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const pageReads = (got: string): Fact => ({ ops: { key: 'page', kind: 'read' }, are: { got } });
+const pageReads = (got: string): RunPredicate => ({ ops: { key: 'page', kind: 'read' }, are: { got } });
 /** The lock service's answers carry a token, which is explained only at the end. */
 const hide = ['value', 'token'];
 const lease: View = { kind: 'lease', keys: ['page'], messages: { hide } };
 const editors: View = { kind: 'timeline', keys: ['page'], nodes: ['n3', 'n4'] };
-const takeover: Step[] = [
+const takeover: ScriptStep[] = [
   { at: 1000, do: 'lock', node: 'n3', key: 'printer' },
   { at: 3000, do: 'write', node: 'n3', key: 'page', value: 'A’s draft' },
   { at: 5000, do: 'pause', node: 'n3' },
   { at: 16000, do: 'lock', node: 'n4', key: 'printer' },
 ];
-const lateWrite: Step[] = [
+const lateWrite: ScriptStep[] = [
   { at: 20000, do: 'resume', node: 'n3' },
   { at: 22000, do: 'write', node: 'n3', key: 'page', value: 'A’s edit' },
 ];
 const saves = sequence(['n3', 'n2', 'n4'], ['value', 'ok'], { keys: ['page'] });
 
-export const whoHasTheLock: LessonFacts = {
+export const whoHasTheLock: LessonDefinition = {
   id: '22-who-has-the-lock',
   claims: ['C8l'],
   script: {
@@ -36,7 +36,12 @@ export const whoHasTheLock: LessonFacts = {
       { at: 18000, do: 'write', node: 'n4', key: 'page', value: 'B’s edit' },
       ...lateWrite,
       // The students at the two servers look too, but only the editors are pictured.
-      ...['n4', 'n1', 'n2'].map((node, i): Step => ({ at: 26000 + 200 * i, do: 'read', node, key: 'page' })),
+      ...['n4', 'n1', 'n2'].map((node, i): ScriptStep => ({
+        at: 26000 + 200 * i,
+        do: 'read',
+        node,
+        key: 'page',
+      })),
     ],
   },
   runs: {

@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
-import type { Script, Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { Script, ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import type { SlideSpec } from '../teaching/slide-spec.ts';
 import { sequence } from './views.ts';
 
@@ -15,9 +15,9 @@ const [SET_UP, CUT, FIRST, SECOND, HEAL, END] = [4000, 6000, 12000, 12500, 24000
 const copies = (...keys: string[]): View => ({ kind: 'copies', keys, messages: { hide: ['all'] } });
 const quorum = (key: string): View => ({ ...copies(key), kind: 'quorum' });
 
-const servesA: Fact = { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' } };
-const noStaleRead: Fact = { not: { mishap: 'stale read' } };
-const oversold: Fact = { mishap: 'oversold stock' };
+const servesA: RunPredicate = { ops: { phase: 'during', at: 'A' }, are: { class: 'ok' } };
+const noStaleRead: RunPredicate = { not: { mishap: 'stale read' } };
+const oversold: RunPredicate = { mishap: 'oversold stock' };
 
 type Choice = 'cp' | 'ap';
 
@@ -28,14 +28,14 @@ type Feature = {
   readonly workload?: string;
   /** The system that plays the AP choice. The CP choice is always etcd. */
   readonly apSystem: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScriptStep[];
   /** What the AP choice puts at risk. */
-  readonly isCorrect: Fact;
+  readonly isCorrect: RunPredicate;
   /** The choice whose cost the wall shows. Each phone shows that of its team's choice. */
   readonly shown: Choice;
 };
 
-const staleInA = (key: string, old: string, latest: string): Step[] => [
+const staleInA = (key: string, old: string, latest: string): ScriptStep[] => [
   { at: SET_UP, do: 'write', node: 'n2', key, value: old },
   { at: FIRST, do: 'write', node: 'n2', key, value: latest },
   { at: SECOND, do: 'read', node: 'n1', key },
@@ -115,7 +115,7 @@ const CHOICES: readonly Choice[] = ['cp', 'ap'];
 const oneStore = (system: string): Partial<Script> => ({ system, knobs: {}, stores: {} });
 
 function runOf({ workload = 'shop', apSystem, steps }: Feature, choice: Choice): Partial<Script> {
-  const faults: Step[] = [
+  const faults: ScriptStep[] = [
     { at: CUT, do: 'cut', between: ['A', 'B'] },
     { at: HEAL, do: 'heal' },
   ];
@@ -158,11 +158,11 @@ function slidesOf({ id, key, isCorrect, shown }: Feature): SlideSpec[] {
   ];
 }
 
-const rugIsAdded: Fact = { ops: { kind: 'add', value: 'rug' }, are: { class: 'ok' } };
-const seesRug: Fact = { ops: { kind: 'read' }, are: { has: ['rug'] } };
-const orderSucceeds: Fact = { ops: { phase: 'during', kind: 'checkout' }, are: { class: 'ok' } };
+const rugIsAdded: RunPredicate = { ops: { kind: 'add', value: 'rug' }, are: { class: 'ok' } };
+const seesRug: RunPredicate = { ops: { kind: 'read' }, are: { has: ['rug'] } };
+const orderSucceeds: RunPredicate = { ops: { phase: 'during', kind: 'checkout' }, are: { class: 'ok' } };
 
-const steps: Step[] = [
+const steps: ScriptStep[] = [
   { at: 4000, do: 'checkout', node: 'n2', key: LAMPS, value: 9 },
   { at: 7000, do: 'add', node: 'n1', key: CART, value: 'lamp' },
   { at: 8000, do: 'cut', between: ['A', 'B'] },
@@ -172,7 +172,7 @@ const steps: Step[] = [
   { at: 35000, do: 'heal' },
 ];
 
-export const oneShopTwoStores: LessonFacts = {
+export const oneShopTwoStores: LessonDefinition = {
   id: '23-one-shop-two-stores',
   claims: ['S3', 'R5', 'M4', 'PP2', 'RF2', 'RF4', 'Q2', 'DS1', 'DS2', 'D18', 'R10'],
   script: {

@@ -1,21 +1,21 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
 const [QUESTION, REPLY] = ['Delete?', 'Yes'];
-const lastReadAt = (at: string, has: string[], lacks: string[] = []): Fact => ({
+const lastReadAt = (at: string, has: string[], lacks: string[] = []): RunPredicate => ({
   ops: { at, kind: 'read' },
   last: { has, lacks },
 });
-const duringPartition = (has: string[], lacks: string[] = []): Fact => ({
+const duringPartition = (has: string[], lacks: string[] = []): RunPredicate => ({
   ops: { phase: 'during', at: 'n3', kind: 'read' },
   are: { has, lacks },
 });
 const chat: View = { kind: 'copies', keys: ['room'], messages: { hide: ['ok'] } };
 const phones = sequence(['n1', 'n2', 'n3'], ['ok']);
 
-export const answerBeforeQuestion: LessonFacts = {
+export const answerBeforeQuestion: LessonDefinition = {
   id: '24-answer-before-question',
   claims: ['CL', 'PP3', 'S2', 'FR'],
   script: {

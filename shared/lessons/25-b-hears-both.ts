@@ -1,12 +1,18 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const succeeds = (at: string | string[]): Fact => ({ ops: { phase: 'during', at }, are: { class: 'ok' } });
-const fails = (at: string | string[]): Fact => ({ ops: { phase: 'during', at, class: 'ok' }, count: 0 });
-const stepsLedBy = (node: string): Step[] => [
+const succeeds = (at: string | string[]): RunPredicate => ({
+  ops: { phase: 'during', at },
+  are: { class: 'ok' },
+});
+const fails = (at: string | string[]): RunPredicate => ({
+  ops: { phase: 'during', at, class: 'ok' },
+  count: 0,
+});
+const stepsLedBy = (node: string): ScriptStep[] => [
   { at: 3000, do: 'lead', node },
   { at: 5000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
   { at: 7000, do: 'cut', between: ['n1', 'n3'] },
@@ -22,7 +28,7 @@ const star: View = {
   places: { n1: [50, 50], n2: [26, 18], n3: [74, 18], n4: [26, 82], n5: [74, 82] },
 };
 
-export const bHearsBoth: LessonFacts = {
+export const bHearsBoth: LessonDefinition = {
   id: '25-b-hears-both',
   claims: ['D15', 'T1'],
   script: {

@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
 const timed: View = {
@@ -11,9 +11,9 @@ const timed: View = {
   messages: { hide: ['commit', 'ok', 'heartbeat'] },
 };
 const copies: View = { kind: 'copies', keys: ['colour'] };
-const confirmed = (run = 'main'): Fact => ({ ops: { value: 'blue' }, are: { class: 'ok' }, run });
-const unconfirmed = (run = 'main'): Fact => ({ ops: { value: 'blue', class: 'ok' }, count: 0, run });
-const stepsWith = (...fault: Step[]): Step[] => [
+const confirmed = (run = 'main'): RunPredicate => ({ ops: { value: 'blue' }, are: { class: 'ok' }, run });
+const unconfirmed = (run = 'main'): RunPredicate => ({ ops: { value: 'blue', class: 'ok' }, count: 0, run });
+const stepsWith = (...fault: ScriptStep[]): ScriptStep[] => [
   { at: 3000, do: 'lead', node: 'n4' },
   { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
   ...fault,
@@ -23,14 +23,14 @@ const stepsWith = (...fault: Step[]): Step[] => [
   { at: 16000, do: 'read', node: 'n4', key: 'colour' },
   { at: 16000, do: 'read', node: 'n5', key: 'colour' },
 ];
-const delayedBy = (delay: number): Step[] =>
+const delayedBy = (delay: number): ScriptStep[] =>
   stepsWith(
     { at: 7000, do: 'link', from: 'A', to: 'B', delay },
     { at: 7000, do: 'link', from: 'B', to: 'A', delay },
   );
 const roundTrip = sequence(['n1', 'n4'], ['heartbeat', 'ok', 'commit', 'pre-vote'], { durations: true });
 
-export const noCableIsCut: LessonFacts = {
+export const noCableIsCut: LessonDefinition = {
   id: '26-no-cable-is-cut',
   claims: ['D16', 'M6', 'RF5', 'IM3', 'DP3', 'D4', 'R1'],
   script: {

@@ -1,18 +1,18 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const writeTook = (value: string, min: number, max: number): Fact => ({
+const writeTook = (value: string, min: number, max: number): RunPredicate => ({
   ops: { value },
   are: { class: 'ok', took: { min, max } },
 });
-const writesAreLocal: Fact = { ops: { kind: 'write' }, are: { took: { max: 10 } } };
+const writesAreLocal: RunPredicate = { ops: { kind: 'write' }, are: { took: { max: 10 } } };
 const timed: View = { kind: 'latency', keys: ['colour'] };
-const lead: Step = { at: 3000, do: 'lead', node: 'n1' };
-const firstWrite: Step = { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'grey' };
-const requests: Step[] = [
+const lead: ScriptStep = { at: 3000, do: 'lead', node: 'n1' };
+const firstWrite: ScriptStep = { at: 6000, do: 'write', node: 'n1', key: 'colour', value: 'grey' };
+const requests: ScriptStep[] = [
   firstWrite,
   { at: 7000, do: 'write', node: 'n4', key: 'colour', value: 'purple' },
   { at: 10000, do: 'write', node: 'n2', key: 'colour', value: 'orange' },
@@ -22,7 +22,7 @@ const requests: Step[] = [
 const timedChart = (nodes: string[], ...hide: string[]): View =>
   sequence(nodes, ['commit', 'heartbeat', ...hide], { durations: true });
 
-export const acrossTheWorld: LessonFacts = {
+export const acrossTheWorld: LessonDefinition = {
   id: '27-across-the-world',
   claims: ['M3', 'RF3', 'T4', 'DP5', 'R4', 'FR', 'C9'],
   script: {

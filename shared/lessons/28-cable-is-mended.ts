@@ -1,13 +1,13 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-const lastReadAtN1 = (got: string): Fact => ({ ops: { at: 'n1', kind: 'read' }, last: { got } });
-const everybodyReads = (at: number): Step[] =>
+const lastReadAtN1 = (got: string): RunPredicate => ({ ops: { at: 'n1', kind: 'read' }, last: { got } });
+const everybodyReads = (at: number): ScriptStep[] =>
   ['n1', 'n2', 'n3'].map((node, i) => ({ at: at + 200 * i, do: 'read', node, key: 'colour' }));
-const steps: Step[] = [
+const steps: ScriptStep[] = [
   { at: 2000, do: 'write', node: 'n3', key: 'colour', value: 'grey' },
   { at: 5000, do: 'cut', between: ['A', 'B'] },
   { at: 27000, do: 'write', node: 'n2', key: 'colour', value: 'blue' },
@@ -17,9 +17,9 @@ const steps: Step[] = [
 const copies: View = { kind: 'copies', keys: ['colour'] };
 const gossip: View = { ...copies, nodes: ['n1', 'n2'], messages: { show: ['gossip'] } };
 const twoKeys: View = { kind: 'copies', keys: ['colour', 'shape'] };
-const allBlue: Fact = { held: 'colour', is: 'blue' };
+const allBlue: RunPredicate = { held: 'colour', is: 'blue' };
 
-export const cableIsMended: LessonFacts = {
+export const cableIsMended: LessonDefinition = {
   id: '28-cable-is-mended',
   claims: ['DP6', 'R9', 'C2', 'A2', 'M3', 'T3', 'RF3'],
   script: {

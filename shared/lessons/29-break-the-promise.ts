@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const SURVIVORS = NODES.filter((node) => node !== 'n4');
@@ -9,17 +9,17 @@ const SURVIVORS = NODES.filter((node) => node !== 'n4');
 const key = 'banner';
 const view: View = { kind: 'availability', target: 0.9 };
 const minute: View = { kind: 'timeline', target: 0.9, from: 5000, nodes: NODES };
-const meetsTarget: Fact = { share: {}, min: 0.9 };
-const lead: Step = { at: 3000, do: 'lead', node: 'n4' };
-const cut: Step = { at: 35000, do: 'cut', between: ['A', 'B'] };
-const partition: Step[] = [
-  ...NODES.map((node): Step => ({ at: 5000, do: 'read', node, key })),
+const meetsTarget: RunPredicate = { share: {}, min: 0.9 };
+const lead: ScriptStep = { at: 3000, do: 'lead', node: 'n4' };
+const cut: ScriptStep = { at: 35000, do: 'cut', between: ['A', 'B'] };
+const partition: ScriptStep[] = [
+  ...NODES.map((node): ScriptStep => ({ at: 5000, do: 'read', node, key })),
   cut,
   { at: 35200, do: 'write', node: 'n1', key, value: 'blue' },
   { at: 36000, do: 'write', node: 'n5', key, value: 'orange' },
 ];
 
-export const breakThePromise: LessonFacts = {
+export const breakThePromise: LessonDefinition = {
   id: '29-break-the-promise',
   claims: ['R6', 'R7', 'DP3', 'DS3', 'C9'],
   script: {

@@ -1,22 +1,22 @@
 import { keysOf, type Table } from '../base/table.ts';
 import type { View } from '../scene/view.ts';
-import type { Script, Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { Script, ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
 type Variation = Partial<Script>;
 
-const write = (at: number, node: string, value: string, key = 'colour'): Step => ({
+const write = (at: number, node: string, value: string, key = 'colour'): ScriptStep => ({
   at,
   do: 'write',
   node,
   key,
   value,
 });
-const read = (at: number, node: string, key = 'colour'): Step => ({ at, do: 'read', node, key });
+const read = (at: number, node: string, key = 'colour'): ScriptStep => ({ at, do: 'read', node, key });
 const healthy = [write(15000, 'n3', 'grey'), read(18000, 'n2'), read(18000, 'n5')];
-const cut: Step = { at: 20000, do: 'cut', between: ['A', 'B'] };
+const cut: ScriptStep = { at: 20000, do: 'cut', between: ['A', 'B'] };
 const cassandra = (consistency: string): Variation => ({
   system: 'cassandra',
   knobs: { consistency, replicationFactor: 5 },
@@ -70,13 +70,13 @@ const testRuns = keysOf(SYSTEMS).flatMap((name): [string, Variation][] => [
   ]),
 ]);
 
-const available = (run = 'main'): Fact => ({ ops: { phase: 'during' }, are: { class: 'ok' }, run });
-const consistent = (run = 'main'): Fact => ({ verdict: 'linearizable', run });
-const passes = (system: string): Fact => ({
+const available = (run = 'main'): RunPredicate => ({ ops: { phase: 'during' }, are: { class: 'ok' }, run });
+const consistent = (run = 'main'): RunPredicate => ({ verdict: 'linearizable', run });
+const passes = (system: string): RunPredicate => ({
   all: [system, ...scenariosOf(system)].flatMap((run) => [available(run), consistent(run)]),
 });
-const nonePasses: Fact = { not: { any: keysOf(SYSTEMS).map(passes) } };
-const inGroup = (at: string, kind: 'read' | 'write', count: number): Fact => ({
+const nonePasses: RunPredicate = { not: { any: keysOf(SYSTEMS).map(passes) } };
+const inGroup = (at: string, kind: 'read' | 'write', count: number): RunPredicate => ({
   ops: { phase: 'during', at, kind, class: 'ok' },
   count,
 });
@@ -88,7 +88,7 @@ const copies = (...hide: string[]): View => ({
 });
 const inOrder = (from: number, ...nodes: string[]): View => ({ kind: 'timeline', from, nodes });
 
-export const allThree: LessonFacts = {
+export const allThree: LessonDefinition = {
   id: '30-all-three',
   claims: ['D1', 'M1', 'RF1', 'R2', 'D6', 'Q1'],
   script: {

@@ -1,9 +1,9 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
-type Steps = LessonFacts['script']['steps'];
-type Slides = NonNullable<LessonFacts['slides']>;
+type Steps = LessonDefinition['script']['steps'];
+type Slides = NonNullable<LessonDefinition['slides']>;
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -80,7 +80,7 @@ function round(number: number, from: number, until: number, penalty: number, vie
   ];
 }
 
-const doesBoth = (run: string): Fact => ({
+const doesBoth = (run: string): RunPredicate => ({
   all: [
     { ops: { error: 'could not be confirmed' }, count: 0, run },
     { not: { mishap: 'double booking', run } },
@@ -96,7 +96,7 @@ const balance: View = {
 const firstCustomers = { from: CONCERT, until: CONCERT + 1500 };
 const BOTS = ['consistency', 'availability', 'patience'];
 
-export const boxOffice: LessonFacts = {
+export const boxOffice: LessonDefinition = {
   id: '31-box-office',
   script: {
     seed: 1,

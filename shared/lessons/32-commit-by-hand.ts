@@ -1,10 +1,10 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { sequence } from './views.ts';
 
-type Steps = LessonFacts['script']['steps'];
-type Slides = NonNullable<LessonFacts['slides']>;
+type Steps = LessonDefinition['script']['steps'];
+type Slides = NonNullable<LessonDefinition['slides']>;
 
 /** The names hash to one account at each node. */
 const ACCOUNTS = { n1: 'Amy', n2: 'Boris', n3: 'Cleo', n4: 'Diego', n5: 'Eva' } as const;
@@ -73,10 +73,10 @@ function doubtRound(round: number, from: number, until: number): Slides {
   ];
 }
 
-const moneyIsRight: Fact = { not: { mishap: 'money made or lost' } };
-const isRight = (run: string): Fact => ({ not: { mishap: 'money made or lost', run } });
+const moneyIsRight: RunPredicate = { not: { mishap: 'money made or lost' } };
+const isRight = (run: string): RunPredicate => ({ not: { mishap: 'money made or lost', run } });
 const [commit, abort, wait] = [isRight('commit'), isRight('abort'), isRight('wait')];
-const onlyWaiting: Fact = { all: [{ not: commit }, { not: abort }, wait] };
+const onlyWaiting: RunPredicate = { all: [{ not: commit }, { not: abort }, wait] };
 const threeBanks = { nodes: ['n1', 'n2', 'n3'] };
 const wrongGuess = {
   run: 'abort',
@@ -86,7 +86,7 @@ const wrongGuess = {
 };
 const transferChart = sequence(['n2', 'n1', 'n3'], ['ok', 'decision?'], { keys: [ACCOUNTS.n2, ACCOUNTS.n3] });
 
-export const commitByHand: LessonFacts = {
+export const commitByHand: LessonDefinition = {
   id: '32-commit-by-hand',
   script: {
     seed: 1,

@@ -1,9 +1,9 @@
 import { DEFAULT_NETWORK } from '../engine/header.ts';
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
-type Steps = LessonFacts['script']['steps'];
+type Steps = LessonDefinition['script']['steps'];
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const [FIRST, SECOND, THIRD, END] = [2000, 4000, 8000, 15_000];
@@ -56,17 +56,21 @@ const demonstration = [
   ...writes(WRITES_AT, 'colour', ['n1', 'orange'], ['n5', 'blue']),
 ];
 
-const confirmed = (count: number): Fact => ({ ops: { kind: 'write', class: 'ok' }, count, run: 'double' });
-const splitBrain: Fact = { all: [confirmed(2), { held: 'colour', distinct: 2, run: 'double' }] };
-const oneLeader: Fact = { not: { mishap: 'two leaders' } };
+const confirmed = (count: number): RunPredicate => ({
+  ops: { kind: 'write', class: 'ok' },
+  count,
+  run: 'double',
+});
+const splitBrain: RunPredicate = { all: [confirmed(2), { held: 'colour', distinct: 2, run: 'double' }] };
+const oneLeader: RunPredicate = { not: { mishap: 'two leaders' } };
 const ballots: View = { kind: 'votes', logs: false };
 const without = (...hide: string[]): View => ({ ...ballots, messages: { hide } });
 const votesOnly = without('leader', 'ok', 'heartbeat', 'commit', 'write', 'no', 'vote?');
 /** The candidates of the bots' runs stand at the two ends, and the voter that they share in the middle. */
 const places: View['places'] = { n1: [14, 30], n2: [32, 78], n3: [50, 22], n4: [68, 78], n5: [86, 30] };
-const twoLeaders = (run: string): Fact => ({ mishap: 'two leaders', run });
+const twoLeaders = (run: string): RunPredicate => ({ mishap: 'two leaders', run });
 
-export const electionByHand: LessonFacts = {
+export const electionByHand: LessonDefinition = {
   id: '33-election-by-hand',
   script: {
     seed: 1,

@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
 import { attackScript, READ_AT, WRITE_AT } from '../teaching/exercises/quorum-script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
 
 const key = 'colour';
@@ -9,13 +9,13 @@ const values: [string, string] = ['orange', 'blue'];
 const copies: View = { kind: 'copies', keys: [key] };
 const quorum: View = { kind: 'quorum', keys: [key] };
 const sets: View = { ...copies, sets: true };
-const writeWorks: Fact = { ops: { value: 'blue' }, are: { class: 'ok' } };
-const readWorks: Fact = { ops: { at: 'n5', kind: 'read' }, are: { class: 'ok' } };
-const onlyWriteWorks: Fact = { all: [writeWorks, { not: readWorks }] };
+const writeWorks: RunPredicate = { ops: { value: 'blue' }, are: { class: 'ok' } };
+const readWorks: RunPredicate = { ops: { at: 'n5', kind: 'read' }, are: { class: 'ok' } };
+const onlyWriteWorks: RunPredicate = { all: [writeWorks, { not: readWorks }] };
 
 const majorities = attackScript({ written: ['n1', 'n2', 'n3'], read: ['n5', 'n4', 'n3'] }, values);
 
-export const quorumsByHand: LessonFacts = {
+export const quorumsByHand: LessonDefinition = {
   id: '34-quorums-by-hand',
   claims: ['QF'],
   script: {

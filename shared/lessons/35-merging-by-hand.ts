@@ -1,9 +1,9 @@
 import type { View } from '../scene/view.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import type { SlideSpec } from '../teaching/slide-spec.ts';
 
-type Script = LessonFacts['script'];
+type Script = LessonDefinition['script'];
 type Step = Script['steps'][number];
 
 const CUT_AT = 3000;
@@ -20,7 +20,7 @@ const remove = (at: number, node: string, value: string): Step => ({
   value,
 });
 const read = (at: number, node: string): Step => ({ at, do: 'read', node, key: 'cart' });
-const holds = (...is: string[]): Fact => ({ held: 'cart', is });
+const holds = (...is: string[]): RunPredicate => ({ held: 'cart', is });
 const carts: View = { kind: 'copies', keys: ['cart'], messages: { hide: ['ok'] } };
 const chart: View = { ...carts, kind: 'sequence' };
 const merging: View = { ...carts, requests: 0, places: { n1: [24, 50], n2: [76, 50] } };
@@ -36,7 +36,7 @@ const RULES = [
 ];
 
 /** Both carts begin with apples and milk. */
-const CASES: readonly { id: string; steps: Step[]; when: Fact }[] = [
+const CASES: readonly { id: string; steps: Step[]; when: RunPredicate }[] = [
   {
     id: 'add',
     steps: [add(6400, 'n1', 'bread'), add(6600, 'n2', 'eggs'), read(END, 'n1'), read(END, 'n2')],
@@ -70,7 +70,7 @@ function runOf({ id, ...store }: (typeof RULES)[number], steps: readonly Step[])
   };
 }
 
-const healed = (id: string, run: string, when: Fact, view: View): SlideSpec => ({
+const healed = (id: string, run: string, when: RunPredicate, view: View): SlideSpec => ({
   kind: 'recap',
   id,
   run,
@@ -80,7 +80,7 @@ const healed = (id: string, run: string, when: Fact, view: View): SlideSpec => (
   when,
 });
 
-export const mergingByHand: LessonFacts = {
+export const mergingByHand: LessonDefinition = {
   id: '35-merging-by-hand',
   claims: ['A2'],
   // Replaying changes to numbered items is an observed-remove set whose tags the class can see.

@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { Script } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import type { SlideSpec } from '../teaching/slide-spec.ts';
 import { sequence } from './views.ts';
 
@@ -17,9 +17,9 @@ const orange = write(4000, 'n3', 'orange');
 /** Ben reads the new value while it is still on its way to Cleo. */
 const slowWrite = [orange, slow('n1', 'n3', 900), write(8000, 'n1', 'blue'), readOwnCopy(8200, 'n2')];
 
-const lastRead = (at: string, got: string): Fact => ({ ops: { kind: 'read', at }, last: { got } });
-const orangeFits: Fact = { verdict: 'linearizable' };
-const blueFits: Fact = { verdict: 'linearizable', run: 'careful' };
+const lastRead = (at: string, got: string): RunPredicate => ({ ops: { kind: 'read', at }, last: { got } });
+const orangeFits: RunPredicate = { verdict: 'linearizable' };
+const blueFits: RunPredicate = { verdict: 'linearizable', run: 'careful' };
 const timeline: View = { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], singleCopy: true };
 
 const puzzle = (id: string): SlideSpec[] => [
@@ -27,7 +27,7 @@ const puzzle = (id: string): SlideSpec[] => [
   { kind: 'reveal', id: `${id}-answer` },
 ];
 
-export const couldOneCopy: LessonFacts = {
+export const couldOneCopy: LessonDefinition = {
   id: '36-could-one-copy',
   claims: ['D2'],
   script: {

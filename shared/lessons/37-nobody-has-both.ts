@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
-import type { Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 
 const key = 'colour';
 const copies: View = {
@@ -11,28 +11,28 @@ const copies: View = {
   messages: { hide: ['abort'] },
 };
 
-const consistent: Fact = { verdict: 'linearizable' };
-const available: Fact = { ops: {}, are: { class: 'ok' } };
-const both: Fact = { all: [consistent, available] };
-const onlyAvailable: Fact = { all: [{ not: consistent }, available] };
-const onlyConsistent: Fact = { all: [consistent, { not: available }] };
+const consistent: RunPredicate = { verdict: 'linearizable' };
+const available: RunPredicate = { ops: {}, are: { class: 'ok' } };
+const both: RunPredicate = { all: [consistent, available] };
+const onlyAvailable: RunPredicate = { all: [{ not: consistent }, available] };
+const onlyConsistent: RunPredicate = { all: [consistent, { not: available }] };
 
-const cut: Step = { at: 6000, do: 'cut', between: ['n1', 'n2'] };
-const writeOrange: Step = { at: 3000, do: 'write', node: 'n1', key, value: 'orange' };
-const firstRead: Step = { at: 4000, do: 'read', node: 'n2', key };
-const writeBlue: Step = { at: 7000, do: 'write', node: 'n1', key, value: 'blue' };
-const lastRead: Step = { at: 9000, do: 'read', node: 'n2', key };
+const cut: ScriptStep = { at: 6000, do: 'cut', between: ['n1', 'n2'] };
+const writeOrange: ScriptStep = { at: 3000, do: 'write', node: 'n1', key, value: 'orange' };
+const firstRead: ScriptStep = { at: 4000, do: 'read', node: 'n2', key };
+const writeBlue: ScriptStep = { at: 7000, do: 'write', node: 'n1', key, value: 'blue' };
+const lastRead: ScriptStep = { at: 9000, do: 'read', node: 'n2', key };
 
 /** The systems of the live class. n3 gives n1's side a majority. */
 const threeNodes = { knobs: {}, nodes: 3, until: 20000 };
-const partitioned: Step[] = [
+const partitioned: ScriptStep[] = [
   writeOrange,
   firstRead,
   { ...cut, between: [['n1', 'n3'], ['n2']] },
   writeBlue,
   lastRead,
 ];
-const lead: Step = { at: 2500, do: 'lead', node: 'n1' };
+const lead: ScriptStep = { at: 2500, do: 'lead', node: 'n1' };
 const sides: View = {
   kind: 'copies',
   keys: [key],
@@ -40,7 +40,7 @@ const sides: View = {
   messages: { hide: ['all'] },
 };
 
-export const nobodyHasBoth: LessonFacts = {
+export const nobodyHasBoth: LessonDefinition = {
   id: '37-nobody-has-both',
   claims: ['D1', 'D3', 'D6', 'M1'],
   script: {

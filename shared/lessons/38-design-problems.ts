@@ -1,29 +1,35 @@
 import type { View } from '../scene/view.ts';
-import type { Script, Step } from '../simulate/script.ts';
-import type { Fact } from '../teaching/grading/fact.ts';
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { Script, ScriptStep } from '../simulate/script.ts';
+import type { RunPredicate } from '../teaching/grading/fact.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import type { SlideSpec } from '../teaching/slide-spec.ts';
 
 const [US, EUROPE, ASIA] = ['n1', 'n2', 'n3'];
 /** Every design meets the same partition, which cuts off Asia. */
 const [SET_UP, CUT, FIRST, SECOND, THIRD, HEAL, END] = [4000, 6000, 8000, 9000, 20000, 32000, 45000];
 
-const write = (at: number, node: string, key: string, value: string | number): Step => ({
+const write = (at: number, node: string, key: string, value: string | number): ScriptStep => ({
   at,
   do: 'write',
   node,
   key,
   value,
 });
-const read = (at: number, node: string, key: string, options = {}): Step => ({
+const read = (at: number, node: string, key: string, options = {}): ScriptStep => ({
   at,
   do: 'read',
   node,
   key,
   options,
 });
-const buy = (at: number, node: string, key: string): Step => ({ at, do: 'checkout', node, key, value: 1 });
-const pay = (at: number, node: string, to: string): Step => ({
+const buy = (at: number, node: string, key: string): ScriptStep => ({
+  at,
+  do: 'checkout',
+  node,
+  key,
+  value: 1,
+});
+const pay = (at: number, node: string, to: string): ScriptStep => ({
   at,
   do: 'transfer',
   node,
@@ -31,7 +37,7 @@ const pay = (at: number, node: string, to: string): Step => ({
   to,
   value: 80,
 });
-const post = (at: number, node: string, value: string): Step => ({
+const post = (at: number, node: string, value: string): ScriptStep => ({
   at,
   do: 'post',
   node,
@@ -39,12 +45,12 @@ const post = (at: number, node: string, value: string): Step => ({
   value,
 });
 
-function design(system: string, requests: readonly Step[]): Partial<Script> {
-  const faults: Step[] = [
+function design(system: string, requests: readonly ScriptStep[]): Partial<Script> {
+  const faults: ScriptStep[] = [
     { at: CUT, do: 'cut', between: ['A', 'B'] },
     { at: HEAL, do: 'heal' },
   ];
-  const election: Step[] = system === 'etcd' ? [{ at: 3000, do: 'lead', node: US }] : [];
+  const election: ScriptStep[] = system === 'etcd' ? [{ at: 3000, do: 'lead', node: US }] : [];
   return {
     system,
     until: END,
@@ -54,29 +60,29 @@ function design(system: string, requests: readonly Step[]): Partial<Script> {
 
 const everywhere = (...keys: string[]): View => ({ kind: 'copies', keys, messages: { hide: ['all'] } });
 const regions = (...keys: string[]): View => ({ ...everywhere(...keys), nodes: [US, ASIA] });
-const servesAsia = (kind: 'read' | 'checkout' | 'send' | 'post'): Fact => ({
+const servesAsia = (kind: 'read' | 'checkout' | 'send' | 'post'): RunPredicate => ({
   ops: { phase: 'during', at: ASIA, kind },
   are: { class: 'ok' },
 });
-const atMost = (max: number, kind: 'checkout' | 'transfer'): Fact => ({
+const atMost = (max: number, kind: 'checkout' | 'transfer'): RunPredicate => ({
   ops: { kind, class: 'ok' },
   count: { max },
 });
-const asiaReads = (got: string | number): Fact => ({ ops: { at: ASIA, kind: 'read' }, are: { got } });
+const asiaReads = (got: string | number): RunPredicate => ({ ops: { at: ASIA, kind: 'read' }, are: { got } });
 
 const pages = [write(SET_UP, US, 'page', 'old'), write(FIRST, US, 'page', 'new'), read(SECOND, ASIA, 'page')];
-const orders = (inUs: string, inAsia: string): Step[] => [
+const orders = (inUs: string, inAsia: string): ScriptStep[] => [
   buy(FIRST, US, inUs),
   buy(SECOND, US, inUs),
   buy(THIRD, ASIA, inAsia),
 ];
 const sharedStock = [write(SET_UP, US, 'lamps', 2), ...orders('lamps', 'lamps')];
-const messages: Step[] = [
+const messages: ScriptStep[] = [
   { at: FIRST, do: 'send', node: ASIA, key: 'chat', value: 'Landed!' },
   { at: SECOND, do: 'send', node: US, key: 'chat', value: 'Call me' },
   read(END - 1000, US, 'chat'),
 ];
-const payments = (readOptions = {}): Step[] => [
+const payments = (readOptions = {}): ScriptStep[] => [
   write(SET_UP, US, 'alice', 100),
   pay(FIRST, US, 'bob'),
   read(SECOND, ASIA, 'alice', readOptions),
@@ -91,13 +97,13 @@ type Problem = {
   /** The design whose data the question draws, and the times of the requests that it announces. */
   readonly about: { readonly design: string; readonly key: string; readonly preview: readonly number[] };
   /** Exactly one design meets all requirements. */
-  readonly requirements: readonly (readonly [string, Fact])[];
+  readonly requirements: readonly (readonly [string, RunPredicate])[];
   /** What that design gives up. */
   readonly cost: {
     readonly design: string;
     readonly until: number;
     readonly view: View;
-    readonly when: Fact;
+    readonly when: RunPredicate;
   };
 };
 
@@ -213,9 +219,9 @@ function slidesOf({ id, designs, about, requirements, cost }: Problem): SlideSpe
 
 const feed = regions('wall');
 const postsInAsia = servesAsia('post');
-const readsInAsia: Fact = { ops: { phase: 'during', at: ASIA, kind: 'read' }, last: { class: 'ok' } };
+const readsInAsia: RunPredicate = { ops: { phase: 'during', at: ASIA, kind: 'read' }, last: { class: 'ok' } };
 
-export const designProblems: LessonFacts = {
+export const designProblems: LessonDefinition = {
   id: '38-design-problems',
   claims: ['PP1', 'PP2', 'PP3', 'PP4', 'D13', 'S2'],
   script: {

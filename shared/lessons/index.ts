@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../teaching/lesson.ts';
+import type { LessonDefinition } from '../teaching/lesson.ts';
 import { minutesOf } from '../teaching/planning/minutes.ts';
 import { whoMayWrite } from './01-who-may-write.ts';
 import { fourthServer } from './02-fourth-server.ts';
@@ -40,7 +40,7 @@ import { nobodyHasBoth } from './37-nobody-has-both.ts';
 import { designProblems } from './38-design-problems.ts';
 
 /** Every lesson that comes with the product. `courses.ts` has the order in which they are taught. */
-export const LESSONS: readonly (LessonFacts & { readonly minutes: number })[] = [
+export const LESSONS: readonly (LessonDefinition & { readonly minutes: number })[] = [
   boxOffice,
   whoMayWrite,
   fourthServer,

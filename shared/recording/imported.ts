@@ -1,13 +1,13 @@
 import type { FileText } from '../base/file-text.ts';
 import { canonical } from '../base/json.ts';
 import { chainIn, isIntact } from './codec.ts';
-import { readRecording, type Damage, type Reading } from './read.ts';
+import { readRecording, type Damage, type RecordingReadResult } from './read.ts';
 
 /** A formatting change made by an editor, which can be undone. */
 export type Repair = 'different line endings' | 'blank lines' | 'different whitespace';
 
 /** The result of reading a user's file. `repairs` lists the formatting changes that were undone. */
-export type ImportedRecording = Reading & { readonly repairs: readonly Repair[] };
+export type ImportedRecording = RecordingReadResult & { readonly repairs: readonly Repair[] };
 
 /**
  * Reads a recording that an editor may have re-saved with Windows line endings, blank lines or different JSON
@@ -83,7 +83,11 @@ function respace(text: string): string {
 }
 
 /** Diagnoses a break in the hash chain from the neighbouring lines. */
-function causeOf({ line, code, message }: Damage, { recording }: Reading, lines: readonly string[]): string {
+function causeOf(
+  { line, code, message }: Damage,
+  { recording }: RecordingReadResult,
+  lines: readonly string[],
+): string {
   const [own = '', next = ''] = lines.slice(line - 1);
   // If the next line confirms this line's hash, the change is in this line's content or before it.
   if (code !== 'chain' || !isIntact(next, chainIn(own))) return message;

@@ -14,7 +14,7 @@ export type Damage = {
   readonly torn: boolean;
 };
 
-export type Reading = {
+export type RecordingReadResult = {
   /** The valid prefix of the recording; null if even the header is invalid. */
   readonly recording: Recording | null;
   /** The chain hash of the last valid line, which the next line must be chained to. */
@@ -49,7 +49,7 @@ export type ResumePosition = Omit<RecordingPosition, 'bytes'> & { readonly heade
 const YIELD_EVERY = 512 * 1024;
 
 /** Reads the valid prefix of a recording. Never throws: errors are reported in `damage`. */
-export function readRecording(text: string): Reading {
+export function readRecording(text: string): RecordingReadResult {
   const reading = readIncrementally(text, null);
   for (;;) {
     const { done, value } = reading.next();
@@ -61,7 +61,10 @@ export function readRecording(text: string): Reading {
  * Reads a recording, or its remainder after `from`, yielding regularly to keep the server responsive. Line numbers in
  * `damage` are relative to `text`.
  */
-export function* readIncrementally(text: string, from: ResumePosition | null): Generator<void, Reading> {
+export function* readIncrementally(
+  text: string,
+  from: ResumePosition | null,
+): Generator<void, RecordingReadResult> {
   if (text.length > CHARACTERS_MAX) {
     const message = `is longer than ${CHARACTERS_MAX} characters`;
     return {

@@ -3,13 +3,13 @@ import { Replay, ReplayError } from './replay.ts';
 import { writtenAfter, type Recording } from './recording.ts';
 
 /** The first mismatch between a recording and its replay. Line numbers start at 1. */
-export type Finding = { readonly line: number; readonly at: number; readonly message: string };
+export type ReplayMismatch = { readonly line: number; readonly at: number; readonly message: string };
 
 /**
  * Replays a whole recording and checks that every command is accepted, and that every checkpoint's digest and stored
  * state match the replay. Returns null if so. The hash chain is checked earlier, when the recording is read.
  */
-export function verifyRecording(recording: Recording): Finding | null {
+export function verifyRecording(recording: Recording): ReplayMismatch | null {
   try {
     const sequential = new Replay(recording);
     const seeking = new Replay(recording);

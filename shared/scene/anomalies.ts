@@ -1,8 +1,8 @@
 import { fatesOf } from '../analysis/fates/fates.ts';
 import { openingValue } from '../analysis/copies.ts';
 import { outcomeOf } from '../describe/outcome.ts';
-import type { OperationRecord, Stored } from '../sim/operation.ts';
-import type { Subject } from './subject.ts';
+import type { OperationRecord, StoredValue } from '../sim/operation.ts';
+import type { SceneContext } from './subject.ts';
 import { shorten } from './values.ts';
 import { sceneWords } from './words.ts';
 
@@ -10,12 +10,12 @@ const words = sceneWords.request;
 const ADDING = ['add', 'append', 'post', 'send'];
 
 /** The values that a read returned. */
-export function valuesRead({ result }: OperationRecord): readonly Stored[] {
+export function valuesRead({ result }: OperationRecord): readonly StoredValue[] {
   return result?.values ?? [result?.value ?? null];
 }
 
 /** Every value that some node holds under a key. */
-export function valuesHeld(subject: Subject, key: string): Stored[] {
+export function valuesHeld(subject: SceneContext, key: string): StoredValue[] {
   return [...subject.copies(key).values()].flatMap(({ values }) => values);
 }
 
@@ -33,7 +33,7 @@ export function tookPlace(operation: OperationRecord): boolean {
 }
 
 /** What is provably wrong with a read that succeeded; null if nothing is. */
-export function readAnomaly(subject: Subject, read: OperationRecord): string | null {
+export function readAnomaly(subject: SceneContext, read: OperationRecord): string | null {
   const others = subject.history.filter(
     (other) =>
       (other.key === read.key || other.to === read.key) &&
@@ -55,9 +55,9 @@ export function readAnomaly(subject: Subject, read: OperationRecord): string | n
 
 /** Only a program can return a value that no client sent. */
 function isInvented(
-  { simulation, history, isHistoryComplete }: Subject,
+  { simulation, history, isHistoryComplete }: SceneContext,
   key: string,
-  value: Stored,
+  value: StoredValue,
 ): boolean {
   if (simulation.plan.system.isExternal !== true || !isHistoryComplete || value === null) return false;
   const updates = history.filter((other) => other.key === key && other.kind !== 'read');
@@ -69,16 +69,16 @@ function precedes(one: OperationRecord, other: OperationRecord): boolean {
 }
 
 /** Some write began after every write of this value was over, and was acknowledged before the read began. */
-function isOldWrite(read: OperationRecord, value: Stored, writes: readonly OperationRecord[]): boolean {
+function isOldWrite(read: OperationRecord, value: StoredValue, writes: readonly OperationRecord[]): boolean {
   const sources = writes.filter((write) => write.value === value);
   return writes.some((write) => precedes(write, read) && sources.every((source) => precedes(source, write)));
 }
 
 /** The read missed the latest updates. If no node has their sum either, they are lost rather than late. */
 function isOldSum(
-  subject: Subject,
+  subject: SceneContext,
   read: OperationRecord,
-  value: Stored,
+  value: StoredValue,
   updates: readonly OperationRecord[],
 ): boolean {
   let sum = openingValue(subject.simulation.plan.workload, read.key) ?? 0;
@@ -92,7 +92,7 @@ function isOldSum(
 
 function itemAnomaly(
   read: OperationRecord,
-  got: readonly Stored[],
+  got: readonly StoredValue[],
   updates: readonly OperationRecord[],
 ): string | null {
   if (!updates.every(({ kind }) => kind === 'remove' || ADDING.includes(kind))) return null;
@@ -112,7 +112,7 @@ function itemAnomaly(
 }
 
 /** A confirmed write of a whole value, in whose place another is stored. */
-export function isOverwritten({ simulation }: Subject, write: OperationRecord): boolean {
+export function isOverwritten({ simulation }: SceneContext, write: OperationRecord): boolean {
   if (write.kind !== 'write' || !tookPlace(write)) return false;
   const fate = fatesOf(simulation).get(write.id)?.fate;
   return fate === 'replaced' || fate === 'lost';

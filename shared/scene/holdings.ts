@@ -5,7 +5,7 @@ import { LOG_VIEW, type LogView, type ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
 import type { Holding, LogEntry, Note, SceneValue } from './model.ts';
 import type { Overlay } from './overlay.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 import { ITEMS_MAX, keyLabel, shorten, shownValues, textOf } from './values.ts';
 import { sceneWords as words } from './words.ts';
 
@@ -14,12 +14,12 @@ const CELLS_MAX = 3;
 const NUMBER = /^-?\d+$/;
 
 /** What a node reports about itself, in the same terms whichever engine runs it. */
-export function reportOf(subject: Subject, node: NodeId): ReplicaView {
+export function reportOf(subject: SceneContext, node: NodeId): ReplicaView {
   return upgradeView(subject.view(node), node, subject.simulation);
 }
 
 /** What a node holds under the keys in view. */
-export function holdingsOf(subject: Subject, node: NodeId, tagOf?: Overlay['tag']): Holding[] {
+export function holdingsOf(subject: SceneContext, node: NodeId, tagOf?: Overlay['tag']): Holding[] {
   const view = reportOf(subject, node);
   const earlier = subject.options.earlier?.at(-1)?.groups.flatMap(({ nodes }) => nodes) ?? [];
   const before = earlier.find(({ ids }) => ids.includes(node))?.holdings ?? [];
@@ -59,7 +59,7 @@ export function holdingsOf(subject: Subject, node: NodeId, tagOf?: Overlay['tag'
 }
 
 /** The latest of these log entries that are about the keys in view. */
-export function logCells(subject: Subject, entries: readonly LogView[]): LogEntry[] {
+export function logCells(subject: SceneContext, entries: readonly LogView[]): LogEntry[] {
   return entries
     .filter(({ key }) => subject.keys.includes(key))
     .slice(-CELLS_MAX)
@@ -75,7 +75,7 @@ export function logCells(subject: Subject, entries: readonly LogView[]): LogEntr
 }
 
 /** A write that a node has stored beside its value, in its log or as a promise. */
-export function pendingOf(subject: Subject, view: ReplicaView, key: string): SceneValue | undefined {
+export function pendingOf(subject: SceneContext, view: ReplicaView, key: string): SceneValue | undefined {
   // The value itself is that write.
   if (lookUp(view.data, key)?.isUncommitted === true) return undefined;
   const uncommitted = (view.log ?? []).filter(({ state }) => state === 'uncommitted');
@@ -100,7 +100,7 @@ function droppedOf(
   return isKept ? undefined : { ...write, tag: null, state: 'rolled-back' };
 }
 
-function hintOf(subject: Subject, { hints = [] }: ReplicaView, key: string): SceneValue | undefined {
+function hintOf(subject: SceneContext, { hints = [] }: ReplicaView, key: string): SceneValue | undefined {
   const own = hints.filter((hint) => hint.key === key);
   const last = own.at(-1);
   const [value] = last === undefined ? [] : shownValues(subject, key, last.values);
@@ -125,12 +125,12 @@ function changeOf(
   return { isChanged, was, ...(isWhole && removed.length > 0 && { removed }) };
 }
 
-function hasSeveralStores({ simulation }: Subject): boolean {
+function hasSeveralStores({ simulation }: SceneContext): boolean {
   return keysOf(simulation.header.stores ?? {}).length > 0;
 }
 
 /** The story's name for a key's system, or its title without prefix or remark. */
-function storeName(subject: Subject, key: string): string {
+function storeName(subject: SceneContext, key: string): string {
   const { id, title } = systemFor(subject.simulation.plan.system, key);
   return subject.storyName(id) ?? title.replace(/^.*: | \(.*$/g, '');
 }

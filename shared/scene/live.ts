@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../base/table.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import { isOverwritten } from './anomalies.ts';
 import type { Note } from './model.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 import { sceneWords as words } from './words.ts';
 
 /* What the picture of free play chooses for itself, where no lesson says what matters. */
@@ -13,7 +13,7 @@ const NOT_VOTING = ['client', 'spare', 'learner', 'observer', 'cache'];
 const BUSY = { calmMax: 8, slotMs: 2000 };
 
 /** The latest few requests, one per node: of students, or of bots while no student has sent one. */
-export function followedRequests(subject: Subject, lost: ReadonlySet<string>): OperationRecord[] {
+export function followedRequests(subject: SceneContext, lost: ReadonlySet<string>): OperationRecord[] {
   const { simulation, history, options } = subject;
   const { seats } = simulation.class;
   const students = new Set(keysOf(seats).filter((node) => lookUp(seats, node)?.by === 'student'));
@@ -39,12 +39,12 @@ export function followedRequests(subject: Subject, lost: ReadonlySet<string>): O
 }
 
 /** True if a later write has taken its place. */
-export function isReplaced(subject: Subject, operation: OperationRecord): boolean {
+export function isReplaced(subject: SceneContext, operation: OperationRecord): boolean {
   return subject.options.isLive === true && isOverwritten(subject, operation);
 }
 
 /** For a leader that no majority can follow any more. */
-export function deposedNotes(subject: Subject, node: NodeId): Note[] {
+export function deposedNotes(subject: SceneContext, node: NodeId): Note[] {
   const { plan, world } = subject.simulation;
   const isLeader = subject.view(node).role === 'leader' && subject.isRunning(node);
   if (subject.options.isLive !== true || plan.system.family !== 'majority' || !isLeader) return [];

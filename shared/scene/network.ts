@@ -5,7 +5,7 @@ import { Faults, type Quality } from '../sim/faults.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { Note, Scene, SceneLink } from './model.ts';
 import type { Block } from './overlay.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 import { duration, sceneWords } from './words.ts';
 
 const words = sceneWords.link;
@@ -19,12 +19,12 @@ const PROBES_MAX = 16;
 
 /** The links of a cluster as they are, together with the faults that a question announces. */
 export class SceneNetwork {
-  readonly #subject: Subject;
+  readonly #subject: SceneContext;
   readonly #plannedCuts = new Map<number, Traffic | 'all'>();
   readonly #plannedQuality = new Map<number, Partial<Quality>>();
   readonly #healsNext: boolean;
 
-  constructor(subject: Subject) {
+  constructor(subject: SceneContext) {
     this.#subject = subject;
     const { planned } = subject.options;
     this.#healsNext = planned.some(({ kind }) => kind === 'heal' || kind === 'undo');

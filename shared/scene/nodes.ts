@@ -2,12 +2,12 @@ import { lookUp } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
-import { MAIN } from '../systems/stores/parts.ts';
+import { MAIN_STORE } from '../systems/stores/parts.ts';
 import { holdingsOf, logCells, reportOf } from './holdings.ts';
 import { deposedNotes } from './live.ts';
 import type { LogEntry, Note, SceneNode, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 import { sceneWords as words } from './words.ts';
 
 const LEADING_ROLES = ['leader', 'primary', 'master'];
@@ -15,7 +15,7 @@ const ORDINARY_ROLES = ['follower', 'replica', 'shard'];
 const ELECTING_ROLES = ['candidate', 'pre-candidate', 'looking'];
 
 export function sceneNode(
-  subject: Subject,
+  subject: SceneContext,
   overlay: Overlay,
   node: NodeId,
   requests: readonly SceneRequest[],
@@ -45,7 +45,7 @@ export function sceneNode(
   };
 }
 
-function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
+function statusOf(subject: SceneContext, node: NodeId): SceneNode['status'] {
   const { up, paused } = subject.simulation.world.node(node);
   if (!up) return 'crashed';
   if (paused) return 'frozen';
@@ -53,18 +53,18 @@ function statusOf(subject: Subject, node: NodeId): SceneNode['status'] {
 }
 
 /** A node has a role in each of its stores. If all keys in view belong to one, only that one counts. */
-function viewInFocus(subject: Subject, node: NodeId): ReplicaView {
+function viewInFocus(subject: SceneContext, node: NodeId): ReplicaView {
   const view = reportOf(subject, node);
   const parts = view.parts ?? {};
   const [part, ...others] = new Set(
     subject.keys.map(
-      (key) => lookUp(parts, key.slice(0, Math.max(0, key.indexOf('/')))) ?? lookUp(parts, MAIN),
+      (key) => lookUp(parts, key.slice(0, Math.max(0, key.indexOf('/')))) ?? lookUp(parts, MAIN_STORE),
     ),
   );
   return others.length === 0 ? (part ?? view) : view;
 }
 
-function roleOf(subject: Subject, node: NodeId, view: ReplicaView): string | null {
+function roleOf(subject: SceneContext, node: NodeId, view: ReplicaView): string | null {
   const { role, roleName = role, leader } = view;
   if (ELECTING_ROLES.includes(role)) return words.noLeader;
   if (LEADING_ROLES.includes(role) && view.isRefusing === true) return words.stopped(roleName);
@@ -81,7 +81,7 @@ function roleOf(subject: Subject, node: NodeId, view: ReplicaView): string | nul
 }
 
 /** The last write of each key that a node has in its log without serving it, such as another server's write-ahead log. */
-function loggedOnly(subject: Subject, node: NodeId): LogEntry[] {
+function loggedOnly(subject: SceneContext, node: NodeId): LogEntry[] {
   const { log = [] } = subject.view(node);
   const others = subject.keys.filter((key) => (subject.copies(key).get(node)?.values.length ?? 0) === 0);
   const last = others.flatMap((key) => log.findLast((entry) => entry.key === key) ?? []);
@@ -92,7 +92,7 @@ function loggedOnly(subject: Subject, node: NodeId): LogEntry[] {
 }
 
 /** A restart leaves no other trace in a still picture. */
-function restartNotes(subject: Subject, node: NodeId): Note[] {
+function restartNotes(subject: SceneContext, node: NodeId): Note[] {
   const { steps = [], offset = 0, since, view } = subject.options;
   const from = Math.max(since, view?.messages?.from ?? 0);
   const hasRestarted = steps.some(
@@ -105,7 +105,7 @@ function restartNotes(subject: Subject, node: NodeId): Note[] {
   return hasRestarted && subject.isRunning(node) ? [{ text: words.restarted, tone: 'warning' }] : [];
 }
 
-function plannedNote({ simulation }: Subject, command: Command, node: NodeId): Note[] {
+function plannedNote({ simulation }: SceneContext, command: Command, node: NodeId): Note[] {
   if (!('node' in command) || command.node !== node) return [];
   const note = (text: string): Note[] => [{ text, tone: 'warning', icon: 'planned' }];
   switch (command.kind) {

@@ -10,7 +10,7 @@ import { readAnomaly, valuesRead } from './anomalies.ts';
 import { followedRequests, isReplaced } from './live.ts';
 import type { SceneOutcome, SceneRequest } from './model.ts';
 import type { Overlay } from './overlay.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 import { keyLabel, shorten, shownValues } from './values.ts';
 import { sceneWords } from './words.ts';
 
@@ -28,7 +28,7 @@ const NO_REPLY: readonly FailureCause[] = ['timeout', 'disconnected'];
 type Sent = { readonly node: NodeId; readonly at: number; readonly request: SceneRequest };
 
 /** The requests of the step and those that a question announces, by the node that sends them. */
-export function requestsOf(subject: Subject, overlay: Overlay): Map<NodeId, SceneRequest[]> {
+export function requestsOf(subject: SceneContext, overlay: Overlay): Map<NodeId, SceneRequest[]> {
   if (subject.options.view?.requests === 0) return new Map();
   const all = [...pastRequests(subject, overlay), ...plannedRequests(subject)];
   const chosen = choose(
@@ -69,7 +69,7 @@ function linesOf({ got, notes, meter, anomaly }: SceneRequest): number {
   return 2 + items + notes.length + (meter === null ? 0 : 2) + (anomaly === null ? 0 : 1);
 }
 
-export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
+export function pastRequests(subject: SceneContext, overlay: Overlay): Sent[] {
   const { simulation, options } = subject;
   const candidates =
     overlay.followed ??
@@ -129,7 +129,7 @@ export function pastRequests(subject: Subject, overlay: Overlay): Sent[] {
   });
 }
 
-export function plannedRequests(subject: Subject): Sent[] {
+export function plannedRequests(subject: SceneContext): Sent[] {
   const before: NodeRequest[] = [...subject.history];
   let isAfterHeal = false;
   return subject.options.planned.flatMap((command, i): Sent[] => {
@@ -199,7 +199,7 @@ function isSameRequest(one: AnyRequest, other: AnyRequest): boolean {
 
 /** `isRepeat`: the request has been sent more often than the story sends it. */
 function storyLabelOf(
-  { options }: Subject,
+  { options }: SceneContext,
   node: NodeId,
   request: AnyRequest,
   before: readonly NodeRequest[],
@@ -212,7 +212,7 @@ function storyLabelOf(
   return named === undefined ? undefined : { label: named.label, isRepeat: repeats >= labels.length };
 }
 
-function defaultLabel(subject: Subject, { kind, key, value = null, to }: AnyRequest): string {
+function defaultLabel(subject: SceneContext, { kind, key, value = null, to }: AnyRequest): string {
   if (kind === 'write' && subject.keys.length > 1)
     return shorten(words.writeTo(keyLabel(subject, key), String(value)));
   const target = to === undefined ? {} : { to: subject.label(to) };

@@ -10,7 +10,7 @@ import { voteRequestsIn, withElection } from './story/election.ts';
 import { nodeSetsOf } from './story/sets.ts';
 import { storyOf } from './story/story.ts';
 import type { Trace } from './story/trace.ts';
-import { Subject } from './subject.ts';
+import { SceneContext } from './subject.ts';
 import { sceneTimeline } from './timeline/scene-timeline.ts';
 import { sequenceTimeline } from './timeline/sequence.ts';
 import type { View } from './view.ts';
@@ -34,7 +34,7 @@ export type { Scene, SceneOptions };
 /** In a larger cluster, nodes that look alike are listed as one. */
 const UNBUNDLED_MAX = 9;
 
-const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = {
+const OVERLAYS: Readonly<Record<View['kind'], (subject: SceneContext) => Overlay>> = {
   copies,
   quorum,
   clocks,
@@ -57,7 +57,7 @@ const OVERLAYS: Readonly<Record<View['kind'], (subject: Subject) => Overlay>> = 
  * Does not change the simulation.
  */
 export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Trace | null = null): Scene {
-  const subject = new Subject(simulation, options);
+  const subject = new SceneContext(simulation, options);
   const still = stillOf(subject);
   const isSequence = options.view?.kind === 'sequence';
   const isTimeline = isSequence || options.view?.kind === 'timeline';
@@ -81,12 +81,12 @@ export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Tr
   };
 }
 
-function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
+function withMessages(subject: SceneContext, scene: Scene, trace: Trace): Scene {
   const { options } = subject;
   trace.settle();
   const sets = options.view?.sets === true ? { sets: nodeSetsOf(subject, trace) } : {};
   if (subject.isQuestion || overlayOf(subject).hidesMessages === true) return { ...scene, ...sets };
-  const draw = (past: Simulation): Scene => stillOf(new Subject(past, options), () => new Map());
+  const draw = (past: Simulation): Scene => stillOf(new SceneContext(past, options), () => new Map());
   const hidden = subject.simulation.header.nodes.filter((node) => !subject.nodes.has(node)).length;
   const omission: Note[] =
     hidden === 0
@@ -101,11 +101,11 @@ function withMessages(subject: Subject, scene: Scene, trace: Trace): Scene {
   return { ...election, ...sets, summary, story: storyOf(subject, election, trace, drawElection) };
 }
 
-function overlayOf(subject: Subject): Overlay {
+function overlayOf(subject: SceneContext): Overlay {
   return OVERLAYS[subject.options.view?.kind ?? defaultView(subject.simulation)](subject);
 }
 
-function stillOf(subject: Subject, requestsIn = requestsOf): Scene {
+function stillOf(subject: SceneContext, requestsIn = requestsOf): Scene {
   const { options } = subject;
   const overlay = overlayOf(subject);
   const network = new SceneNetwork(subject);

@@ -21,7 +21,7 @@ const LIVE_KEYS_MAX = 6;
 const WHOLE: readonly OperationKind[] = ['transfer', 'reserve', 'checkout'];
 
 /** The cluster that a picture is drawn of, with the look-ups that its parts share. */
-export class Subject {
+export class SceneContext {
   readonly simulation: Simulation;
   readonly options: SceneOptions;
   /** The latest data operations, oldest first. */

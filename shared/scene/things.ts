@@ -1,7 +1,7 @@
 import type { OperationKind, OperationRecord } from '../sim/operation.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Thing } from './model.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 
 const THINGS: Readonly<Partial<Record<OperationKind, Thing>>> = {
   add: 'cart',
@@ -23,7 +23,7 @@ export function thingOf({ offers }: Workload, key: string): Thing | undefined {
 }
 
 /** Items that every copy of a cart holds, although their removal was acknowledged and nobody has added them since. */
-export function resurrectedIn(subject: Subject, key: string): OperationRecord['value'][] {
+export function resurrectedIn(subject: SceneContext, key: string): OperationRecord['value'][] {
   if (subject.isQuestion) return [];
   const updates = subject.history.filter((update) => update.key === key && update.class !== 'fail');
   const removals = updates.filter(

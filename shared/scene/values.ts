@@ -1,7 +1,7 @@
 import { openingValue } from '../analysis/copies.ts';
-import type { Stored } from '../sim/operation.ts';
+import type { StoredValue } from '../sim/operation.ts';
 import type { SceneValue } from './model.ts';
-import type { Subject } from './subject.ts';
+import type { SceneContext } from './subject.ts';
 import { resurrectedIn, thingOf } from './things.ts';
 import { sceneWords as words } from './words.ts';
 
@@ -10,7 +10,11 @@ const SIBLINGS_MAX = 3;
 const TEXT_MAX = 32;
 
 /** Stored values as people read them. A key that holds nothing gives one value that says so. */
-export function shownValues(subject: Subject, key: string, stored: readonly Stored[]): SceneValue[] {
+export function shownValues(
+  subject: SceneContext,
+  key: string,
+  stored: readonly StoredValue[],
+): SceneValue[] {
   const { workload } = subject.simulation.plan;
   const thing = thingOf(workload, key);
   const values = stored.length === 0 ? [null] : stored;
@@ -31,7 +35,7 @@ export function shownValues(subject: Subject, key: string, stored: readonly Stor
 }
 
 /** A key without the name of its store. */
-export function keyLabel(subject: Subject, key: string): string {
+export function keyLabel(subject: SceneContext, key: string): string {
   return subject.storyName(key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
 }
 
@@ -45,7 +49,7 @@ export function textOf(values: readonly SceneValue[]): string {
 }
 
 /** Null if several nodes have sent the same text. */
-function senderOf(subject: Subject, key: string, text: string): string | null {
+function senderOf(subject: SceneContext, key: string, text: string): string | null {
   const sent = subject.history.filter(
     (one) => one.key === key && one.kind !== 'read' && shorten(String(one.value)) === text,
   );
@@ -53,7 +57,7 @@ function senderOf(subject: Subject, key: string, text: string): string | null {
   return sender === undefined || others.length > 0 ? null : subject.label(sender);
 }
 
-function shownValue(value: Stored, isSet: boolean): SceneValue {
+function shownValue(value: StoredValue, isSet: boolean): SceneValue {
   if (value === null || (typeof value === 'object' && value.length === 0))
     return { text: words.empty, items: null, isEmpty: true, tag: null };
   if (typeof value !== 'object')

@@ -1,7 +1,7 @@
 import { assert } from '../base/assert.ts';
 import { digest } from '../base/digest.ts';
 import type { NodeState } from './node.ts';
-import type { StepEnvironment, Effects, Input, Protocol, Shape } from './protocol.ts';
+import type { StepEnvironment, Effects, Input, Protocol, ProtocolTypes } from './protocol.ts';
 
 let auditInterval = 0;
 
@@ -19,9 +19,9 @@ export function auditDisks(inputs: number): void {
 export function step(
   protocol: Protocol,
   node: NodeState,
-  input: Input<Shape>,
+  input: Input<ProtocolTypes>,
   env: StepEnvironment,
-): Effects<Shape> {
+): Effects<ProtocolTypes> {
   if (auditInterval === 0 || node.inputs % auditInterval !== 0)
     return protocol.step(node.replica, input, env);
   const before = digest(protocol.durable(node.replica));

@@ -1,9 +1,9 @@
 import { assert } from '../base/assert.ts';
 import { clone } from '../base/json.ts';
 import { step } from './audit.ts';
-import { DECISION_WINDOW, type Decision, type Move, type OpenDecision } from './decision.ts';
+import { DECISION_WINDOW, type Decision, type AppliedDecision, type OpenDecision } from './decision.ts';
 import type { PendingDecision, NodeDefinition, NodeHost, NodeState, QueuedInput } from './node.ts';
-import type { StepEnvironment, Input, Output, Shape } from './protocol.ts';
+import type { StepEnvironment, Input, Output, ProtocolTypes } from './protocol.ts';
 
 /** The replica timer that closes an open decision. No protocol has a timer of this name. */
 const DECISION_TIMER = '#decision';
@@ -54,7 +54,7 @@ export class ByHandStep {
   readonly #node: NodeState;
   readonly #host: NodeHost;
   readonly #at: number;
-  readonly #outputs: Output<Shape>[] = [];
+  readonly #outputs: Output<ProtocolTypes>[] = [];
   #queue: QueuedInput[] = [];
   #isOverloaded = false;
 
@@ -66,7 +66,7 @@ export class ByHandStep {
     this.#at = at;
   }
 
-  take(input: Input<Shape>, { now, random }: StepEnvironment): readonly Output<Shape>[] {
+  take(input: Input<ProtocolTypes>, { now, random }: StepEnvironment): readonly Output<ProtocolTypes>[] {
     const node = this.#node;
     const { deciding } = node;
     if (deciding === undefined) this.#queue = [{ input, random }];
@@ -118,7 +118,7 @@ export class ByHandStep {
     for (const output of outputs) this.#emit(output);
   }
 
-  #emit(output: Output<Shape>): void {
+  #emit(output: Output<ProtocolTypes>): void {
     this.#outputs.push(output);
     if (output.kind === 'halt') this.#queue = [];
     // Resetting or cancelling a timer discards an expiry that was queued during the decision.
@@ -132,7 +132,7 @@ export class ByHandStep {
     const { kind, rule } = decision;
     const option = chosen ?? rule;
     const by = chosen === null ? 'rule' : 'hand';
-    const move: Move = { ...decision, id: idOf(decision), node, opened, at: this.#at, option, by };
+    const move: AppliedDecision = { ...decision, id: idOf(decision), node, opened, at: this.#at, option, by };
     const how =
       chosen === null ? 'by the rule' : option === rule ? 'by hand' : `by hand, the rule says ${rule}`;
     const text = `${node} decides (${kind}): ${option}, ${how}`;

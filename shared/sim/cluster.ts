@@ -1,10 +1,10 @@
-import { assert, impossible, unreachable } from '../base/assert.ts';
-import { draw, streamSeed } from '../base/random.ts';
+import { assert, failInvariant, unreachable } from '../base/assert.ts';
+import { randomAt, streamSeed } from '../base/random.ts';
 import { EventQueue, timerKey, type QueuedEvent, type Delivery } from './event-queue.ts';
 import type { NetworkCommand } from './faults.ts';
 import { Ledger } from './ledger.ts';
 import { Network } from './network.ts';
-import { createNode, drawsOf, type Body, type Crash, type NodeHost, type NodeInput } from './node.ts';
+import { createNode, drawsOf, type MessageBody, type Crash, type NodeHost, type NodeInput } from './node.ts';
 import { takeInput } from './take-input.ts';
 import type { NodeId } from './operation.ts';
 import type { Setup } from './setup.ts';
@@ -61,7 +61,7 @@ export class Cluster {
   }
 
   indexOf(id: NodeId): number {
-    return this.#index.get(id) ?? impossible(`there is no node ${id}`);
+    return this.#index.get(id) ?? failInvariant(`there is no node ${id}`);
   }
 
   slot(id: NodeId): Slot {
@@ -101,7 +101,7 @@ export class Cluster {
   /** Delivers an input immediately, even to a paused node. */
   input(slot: Slot, input: NodeInput): void {
     const node = slot.node;
-    const random = draw(this.#seeds[slot.index] ?? 0, drawsOf(node) + 1);
+    const random = randomAt(this.#seeds[slot.index] ?? 0, drawsOf(node) + 1);
     this.onInput?.(node.id, { at: this.now, random, input });
     const wasUp = node.up;
     this.#activeIndex = slot.index;
@@ -184,7 +184,7 @@ export class Cluster {
   #countInstant(at: number): void {
     if (at !== this.now) this.#instantEvents = 0;
     const max = INSTANT_EVENTS + INSTANT_EVENTS_PER_LINK * this.slots.length ** 2;
-    if (++this.#instantEvents > max) impossible(`more than ${max} events in the instant ${at}`);
+    if (++this.#instantEvents > max) failInvariant(`more than ${max} events in the instant ${at}`);
   }
 
   #arrive(delivery: Delivery): void {
@@ -232,7 +232,7 @@ export class Cluster {
       close: (_, to, lane) => this.transport.close(this.#activeIndex, this.indexOf(to), lane, this.now),
       setTimer: (node, owner, timer, after) => {
         if (!Number.isSafeInteger(after) || after < 0)
-          impossible(`${node.id} sets timer ${timer} to ${after}`);
+          failInvariant(`${node.id} sets timer ${timer} to ${after}`);
         this.#changedTimers?.add(timerKey(owner, timer));
         this.eventQueue.setTimer(this.#activeIndex, owner, timer, this.now + after);
       },
@@ -271,7 +271,7 @@ export class Cluster {
   }
 
   #slotAt(index: number): Slot {
-    return this.slots[index] ?? impossible(`there is no node number ${index}`);
+    return this.slots[index] ?? failInvariant(`there is no node number ${index}`);
   }
 }
 
@@ -285,11 +285,11 @@ function concernsClient(input: NodeInput): boolean {
   return isForClient(input) || (input.kind === 'arrival' && reachesClient(input.body));
 }
 
-function reachesClient({ kind }: Body): boolean {
+function reachesClient({ kind }: MessageBody): boolean {
   return kind === 'reply' || kind === 'disconnected';
 }
 
 /** False for resets and closes, which come from the operating system and must not trigger another reset. */
-function isFromProcess(body: Body): boolean {
+function isFromProcess(body: MessageBody): boolean {
   return body.kind !== 'disconnected' && body.kind !== 'closed';
 }

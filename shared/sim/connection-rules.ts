@@ -1,4 +1,4 @@
-import type { Body } from './node.ts';
+import type { MessageBody } from './node.ts';
 import type { Setup } from './setup.ts';
 import type { Backoff } from './streams.ts';
 
@@ -25,18 +25,18 @@ export class ConnectionRules {
   }
 
   /** The connection that carries a message; null for a connectionless message. */
-  laneOf(body: Body): number | null {
+  laneOf(body: MessageBody): number | null {
     return body.kind === 'message' ? (this.#streams?.lane(body.message, this.#knobs) ?? null) : null;
   }
 
   /** Whether a message supersedes the earlier one. */
-  repeats(body: Body, earlier: Body): boolean {
+  repeats(body: MessageBody, earlier: MessageBody): boolean {
     if (body.kind !== 'message' || earlier.kind !== 'message') return false;
     return this.#streams?.repeats?.(body.message, earlier.message) === true;
   }
 
   /** The age at which a message expires. */
-  lifetimeOf(body: Body): number {
+  lifetimeOf(body: MessageBody): number {
     if (body.kind !== 'message') return Infinity;
     return this.#streams?.lifetime?.(body.message, this.#knobs) ?? Infinity;
   }

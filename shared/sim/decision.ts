@@ -31,7 +31,7 @@ export type OpenDecision = Decision & {
 };
 
 /** A decision that has taken effect. */
-export type Move = Decision & {
+export type AppliedDecision = Decision & {
   readonly id: string;
   readonly node: NodeId;
   /** When the decision opened and when it took effect, in true virtual time. */

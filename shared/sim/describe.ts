@@ -1,10 +1,10 @@
 import { unreachable } from '../base/assert.ts';
-import type { Body, NodeDefinition } from './node.ts';
+import type { MessageBody, NodeDefinition } from './node.ts';
 
 /** A one-line description of any message, whether between replicas or to or from a client. */
 export function describeBody(
   { protocol, driver }: Pick<NodeDefinition, 'protocol' | 'driver'>,
-  body: Body,
+  body: MessageBody,
 ): string {
   switch (body.kind) {
     case 'message':

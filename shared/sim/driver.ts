@@ -2,7 +2,7 @@ import type { StepEnvironment, Config } from './protocol.ts';
 import type { NodeId, Operation, Outcome } from './operation.ts';
 
 /** The types of one driver; request and reply are its protocol's. */
-export interface DriverShape {
+export interface DriverTypes {
   readonly knobs: object;
   readonly state: object;
   readonly timer: string;
@@ -10,7 +10,7 @@ export interface DriverShape {
   readonly reply: object;
 }
 
-export type DriverInput<D extends DriverShape> =
+export type DriverInput<D extends DriverTypes> =
   | { readonly kind: 'start' }
   | { readonly kind: 'operation'; readonly operation: Operation }
   | { readonly kind: 'reply'; readonly from: NodeId; readonly id: number; readonly reply: D['reply'] }
@@ -21,7 +21,7 @@ export type DriverInput<D extends DriverShape> =
    */
   | { readonly kind: 'disconnected'; readonly from: NodeId; readonly refused?: number };
 
-export type DriverOutput<D extends DriverShape> =
+export type DriverOutput<D extends DriverTypes> =
   /** Sends a request to a replica: instantly to the driver's own node, otherwise over the network. */
   | { readonly kind: 'request'; readonly to: NodeId; readonly id: number; readonly request: D['request'] }
   /** Ends an operation. */
@@ -33,7 +33,7 @@ export type DriverOutput<D extends DriverShape> =
  * A system's client library, simulated at a student's node. It decides which replica to contact, how long to wait, what
  * to retry and which error to report. It loses its state when its node crashes.
  */
-export interface Driver<D extends DriverShape = DriverShape> {
+export interface Driver<D extends DriverTypes = DriverTypes> {
   init(config: Config<D['knobs']>): D['state'];
   step(state: D['state'], input: DriverInput<D>, env: StepEnvironment): DriverOutput<D>[];
   /**

@@ -1,6 +1,6 @@
 import { BucketQueue } from '../base/bucket-queue.ts';
 import { unreachable } from '../base/assert.ts';
-import type { Body, Owner } from './node.ts';
+import type { MessageBody, TimerOwner } from './node.ts';
 
 /** A message arrives. Nodes are identified by index to keep events small. */
 export type Delivery = {
@@ -10,7 +10,7 @@ export type Delivery = {
   readonly to: number;
   readonly number: number;
   readonly sentAt: number;
-  readonly body: Body;
+  readonly body: MessageBody;
 };
 
 /** A timer fires, unless it has since been reset or cancelled. */
@@ -18,7 +18,7 @@ export type TimerEvent = {
   readonly kind: 'timer';
   readonly at: number;
   readonly node: number;
-  readonly owner: Owner;
+  readonly owner: TimerOwner;
   readonly timer: string;
 };
 
@@ -46,7 +46,7 @@ export type EventQueueState = readonly QueuedEvent[];
 export class EventQueue {
   #calendar = new BucketQueue<QueuedEvent>();
   /** The current alarm of each running timer, by node, owner and name. */
-  readonly #running: readonly Readonly<Record<Owner, Map<string, TimerEvent>>>[];
+  readonly #running: readonly Readonly<Record<TimerOwner, Map<string, TimerEvent>>>[];
 
   constructor(nodes: number) {
     this.#running = Array.from({ length: nodes }, () => ({ replica: new Map(), driver: new Map() }));
@@ -60,18 +60,18 @@ export class EventQueue {
     this.#calendar.put(retry.at, retry);
   }
 
-  setTimer(node: number, owner: Owner, timer: string, at: number): void {
+  setTimer(node: number, owner: TimerOwner, timer: string, at: number): void {
     const event: TimerEvent = { kind: 'timer', at, node, owner, timer };
     this.#running[node]?.[owner].set(timer, event);
     this.#calendar.put(at, event);
   }
 
-  cancelTimer(node: number, owner: Owner, timer: string): void {
+  cancelTimer(node: number, owner: TimerOwner, timer: string): void {
     this.#running[node]?.[owner].delete(timer);
   }
 
   /** `owner`: cancel only the replica's or only the driver's timers. */
-  cancelAllTimers(node: number, owner?: Owner): void {
+  cancelAllTimers(node: number, owner?: TimerOwner): void {
     if (owner !== 'driver') this.#running[node]?.replica.clear();
     if (owner !== 'replica') this.#running[node]?.driver.clear();
   }
@@ -126,6 +126,6 @@ export class EventQueue {
 }
 
 /** A key that is unique among one node's timers. */
-export function timerKey(owner: Owner, timer: string): string {
+export function timerKey(owner: TimerOwner, timer: string): string {
   return owner === 'replica' ? `r ${timer}` : `d ${timer}`;
 }

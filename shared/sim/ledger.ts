@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
 import { freeze } from '../base/json.ts';
-import type { Move } from './decision.ts';
+import type { AppliedDecision } from './decision.ts';
 import type { NodeId, Operation, OperationRecord, Outcome } from './operation.ts';
 import type { Mark } from './protocol.ts';
 import type { LossCause } from './timeline.ts';
@@ -17,7 +17,7 @@ export type LedgerState = {
   readonly leaders: readonly Leadership[];
   readonly counts: Counts;
   /** Absent while there are none. */
-  readonly moves?: readonly Move[];
+  readonly moves?: readonly AppliedDecision[];
 };
 
 /** The log of a run: its operation history, leader changes, decisions and message counts. */
@@ -25,7 +25,7 @@ export class Ledger {
   #operations: OperationRecord[] = [];
   #open = new Map<string, OperationRecord>();
   #leaders: Leadership[] = [];
-  #moves: Move[] = [];
+  #moves: AppliedDecision[] = [];
   #counts: Counts = {
     events: 0,
     sent: 0,
@@ -41,7 +41,7 @@ export class Ledger {
     return this.#leaders;
   }
 
-  get moves(): readonly Move[] {
+  get moves(): readonly AppliedDecision[] {
     return this.#moves;
   }
 

@@ -1,7 +1,7 @@
 import { digest } from '../base/digest.ts';
 import type { Table } from '../base/table.ts';
 import { openDecisionOf } from './by-hand.ts';
-import type { Move, OpenDecision } from './decision.ts';
+import type { AppliedDecision, OpenDecision } from './decision.ts';
 import type { NodeDefinition, NodeHost, NodeState } from './node.ts';
 import { takeInput } from './take-input.ts';
 import type { OperationRecord } from './operation.ts';
@@ -61,7 +61,7 @@ export class Mirror {
   }
 
   /** The node's own decisions that have taken effect, in order. */
-  get moves(): readonly Move[] {
+  get moves(): readonly AppliedDecision[] {
     return this.#ledger.moves;
   }
 

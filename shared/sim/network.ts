@@ -1,4 +1,4 @@
-import { draw, mix, streamSeed } from '../base/random.ts';
+import { randomAt, mix, streamSeed } from '../base/random.ts';
 import type { Table } from '../base/table.ts';
 import type { Traffic } from './command.ts';
 import {
@@ -131,24 +131,24 @@ export class Network {
     const link = from * this.#size + to;
     const quality = this.#quality.size === 0 ? this.#base : (this.#quality.get(link) ?? this.#base);
     const seed = this.#seedOf(link);
-    if (quality.loss > 0 && draw(seed, 4 * number) % 1_000_000 < quality.loss) return 'loss';
-    const first = this.#arrival(link, quality, draw(seed, 4 * number + 1), now);
-    if (quality.duplication === 0 || draw(seed, 4 * number + 2) % 1_000_000 >= quality.duplication)
+    if (quality.loss > 0 && randomAt(seed, 4 * number) % 1_000_000 < quality.loss) return 'loss';
+    const first = this.#arrival(link, quality, randomAt(seed, 4 * number + 1), now);
+    if (quality.duplication === 0 || randomAt(seed, 4 * number + 2) % 1_000_000 >= quality.duplication)
       return [first];
-    return [first, this.#arrival(link, quality, draw(seed, 4 * number + 3), now)];
+    return [first, this.#arrival(link, quality, randomAt(seed, 4 * number + 3), now)];
   }
 
   /** Whether a retransmission is lost at random. Each `attempt`, counted from 1, has its own draw. */
   loses(from: number, to: number, number: number, attempt: number): boolean {
     const { loss } = this.quality(from, to);
     if (loss === 0) return false;
-    return draw(mix(this.#seedOf(from * this.#size + to) ^ attempt), 4 * number) % 1_000_000 < loss;
+    return randomAt(mix(this.#seedOf(from * this.#size + to) ^ attempt), 4 * number) % 1_000_000 < loss;
   }
 
   /** The arrival time of a message that is successfully retransmitted now. */
   arrival(from: number, to: number, number: number, now: number): number {
     const link = from * this.#size + to;
-    return this.#arrival(link, this.quality(from, to), draw(this.#seedOf(link), 4 * number + 1), now);
+    return this.#arrival(link, this.quality(from, to), randomAt(this.#seedOf(link), 4 * number + 1), now);
   }
 
   /** `leader` returns the current leader, if any. */

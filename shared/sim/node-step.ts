@@ -1,9 +1,9 @@
 import { assert, unreachable } from '../base/assert.ts';
-import { draw } from '../base/random.ts';
+import { randomAt } from '../base/random.ts';
 import { step } from './audit.ts';
 import { ByHandStep } from './by-hand.ts';
 import { crash } from './crash.ts';
-import type { DriverInput, DriverShape } from './driver.ts';
+import type { DriverInput, DriverTypes } from './driver.ts';
 import {
   clockOffsetOf,
   trueDuration,
@@ -13,7 +13,7 @@ import {
   type NodeState,
 } from './node.ts';
 import type { NodeId } from './operation.ts';
-import type { StepEnvironment, Input, Output, Shape } from './protocol.ts';
+import type { StepEnvironment, Input, Output, ProtocolTypes } from './protocol.ts';
 
 /** Request IDs encode the client's incarnation, so that replies to a crashed process are ignored. */
 const IDS_PER_INCARNATION = 1_000_000;
@@ -48,7 +48,7 @@ export class NodeStep {
     return this.#node.up;
   }
 
-  replica(input: Input<Shape>): void {
+  replica(input: Input<ProtocolTypes>): void {
     if (this.#halted) return;
     const node = this.#node;
     const host = this.#host;
@@ -61,7 +61,7 @@ export class NodeStep {
   }
 
   /** Executes a replica's outputs. */
-  execute(outputs: readonly Output<Shape>[]): void {
+  execute(outputs: readonly Output<ProtocolTypes>[]): void {
     const node = this.#node;
     const host = this.#host;
     for (const output of outputs) {
@@ -105,7 +105,7 @@ export class NodeStep {
       this.driver({ kind: 'reply', from, id: driverId, reply });
   }
 
-  driver(input: DriverInput<DriverShape>): void {
+  driver(input: DriverInput<DriverTypes>): void {
     if (this.#halted) return;
     const node = this.#node;
     const host = this.#host;
@@ -178,6 +178,6 @@ export class NodeStep {
 
   #environment(): StepEnvironment {
     const step = this.#steps++;
-    return { now: this.#now, random: step === 0 ? this.#random : draw(this.#random, step) };
+    return { now: this.#now, random: step === 0 ? this.#random : randomAt(this.#random, step) };
   }
 }

@@ -4,7 +4,7 @@ import type { Driver } from './driver.ts';
 import type { ProgramOutput } from './emit.ts';
 import { membersOf } from './members.ts';
 import type { NodeId, Operation, OperationRequest, Outcome } from './operation.ts';
-import type { Config, Input, Mark, Protocol, Shape } from './protocol.ts';
+import type { Config, Input, Mark, Protocol, ProtocolTypes } from './protocol.ts';
 
 /** The algorithms every node of a cluster runs. */
 export interface NodeDefinition {
@@ -61,7 +61,7 @@ export type NodeState = {
 };
 
 /** An input with its random number. */
-export type QueuedInput = { readonly input: Input<Shape>; readonly random: number };
+export type QueuedInput = { readonly input: Input<ProtocolTypes>; readonly random: number };
 
 /** A replica that is stopped at a decision. */
 export type PendingDecision = {
@@ -77,7 +77,7 @@ export type PendingDecision = {
 };
 
 /** The content of a message that one node sends another across a link. */
-export type Body =
+export type MessageBody =
   | { readonly kind: 'message'; readonly message: object }
   | { readonly kind: 'request'; readonly id: number; readonly request: object }
   | { readonly kind: 'reply'; readonly id: number; readonly reply: object }
@@ -86,7 +86,7 @@ export type Body =
   | { readonly kind: 'closed'; readonly lane: number };
 
 /** The owner of a timer. */
-export type Owner = 'replica' | 'driver';
+export type TimerOwner = 'replica' | 'driver';
 
 /** The extent of a crash: whether the disk survives, and whether only the server dies. */
 export type Crash = { readonly disk: 'kept' | 'lost'; readonly only?: StoppedPart };
@@ -94,8 +94,8 @@ export type Crash = { readonly disk: 'kept' | 'lost'; readonly only?: StoppedPar
 /** Everything that can happen to a node. Its behaviour depends only on these, with their times and random numbers. */
 export type NodeInput =
   | { readonly kind: 'start' }
-  | { readonly kind: 'arrival'; readonly from: NodeId; readonly number: number; readonly body: Body }
-  | { readonly kind: 'timer'; readonly owner: Owner; readonly timer: string }
+  | { readonly kind: 'arrival'; readonly from: NodeId; readonly number: number; readonly body: MessageBody }
+  | { readonly kind: 'timer'; readonly owner: TimerOwner; readonly timer: string }
   | { readonly kind: 'operation'; readonly request: OperationRequest }
   | ({ readonly kind: 'crash' } & Crash)
   | { readonly kind: 'pause'; readonly only?: StoppedPart }
@@ -108,14 +108,14 @@ export type NodeInput =
 /** Handles a node's outputs. The cluster executes them; a mirror in a student's browser only records them. */
 export interface NodeHost {
   /** `number` counts the node's messages from 1. */
-  send(node: NodeState, to: NodeId, number: number, body: Body): void;
+  send(node: NodeState, to: NodeId, number: number, body: MessageBody): void;
   /** Queues a client's request until its paused local server resumes. */
   keep(node: NodeState, id: number, request: object): void;
   close(node: NodeState, to: NodeId, lane: number): void;
-  setTimer(node: NodeState, owner: Owner, timer: string, after: number): void;
-  cancelTimer(node: NodeState, owner: Owner, timer: string): void;
+  setTimer(node: NodeState, owner: TimerOwner, timer: string, after: number): void;
+  cancelTimer(node: NodeState, owner: TimerOwner, timer: string): void;
   /** `owner`: cancel only the replica's or only the driver's timers. */
-  cancelAllTimers(node: NodeState, owner?: Owner): void;
+  cancelAllTimers(node: NodeState, owner?: TimerOwner): void;
   mark(node: NodeState, mark: Mark): void;
   /** Absent in a mirror, which has no program. */
   pipe?(node: NodeState, line: string | null): void;

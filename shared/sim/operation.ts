@@ -152,12 +152,12 @@ export type Outcome =
   | { readonly class: 'fail' | 'info'; readonly error: string };
 
 /** A stored value: a scalar, or the items of a set or list. */
-export type Stored = Value | readonly Value[];
+export type StoredValue = Value | readonly Value[];
 
 /** The result of a successful operation. For a read, `values` holds all concurrent values. */
 export type Result = {
-  readonly value?: Stored;
-  readonly values?: readonly Stored[];
+  readonly value?: StoredValue;
+  readonly values?: readonly StoredValue[];
   /** CouchDB's losing leaf revisions. */
   readonly conflicts?: readonly string[];
   readonly version?: string;

@@ -2,12 +2,12 @@
 
 import type { Table } from '../base/table.ts';
 import type { StoppedPart } from './command.ts';
-import type { Decision, Move } from './decision.ts';
+import type { Decision, AppliedDecision } from './decision.ts';
 import type { ProgramOutput } from './emit.ts';
 import type { NodeId, Value } from './operation.ts';
 
 /** The types of one protocol, gathered so that everything else has a single parameter. All are plain data. */
-export interface Shape {
+export interface ProtocolTypes {
   /** The system's settings, such as heartbeat interval and quorum sizes: integers, booleans and short strings. */
   readonly knobs: object;
   readonly state: object;
@@ -33,7 +33,7 @@ export interface Config<Knobs> {
   readonly incarnation: number;
 }
 
-export type Input<P extends Shape> =
+export type Input<P extends ProtocolTypes> =
   /** First boot or a restart. Only durable state has survived. */
   | { readonly kind: 'start' }
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: P['message'] }
@@ -48,7 +48,7 @@ export type Input<P extends Shape> =
   /** The peer or its operating system closed a connection between replicas. Requires `streams`. */
   | { readonly kind: 'closed'; readonly from: NodeId; readonly lane: number };
 
-export type Output<P extends Shape> =
+export type Output<P extends ProtocolTypes> =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: P['message'] }
   | { readonly kind: 'set-timer'; readonly timer: P['timer']; readonly after: number }
   | { readonly kind: 'cancel-timer'; readonly timer: P['timer'] }
@@ -62,7 +62,7 @@ export type Output<P extends Shape> =
   | { readonly kind: 'halt'; readonly reason: string };
 
 /** The effects of a step, apart from the state that it has changed. */
-export interface Effects<P extends Shape> {
+export interface Effects<P extends ProtocolTypes> {
   /**
    * Whether the durable state changed. It reaches the disk before any output is executed, so a replica never announces
    * something that a crash could undo.
@@ -79,7 +79,7 @@ export type Mark = {
   readonly term: number | null;
   readonly text: string;
   /** Only for a `decision`. */
-  readonly move?: Move;
+  readonly move?: AppliedDecision;
 };
 
 export type MarkName =
@@ -250,7 +250,7 @@ export type LaneRule = {
 export type ConnectionBeat = { readonly first: number; readonly every: number };
 
 /** The TCP connections between each pair of replicas. Messages sent during a partition arrive after it heals. */
-export interface StreamsOf<P extends Shape> {
+export interface StreamsOf<P extends ProtocolTypes> {
   /** The number of connections. Each is bidirectional and opens and closes independently. */
   readonly lanes: number;
   /** The maximum queue length per connection. Default: 100. A protocol that cannot tolerate gaps needs room for all. */
@@ -275,7 +275,7 @@ export interface StreamsOf<P extends Shape> {
  * A replica's algorithm. `step` is deterministic: time and randomness come only from `env`. It mutates only `state`, in
  * place, and treats inputs as frozen. State, messages, requests and replies are plain data.
  */
-export interface Protocol<P extends Shape = Shape> {
+export interface Protocol<P extends ProtocolTypes = ProtocolTypes> {
   readonly name: string;
   /** `stream`: messages of a link arrive in the order sent. `datagram`: jitter may reorder them. */
   readonly channel: 'stream' | 'datagram';

@@ -25,7 +25,7 @@ export type Backoff = {
  * One direction of a TCP connection with unacknowledged messages. `lane` distinguishes the connections between two
  * nodes, which are identified by index.
  */
-export type Stalled = Backoff & {
+export type StalledStream = Backoff & {
   readonly from: number;
   readonly to: number;
   readonly lane: number;
@@ -41,7 +41,7 @@ export function firstRetryAt(since: number, isNew: boolean, now: number): number
 
 /** All streams as plain data. `closed`: those whose next message opens a new connection. */
 export type StreamsState = {
-  readonly stalled: readonly Stalled[];
+  readonly stalled: readonly StalledStream[];
   readonly closed: readonly (readonly [from: number, to: number, lane: number])[];
 };
 
@@ -50,7 +50,7 @@ export class Streams {
   readonly #nodes: number;
   readonly #waitingMax: number;
   readonly #rtoMaxMs: number;
-  readonly #stalled = new Map<number, Stalled>();
+  readonly #stalled = new Map<number, StalledStream>();
   readonly #closed = new Map<number, readonly [from: number, to: number, lane: number]>();
   /** For each link, how many of its streams have a record. */
   readonly #records: Uint8Array;
@@ -67,17 +67,17 @@ export class Streams {
     return this.#records[from * this.#nodes + to] === 0;
   }
 
-  find(from: number, to: number, lane: number): Stalled | undefined {
+  find(from: number, to: number, lane: number): StalledStream | undefined {
     return this.#stalled.get(this.#key(from, to, lane));
   }
 
   /** Stalls a stream because a message sent at `since` is unacknowledged. Later messages queue behind it. */
-  stall(from: number, to: number, lane: number, since: number, now: number): Stalled {
+  stall(from: number, to: number, lane: number, since: number, now: number): StalledStream {
     const key = this.#key(from, to, lane);
     const isNew = this.#closed.delete(key);
     if (!isNew) this.#count(from, to, 1);
     const retryAt = firstRetryAt(since, isNew, now);
-    const stalled: Stalled = {
+    const stalled: StalledStream = {
       from,
       to,
       lane,
@@ -93,7 +93,7 @@ export class Streams {
   }
 
   /** Queues a message in order. If the queue is full, returns the message, which is lost. */
-  hold(stalled: Stalled, delivery: Delivery): Delivery | null {
+  hold(stalled: StalledStream, delivery: Delivery): Delivery | null {
     const { waiting } = stalled;
     if (waiting.length >= this.#waitingMax) return delivery;
     let index = waiting.length;
@@ -110,7 +110,7 @@ export class Streams {
   }
 
   /** Forgets a stall, because the stream has recovered or closed. */
-  end({ from, to, lane }: Stalled): void {
+  end({ from, to, lane }: StalledStream): void {
     if (this.#stalled.delete(this.#key(from, to, lane))) this.#count(from, to, -1);
   }
 
@@ -135,7 +135,7 @@ export class Streams {
   }
 
   /** The stalled streams, in the order they stalled. */
-  get stalled(): readonly Stalled[] {
+  get stalled(): readonly StalledStream[] {
     return [...this.#stalled.values()];
   }
 

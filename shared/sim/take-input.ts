@@ -6,7 +6,7 @@ import {
   type NodeHost,
   type NodeInput,
   type NodeState,
-  type Body,
+  type MessageBody,
 } from './node.ts';
 import { operationId, type NodeId, type Operation, type OperationRequest } from './operation.ts';
 import { NodeStep } from './node-step.ts';
@@ -114,7 +114,7 @@ function operate(
   step.settle();
 }
 
-function arrive(step: NodeStep, from: NodeId, body: Body): void {
+function arrive(step: NodeStep, from: NodeId, body: MessageBody): void {
   switch (body.kind) {
     case 'message':
       step.replica({ kind: 'message', from, message: body.message });

@@ -1,5 +1,5 @@
 import type { ClusterCommand } from './command.ts';
-import type { Body, NodeInput } from './node.ts';
+import type { MessageBody, NodeInput } from './node.ts';
 import type { NodeId, Operation, Outcome } from './operation.ts';
 import type { Mark } from './protocol.ts';
 
@@ -11,19 +11,19 @@ export type LossCause = 'cut' | 'loss' | 'down' | 'overflow' | 'closed' | 'expir
 export const LOSS_CAUSES: readonly LossCause[] = ['cut', 'loss', 'down', 'overflow', 'closed', 'expired'];
 
 /** A message in flight. `number` counts the sender's messages, and `at` is the arrival time. */
-export type Flight = {
+export type InFlightMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly number: number;
   readonly sentAt: number;
   readonly at: number;
-  readonly body: Body;
+  readonly body: MessageBody;
   /** The message is queued at its sender, and `at` is the next retransmission. */
   readonly waits?: true;
 };
 
 /** Messages queued at one node for retransmission to another. */
-export type Waiting = {
+export type QueuedMessages = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly count: number;
@@ -34,13 +34,18 @@ export type Waiting = {
 /** The events that a simulation's observer receives, in order, each with its virtual time. */
 export type TimelineEvent =
   | { readonly kind: 'command'; readonly at: number; readonly command: ClusterCommand }
-  | { readonly kind: 'sent'; readonly at: number; readonly flight: Flight }
-  | { readonly kind: 'delivered'; readonly at: number; readonly flight: Flight }
-  | { readonly kind: 'lost'; readonly at: number; readonly flight: Flight; readonly cause: LossCause }
+  | { readonly kind: 'sent'; readonly at: number; readonly flight: InFlightMessage }
+  | { readonly kind: 'delivered'; readonly at: number; readonly flight: InFlightMessage }
+  | {
+      readonly kind: 'lost';
+      readonly at: number;
+      readonly flight: InFlightMessage;
+      readonly cause: LossCause;
+    }
   /** A message is queued at its sender, because of a partition or packet loss. */
-  | { readonly kind: 'waits'; readonly at: number; readonly flight: Flight }
+  | { readonly kind: 'waits'; readonly at: number; readonly flight: InFlightMessage }
   /** A queued message was retransmitted, and arrives at `flight.at`. */
-  | { readonly kind: 'resent'; readonly at: number; readonly flight: Flight }
+  | { readonly kind: 'resent'; readonly at: number; readonly flight: InFlightMessage }
   | { readonly kind: 'mark'; readonly at: number; readonly node: NodeId; readonly mark: Mark }
   | { readonly kind: 'invoked'; readonly at: number; readonly node: NodeId; readonly operation: Operation }
   | {
@@ -61,8 +66,8 @@ export type MirrorEvent =
       readonly at: number;
       readonly to: NodeId;
       readonly number: number;
-      readonly body: Body;
+      readonly body: MessageBody;
     }
-  | { readonly kind: 'heard'; readonly at: number; readonly from: NodeId; readonly body: Body }
+  | { readonly kind: 'heard'; readonly at: number; readonly from: NodeId; readonly body: MessageBody }
   | { readonly kind: 'mark'; readonly at: number; readonly mark: Mark }
   | { readonly kind: 'finished'; readonly at: number; readonly id: string; readonly outcome: Outcome };

@@ -4,10 +4,10 @@ import { ConnectionRules } from './connection-rules.ts';
 import { IdleStreams, type IdleStreamsState } from './idle-streams.ts';
 import type { Ledger } from './ledger.ts';
 import type { Network } from './network.ts';
-import type { Body } from './node.ts';
+import type { MessageBody } from './node.ts';
 import type { Setup } from './setup.ts';
-import { Streams, type Backoff, type Stalled, type StreamsState } from './streams.ts';
-import type { Flight, LossCause, TimelineEvent, Waiting } from './timeline.ts';
+import { Streams, type Backoff, type StalledStream, type StreamsState } from './streams.ts';
+import type { InFlightMessage, LossCause, TimelineEvent, QueuedMessages } from './timeline.ts';
 
 export type TransportState = StreamsState & { readonly idle: IdleStreamsState };
 
@@ -41,7 +41,7 @@ export class Transport {
     return one !== other && (this.#rules.isHub(one) || this.#rules.isHub(other));
   }
 
-  send(from: number, to: number, number: number, body: Body, now: number): void {
+  send(from: number, to: number, number: number, body: MessageBody, now: number): void {
     const isUnobstructed =
       this.#streams.flow(from, to) &&
       this.#network.isOpen(from, to) &&
@@ -199,7 +199,7 @@ export class Transport {
   }
 
   /** Messages in flight by arrival time, followed by those queued for retransmission. */
-  flights(): Flight[] {
+  flights(): InFlightMessage[] {
     const waiting = this.#streams.stalled.flatMap((stalled) =>
       stalled.waiting.map((delivery) => ({
         ...this.#flight(delivery),
@@ -210,7 +210,7 @@ export class Transport {
     return [...this.#eventQueue.deliveries().map((delivery) => this.#flight(delivery)), ...waiting];
   }
 
-  waiting(): Waiting[] {
+  waiting(): QueuedMessages[] {
     const { nodes } = this.#setup;
     return this.#streams.stalled
       .filter(({ waiting }) => waiting.length > 0)
@@ -232,7 +232,7 @@ export class Transport {
   }
 
   /** A stream's stall, if any. An idle stream gets its own record here, because the caller may change it. */
-  #find(from: number, to: number, lane: number): Stalled | undefined {
+  #find(from: number, to: number, lane: number): StalledStream | undefined {
     const link = this.#network.link(from, to);
     const idle = this.#idle.find(link, lane);
     if (idle === undefined) return this.#streams.find(from, to, lane);
@@ -258,7 +258,14 @@ export class Transport {
   }
 
   /** Records that a message was sent. `at`: its arrival time, unless it is lost. */
-  #recordSent(from: number, to: number, number: number, body: Body, now: number, at: number): Delivery {
+  #recordSent(
+    from: number,
+    to: number,
+    number: number,
+    body: MessageBody,
+    now: number,
+    at: number,
+  ): Delivery {
     const delivery: Delivery = { kind: 'deliver', at, from, to, number, sentAt: now, body };
     this.#ledger.counts.sent++;
     if (this.observe !== null) this.observe({ kind: 'sent', at: now, flight: this.#flight(delivery) });
@@ -283,7 +290,7 @@ export class Transport {
     return true;
   }
 
-  #stall(from: number, to: number, lane: number, since: number, now: number): Stalled {
+  #stall(from: number, to: number, lane: number, since: number, now: number): StalledStream {
     const known = this.#find(from, to, lane);
     if (known !== undefined) {
       if (known.since <= Math.max(since, now)) return known;
@@ -295,11 +302,11 @@ export class Transport {
     return stalled;
   }
 
-  #schedule({ retryAt, from, to, lane }: Stalled): void {
+  #schedule({ retryAt, from, to, lane }: StalledStream): void {
     this.#eventQueue.retry({ kind: 'retry', at: retryAt, from, to, lane });
   }
 
-  #enqueue(stalled: Stalled, delivery: Delivery, now: number): void {
+  #enqueue(stalled: StalledStream, delivery: Delivery, now: number): void {
     const last = stalled.waiting.length > 1 ? stalled.waiting.at(-1) : undefined;
     if (last !== undefined && this.#rules.repeats(delivery.body, last.body)) {
       stalled.waiting.pop();
@@ -341,17 +348,17 @@ export class Transport {
     this.send(node, peer, -now, { kind: 'closed', lane }, now);
   }
 
-  #drop(stalled: Stalled, now: number): void {
+  #drop(stalled: StalledStream, now: number): void {
     this.#streams.end(stalled);
     for (const delivery of stalled.waiting) this.lose(delivery, 'closed', now);
   }
 
-  #flight({ from, to, number, sentAt, at, body }: Delivery): Flight {
+  #flight({ from, to, number, sentAt, at, body }: Delivery): InFlightMessage {
     const { nodes } = this.#setup;
     return { from: nodes[from] ?? '', to: nodes[to] ?? '', number, sentAt, at, body };
   }
 }
 
-function trafficOf(body: Body): Traffic {
+function trafficOf(body: MessageBody): Traffic {
   return body.kind === 'request' || body.kind === 'reply' ? 'clients' : 'replicas';
 }

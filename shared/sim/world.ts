@@ -13,7 +13,7 @@ import type { Table } from '../base/table.ts';
 import { encodeChoice, openDecisionOf, openDecisionsOf } from './by-hand.ts';
 import { Cluster } from './cluster.ts';
 import type { ClusterCommand, Traffic } from './command.ts';
-import type { Move, OpenDecision } from './decision.ts';
+import type { AppliedDecision, OpenDecision } from './decision.ts';
 import type { EmitCommand } from './emit.ts';
 import type { Fault, Quality } from './faults.ts';
 import type { Counts, Leadership } from './ledger.ts';
@@ -24,7 +24,7 @@ import { refuse } from './refuse.ts';
 import { packMirror, type SeatMirror } from './seat.ts';
 import type { Setup } from './setup.ts';
 import type { WorldState } from './state.ts';
-import type { Flight, SeatInput, TimelineEvent, Waiting } from './timeline.ts';
+import type { InFlightMessage, SeatInput, TimelineEvent, QueuedMessages } from './timeline.ts';
 
 /**
  * A cluster in virtual time. Deterministic: the same setup and the same commands at the same times give
@@ -108,7 +108,7 @@ export class World {
   }
 
   /** Every decision that was left to a person and has taken effect, in order. */
-  get moves(): readonly Move[] {
+  get moves(): readonly AppliedDecision[] {
     return this.#cluster.ledger.moves;
   }
 
@@ -179,12 +179,12 @@ export class World {
   }
 
   /** Messages in flight by arrival time, followed by those queued for retransmission. */
-  flights(): Flight[] {
+  flights(): InFlightMessage[] {
     return this.#cluster.transport.flights();
   }
 
   /** Messages queued for retransmission, by link and connection. */
-  waiting(): Waiting[] {
+  waiting(): QueuedMessages[] {
     return this.#cluster.transport.waiting();
   }
 

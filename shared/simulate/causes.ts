@@ -19,7 +19,7 @@ export type CauseName = v.InferOutput<typeof CauseName>;
 export const CAUSES_BETWEEN: readonly CauseName[] = ['undersea-cable-cut', 'firewall-rule', 'congestion'];
 
 /** Where a cause strikes: at `from`, or between `from` and `to`. */
-export type Place = {
+export type FaultLocation = {
   readonly from: Side;
   readonly to: Side;
   /** The nodes of `from` that run. */
@@ -31,7 +31,10 @@ export type Place = {
 const CONGESTION = { delay: 200, jitter: 400, loss: 20_000 };
 
 /** The commands that do what the cause does. */
-export function commandsOfCause(cause: CauseName, { from, to, running, everybody }: Place): ClusterCommand[] {
+export function commandsOfCause(
+  cause: CauseName,
+  { from, to, running, everybody }: FaultLocation,
+): ClusterCommand[] {
   const all: Side = { nodes: [...everybody] };
   switch (cause) {
     // The power goes: every machine there stops, and its disk is there when the power is back.

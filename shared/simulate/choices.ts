@@ -8,26 +8,34 @@ import { advanceMetered } from './metered.ts';
 import { ScriptError } from './script.ts';
 
 /** A command, when, and the part of the script it came from. */
-export type Placed = { readonly place: string; readonly at: number; readonly command: ClusterCommand };
+export type ScriptedCommand = {
+  readonly place: string;
+  readonly at: number;
+  readonly command: ClusterCommand;
+};
 
-type Choice = Placed & { readonly command: { readonly kind: 'decide' } };
+type Choice = ScriptedCommand & { readonly command: { readonly kind: 'decide' } };
 
 /**
  * Gives each `decide` step the time and id of its decision. Nobody can know those before the run, so a step means the
  * node's first unanswered decision from the step's time on: of any kind, or of the kind or id that it names. `commands`
  * are in the order of their times. Throws ScriptError.
  */
-export function placeChoices(header: Header, commands: readonly Placed[], until: number): readonly Placed[] {
+export function placeChoices(
+  header: Header,
+  commands: readonly ScriptedCommand[],
+  until: number,
+): readonly ScriptedCommand[] {
   const first = commands.find(isChoice);
   if (first === undefined) return commands;
   if (kindsByHand(planOf(header).knobs).length === 0) {
     throw new ScriptError(`${first.place}.do: decide needs the setting knobs.byHand`);
   }
   const simulation = createSimulation(header);
-  const placed: Placed[] = [];
+  const placed: ScriptedCommand[] = [];
   let waiting: Choice[] = [];
 
-  const apply = (step: Placed): void => {
+  const apply = (step: ScriptedCommand): void => {
     const { place, at, command } = step;
     const refusal = simulation.refuse(command);
     if (refusal !== null) throw new ScriptError(`${place}.${refusal}, at ${at}`);
@@ -67,6 +75,6 @@ export function placeChoices(header: Header, commands: readonly Placed[], until:
   throw new ScriptError(`${missed.place}.decision: ${node} has no ${which} from ${missed.at} to the end`);
 }
 
-function isChoice(step: Placed): step is Choice {
+function isChoice(step: ScriptedCommand): step is Choice {
   return step.command.kind === 'decide';
 }

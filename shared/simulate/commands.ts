@@ -9,7 +9,7 @@ import { refuseRequest } from '../workloads/request.ts';
 import { offerOf, type Workload } from '../workloads/workload.ts';
 import { CAUSES_BETWEEN, commandsOfCause } from './causes.ts';
 import { nodesOf, toolFor, type MembershipState } from './membership.ts';
-import { ScriptError, type RequestStep, type Selector, type Step } from './script.ts';
+import { ScriptError, type RequestStep, type Selector, type ScriptStep } from './script.ts';
 
 /** The cluster of a script: everything that its steps may name. */
 export type ScriptedCluster = {
@@ -18,15 +18,19 @@ export type ScriptedCluster = {
   readonly nodes: Header['nodes'];
   readonly groups: Header['groups'];
   /** The members, and the nodes that are down, when a step is done, as the script has it. */
-  membershipBefore(step: Step): MembershipState;
+  membershipBefore(step: ScriptStep): MembershipState;
 };
 
 /** The commands of a step: one, or for some causes several. Throws ScriptError at `place`. */
-export function commandsOf(step: Step, place: string, cluster: ScriptedCluster): ClusterCommand[] {
+export function commandsOf(step: ScriptStep, place: string, cluster: ScriptedCluster): ClusterCommand[] {
   return step.do === 'cause' ? causeOf(step, place, cluster) : [commandOf(step, place, cluster)];
 }
 
-function causeOf(step: Step & { do: 'cause' }, place: string, cluster: ScriptedCluster): ClusterCommand[] {
+function causeOf(
+  step: ScriptStep & { do: 'cause' },
+  place: string,
+  cluster: ScriptedCluster,
+): ClusterCommand[] {
   const { cause, between, from, to } = step;
   const isBetween = CAUSES_BETWEEN.includes(cause);
   if (isBetween && between === undefined && (from === undefined || to === undefined)) {
@@ -45,7 +49,7 @@ function causeOf(step: Step & { do: 'cause' }, place: string, cluster: ScriptedC
 }
 
 function commandOf(
-  step: Exclude<Step, { do: 'cause' }>,
+  step: Exclude<ScriptStep, { do: 'cause' }>,
   place: string,
   cluster: ScriptedCluster,
 ): ClusterCommand {
@@ -116,12 +120,12 @@ function commandOf(
   }
 }
 
-function isRequestStep(step: Step): step is RequestStep {
+function isRequestStep(step: ScriptStep): step is RequestStep {
   return 'key' in step;
 }
 
 function changeOf(
-  step: Step & { do: 'join' | 'leave' | 'lead' },
+  step: ScriptStep & { do: 'join' | 'leave' | 'lead' },
   place: string,
   cluster: ScriptedCluster,
 ): ClusterCommand {
@@ -165,7 +169,7 @@ function workloadsWith(kind: OperationKind): string {
   return ids.length === 0 ? '' : `; the workload ${ids.join(' or ')} has it`;
 }
 
-function linkOf(step: Step & { do: 'link' }, place: string, cluster: ScriptedCluster): ClusterCommand {
+function linkOf(step: ScriptStep & { do: 'link' }, place: string, cluster: ScriptedCluster): ClusterCommand {
   const { delay, jitter, loss, duplicate } = step;
   const quality = {
     ...(delay === undefined ? {} : { delay }),
@@ -183,7 +187,11 @@ function linkOf(step: Step & { do: 'link' }, place: string, cluster: ScriptedClu
 type Links = { readonly from: Side; readonly to: Side; readonly oneWay: boolean };
 
 /** The links a step means: between two sides, from one to another, or (null) all. */
-function linksOf(step: Step & { do: 'cut' | 'heal' }, place: string, cluster: ScriptedCluster): Links | null {
+function linksOf(
+  step: ScriptStep & { do: 'cut' | 'heal' },
+  place: string,
+  cluster: ScriptedCluster,
+): Links | null {
   const { between, from, to } = step;
   if (between !== undefined) {
     if (from !== undefined || to !== undefined) {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { below, draw, streamSeed } from '../base/random.ts';
+import { randomBelow, randomAt, streamSeed } from '../base/random.ts';
 import { keysOf } from '../base/table.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Plan } from '../engine/api.ts';
@@ -8,7 +8,7 @@ import { DEFAULT_NETWORK, Header, HeaderError } from '../engine/header.ts';
 import { FORMAT_VERSION } from '../recording/codec.ts';
 import { membersOf } from '../sim/members.ts';
 import { drawRequest } from '../workloads/load.ts';
-import { placeChoices, type Placed } from './choices.ts';
+import { placeChoices, type ScriptedCommand } from './choices.ts';
 import { commandsOf, type ScriptedCluster } from './commands.ts';
 import { commandsOfDistances } from './distances.ts';
 import { explain } from './explain.ts';
@@ -16,7 +16,7 @@ import { membershipBefore } from './membership.ts';
 import { ScriptError, type Script } from './script.ts';
 
 /** A script as a recording that has not been run yet. */
-export type Compiled = {
+export type CompiledScript = {
   readonly header: Header;
   /** In the order of their times; steps of the same time in the order of the script. */
   readonly entries: readonly Entry[];
@@ -28,7 +28,7 @@ export type Compiled = {
 const LOAD_MAX = 100_000;
 
 /** Turns a script into a recording's header and entries. Throws ScriptError naming what does not exist. */
-export function compileScript(script: Script): Compiled {
+export function compileScript(script: Script): CompiledScript {
   const header = headerOf(script);
   const { system, workload } = checkHeader(header);
   const cluster: ScriptedCluster = {
@@ -38,7 +38,7 @@ export function compileScript(script: Script): Compiled {
     groups: header.groups,
     membershipBefore: (step) => membershipBefore(step, script.steps, membersOf(header), header.groups),
   };
-  const commands: Placed[] = script.steps.flatMap((step, index) => {
+  const commands: ScriptedCommand[] = script.steps.flatMap((step, index) => {
     const place = `steps[${index}]`;
     if (step.at > script.until) {
       throw new ScriptError(`${place}.at: ${step.at} is after the end of the script, ${script.until}`, {
@@ -60,7 +60,7 @@ export function compileScript(script: Script): Compiled {
   };
 }
 
-function distancesOf({ distances }: Script, { groups }: Header): Placed[] {
+function distancesOf({ distances }: Script, { groups }: Header): ScriptedCommand[] {
   if (distances === undefined) return [];
   const names = keysOf(groups);
   if (names.length === 0) throw new ScriptError('distances: requires groups');
@@ -68,15 +68,15 @@ function distancesOf({ distances }: Script, { groups }: Header): Placed[] {
 }
 
 /** The operations of bots: drawn from a stream of their own, so that the steps of the script do not change them. */
-function loadOf({ load, seed, until }: Script, { workload, nodes }: ScriptedCluster): Placed[] {
+function loadOf({ load, seed, until }: Script, { workload, nodes }: ScriptedCluster): ScriptedCommand[] {
   if (load === undefined) return [];
   const stream = streamSeed(seed, 'load');
-  const asked: Placed[] = [];
+  const asked: ScriptedCommand[] = [];
   for (let at = load.from, count = 0; at <= Math.min(load.until ?? until, until); at += load.every, count++) {
     if (count === LOAD_MAX)
       throw new ScriptError(`load.every: ${load.every} would generate more than ${LOAD_MAX} operations`);
-    const node = nodes[below(draw(stream, 2 * count), nodes.length)] ?? '';
-    const operation = drawRequest(workload, draw(stream, 2 * count + 1));
+    const node = nodes[randomBelow(randomAt(stream, 2 * count), nodes.length)] ?? '';
+    const operation = drawRequest(workload, randomAt(stream, 2 * count + 1));
     asked.push({ place: 'load', at, command: { kind: 'operate', node, operation } });
   }
   return asked;

@@ -1,6 +1,6 @@
 import { lookUp, type Table } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';
-import type { Selector, Step } from './script.ts';
+import type { Selector, ScriptStep } from './script.ts';
 
 /** The cluster's membership at some point in a script. */
 export type MembershipState = {
@@ -13,8 +13,8 @@ export type MembershipState = {
 
 /** The membership before a step, assuming that all earlier steps succeeded. */
 export function membershipBefore(
-  step: Step,
-  steps: readonly Step[],
+  step: ScriptStep,
+  steps: readonly ScriptStep[],
   initial: readonly NodeId[],
   groups: Readonly<Table<NodeId[]>>,
 ): MembershipState {

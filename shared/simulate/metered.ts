@@ -1,4 +1,4 @@
-import { spend } from '../base/work-budget.ts';
+import { chargeBudget } from '../base/work-budget.ts';
 import type { Simulation } from '../engine/api.ts';
 
 /** Virtual milliseconds simulated between two charges. */
@@ -10,6 +10,6 @@ export function advanceMetered(simulation: Simulation, until: number): void {
   do {
     const before = simulation.world.counts.events;
     simulation.advance(Math.min(until, simulation.now + STRIDE));
-    spend((simulation.world.counts.events - before) * UNITS_PER_EVENT);
+    chargeBudget((simulation.world.counts.events - before) * UNITS_PER_EVENT);
   } while (simulation.now < until);
 }

@@ -80,7 +80,7 @@ const done = <D extends string>(name: D) => ({ do: v.literal(name), at: Instant 
 const Change = { node: Name, via: v.optional(Name), options: v.optional(Options) };
 
 /** The steps of a script, by the word after `do`. */
-export const Step = v.variant('do', [
+export const ScriptStep = v.variant('do', [
   RequestStep,
   v.strictObject({ ...done('decide'), node: Name, decision: v.optional(DecisionId), option: Name }),
   v.strictObject({ ...done('cut'), ...Links, traffic: v.optional(Traffic), flap: v.optional(Flap) }),
@@ -129,7 +129,7 @@ export const Step = v.variant('do', [
   v.strictObject({ ...done('lead'), ...Change }),
   v.strictObject({ ...done('jump'), node: Name, by: Whole(-UNTIL_MAX, UNTIL_MAX) }),
 ]);
-export type Step = v.InferOutput<typeof Step>;
+export type ScriptStep = v.InferOutput<typeof ScriptStep>;
 
 /** A run written by a person: a cluster, what happens to it when, and when to stop. docs/reference/formats.md describes it. */
 export const Script = v.strictObject({
@@ -155,7 +155,7 @@ export const Script = v.strictObject({
   load: v.optional(
     v.strictObject({ from: v.optional(Instant, 0), until: v.optional(Instant), every: Whole(1, UNTIL_MAX) }),
   ),
-  steps: v.pipe(v.array(Step), v.maxLength(100_000, 'must be at most 100000 steps')),
+  steps: v.pipe(v.array(ScriptStep), v.maxLength(100_000, 'must be at most 100000 steps')),
   until: Instant,
 });
 export type Script = v.InferOutput<typeof Script>;

@@ -1,10 +1,10 @@
 // The protocol decisions that students can make by hand, and the facts shown with each.
 
 import type { Decision } from '../sim/decision.ts';
-import type { NodeId, Stored, Value } from '../sim/operation.ts';
+import type { NodeId, StoredValue, Value } from '../sim/operation.ts';
 
 /** A sale as a node knows it. `at` is by the seller's clock. */
-export type SaleFacts = { readonly customer: Stored; readonly at: number; readonly by: NodeId };
+export type SaleFacts = { readonly customer: StoredValue; readonly at: number; readonly by: NodeId };
 
 /** Box office: when a node sells a seat that it does not know to be taken. */
 export type SaleRule = 'majority' | 'unopposed' | 'unanimous';
@@ -37,7 +37,7 @@ type Decisions = {
       readonly seat: string;
       readonly customer: Value;
       /** The seat's owner, if this node or a responding node knows of one. */
-      readonly soldTo: Stored;
+      readonly soldTo: StoredValue;
       /** How often this customer has been asked to wait. */
       readonly waits: number;
       /** The rule that the request prescribes, which leaves only one option. */
@@ -96,6 +96,8 @@ export type KnownDecision = {
 }[DecisionKind];
 
 /** Casts an open or applied decision so that a `switch` on its kind narrows its facts. */
-export function known<D extends Decision>(decision: D): Omit<D, keyof KnownDecision> & KnownDecision {
+export function asKnownDecision<D extends Decision>(
+  decision: D,
+): Omit<D, keyof KnownDecision> & KnownDecision {
   return decision as unknown as Omit<D, keyof KnownDecision> & KnownDecision;
 }

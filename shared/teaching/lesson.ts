@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { Name } from '../sim/operation.ts';
 import { Script } from '../simulate/script.ts';
-import { Fact } from './grading/fact.ts';
+import { RunPredicate } from './grading/fact.ts';
 import { LESSON_VERSION } from './lesson-version.ts';
 import {
   CHOICE_MAX,
@@ -26,7 +26,7 @@ const FACTS = {
   /** Without `slides`: the virtual time at which the question is asked. Default: just before the first fault. */
   asks: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   /** For each choice, when it comes true. */
-  choices: v.optional(v.pipe(v.array(Fact), v.minLength(2), v.maxLength(CHOICES_MAX))),
+  choices: v.optional(v.pipe(v.array(RunPredicate), v.minLength(2), v.maxLength(CHOICES_MAX))),
   /** In place of choices: the answer is a number. */
   number: v.optional(
     v.pipe(
@@ -38,11 +38,11 @@ const FACTS = {
     ),
   ),
   /** In place of choices: what the class is to make happen. The script then shows one way. */
-  goal: v.optional(Fact),
+  goal: v.optional(RunPredicate),
   /** The answer that the author expects: the index of a choice, or a number. Grades come from the run. */
   expected: v.optional(v.pipe(v.number(), v.minValue(0))),
   /** Something else that the lesson promises of the run. */
-  also: v.optional(Fact),
+  also: v.optional(RunPredicate),
   /** Runs beside that of the class, which facts may name: what differs in their scripts. */
   runs: v.optional(v.record(Name, v.partial(Script))),
   ...STAGING_FACTS,
@@ -67,9 +67,9 @@ const WORDS = {
   ...STAGING_WORDS,
 };
 
-export const LessonFacts = v.strictObject(FACTS);
+export const LessonDefinition = v.strictObject(FACTS);
 /** A built-in lesson, whose minutes are computed. */
-export type LessonFacts = Omit<v.InferInput<typeof LessonFacts>, 'minutes' | 'slides' | 'apply'> &
+export type LessonDefinition = Omit<v.InferInput<typeof LessonDefinition>, 'minutes' | 'slides' | 'apply'> &
   Pick<Lesson, 'slides' | 'apply'>;
 export type LessonWords = v.InferInput<ReturnType<typeof wordsSchema>>;
 

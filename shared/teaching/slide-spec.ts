@@ -3,7 +3,7 @@ import { DAMAGE_KINDS } from '../analysis/damage.ts';
 import { View } from '../scene/view.ts';
 import { Name } from '../sim/operation.ts';
 import { ExerciseSpec } from './exercises/specs.ts';
-import { Fact } from './grading/fact.ts';
+import { RunPredicate } from './grading/fact.ts';
 import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './questions/question.ts';
 
 const SLIDES_MAX = 40;
@@ -39,7 +39,7 @@ export type Excerpt = v.InferOutput<typeof Excerpt>;
 const RECAP = {
   id: Id,
   /** The slide's `outcome` is shown only if this is true of its run at `until`. */
-  when: v.optional(Fact),
+  when: v.optional(RunPredicate),
   ...EXCERPT,
 };
 
@@ -69,7 +69,7 @@ const SlideSpec = v.variant('kind', [
     /** The picture leaves out requests that ended before this time. Default: the end of the run's previous scene. */
     from: v.optional(Time),
     /** The slide's `outcome` is shown only if this is true of its run when the scene ends. */
-    when: v.optional(Fact),
+    when: v.optional(RunPredicate),
     /** With decisions by hand: the wall shows each cluster's progress in place of the picture. */
     hidden: v.optional(v.boolean()),
     ...BRANCH,
@@ -152,8 +152,8 @@ const SlideSpec = v.variant('kind', [
     tableOnly: v.optional(v.boolean()),
     /** The moment that the pictures show. Default: the end of each run. */
     at: v.optional(Time),
-    checks: v.pipe(v.array(v.strictObject({ id: Id, when: Fact })), v.maxLength(CHECKS_MAX)),
-    when: v.optional(Fact),
+    checks: v.pipe(v.array(v.strictObject({ id: Id, when: RunPredicate })), v.maxLength(CHECKS_MAX)),
+    when: v.optional(RunPredicate),
     ...PICTURE,
   }),
 ]);

@@ -10,7 +10,7 @@ import { describeOperation, storedOutcomeKind, type DecidingRequest } from './qu
 import type { Lesson } from './lesson.ts';
 import type { LessonPlan } from './planning/plan.ts';
 import { allGrades, answerText } from './questions/question-results.ts';
-import { MAIN } from './planning/scripts.ts';
+import { MAIN_RUN } from './planning/scripts.ts';
 import type { EvidenceLine, LessonLabel, Term } from './slide.ts';
 import { defaultWords } from './words.ts';
 
@@ -24,7 +24,7 @@ export function storyName({ words }: Lesson, name: NodeId): string {
 }
 
 export function runLabel(lesson: Lesson, run: string): string {
-  return lookUp(lesson.words.runs ?? {}, run) ?? (run === MAIN ? defaultWords.mainRun : run);
+  return lookUp(lesson.words.runs ?? {}, run) ?? (run === MAIN_RUN ? defaultWords.mainRun : run);
 }
 
 /** The name of a run where it has to be told apart from others. */

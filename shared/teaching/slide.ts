@@ -337,7 +337,7 @@ export type PresenterNotes = {
 };
 
 /** What a student's phone shows. The `question` event has the open question and the student's own answer. */
-export type Activity = {
+export type StudentLessonView = {
   readonly lesson: LessonLabel;
   readonly section: Section;
   /** `goal`: the student sends requests freely to make something happen. */

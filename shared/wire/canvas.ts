@@ -3,7 +3,7 @@ import type { Comparison } from '../canvas/comparison.ts';
 import type { CanvasRound } from '../canvas/round.ts';
 import type { CanvasVote } from '../canvas/votes.ts';
 import type { MergeOverview } from './cell-merge.ts';
-import { Count, Deep, type ServerEvent } from './event.ts';
+import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 
 /** Leads the shared canvas. `picture`: the number of the current one, so that a repeated cue has no further effect. */
 export const CanvasCue = v.strictObject({
@@ -50,6 +50,6 @@ export type CanvasView = CanvasRound & {
 
 export const CANVAS_EVENT = {
   roles: ['instructor', 'screen'],
-  schema: v.strictObject({ act: Count, canvas: Deep<CanvasView>() }),
+  schema: v.strictObject({ act: Count, canvas: uncheckedSchema<CanvasView>() }),
   text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, the progress of its merge, and at its end the same strokes on three systems.",
 } as const satisfies ServerEvent;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { RoundSetup, type Plot } from '../challenges/class/round.ts';
-import { Count, Deep, type ServerEvent } from './event.ts';
+import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 
 export const CHALLENGE_CUES = [
   v.strictObject({ kind: v.literal('challenge'), setup: v.nullable(RoundSetup) }),
@@ -14,6 +14,6 @@ export type ChallengeCue = v.InferOutput<(typeof CHALLENGE_CUES)[number]>;
 
 export const CHALLENGE_PLOT_EVENT = {
   roles: ['instructor', 'screen'],
-  schema: v.strictObject({ plot: v.nullable(Deep<Plot>()) }),
+  schema: v.strictObject({ plot: v.nullable(uncheckedSchema<Plot>()) }),
   text: "The class's programming challenge, with a nameless point for each program; null when it has ended or a poll covers it. Sent only to a class that has had one. The types are in `shared/challenges/class/round.ts`.",
 } as const satisfies ServerEvent;

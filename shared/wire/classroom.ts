@@ -13,7 +13,7 @@ import { CHALLENGE_CUES, CHALLENGE_PLOT_EVENT } from './challenge.ts';
 import { MarkAnswersCue, UNMARKED_EVENT } from './marking.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
-import { Count, Deep, type Contract } from './event.ts';
+import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
 import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
@@ -192,7 +192,7 @@ const CLASSROOM_EVENTS = {
     },
     'classroom-delta': {
       roles: ['instructor', 'screen'],
-      schema: v.strictObject({ delta: Deep<Delta>() }),
+      schema: v.strictObject({ delta: uncheckedSchema<Delta>() }),
       text: 'What has changed in `classroom` since this connection last got either event. Sent only if the query has `classroom=deltas`. `patch` in `shared/base/delta.ts` applies it.',
     },
   },

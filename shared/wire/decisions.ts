@@ -3,7 +3,7 @@ import { RequestId } from '../engine/request-id.ts';
 import { DecisionId } from '../sim/decision.ts';
 import { Name } from '../sim/operation.ts';
 import type { OwnRound, Turn } from '../teaching/decisions/decision-view.ts';
-import { Count, Deep, type Contract } from './event.ts';
+import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { Reply } from './refusals.ts';
 
 /** Students' events in a cluster whose decisions are made by hand. */
@@ -27,12 +27,12 @@ export const DECISION_EVENTS = {
   server: {
     turn: {
       roles: ['student'],
-      schema: v.strictObject({ act: Count, turn: Deep<Turn>() }),
+      schema: v.strictObject({ act: Count, turn: uncheckedSchema<Turn>() }),
       text: "The open decision of the student's node, whole whenever it changes. Sent only in acts with decisions by hand. The type is in `shared/teaching/decisions/decision-view.ts`.",
     },
     moves: {
       roles: ['student'],
-      schema: v.strictObject({ rounds: Deep<readonly OwnRound[]>() }),
+      schema: v.strictObject({ rounds: uncheckedSchema<readonly OwnRound[]>() }),
       text: "The decisions of the student's node and what came of them, for each round that the lesson has debriefed.",
     },
   },

@@ -40,7 +40,7 @@ export const STUDENT_ID_MAX = 254;
 export const StudentId = v.pipe(v.string(), v.maxLength(STUDENT_ID_MAX));
 
 /** Plain data that is validated where it is used. A full schema of the kernel's state would duplicate the kernel. */
-export const Deep = <T>(): v.GenericSchema<unknown, T> =>
+export const uncheckedSchema = <T>(): v.GenericSchema<unknown, T> =>
   v.custom<T>((value) => typeof value === 'object' && value !== null);
 
 /** The last event that any page receives. */

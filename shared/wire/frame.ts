@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { impossible, unreachable } from '../base/assert.ts';
+import { failInvariant, unreachable } from '../base/assert.ts';
 import { Request } from '../sim/operation.ts';
-import type { Body, NodeInput, Owner } from '../sim/node.ts';
+import type { MessageBody, NodeInput, TimerOwner } from '../sim/node.ts';
 import type { SeatInput } from '../sim/timeline.ts';
 
 /**
@@ -62,7 +62,7 @@ export function flatten(input: SeatInput, flat: unknown[]): void {
       flat.push(18, given.option);
       return;
     case 'emit':
-      return impossible('a class runs no programs');
+      return failInvariant('a class runs no programs');
     case 'skew':
       if (given.drift === undefined) flat.push(11, given.offset);
       else flat.push(12, given.offset, given.drift);
@@ -75,7 +75,7 @@ export function flatten(input: SeatInput, flat: unknown[]): void {
   }
 }
 
-function flattenArrival(from: string, number: number, body: Body, flat: unknown[]): void {
+function flattenArrival(from: string, number: number, body: MessageBody, flat: unknown[]): void {
   switch (body.kind) {
     case 'message':
       flat.push(1, from, number, body.message);
@@ -161,12 +161,12 @@ function readInput(code: number, next: Next): NodeInput {
   }
 }
 
-function arrival(next: Next, body: () => Body): NodeInput {
+function arrival(next: Next, body: () => MessageBody): NodeInput {
   const from = next(v.string());
   const number = next(Count);
   return { kind: 'arrival', from, number, body: body() };
 }
 
-function timer(owner: Owner, next: Next): NodeInput {
+function timer(owner: TimerOwner, next: Next): NodeInput {
   return { kind: 'timer', owner, timer: next(v.string()) };
 }

@@ -1,11 +1,16 @@
-import type { Body } from '../sim/node.ts';
+import type { MessageBody } from '../sim/node.ts';
 import type { NodeId } from '../sim/operation.ts';
 
 /**
  * Updates when a node last heard each peer's server. A connection reset shows that the peer is down. A request says
  * nothing, because a client can outlive its server. The server's snapshots and the phone must follow the same rule.
  */
-export function noteArrival(lastHeard: Map<NodeId, number>, from: NodeId, { kind }: Body, at: number): void {
+export function noteArrival(
+  lastHeard: Map<NodeId, number>,
+  from: NodeId,
+  { kind }: MessageBody,
+  at: number,
+): void {
   if (kind === 'disconnected') lastHeard.delete(from);
   else if (kind === 'message' || kind === 'reply') lastHeard.set(from, at);
 }

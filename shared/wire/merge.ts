@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { Items, Name, type Stored, type Value } from '../sim/operation.ts';
+import { Items, Name, type StoredValue, type Value } from '../sim/operation.ts';
 import type { Stake } from '../teaching/merge/round.ts';
 import type { CandidateVotes, MergeOption } from '../teaching/merge/tally.ts';
 import { RecordingId } from './act-result.ts';
-import { Count, Deep, type ServerEvent } from './event.ts';
+import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 
 export const MERGE_CUES = [
   /** Asks a cluster's students to merge a key. With `writes` (operation IDs) or `lost` (values), shows instead that those are gone. */
@@ -25,7 +25,7 @@ export type MergeCue = v.InferOutput<(typeof MERGE_CUES)[number]>;
 
 /** The conflicting versions, the class's votes, and what each way to merge would cost. */
 type MergeBallot = {
-  readonly versions: readonly Stored[];
+  readonly versions: readonly StoredValue[];
   readonly proposed: number;
   readonly students: number;
   readonly votes: readonly CandidateVotes[];
@@ -35,7 +35,7 @@ type MergeBallot = {
 /** A merge as consoles and walls see it. */
 export type MergeView = { readonly number: number; readonly cluster: string; readonly key: string } & (
   | (MergeBallot & { readonly phase: 'open' })
-  | { readonly phase: 'discarded'; readonly kept: readonly Stored[]; readonly loses: readonly Stake[] }
+  | { readonly phase: 'discarded'; readonly kept: readonly StoredValue[]; readonly loses: readonly Stake[] }
   | (MergeBallot & {
       readonly phase: 'written';
       /** `keep` and `loses` are those of the first write. `versions` are those that are stored now. */
@@ -48,6 +48,6 @@ export type MergeView = { readonly number: number; readonly cluster: string; rea
 
 export const MERGE_EVENT = {
   roles: ['instructor', 'screen'],
-  schema: v.strictObject({ act: Count, merge: v.nullable(Deep<MergeView>()) }),
+  schema: v.strictObject({ act: Count, merge: v.nullable(uncheckedSchema<MergeView>()) }),
   text: "The class's merge: the tally of its proposals, what was written, or what the system has discarded. Sent only in acts that have had one.",
 } as const satisfies ServerEvent;

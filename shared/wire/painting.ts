@@ -5,7 +5,7 @@ import type { CanvasRound } from '../canvas/round.ts';
 import type { Answer } from '../canvas/strokes.ts';
 import type { CanvasVote } from '../canvas/votes.ts';
 import type { MergeTask, OwnMerge } from './cell-merge.ts';
-import { Count, Deep, type Contract } from './event.ts';
+import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { Reply } from './refusals.ts';
 
 /** What became of one of a student's strokes. */
@@ -61,12 +61,12 @@ export const PAINTING_EVENTS = {
   server: {
     'own-comparison': {
       roles: ['student'],
-      schema: v.strictObject({ comparison: Deep<OwnComparison>() }),
+      schema: v.strictObject({ comparison: uncheckedSchema<OwnComparison>() }),
       text: "In the canvas's phase `compare`, once its replays have ended: the picture on three systems, and what each did with the student's own strokes.",
     },
     painting: {
       roles: ['student'],
-      schema: v.strictObject({ act: Count, painting: Deep<PaintingView>() }),
+      schema: v.strictObject({ act: Count, painting: uncheckedSchema<PaintingView>() }),
       text: "In an act with the canvas: the round, after the reveal the fates of the student's own strokes, and in a merge their rival, the cell to choose for, and what the class's rule cost them.",
     },
   },

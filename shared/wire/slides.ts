@@ -1,7 +1,12 @@
 import * as v from 'valibot';
 import { ClusterCommand } from '../sim/command.ts';
-import { WHAT_IF_STEPS_MAX, type Activity, type PresenterNotes, type Slide } from '../teaching/slide.ts';
-import { Count, Deep, type ServerEvent } from './event.ts';
+import {
+  WHAT_IF_STEPS_MAX,
+  type StudentLessonView,
+  type PresenterNotes,
+  type Slide,
+} from '../teaching/slide.ts';
+import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 
 /** A teacher's button press in a lesson. `act` and `from` identify the slide, so a repeated press does nothing. */
 export const SlideCue = v.strictObject({
@@ -37,15 +42,15 @@ export type WhatIfCue = v.InferOutput<typeof WhatIfCue>;
 export const SLIDE_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({
-    slide: v.nullable(Deep<Slide>()),
+    slide: v.nullable(uncheckedSchema<Slide>()),
     /** Null for a wall. */
-    notes: v.nullable(Deep<PresenterNotes>()),
+    notes: v.nullable(uncheckedSchema<PresenterNotes>()),
   }),
   text: 'The slide that the wall shows, sent in full on every change; null without a lesson. The types are in `shared/teaching/slide.ts`.',
 } as const satisfies ServerEvent;
 
 export const ACTIVITY_EVENT = {
   roles: ['student'],
-  schema: v.strictObject({ activity: v.nullable(Deep<Activity>()) }),
+  schema: v.strictObject({ activity: v.nullable(uncheckedSchema<StudentLessonView>()) }),
   text: 'What the lesson currently asks of this student, sent in full on every change; null without a lesson.',
 } as const satisfies ServerEvent;

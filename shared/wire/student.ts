@@ -4,7 +4,16 @@ import { Name, Request } from '../sim/operation.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { KnobValues, Stores } from '../engine/stores.ts';
 import { DECISION_EVENTS } from './decisions.ts';
-import { Count, Deep, GONE, PersonName, StudentId, Token, type Contract, type Limit } from './event.ts';
+import {
+  Count,
+  uncheckedSchema,
+  GONE,
+  PersonName,
+  StudentId,
+  Token,
+  type Contract,
+  type Limit,
+} from './event.ts';
 import type { FlatInputs } from './frame.ts';
 import { PAINTING_EVENTS } from './painting.ts';
 import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
@@ -108,7 +117,7 @@ export const STUDENT_EVENTS = {
         workload: v.string(),
         nodes: v.array(Name),
         spares: v.optional(v.array(Name)),
-        mirror: Deep<PackedSeat>(),
+        mirror: uncheckedSchema<PackedSeat>(),
         class: StudentClassSummary,
       }),
       text: "The full state of the student's own node. Replaces whatever the browser had.",
@@ -121,7 +130,7 @@ export const STUDENT_EVENTS = {
         now: Count,
         /** How many inputs the node received before these. On a gap, reconnect. */
         before: Count,
-        inputs: Deep<FlatInputs>(),
+        inputs: uncheckedSchema<FlatInputs>(),
         /** Asks for a `digest` after these inputs. */
         report: v.boolean(),
       }),
@@ -134,7 +143,7 @@ export const STUDENT_EVENTS = {
     },
     moment: {
       roles: ['student'],
-      schema: v.strictObject({ at: v.nullable(Count), mirror: v.nullable(Deep<PackedSeat>()) }),
+      schema: v.strictObject({ at: v.nullable(Count), mirror: v.nullable(uncheckedSchema<PackedSeat>()) }),
       text: "The past moment that the instructor is showing: only the student's own node, as it was then. Null returns to the present.",
     },
     part: {
@@ -163,7 +172,7 @@ export const STUDENT_EVENTS = {
     ...PAINTING_EVENTS.server,
     challenge: {
       roles: ['student'],
-      schema: v.strictObject({ result: v.nullable(Deep<OwnResult>()) }),
+      schema: v.strictObject({ result: v.nullable(uncheckedSchema<OwnResult>()) }),
       text: "Like `challenge-plot`, with only the student's own score.",
     },
     class: { roles: ['student'], schema: StudentClassSummary, text: 'The full state of the class.' },

@@ -5,7 +5,7 @@ import { Name } from '../sim/operation.ts';
 import { Entry, LossPolicy, Promised } from '../engine/command.ts';
 import { Header } from '../engine/header.ts';
 import { RequestId } from '../engine/request-id.ts';
-import { Count, Deep, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
+import { Count, uncheckedSchema, GONE, PersonName, Token, type Contract, type Limit } from './event.ts';
 import { Recorded, Reply } from './refusals.ts';
 
 /** Commands that an instructor may give. Only the server records seats, presence and the horizon. */
@@ -126,7 +126,7 @@ export const WATCH_EVENTS = {
         run: v.string(),
         header: Header,
         /** The starting state, as a difference from the header's initial state. Null: the initial state. */
-        state: v.nullable(Deep<Delta>()),
+        state: v.nullable(uncheckedSchema<Delta>()),
         entries: v.array(Entry),
         now: Count,
       }),
@@ -144,7 +144,7 @@ export const WATCH_EVENTS = {
     },
     scene: {
       roles: ['instructor', 'screen'],
-      schema: v.strictObject({ at: v.nullable(Count), state: v.nullable(Deep<Delta>()) }),
+      schema: v.strictObject({ at: v.nullable(Count), state: v.nullable(uncheckedSchema<Delta>()) }),
       text: 'The past moment that the instructor is showing: the whole class as it was then, as a delta from the initial state. Null returns to the present.',
     },
     people: {

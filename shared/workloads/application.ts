@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
 import { lookUp, type Table } from '../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../sim/driver.ts';
 import type { Operation, OperationKind, Outcome } from '../sim/operation.ts';
 import type { StepEnvironment } from '../sim/protocol.ts';
 import { play, type StoreOf, type Program } from './program.ts';
@@ -37,7 +37,7 @@ class Application {
   readonly #storeOf: StoreOf;
   readonly #state: ApplicationState;
   readonly #environment: StepEnvironment;
-  readonly #outputs: DriverOutput<DriverShape>[] = [];
+  readonly #outputs: DriverOutput<DriverTypes>[] = [];
 
   constructor(
     driver: Driver,
@@ -53,7 +53,7 @@ class Application {
     this.#environment = env;
   }
 
-  take(input: DriverInput<DriverShape>): DriverOutput<DriverShape>[] {
+  take(input: DriverInput<DriverTypes>): DriverOutput<DriverTypes>[] {
     if (input.kind === 'operation' && this.#programOf(input.operation) !== undefined) {
       this.#state.open[input.operation.id] = { operation: input.operation, answers: [] };
       this.#goOn(input.operation.id);
@@ -62,7 +62,7 @@ class Application {
   }
 
   /** Tells the driver, and hands the answers to what a program asked back to the program. */
-  #stepDriver(input: DriverInput<DriverShape>): void {
+  #stepDriver(input: DriverInput<DriverTypes>): void {
     for (const output of this.#driver.step(this.#state.driver, input, this.#environment)) {
       const requester = output.kind === 'finish' ? requesterOf(output.id) : null;
       if (output.kind !== 'finish' || requester === null) {

@@ -1,4 +1,4 @@
-import type { OperationRequest, Outcome, Stored, Value } from '../sim/operation.ts';
+import type { OperationRequest, Outcome, StoredValue, Value } from '../sim/operation.ts';
 import type { System } from '../systems/system.ts';
 
 /** What a program needs to know about the store that serves a key. */
@@ -16,7 +16,7 @@ export type Program = (
 ) => Generator<OperationRequest, Outcome, Outcome>;
 
 /** A program's next move, given the answers to everything it has asked so far. */
-export type Move =
+export type ProgramAction =
   | { readonly kind: 'ask'; readonly request: OperationRequest }
   | { readonly kind: 'done'; readonly outcome: Outcome };
 
@@ -26,20 +26,20 @@ export function play(
   operation: OperationRequest,
   storeOf: StoreOf,
   answers: readonly Outcome[],
-): Move {
+): ProgramAction {
   const run = program(operation, storeOf);
   try {
     let turn = run.next();
     for (const answer of answers) turn = run.next(answer);
     return turn.done === true ? { kind: 'done', outcome: turn.value } : { kind: 'ask', request: turn.value };
   } catch (error) {
-    if (error instanceof Ended) return { kind: 'done', outcome: error.outcome };
+    if (error instanceof ProgramEnded) return { kind: 'done', outcome: error.outcome };
     throw error;
   }
 }
 
 /** Ends a program from within its parts. */
-export class Ended extends Error {
+export class ProgramEnded extends Error {
   override readonly name = 'Ended';
   readonly outcome: Outcome;
 
@@ -59,7 +59,7 @@ export const ATTEMPTS_MAX = 10;
  * tried again when somebody was faster. Elsewhere it is a read and then a write, as careless applications do: what
  * others wrote in between is lost. `change` may end the program.
  */
-export function* update(key: string, storeOf: StoreOf, change: (before: Stored) => Value): Part<Value> {
+export function* update(key: string, storeOf: StoreOf, change: (before: StoredValue) => Value): Part<Value> {
   for (let attempt = 1; ; attempt++) {
     const { value, values = [] } = yield* demand({ kind: 'read', key });
     const before = value ?? values[0] ?? null;
@@ -70,9 +70,9 @@ export function* update(key: string, storeOf: StoreOf, change: (before: Stored) 
     }
     const answer = yield { kind: 'cas', key, value: after, expected: before as Value };
     if (answer.class === 'ok' && answer.result.applied !== false) return after;
-    if (answer.class === 'info') throw new Ended(answer);
+    if (answer.class === 'info') throw new ProgramEnded(answer);
     if (attempt === ATTEMPTS_MAX) {
-      throw new Ended(
+      throw new ProgramEnded(
         answer.class === 'fail' ? answer : refusal(`${key}: others were faster ${attempt} times`),
       );
     }
@@ -80,7 +80,7 @@ export function* update(key: string, storeOf: StoreOf, change: (before: Stored) 
 }
 
 /** Reads one value; null when there is none. From siblings it takes the first, as careless applications do. */
-export function* readOne(key: string): Part<Stored> {
+export function* readOne(key: string): Part<StoredValue> {
   const { value, values } = yield* demand({ kind: 'read', key });
   return value ?? values?.[0] ?? null;
 }
@@ -88,7 +88,7 @@ export function* readOne(key: string): Part<Stored> {
 /** Asks for something without which the program cannot go on: it ends as that ended. */
 export function* demand(request: OperationRequest): Part<(Outcome & { class: 'ok' })['result']> {
   const answer = yield request;
-  if (answer.class !== 'ok') throw new Ended(answer);
+  if (answer.class !== 'ok') throw new ProgramEnded(answer);
   return answer.result;
 }
 
@@ -98,9 +98,9 @@ export function refusal(error: string): Outcome {
 }
 
 /** A whole number out of what was stored or typed; `none` when there is nothing. Ends the program otherwise. */
-export function wholeNumber(value: Stored | undefined, none: number): number {
+export function wholeNumber(value: StoredValue | undefined, none: number): number {
   if (value === null || value === undefined) return none;
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
   if (typeof number === 'number' && Number.isSafeInteger(number)) return number;
-  throw new Ended(refusal(`${JSON.stringify(value)} is not a whole number`));
+  throw new ProgramEnded(refusal(`${JSON.stringify(value)} is not a whole number`));
 }

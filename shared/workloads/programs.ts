@@ -1,4 +1,4 @@
-import { demand, Ended, readOne, refusal, update, wholeNumber, type Program } from './program.ts';
+import { demand, ProgramEnded, readOne, refusal, update, wholeNumber, type Program } from './program.ts';
 import type { Programs } from './application.ts';
 import { claim } from './claim.ts';
 
@@ -42,13 +42,13 @@ const transfer: Program = function* ({ key, to = key, value }, storeOf) {
   if (amount <= 0) return refusal(`${amount} is not an amount of money`);
   yield* update(key, storeOf, (before) => {
     const balance = wholeNumber(before, OPENING_BALANCE);
-    if (balance < amount) throw new Ended(refusal(`insufficient funds: ${key} has ${balance}`));
+    if (balance < amount) throw new ProgramEnded(refusal(`insufficient funds: ${key} has ${balance}`));
     return balance - amount;
   });
   try {
     yield* update(to, storeOf, (before) => wholeNumber(before, OPENING_BALANCE) + amount);
   } catch (error) {
-    if (!(error instanceof Ended) || error.outcome.class === 'ok') throw error;
+    if (!(error instanceof ProgramEnded) || error.outcome.class === 'ok') throw error;
     return { class: 'info', error: `taken from ${key}, not given to ${to}: ${error.outcome.error}` };
   }
   return { class: 'ok', result: { value: amount } };
@@ -66,7 +66,7 @@ const checkout: Program = function* ({ key, value }, storeOf) {
   if (count <= 0) return refusal(`${count} is not a number of items`);
   const left = yield* update(key, storeOf, (before) => {
     const stock = wholeNumber(before, OPENING_STOCK);
-    if (stock < count) throw new Ended(refusal(`sold out: ${stock} left`));
+    if (stock < count) throw new ProgramEnded(refusal(`sold out: ${stock} left`));
     return stock - count;
   });
   return { class: 'ok', result: { value: left } };

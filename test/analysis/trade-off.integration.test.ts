@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { judgeScript } from '../../shared/analysis/analysed-run.ts';
 import { NOTHING_PROMISED } from '../../shared/analysis/targets.ts';
 import { capEvidenceOf, tradeOffOf } from '../../shared/analysis/trade-off.ts';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
 const write = (node, value) => request(node, 'write', 'colour', value);
@@ -65,7 +65,7 @@ test.each([
   ['vector-clock', 'availability'],
 ])('with everybody tapping throughout, %s still shows %s', (system, shown) => {
   const run = new GuidedRun(system, 'key-value').wait(3000);
-  const pick = (list) => list[below(draw(list.length, run.entries.length), list.length)];
+  const pick = (list) => list[randomBelow(randomAt(list.length, run.entries.length), list.length)];
   for (const faults of [[], [CUT], [HEAL]]) {
     run.give(...faults);
     for (let tap = 0; tap < 60; tap++) {

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { verdictWords } from '../../client/src/features/challenges/verdict-words.ts';
-import type { Verdict } from '../../shared/challenges/report.ts';
+import type { ChallengeVerdict } from '../../shared/challenges/report.ts';
 import { CORRECT, MISTAKES, type Solution } from '../challenges/solutions.ts';
 import { paste, resultOf } from '../support/challenge-page.ts';
 import { launchBrowser } from '../support/chromium.ts';
@@ -59,7 +59,7 @@ async function timeTest(
   page: Page,
   site: string,
   { name, challenge, source }: Solution,
-  expected: Verdict,
+  expected: ChallengeVerdict,
 ): Promise<Timed> {
   // A page that stayed open would try the previous failure first.
   await page.goto('about:blank');

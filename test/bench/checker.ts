@@ -1,6 +1,6 @@
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
 import { check, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
-import { isCertain, type History, type Operation } from '../../shared/checker/history.ts';
+import { hasReturned, type History, type Operation } from '../../shared/checker/history.ts';
 import { LiveCheck } from '../../shared/checker/live.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { prepareLines } from '../support/checker/agreement.ts';
@@ -203,7 +203,7 @@ function classOf(objects: 'registers' | 'counters'): OperationRecord[] {
 function follow(operations: readonly Operation[]): number[] {
   const moments = operations.flatMap((operation) => {
     const call = { at: operation.call, isReturn: false, operation };
-    return isCertain(operation) ? [call, { at: operation.ret, isReturn: true, operation }] : [call];
+    return hasReturned(operation) ? [call, { at: operation.ret, isReturn: true, operation }] : [call];
   });
   moments.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
   const live = new LiveCheck();

@@ -1,6 +1,6 @@
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { join, type Seated } from '../support/browser-line.ts';
@@ -119,7 +119,7 @@ export class LiveClass {
       for (const [i, { line }] of this.students.entries()) {
         const { group } = line.all('class').at(-1);
         const cells = first[group].length > 0 ? first[group] : left[group];
-        const [cell] = cells.splice(below(draw(3, this.#draws++), Math.max(1, cells.length)), 1);
+        const [cell] = cells.splice(randomBelow(randomAt(3, this.#draws++), Math.max(1, cells.length)), 1);
         if (cell !== undefined)
           expect(await line.request('paint', { picture: picture.number, cell })).toEqual({ ok: true });
         if (i % 10 === 0) await this.stage.clock.pass(100);

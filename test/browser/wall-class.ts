@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
 import { readyForm } from '../../shared/canvas/ready-setups.ts';
 import type { BrowserClass } from '../support/browser.ts';
@@ -86,7 +86,7 @@ export class WallClass {
       for (const [i, { line }] of this.students.entries()) {
         const { group } = line.all('class').at(-1);
         const cells = left[group];
-        const [cell] = cells.splice(below(draw(3, this.#draws++), Math.max(1, cells.length)), 1);
+        const [cell] = cells.splice(randomBelow(randomAt(3, this.#draws++), Math.max(1, cells.length)), 1);
         if (cell !== undefined && (await line.request('paint', { picture: picture.number, cell })).ok)
           this.#strokeGroups.push(group);
         if (i % 10 === 0) await this.stage.clock.pass(100);

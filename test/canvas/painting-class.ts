@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { headlineText } from '../../client/src/features/canvas/headline-text.ts';
 import { assess } from '../../shared/analysis/situation.ts';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { canvasHeadline } from '../../shared/canvas/headline.ts';
 import { catchUpOf } from '../../shared/canvas/results.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
@@ -140,6 +140,6 @@ export class PaintingClass {
   }
 
   #below(count: number): number {
-    return below(draw(11, this.#draws++), count);
+    return randomBelow(randomAt(11, this.#draws++), count);
   }
 }

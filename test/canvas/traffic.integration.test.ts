@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
 import { Feeds } from '../../server/clusters/seats/feeds.ts';
 import { FrameCompressor } from '../../server/sockets/frame-compressor.ts';
-import { draw } from '../../shared/base/random.ts';
+import { randomAt } from '../../shared/base/random.ts';
 import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
 import { sampleOf } from '../../shared/canvas/results.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
@@ -51,7 +51,7 @@ async function openHall(system: string) {
   let strokes = 0;
   async function tick(): Promise<void> {
     for (let i = 0; i < STROKES_PER_TICK; i++) {
-      const student = draw(1, ++strokes) % STUDENTS;
+      const student = randomAt(1, ++strokes) % STUDENTS;
       const value = strokeValue(student < 400 ? 'A' : 'B', `p${student}`);
       give(request(nodes[5 + student], 'reserve', cellKey(PICTURE, (strokes * 997) % 48 ** 2), value));
       simulation.advance(simulation.now + TICK_MS / STROKES_PER_TICK);

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Report, TestRequest, Verdict } from '../../shared/challenges/report.ts';
+import type { Report, TestRequest, ChallengeVerdict } from '../../shared/challenges/report.ts';
 import type { ChallengeId } from '../../shared/challenges/rules.ts';
 import { FULL_EFFORT, testProgram } from '../../shared/challenges/search.ts';
 import { createSandbox } from '../../server/sandbox/quickjs-sandbox.ts';
@@ -8,7 +8,7 @@ import { createSandbox } from '../../server/sandbox/quickjs-sandbox.ts';
 const PROGRAMS_FOLDER = path.join(import.meta.dirname, 'programs');
 
 export type Solution = { readonly name: string; readonly challenge: ChallengeId; readonly source: string };
-export type Mistake = Solution & { readonly verdict: Verdict; readonly summary: RegExp };
+export type Mistake = Solution & { readonly verdict: ChallengeVerdict; readonly summary: RegExp };
 
 /** Correct programs. A file's name starts with its challenge. */
 export const CORRECT: readonly Solution[] = readdirSync(PROGRAMS_FOLDER).map((file) => ({
@@ -38,7 +38,7 @@ function mistake(
   base: string,
   name: string,
   [right, wrong]: [string, string],
-  verdict: Verdict,
+  verdict: ChallengeVerdict,
   summary: RegExp,
 ): Mistake {
   const { challenge, source } = solution(base);

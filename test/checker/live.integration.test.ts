@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../shared/base/json.ts';
-import { isCertain, type Operation } from '../../shared/checker/history.ts';
+import { hasReturned, type Operation } from '../../shared/checker/history.ts';
 import { isLinearizable } from '../../shared/checker/linearizable.ts';
 import { LiveCheck } from '../../shared/checker/live.ts';
 import type { LiveVerdict } from '../../shared/checker/live-key.ts';
@@ -14,7 +14,7 @@ type Moment = { readonly at: number; readonly isReturn: boolean; readonly operat
 function momentsOf(operations: readonly Operation[]): Moment[] {
   const moments = operations.flatMap((operation): Moment[] => {
     const call = { at: operation.call, isReturn: false, operation };
-    return isCertain(operation) ? [call, { at: operation.ret, isReturn: true, operation }] : [call];
+    return hasReturned(operation) ? [call, { at: operation.ret, isReturn: true, operation }] : [call];
   });
   return moments.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   availabilityResult,
   score,
-  timeOf,
+  totalDuration,
   type ScoredOperation,
   type StableInterval,
 } from '../../shared/checker/scorecard.ts';
@@ -86,7 +86,7 @@ describe('a scorecard', () => {
     const card = score({ operations: [], intervals, groups: [] });
     expect(card.splitBrain).toEqual([{ from: 3000, until: 4000 }]);
     expect(card.withoutQuorum).toEqual([{ from: 6000, until: 7000 }]);
-    expect(timeOf(card.splitBrain)).toBe(1000);
+    expect(totalDuration(card.splitBrain)).toBe(1000);
     expect(card.longestDivergence).toBe(3000);
     expect(card.divergence).toEqual([
       { at: 0, keys: 0 },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { score, type Scorecard } from '../../shared/checker/scorecard.ts';
 import { Observation } from '../../shared/analysis/observation.ts';
-import { acceptsWrites, assess, type Situation } from '../../shared/analysis/situation.ts';
+import { acceptsWrites, assess, type ClusterStatus } from '../../shared/analysis/situation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Header } from '../../shared/engine/header.ts';
@@ -28,7 +28,7 @@ function watched(system: string, nodes: number, steps: readonly Timed[], knobs: 
   const simulation = new Simulation({ ...headerFor(system, nodes), knobs, groups: {} });
   const observation = new Observation();
   const moments: Moment[] = [];
-  const situations: Situation[] = [];
+  const situations: ClusterStatus[] = [];
   let seq = 0;
   for (let at = 500; at <= UNTIL; at += 500) {
     simulation.advance(at);
@@ -70,7 +70,7 @@ describe.each(CASES)('$system, $a from $b', ({ system, nodes, a, b, splits }) =>
 
 describe('with per-key availability', () => {
   /** The sides that would accept a write of the key, at each moment reported as split brain. */
-  const writersOf = (key: string, situations: readonly Situation[]) =>
+  const writersOf = (key: string, situations: readonly ClusterStatus[]) =>
     situations
       .filter(({ isSplit }) => isSplit)
       .map(({ sides }) => sides.filter(({ keys }) => keys[key]?.endsWith('write')).map(({ nodes }) => nodes));

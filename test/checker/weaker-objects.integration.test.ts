@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { check, type Consistency } from '../../shared/checker/check.ts';
 import type { HistoryLine, Model, Operation } from '../../shared/checker/history.ts';
 import { additiveContradiction } from '../../shared/checker/weak/additive.ts';
-import type { Weaker } from '../../shared/checker/weak/contradiction.ts';
+import type { WeakModel } from '../../shared/checker/weak/contradiction.ts';
 import { restrictTally, talliesOf } from '../../shared/checker/weak/tallies.ts';
 import { restrictTokens, tokenContradiction, tokensOf } from '../../shared/checker/weak/tokens.ts';
 import { OF_SUMS, prepareLines } from '../support/checker/agreement.ts';
@@ -160,7 +160,7 @@ describe('a witness is a violation, and minimal', () => {
   });
 
   test('in locks', () => {
-    const models: readonly Weaker[] = [
+    const models: readonly WeakModel[] = [
       'causal',
       'causal-convergence',
       'monotonic-reads',

@@ -1,6 +1,11 @@
 import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { describe, expect, test } from 'vitest';
-import { judge, type RunAnomaly, type RunJudgement, type Verdict } from '../../shared/analysis/judge.ts';
+import {
+  judge,
+  type RunAnomaly,
+  type RunJudgement,
+  type ConsistencyVerdict,
+} from '../../shared/analysis/judge.ts';
 import type { StableInterval } from '../../shared/checker/scorecard.ts';
 import { heldBy } from '../../shared/analysis/observation.ts';
 import { runScript } from '../../shared/simulate/run.ts';
@@ -55,7 +60,7 @@ function played(workload: string, system: string, steps: readonly Step[], stores
   return { simulation, run: { header, operations: world.operations, groups: [] } };
 }
 
-function linearizable({ verdicts }: RunJudgement): Verdict | undefined {
+function linearizable({ verdicts }: RunJudgement): ConsistencyVerdict | undefined {
   return verdicts.find(({ consistency }) => consistency === 'linearizable');
 }
 

@@ -5,7 +5,7 @@ import { LiveNarrative } from '../../client/src/live/live-narrative.svelte.ts';
 import Wall from '../../client/src/features/wall/free-play/Wall.svelte';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { t } from '../../client/src/diagrams/status/messages.ts';
-import { assess, type Situation } from '../../shared/analysis/situation.ts';
+import { assess, type ClusterStatus } from '../../shared/analysis/situation.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { CUT_AB, HEADER } from './console-support.ts';
@@ -16,7 +16,7 @@ afterEach(cleanup);
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
 /** Six nodes in two halves that are cut from each other, a while after the cut. */
-function halved(system: string): { situation: Situation; simulation: Simulation } {
+function halved(system: string): { situation: ClusterStatus; simulation: Simulation } {
   const groups = { A: ['n1', 'n3', 'n5'], B: ['n2', 'n4', 'n6'] };
   const simulation = new Simulation({ ...HEADER, system, nodes: NODES, groups });
   const give = (command: Command, at: number): void =>

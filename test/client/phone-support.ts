@@ -8,7 +8,7 @@ import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/state/token.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { Activity } from '../../shared/teaching/slide.ts';
+import type { StudentLessonView } from '../../shared/teaching/slide.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 
 export const QUESTION: QuestionView = {
@@ -29,7 +29,7 @@ export const QUESTION: QuestionView = {
   why: null,
 };
 
-const ACTIVITY: Activity = {
+const ACTIVITY: StudentLessonView = {
   lesson: { id: 'colours', title: 'Two writers', minutes: 5 },
   section: 'run',
   task: 'watch',
@@ -69,7 +69,7 @@ export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {
       connection.say('frame', cluster.frame(time));
       await tick();
     },
-    async activity(changes: Partial<Activity> | null) {
+    async activity(changes: Partial<StudentLessonView> | null) {
       connection.say('activity', { activity: changes && { ...ACTIVITY, ...changes } });
       await tick();
     },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { Seat } from '../../client/src/pages/student/state/seat.svelte.ts';
+import { LocalNode } from '../../client/src/pages/student/state/seat.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { OperationRequest } from '../../shared/sim/operation.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
@@ -12,12 +12,12 @@ const write = { kind: 'write', key: 'colour', value: 'blue' } as const;
 /** A student at a node, in a run that goes on in steps as a class does. */
 class Sitting {
   readonly cluster: Cluster;
-  readonly seat: Seat;
+  readonly seat: LocalNode;
   readonly #connection = new FakeConnection();
   #now = 0;
 
   constructor(system: string, node: string) {
-    this.seat = new Seat(this.#connection);
+    this.seat = new LocalNode(this.#connection);
     this.cluster = new Cluster(system, node, nodes);
     this.#connection.say('seat', this.cluster.seat());
   }

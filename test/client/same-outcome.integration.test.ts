@@ -24,7 +24,7 @@ import { adopt, RELEASED, type Released } from '../../shared/engine/released.ts'
 import { endOf } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import { requestsOf } from '../../shared/scene/requests.ts';
-import { Subject } from '../../shared/scene/subject.ts';
+import { SceneContext } from '../../shared/scene/subject.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { DecidingRequest, describeOperation } from '../../shared/teaching/questions/deciding-request.ts';
 import { evidenceLine } from '../../shared/teaching/slide-text.ts';
@@ -94,12 +94,13 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
     show(RequestOutcome, { record: seen(record), now: simulation.now, form: 'large' }, '.word', 'svg'),
   wall: ({ record, simulation }) => {
     const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
-    const [request] = requestsOf(new Subject(alone, { ...PLAIN, isLive: true }), {}).get(record.node) ?? [];
+    const [request] =
+      requestsOf(new SceneContext(alone, { ...PLAIN, isLive: true }), {}).get(record.node) ?? [];
     return request === undefined ? null : showOnStage(request);
   },
   'picture on a slide': ({ record, simulation }) => {
     const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
-    const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node) ?? [];
+    const [request] = requestsOf(new SceneContext(alone, PLAIN), {}).get(record.node) ?? [];
     return request === undefined ? null : showOnStage(request);
   },
   'evidence on a slide': ({ record }) =>
@@ -194,7 +195,7 @@ function showOnStage(request: object) {
 test('slides from an older server, which lack `outcomeKind`, are still drawn', () => {
   const { record, simulation } = samples.find((sample) => expectedKind(sample.record) === 'unknown')!;
   const alone = withField(simulation, 'world', withField(simulation.world, 'operations', [record]));
-  const [request] = requestsOf(new Subject(alone, PLAIN), {}).get(record.node)!;
+  const [request] = requestsOf(new SceneContext(alone, PLAIN), {}).get(record.node)!;
   expect(showOnStage({ ...request, outcomeKind: undefined }).mark).toBe('info');
   const lines = [{ ...evidenceLine(lessonPlan, 'main', record), outcomeKind: undefined }];
   expect(show(Evidence, { lines } as never, 'bdi + b', 'svg')).toEqual({

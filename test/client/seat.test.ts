@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { OperationSet } from '../../client/src/pages/student/state/operation-set.svelte.ts';
-import { Seat } from '../../client/src/pages/student/state/seat.svelte.ts';
+import { LocalNode } from '../../client/src/pages/student/state/seat.svelte.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import systems from '../../shared/systems/index.ts?loaders';
@@ -9,7 +9,7 @@ import workloads from '../../shared/workloads/index.ts?loaders';
 import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 
-const opened: Seat[] = [];
+const opened: LocalNode[] = [];
 beforeAll(async () => {
   await loadRunner(ENGINE_NUMBER, choice('etcd'));
 });
@@ -21,9 +21,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function sit(system = 'etcd', node = 'n2'): { connection: FakeConnection; seat: Seat; cluster: Cluster } {
+function sit(
+  system = 'etcd',
+  node = 'n2',
+): { connection: FakeConnection; seat: LocalNode; cluster: Cluster } {
   const connection = new FakeConnection();
-  const seat = new Seat(connection);
+  const seat = new LocalNode(connection);
   opened.push(seat);
   const cluster = new Cluster(system, node);
   connection.say('seat', cluster.seat());
@@ -96,7 +99,7 @@ test('a page that is loaded anew while its node is paused finds what it had aske
   seat.stop();
 
   const again = new FakeConnection();
-  const back = new Seat(again);
+  const back = new LocalNode(again);
   opened.push(back);
   again.say('seat', cluster.seat());
   expect(back.pendingRequests.list).toMatchObject([{ request: write, recorded: true, refused: null }]);

@@ -1,12 +1,16 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import type { Verdict } from '../../shared/analysis/judge.ts';
+import type { ConsistencyVerdict } from '../../shared/analysis/judge.ts';
 import VerdictList from '../../client/src/features/analysis/VerdictList.svelte';
 import { witnessesOf } from '../../client/src/features/analysis/witness.ts';
 
 afterEach(cleanup);
 
-function verdict(consistency: Verdict['consistency'], kind: Verdict['verdict'], reason = ''): Verdict {
+function verdict(
+  consistency: ConsistencyVerdict['consistency'],
+  kind: ConsistencyVerdict['verdict'],
+  reason = '',
+): ConsistencyVerdict {
   return { consistency, verdict: kind, reason, at: null, story: null, witness: [] };
 }
 

@@ -5,13 +5,13 @@ import { valuesText } from '../../shared/describe/values.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import { createSimulation, currentEngine } from '../../shared/engine/engines.ts';
 import { endOf } from '../../shared/recording/recording.ts';
-import type { Body } from '../../shared/sim/node.ts';
-import type { Flight } from '../../shared/sim/timeline.ts';
+import type { MessageBody } from '../../shared/sim/node.ts';
+import type { InFlightMessage } from '../../shared/sim/timeline.ts';
 import { runScript } from '../../shared/simulate/run.ts';
-import type { Script, Step } from '../../shared/simulate/script.ts';
+import type { Script, ScriptStep } from '../../shared/simulate/script.ts';
 import { golden, GOLDEN } from '../support/golden.ts';
 
-type Sent = Flight & { readonly label: MessageLabel };
+type Sent = InFlightMessage & { readonly label: MessageLabel };
 
 /** By this time, every system has started up. */
 const READY = 20_000;
@@ -24,7 +24,7 @@ function observe(simulation: Simulation, sent: Sent[]): void {
 }
 
 /** The messages that are not background, sent from `from` on. */
-function visible(system: string, steps: Step[], from = READY, more: Partial<Script> = {}): Sent[] {
+function visible(system: string, steps: ScriptStep[], from = READY, more: Partial<Script> = {}): Sent[] {
   const sent: Sent[] = [];
   const nodes = system === 'redis-cluster' ? 6 : 3;
   const until = (steps.at(-1)?.at ?? READY) + 1000;
@@ -46,15 +46,15 @@ function story(sent: readonly Sent[]): string {
     .join(' > ');
 }
 
-function writeStep(at: number, node: string, value: string, key = 'colour'): Step {
+function writeStep(at: number, node: string, value: string, key = 'colour'): ScriptStep {
   return { at, do: 'write', node, key, value };
 }
 
-function readStep(at: number, node: string): Step {
+function readStep(at: number, node: string): ScriptStep {
   return { at, do: 'read', node, key: 'colour' };
 }
 
-function message(content: object): Body {
+function message(content: object): MessageBody {
   return { kind: 'message', message: content };
 }
 
@@ -80,7 +80,7 @@ describe.each(SYSTEMS)('%s', (system) => {
   });
 });
 
-function kindOf(body: Body): unknown {
+function kindOf(body: MessageBody): unknown {
   return body.kind === 'message' && 'kind' in body.message ? body.message.kind : body.kind;
 }
 
@@ -113,7 +113,9 @@ describe('the story of a request', () => {
   });
 
   test('two-phase commit has both phases', () => {
-    const steps: Step[] = [{ at: READY, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 }];
+    const steps: ScriptStep[] = [
+      { at: READY, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 10 },
+    ];
     const sent = visible('two-phase-commit', steps, READY, { nodes: 4, workload: 'bank' });
     expect(story(sent)).toBe('prepare > yes > commit > ok');
   });
@@ -125,7 +127,7 @@ describe('the story of a request', () => {
     ['riak', ['handoff blue']],
   ])('%s: a replica that was down gets its write by handoff', (system, expected) => {
     const texts = ['n2', 'n3', 'n4'].flatMap((node) => {
-      const steps: Step[] = [
+      const steps: ScriptStep[] = [
         { at: READY, do: 'crash', node },
         writeStep(READY + 30_000, 'n1', 'blue'),
         { at: READY + 40_000, do: 'restart', node },
@@ -138,7 +140,7 @@ describe('the story of a request', () => {
   });
 
   test('a Cassandra mutation shows the item that it adds or removes', () => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       { at: READY, do: 'add', node: 'n1', key: 'cart', value: 'milk' },
       { at: READY + 500, do: 'remove', node: 'n1', key: 'cart', value: 'milk' },
     ];

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { BucketQueue } from '../../shared/base/bucket-queue.ts';
 import { digest } from '../../shared/base/digest.ts';
 import { canonical, clone, equal, freeze } from '../../shared/base/json.ts';
-import { below, draw, mix, streamSeed } from '../../shared/base/random.ts';
+import { randomBelow, randomAt, mix, streamSeed } from '../../shared/base/random.ts';
 import { copyOf, isName, keysOf, lookUp } from '../../shared/base/table.ts';
 import { changed, plain, shuffled } from '../support/plain.ts';
 
@@ -37,8 +37,8 @@ describe('BucketQueue', () => {
       const taken = calendar.take();
       expected.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
       expect(taken).toEqual(expected.shift());
-      for (let n = below(mix(round), 3); n > 0 || calendar.next === undefined; n--) {
-        put(now + below(mix(round + n), 6));
+      for (let n = randomBelow(mix(round), 3); n > 0 || calendar.next === undefined; n--) {
+        put(now + randomBelow(mix(round + n), 6));
       }
       if (round % 100 === 0) expect(calendar.items()).toHaveLength(expected.length);
     }
@@ -55,7 +55,11 @@ describe('BucketQueue', () => {
 
 describe('random numbers', () => {
   test('every bit of a draw is 1 half of the time, for consecutive counters and consecutive seeds', () => {
-    for (const sample of [(i: number) => draw(7, i), (i: number) => draw(i, 7), (i: number) => mix(i)]) {
+    for (const sample of [
+      (i: number) => randomAt(7, i),
+      (i: number) => randomAt(i, 7),
+      (i: number) => mix(i),
+    ]) {
       const ones = new Array<number>(32).fill(0);
       for (let i = 0; i < 10_000; i++) {
         const value = sample(i);
@@ -69,7 +73,7 @@ describe('random numbers', () => {
   test('bounded draws are uniform, also in pairs', () => {
     const cells = new Array<number>(100).fill(0);
     for (let i = 0; i < 100_000; i++) {
-      const cell = 10 * below(draw(3, 2 * i), 10) + below(draw(3, 2 * i + 1), 10);
+      const cell = 10 * randomBelow(randomAt(3, 2 * i), 10) + randomBelow(randomAt(3, 2 * i + 1), 10);
       cells[cell] = (cells[cell] ?? 0) + 1;
     }
     const chiSquare = cells.reduce((sum, count) => sum + (count - 1000) ** 2 / 1000, 0);
@@ -80,7 +84,7 @@ describe('random numbers', () => {
   test('streams with different names or seeds are independent', () => {
     const first = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
-      for (let node = 0; node < 40; node++) first.add(draw(streamSeed(seed, `n${node}`), 1));
+      for (let node = 0; node < 40; node++) first.add(randomAt(streamSeed(seed, `n${node}`), 1));
     }
     expect(first.size).toBeGreaterThan(1998);
   });

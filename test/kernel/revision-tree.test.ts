@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { draw } from '../../shared/base/random.ts';
+import { randomAt } from '../../shared/base/random.ts';
 import {
   conflictsOf,
   edit,
@@ -15,7 +15,7 @@ type Tree = Revisions<string>;
 function copies(seed: number): [Tree, Tree, Tree] {
   const trees: [Tree, Tree, Tree] = [[], [], []];
   for (let i = 0; i < 30; i++) {
-    const random = draw(seed, i);
+    const random = randomAt(seed, i);
     const [here, there] = [random % 3, (random >>> 4) % 3] as const;
     const tree = trees[here] ?? [];
     if (random % 5 === 0) trees[here] = merge(tree, trees[there] ?? []);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { Effects, Shape } from '../../shared/sim/protocol.ts';
+import type { Effects, ProtocolTypes } from '../../shared/sim/protocol.ts';
 import type { TimelineEvent } from '../../shared/sim/timeline.ts';
 import { World } from '../../shared/sim/world.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
@@ -160,7 +160,7 @@ describe('time', () => {
 
   test('must advance: an endlessly reset zero-length timer throws instead of hanging', () => {
     const setup = toySetup({ nodes: 1 });
-    const step = (): Effects<Shape> => ({
+    const step = (): Effects<ProtocolTypes> => ({
       saves: false,
       outputs: [{ kind: 'set-timer', timer: 'again', after: 0 }],
     });

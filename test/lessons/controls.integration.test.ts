@@ -6,7 +6,7 @@ import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { find } from '../../shared/teaching/grading/facts.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import { MAIN, scriptOf } from '../../shared/teaching/planning/scripts.ts';
+import { MAIN_RUN, scriptOf } from '../../shared/teaching/planning/scripts.ts';
 import { BUILT_IN } from './support.ts';
 
 const FAULTS = ['cut', 'cause', 'isolate', 'shape', 'sever', 'link', 'crash', 'pause', 'skew', 'jump'];
@@ -65,7 +65,7 @@ test.each(BUILT_IN.filter(({ id }) => !BLAMES_NO_FAULT.includes(id)).map((file) 
   '%s: the trouble disappears without the fault',
   (id, file) => {
     const lesson = parseLesson(file);
-    const script = scriptOf(lesson, DAMAGED_RUN[id] ?? MAIN);
+    const script = scriptOf(lesson, DAMAGED_RUN[id] ?? MAIN_RUN);
     expect(troubleIn(lesson, script)).not.toEqual([]);
     expect(troubleIn(lesson, withoutFaults(script))).toEqual([]);
   },

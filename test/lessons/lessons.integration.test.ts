@@ -7,13 +7,13 @@ import { grade } from '../../shared/teaching/grading/grading.ts';
 import { predictionOf } from '../../shared/teaching/questions/lesson-questions.ts';
 import { planOf, rolesOf } from '../../shared/teaching/planning/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import { compileRun, MAIN, runNames } from '../../shared/teaching/planning/scripts.ts';
+import { compileRun, MAIN_RUN, runNames } from '../../shared/teaching/planning/scripts.ts';
 import { BUILT_IN, check } from './support.ts';
 
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
 
 function decidingNodes(lesson): string[] {
-  const simulation = playTo(compileRun(lesson, MAIN), lesson.script.until);
+  const simulation = playTo(compileRun(lesson, MAIN_RUN), lesson.script.until);
   return [...new Set(simulation.world.moves.map(({ node }) => node))];
 }
 
@@ -51,11 +51,11 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
       return isTogether ? batch[batch.length - 1 - batch.indexOf(step)] : step;
     });
     const played = rehearse(planOf({ ...lesson, script: { ...lesson.script, steps: reversed } }), undefined, [
-      MAIN,
+      MAIN_RUN,
     ]);
     const own = (stills: typeof played.stills) =>
       stills
-        .filter((_, i) => plan.slides[i].spec.kind === 'scene' && plan.slides[i].run === MAIN)
+        .filter((_, i) => plan.slides[i].spec.kind === 'scene' && plan.slides[i].run === MAIN_RUN)
         .map(({ holds }) => holds);
     expect(own(played.stills)).toEqual(own(rehearsal.stills));
     const question = predictionOf(lesson);

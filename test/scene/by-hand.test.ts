@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Step } from '../../shared/simulate/script.ts';
+import type { ScriptStep } from '../../shared/simulate/script.ts';
 import { nodeIn, nodesIn, run, texts } from '../support/scenes.ts';
 
-const decide = (at: number, node: string, option: string): Step => ({ at, do: 'decide', node, option });
+const decide = (at: number, node: string, option: string): ScriptStep => ({ at, do: 'decide', node, option });
 
 test.each([
   [2000, 'Waiting delayed 1 customer and brought new answers for 1'],
@@ -34,7 +34,7 @@ test('accounts: `keys` selects the accounts that are drawn, and the total still 
 });
 
 test('accounts: a transfer shows the votes on it', () => {
-  const transfer = (at: number, value: number): Step => ({
+  const transfer = (at: number, value: number): ScriptStep => ({
     at,
     do: 'transfer',
     node: 'n3',

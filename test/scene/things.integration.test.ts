@@ -3,10 +3,10 @@ import { describeNode } from '../../client/src/diagrams/stage/parts/describe-nod
 import { loadEngine } from '../../server/platform/load-engine.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { Scene } from '../../shared/scene/model.ts';
-import type { Step } from '../../shared/simulate/script.ts';
+import type { ScriptStep } from '../../shared/simulate/script.ts';
 import { nodeIn, nodesIn, run } from '../support/scenes.ts';
 
-const write = (at: number, node: string, value: string, options = {}): Step => ({
+const write = (at: number, node: string, value: string, options = {}): ScriptStep => ({
   at,
   do: 'write',
   node,
@@ -14,8 +14,8 @@ const write = (at: number, node: string, value: string, options = {}): Step => (
   value,
   options,
 });
-const cut = (at: number): Step => ({ at, do: 'cut', between: ['A', 'B'] });
-const heal = (at: number): Step => ({ at, do: 'heal' });
+const cut = (at: number): ScriptStep => ({ at, do: 'cut', between: ['A', 'B'] });
+const heal = (at: number): ScriptStep => ({ at, do: 'heal' });
 const card = (scene: Scene, node: string) => describeNode(nodeIn(scene, node));
 
 // Engine 7 reports these facts only as text.
@@ -23,7 +23,7 @@ describe.each([7, ENGINE_NUMBER])('on engine %i', (engine) => {
   beforeAll(() => loadEngine({ engine }));
 
   test('a write without a majority is uncommitted in every view, and then dropped', () => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       { at: 4000, do: 'lead', node: 'n1' },
       write(8000, 'n4', 'red'),
       cut(12_000),
@@ -70,7 +70,7 @@ describe.each([7, ENGINE_NUMBER])('on engine %i', (engine) => {
 
   test('a prepared account shows its lock and its pending balance', () => {
     const options = { crash: 'before-deciding' };
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       { at: 1000, do: 'transfer', node: 'n1', key: 'alice', to: 'bob', value: 25, options },
     ];
     const scene = run(
@@ -82,7 +82,7 @@ describe.each([7, ENGINE_NUMBER])('on engine %i', (engine) => {
   });
 
   test('the lock service shows its lease, and the resource its highest token', () => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       { at: 3000, do: 'lock', node: 'n3', key: 'printer' },
       { at: 4000, do: 'write', node: 'n3', key: 'page', value: 'draft' },
     ];
@@ -121,7 +121,7 @@ test('HBase’s write-ahead log is visible on the nodes that do not serve the ro
 });
 
 test('an election shows numbered log entries beside the votes, unless its view leaves them out', () => {
-  const steps: Step[] = [{ at: 100, do: 'timeout', node: 'n3' }, write(1000, 'n3', 'red')];
+  const steps: ScriptStep[] = [{ at: 100, do: 'timeout', node: 'n3' }, write(1000, 'n3', 'red')];
   const knobs = { byHand: true, preVote: false, electionMs: 20_000 };
   const cluster = run({ system: 'etcd', nodes: 3, groups: {}, knobs, steps, until: 3000 });
   const cardIn = (view) => card(cluster.at(3000, { view: { kind: 'votes', ...view } }), 'n1');
@@ -131,7 +131,7 @@ test('an election shows numbered log entries beside the votes, unless its view l
 });
 
 test('an item counts as resurrected once every cart has it again, and not if someone added it', () => {
-  const change = (at: number, kind: 'add' | 'remove', node: string, value: string): Step => ({
+  const change = (at: number, kind: 'add' | 'remove', node: string, value: string): ScriptStep => ({
     at,
     do: kind,
     node,
@@ -155,7 +155,7 @@ test('an item counts as resurrected once every cart has it again, and not if som
 });
 
 test('chat messages name their senders, unless several sent the same text', () => {
-  const send = (at: number, node: string, value: string): Step => ({
+  const send = (at: number, node: string, value: string): ScriptStep => ({
     at,
     do: 'send',
     node,
@@ -186,7 +186,7 @@ test('with two stores, a card names the store of each key and its role there', (
 });
 
 test('of many balances, only one node in each group shows all', () => {
-  const pay = (at: number, node: string, to: string): Step => ({
+  const pay = (at: number, node: string, to: string): ScriptStep => ({
     at,
     do: 'transfer',
     node,

@@ -11,21 +11,21 @@ import { timelineOf } from '../../shared/scene/timeline/timeline.ts';
 import type { View } from '../../shared/scene/view.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
-import type { Script, Step } from '../../shared/simulate/script.ts';
+import type { Script, ScriptStep } from '../../shared/simulate/script.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import { stepsOf } from '../../shared/teaching/planning/steps.ts';
 import { run } from '../support/scenes.ts';
 
-const write = (at: number, node: string, value: string): Step => ({
+const write = (at: number, node: string, value: string): ScriptStep => ({
   at,
   do: 'write',
   node,
   key: 'colour',
   value,
 });
-const read = (at: number, node: string): Step => ({ at, do: 'read', node, key: 'colour' });
-const cut = (at: number): Step => ({ at, do: 'cut', between: ['A', 'B'] });
+const read = (at: number, node: string): ScriptStep => ({ at, do: 'read', node, key: 'colour' });
+const cut = (at: number): ScriptStep => ({ at, do: 'cut', between: ['A', 'B'] });
 const STALE = {
   system: 'last-write-wins',
   steps: [
@@ -83,7 +83,7 @@ describe('the timeline view', () => {
   });
 
   test('names the direction of a one-way cut, and draws a crash in its lane', () => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       { at: 1000, do: 'cut', from: 'n1', to: 'n2' },
       write(2000, 'n2', 'red'),
       { at: 3000, do: 'crash', node: 'n3' },
@@ -96,7 +96,7 @@ describe('the timeline view', () => {
   });
 
   test('a lease expires when the lock service says so', () => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       { at: 1000, do: 'lock', node: 'n3', key: 'printer' },
       { at: 9000, do: 'pause', node: 'n3' },
     ];

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { Step } from '../../shared/simulate/script.ts';
+import type { ScriptStep } from '../../shared/simulate/script.ts';
 import { held, nodeIn, nodesIn, run, texts } from '../support/scenes.ts';
 
-const write = (at: number, node: string, value: string, options?: Record<string, string | number>): Step => ({
+const write = (
+  at: number,
+  node: string,
+  value: string,
+  options?: Record<string, string | number>,
+): ScriptStep => ({
   at,
   do: 'write',
   node,
@@ -10,9 +15,9 @@ const write = (at: number, node: string, value: string, options?: Record<string,
   value,
   ...(options && { options }),
 });
-const read = (at: number, node: string, key = 'colour'): Step => ({ at, do: 'read', node, key });
-const cut = (at: number): Step => ({ at, do: 'cut', between: ['A', 'B'] });
-const heal = (at: number): Step => ({ at, do: 'heal' });
+const read = (at: number, node: string, key = 'colour'): ScriptStep => ({ at, do: 'read', node, key });
+const cut = (at: number): ScriptStep => ({ at, do: 'cut', between: ['A', 'B'] });
+const heal = (at: number): ScriptStep => ({ at, do: 'heal' });
 
 const splitEtcd = () =>
   run({
@@ -126,7 +131,7 @@ describe('the base picture', () => {
   });
 
   test('money that appears from nowhere shows in the total', () => {
-    const pay = (at: number, node: string, to: string): Step => ({
+    const pay = (at: number, node: string, to: string): ScriptStep => ({
       at,
       do: 'transfer',
       node,
@@ -207,7 +212,7 @@ describe('views', () => {
 
   test('clocks: only a write that a partition hid from its successor is marked as overwritten', () => {
     const writes = [write(2000, 'n4', 'green'), write(3000, 'n1', 'blue')];
-    const anomaly = (steps: Step[]) =>
+    const anomaly = (steps: ScriptStep[]) =>
       nodeIn(run({ system: 'last-write-wins', steps }).at(20_000), 'n4').requests[0]?.anomaly;
     expect(anomaly(writes)).toBeNull();
     expect(anomaly([cut(1000), ...writes, heal(4000)])).toBe('overwritten');
@@ -386,7 +391,7 @@ describe('views', () => {
     ['A', 'B', 'arrived, reply lost', 'took effect', '40'],
     ['B', 'A', 'request lost', null, '20'],
   ])('replies: with messages from %s to %s lost: %s', (from, to, note, anomaly, bill) => {
-    const pay = (at: number): Step => ({ at, do: 'increment', node: 'n4', key: 'bill', value: 20 });
+    const pay = (at: number): ScriptStep => ({ at, do: 'increment', node: 'n4', key: 'bill', value: 20 });
     const request = { kind: 'increment', key: 'bill', value: 20 } as const;
     const requests = ['Pay 20', 'Pay again'].map((label) => ({ node: 'n4', request, label }));
     const scene = run({

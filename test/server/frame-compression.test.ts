@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FrameCompressor } from '../../server/sockets/frame-compressor.ts';
 import { freeze } from '../../shared/base/json.ts';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { frameDecompressor } from '../../shared/wire/compressed-frames.ts';
 
 const frameOf = (inputs: unknown[]) => ({ run: 'run', now: 5, before: 2, inputs, report: false });
@@ -24,7 +24,7 @@ const PIECES = [
 
 test('any sequence of frames arrives unchanged, with shared messages or without', () => {
   let draws = 0;
-  const pick = (count: number) => below(draw(1, draws++), count);
+  const pick = (count: number) => randomBelow(randomAt(1, draws++), count);
   const text = () => Array.from({ length: pick(12) }, () => PIECES[pick(PIECES.length)] + pick(50)).join('');
   const shared = Array.from({ length: 5 }, () =>
     freeze({ kind: 'changes', items: [text(), null, true].flatMap((item) => Array(pick(4)).fill(item)) }),

@@ -1,5 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import { draw, streamSeed } from '../../shared/base/random.ts';
+import { randomAt, streamSeed } from '../../shared/base/random.ts';
 
 /** A whole number from 0 to `bound - 1`. */
 export type Chance = (bound: number) => number;
@@ -8,7 +8,7 @@ export type Chance = (bound: number) => number;
 export function chanceOf(seed: number, name: string): Chance {
   const stream = streamSeed(seed, name);
   let draws = 0;
-  return (bound) => draw(stream, draws++) % bound;
+  return (bound) => randomAt(stream, draws++) % bound;
 }
 
 export function pick<T>(items: readonly T[], chance: Chance): T {

@@ -1,5 +1,5 @@
 import { InvariantError } from '../../shared/base/assert.ts';
-import { draw, streamSeed } from '../../shared/base/random.ts';
+import { randomAt, streamSeed } from '../../shared/base/random.ts';
 import type { ClusterCommand } from '../../shared/sim/command.ts';
 import type { Driver } from '../../shared/sim/driver.ts';
 import {
@@ -132,7 +132,7 @@ type Chance = (bound: number) => number;
 function createChance(seed: number): Chance {
   const stream = streamSeed(seed, 'fuzz');
   let draws = 0;
-  return (bound) => draw(stream, draws++) % bound;
+  return (bound) => randomAt(stream, draws++) % bound;
 }
 
 type Apply = (command: ClusterCommand) => void;

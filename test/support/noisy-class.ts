@@ -1,7 +1,7 @@
 import { narrate } from '../../shared/analysis/narrative/narrate.ts';
 import { NO_NARRATIVE } from '../../shared/analysis/narrative/model.ts';
 import { assess } from '../../shared/analysis/situation.ts';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { nextMove } from '../../shared/teaching/guidance/next-move.ts';
 import { suggestQuestion } from '../../shared/teaching/guidance/questions.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
@@ -163,6 +163,6 @@ export class NoisyClass {
   }
 
   #below(count: number): number {
-    return below(draw(this.seed, this.#draws++), count);
+    return randomBelow(randomAt(this.seed, this.#draws++), count);
   }
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { Json } from '../../shared/base/json.ts';
-import { draw } from '../../shared/base/random.ts';
+import { randomAt } from '../../shared/base/random.ts';
 
 const names = fc.constantFrom('a', 'b', 'n1', 'n2', 'log', 'über', '10', '9');
 
@@ -21,13 +21,13 @@ export function shuffled(value: Json, salt: number): Json {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item: Json, i) => shuffled(item, salt + i));
   const entries = Object.entries(value as Readonly<Record<string, Json>>);
-  const order = entries.map((entry, i) => [draw(salt, i), entry] as const).sort((a, b) => a[0] - b[0]);
+  const order = entries.map((entry, i) => [randomAt(salt, i), entry] as const).sort((a, b) => a[0] - b[0]);
   return Object.fromEntries(order.map(([, [key, member]]) => [key, shuffled(member, salt + 1)]));
 }
 
 /** The value with one part of it, chosen by the salt, changed to something else. */
 export function changed(value: Json, salt: number): Json {
-  const choice = draw(salt, 1);
+  const choice = randomAt(salt, 1);
   if (Array.isArray(value)) {
     const items = value as readonly Json[];
     if (items.length === 0 || choice % 4 === 0) return [...items, null];

@@ -4,7 +4,7 @@ import type { RecordingReader, RecordingBytes } from '../../server/stores/redis-
 import type {
   ClassroomLease,
   WriteCommand,
-  Outcome,
+  FencedWriteOutcome,
   FencedWriter,
 } from '../../server/stores/fenced-writer.ts';
 import { RedisNoReply } from '../../server/stores/redis.ts';
@@ -34,7 +34,7 @@ export class RedisModel implements FencedWriter, RecordingReader {
     this.#clock = clock;
   }
 
-  order(holding: ClassroomLease, order: WriteCommand): Promise<Outcome> {
+  order(holding: ClassroomLease, order: WriteCommand): Promise<FencedWriteOutcome> {
     return new Promise((resolve) => {
       this.onOrder?.(order);
       const outcome = this.#do(holding, order);
@@ -99,7 +99,7 @@ export class RedisModel implements FencedWriter, RecordingReader {
     return owner !== undefined && owner.until > this.#clock.now() ? owner.token : null;
   }
 
-  #do({ classroom, token }: ClassroomLease, order: WriteCommand): Outcome {
+  #do({ classroom, token }: ClassroomLease, order: WriteCommand): FencedWriteOutcome {
     const owner = this.#owner(classroom);
     if (owner !== token && (order.verb !== 'take' || owner !== null)) return 'not-owner';
     switch (order.verb) {
@@ -143,7 +143,7 @@ export class RedisModel implements FencedWriter, RecordingReader {
     }
   }
 
-  #write(order: WriteCommand & { verb: 'append' | 'cut' | 'pack' }): Outcome {
+  #write(order: WriteCommand & { verb: 'append' | 'cut' | 'pack' }): FencedWriteOutcome {
     const { log, place } = order;
     const recording = this.#recordings.get(log) ?? { packedSize: 0, packed: EMPTY, text: EMPTY };
     const { packedSize, packed, text } = recording;

@@ -1,4 +1,4 @@
-import { draw } from '../../shared/base/random.ts';
+import { randomAt } from '../../shared/base/random.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { planOf } from '../../shared/engine/engines.ts';
@@ -59,7 +59,7 @@ export class ReopenedClass {
     const until = simulation.now + milliseconds;
     for (let at = simulation.now; at < until; at += OPERATION_EVERY_MS) {
       simulation.advance(at);
-      const random = draw(seed, this.#draws++);
+      const random = randomAt(seed, this.#draws++);
       const operation = drawRequest(planOf(simulation.header).workload, random);
       const command = { kind: 'operate', node: nodes[random % nodes.length] ?? '', operation } as const;
       if (simulation.refuse(command) !== null) continue;

@@ -1,4 +1,4 @@
-import { draw, streamSeed } from '../../shared/base/random.ts';
+import { randomAt, streamSeed } from '../../shared/base/random.ts';
 import type { ClusterCommand } from '../../shared/sim/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import type { Setup } from '../../shared/sim/setup.ts';
@@ -13,7 +13,7 @@ export type Timed = { readonly at: number; readonly command: ClusterCommand };
 export function createChance(seed: number): Chance {
   const stream = streamSeed(seed, 'runs');
   let draws = 0;
-  return (bound) => draw(stream, draws++) % bound;
+  return (bound) => randomAt(stream, draws++) % bound;
 }
 
 /** A cluster of a system with its defaults, n1, n2 …, over links with some jitter. */

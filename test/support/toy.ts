@@ -1,13 +1,13 @@
-import { below } from '../../shared/base/random.ts';
+import { randomBelow } from '../../shared/base/random.ts';
 import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { Driver, DriverOutput, DriverShape } from '../../shared/sim/driver.ts';
+import type { Driver, DriverOutput, DriverTypes } from '../../shared/sim/driver.ts';
 import type { OperationRequest } from '../../shared/sim/operation.ts';
 import type {
   StepEnvironment,
   Input,
   Output,
   Protocol,
-  Shape,
+  ProtocolTypes,
   StreamsOf,
 } from '../../shared/sim/protocol.ts';
 import type { Setup } from '../../shared/sim/setup.ts';
@@ -17,7 +17,7 @@ import type { Setup } from '../../shared/sim/setup.ts';
  * told to everybody; a read may ask another node; every `beatMs` a node says hello. A replica notes whatever
  * it meets, with its clock and its draw, so that nothing about a run can differ without showing.
  */
-export interface ToyShape extends Shape {
+export interface ToyShape extends ProtocolTypes {
   readonly knobs: ToyKnobs;
   readonly state: ToyState;
   readonly durable: { readonly value: string };
@@ -95,7 +95,7 @@ function outputsOf(
     state.knobs.beatMs === 0 ? [] : [{ kind: 'set-timer', timer: 'beat', after: state.knobs.beatMs }];
   const idle: Output<ToyShape>[] =
     state.knobs.idleMs === 0 ? [] : [{ kind: 'set-timer', timer: 'idle', after: state.knobs.idleMs }];
-  const note = (text: string): number => state.notes.push(`${now} ${text} ${below(random, 1000)}`);
+  const note = (text: string): number => state.notes.push(`${now} ${text} ${randomBelow(random, 1000)}`);
   switch (input.kind) {
     case 'start':
       note('start');
@@ -133,7 +133,7 @@ function outputsOf(
   }
 }
 
-export interface ToyDriverShape extends DriverShape {
+export interface ToyDriverShape extends DriverTypes {
   readonly knobs: ToyKnobs;
   readonly state: { readonly self: string; readonly open: string[]; requests: number };
   readonly timer: string;

@@ -1,8 +1,8 @@
 import { canonical } from '../../shared/base/json.ts';
-import { draw } from '../../shared/base/random.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../shared/sim/driver.ts';
+import { randomAt } from '../../shared/base/random.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../shared/sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../shared/sim/operation.ts';
-import type { Input, Output, Protocol, Shape } from '../../shared/sim/protocol.ts';
+import type { Input, Output, Protocol, ProtocolTypes } from '../../shared/sim/protocol.ts';
 
 /** What a folder of traces is about. */
 export type TraceSubject = {
@@ -194,10 +194,10 @@ export class TraceCluster {
   }
 
   #environment(): { now: number; random: number } {
-    return { now: this.#now, random: this.#random ?? draw(1, this.#draws++) };
+    return { now: this.#now, random: this.#random ?? randomAt(1, this.#draws++) };
   }
 
-  #stepReplica(id: NodeId, input: Input<Shape>): void {
+  #stepReplica(id: NodeId, input: Input<ProtocolTypes>): void {
     const { protocol } = this.#subject;
     const { replica } = this.#node(id);
     const { saves, outputs } = protocol.step(replica, input, this.#environment());
@@ -208,12 +208,12 @@ export class TraceCluster {
     for (const output of outputs) this.#carryOut(id, output);
   }
 
-  #stepDriver(id: NodeId, input: DriverInput<DriverShape>): void {
+  #stepDriver(id: NodeId, input: DriverInput<DriverTypes>): void {
     const outputs = this.#subject.driver.step(this.#node(id).driver, input, this.#environment());
     for (const output of outputs) this.#carryOutDriver(id, output);
   }
 
-  #carryOut(id: NodeId, output: Output<Shape>): void {
+  #carryOut(id: NodeId, output: Output<ProtocolTypes>): void {
     const { replicaTimers } = this.#node(id);
     if (output.kind === 'send')
       this.#send({ kind: 'message', from: id, to: output.to, message: output.message });
@@ -227,7 +227,7 @@ export class TraceCluster {
     else replicaTimers.delete(output.timer);
   }
 
-  #carryOutDriver(id: NodeId, output: DriverOutput<DriverShape>): void {
+  #carryOutDriver(id: NodeId, output: DriverOutput<DriverTypes>): void {
     const { driverTimers } = this.#node(id);
     if (output.kind === 'request') {
       this.#send({ kind: 'request', from: id, to: output.to, id: output.id, request: output.request });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { draw } from '../../shared/base/random.ts';
+import { randomAt } from '../../shared/base/random.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript, type Script } from '../../shared/simulate/script.ts';
 import type { OperationKind, OperationRecord } from '../../shared/sim/operation.ts';
@@ -201,7 +201,7 @@ describe.each(SYSTEMS.map((system) => [system.id, system] as const))('under %s',
     'bots play %s: every operation ends, and some succeed',
     (name, workload) => {
       const steps = Array.from({ length: 20 }, (_, index) => {
-        const { kind, ...request } = drawRequest(workload, draw(11, index));
+        const { kind, ...request } = drawRequest(workload, randomAt(11, index));
         return { at: 12_000 + 300 * index, do: kind, node: `n${1 + (index % 5)}`, ...request };
       });
       const operations = run({ system: id, workload: name, steps, until: 90_000 });

@@ -5,7 +5,7 @@ import { startInlineThread } from '../../server/jobs/inline-thread.ts';
 import { JobPool } from '../../server/jobs/pool.ts';
 import { Registry } from '../../server/registry/registry.ts';
 import { StoreError } from '../../server/stores/store.ts';
-import { spend } from '../../shared/base/work-budget.ts';
+import { chargeBudget } from '../../shared/base/work-budget.ts';
 import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { openMemoryStore } from './memory-store.ts';
@@ -46,7 +46,7 @@ test('a cluster over the work budget does not keep later ones from their grades'
   const grader = new Grader(openMemoryStore(room.medium), jobs);
   const costly = {
     get faults() {
-      spend(LESSON_LIMITS.work + 1);
+      chargeBudget(LESSON_LIMITS.work + 1);
       return 0;
     },
   };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { draw } from '../../shared/base/random.ts';
+import { randomAt } from '../../shared/base/random.ts';
 import { moments } from '../../shared/teaching/exercises/moments.ts';
 import {
   answerOf,
@@ -70,7 +70,7 @@ test('every linearizable history has a solution on the grid, and no other has', 
   const verdicts = new Set<boolean>();
   for (let seed = 0; seed < 400; seed++) {
     const operations = Array.from({ length: 2 + (seed % 5) }, (_, i) => {
-      const [invoked, took, value] = [6, 6, 2].map((size, part) => draw(seed, 3 * i + part) % size);
+      const [invoked, took, value] = [6, 6, 2].map((size, part) => randomAt(seed, 3 * i + part) % size);
       const kind = i % 2 === 0 ? 'write' : 'read';
       return {
         id: `r${i}`,

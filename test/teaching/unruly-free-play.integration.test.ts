@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { below, draw } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { nodesFor } from '../support/noisy-class.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
@@ -50,7 +50,7 @@ async function openMerge(students: number): Promise<VirtualClass> {
 
 test.each([1, 2, 3, 4, 5, 6])('an unruly class loses no proposal and merges once (seed %i)', async (seed) => {
   let draws = 0;
-  const pick = <T>(list: readonly T[]): T => list[below(draw(seed, draws++), list.length)];
+  const pick = <T>(list: readonly T[]): T => list[randomBelow(randomAt(seed, draws++), list.length)];
   const room = await openMerge(pick([3, 7, 12]));
   const acknowledged = new Map<Screen, string[]>();
   async function proposeAny(): Promise<void> {

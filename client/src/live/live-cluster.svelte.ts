@@ -1,4 +1,4 @@
-import { assess, type Situation } from '../../../shared/analysis/situation.ts';
+import { assess, type ClusterStatus } from '../../../shared/analysis/situation.ts';
 import type { Command, Entry } from '../../../shared/engine/command.ts';
 import type { Simulation, World } from '../../../shared/engine/api.ts';
 import { missingEngine } from '../../../shared/engine/engines.ts';
@@ -65,7 +65,7 @@ export class LiveCluster {
   /** Virtual time reached. */
   now = $state(0);
   networkView: NetworkView | null = $state.raw(null);
-  situation: Situation | null = $state.raw(null);
+  situation: ClusterStatus | null = $state.raw(null);
   narrative = $state.raw(new LiveNarrative());
   /** Every entry since the state that this browser started from, oldest first. */
   entries: readonly Entry[] = $state.raw([]);

@@ -1,6 +1,6 @@
 import { NO_NARRATIVE, type Narrative } from '../../../shared/analysis/narrative/model.ts';
 import { narrate } from '../../../shared/analysis/narrative/narrate.ts';
-import type { Situation } from '../../../shared/analysis/situation.ts';
+import type { ClusterStatus } from '../../../shared/analysis/situation.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 
 /** A longer gap between two looks means that the page was not watching. Virtual milliseconds. */
@@ -15,7 +15,7 @@ export class LiveNarrative {
   #until = 0;
   #wholeSince: number | null = 0;
 
-  observe(simulation: Simulation, situation: Situation): void {
+  observe(simulation: Simulation, situation: ClusterStatus): void {
     const { now, world } = simulation;
     if (now < this.#until) return;
     if (now - this.#until > GAP_MS && world.wholeSince !== this.#wholeSince) this.hasGap = true;

@@ -1,4 +1,4 @@
-import { assess, type Situation } from '../../../shared/analysis/situation.ts';
+import { assess, type ClusterStatus } from '../../../shared/analysis/situation.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
@@ -10,7 +10,7 @@ export type PastView = {
   readonly at: number;
   readonly simulation: Simulation;
   readonly networkView: NetworkView;
-  readonly situation: Situation;
+  readonly situation: ClusterStatus;
 };
 
 /** Unpacks a `scene` event; null if it returns to the present. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import { lookUp } from '../../../shared/base/table.ts';
 import { ENGINE_NUMBER } from '../../../shared/engine/number.ts';
 import type { Contract } from '../../../shared/wire/event.ts';
@@ -99,7 +99,7 @@ async function sendRequest<E extends ClientEventName>(
     return { ok: false, code: 'too-large' };
   }
   const reply = await socket.emit(event, payload);
-  const definition = lookUp(contract.client, event) ?? impossible(`this page does not say ${event}`);
+  const definition = lookUp(contract.client, event) ?? failInvariant(`this page does not say ${event}`);
   const parsed = v.safeParse(definition.reply, reply);
   return parsed.success ? (parsed.output as ClientReply<E>) : { ok: false, code: 'no-answer' };
 }

@@ -1,6 +1,6 @@
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import { lookUp } from '../../../shared/base/table.ts';
-import type { NodeId, Stored } from '../../../shared/sim/operation.ts';
+import type { NodeId, StoredValue } from '../../../shared/sim/operation.ts';
 import type {
   AccountFacts,
   DecisionKind,
@@ -56,7 +56,7 @@ function about(
   return nodes.length === 0 ? [] : [{ tone, lead: names(nodes, self), text: `${form} ${rest}` }];
 }
 
-function personOf(customer: Stored): string {
+function personOf(customer: StoredValue): string {
   return typeof customer === 'string' ? customer : JSON.stringify(customer);
 }
 
@@ -275,7 +275,10 @@ export function wordDecision(
 ): Omit<DecisionWords<string>, 'options'> & { readonly option: (name: string) => OptionWords } {
   const word = KINDS[kind as DecisionKind] as (given: unknown, node: NodeId) => DecisionWords<string>;
   const { options, ...words } = word(facts, self);
-  return { ...words, option: (name) => lookUp(options, name) ?? impossible(`${kind} has no option ${name}`) };
+  return {
+    ...words,
+    option: (name) => lookUp(options, name) ?? failInvariant(`${kind} has no option ${name}`),
+  };
 }
 
 /** The whole card, for a screen reader. */

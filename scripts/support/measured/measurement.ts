@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { formatIssues } from '../../../shared/base/format-issues.ts';
-import { parseScript, ScriptError, type Script, type Step } from '../../../shared/simulate/script.ts';
+import { parseScript, ScriptError, type Script, type ScriptStep } from '../../../shared/simulate/script.ts';
 import { isAboutNode, OPERATION_KINDS, Value } from '../../../shared/sim/operation.ts';
 
 /** A file of measured answers that cannot be read; the message says what is wrong with it. */
@@ -48,7 +48,7 @@ const MeasuredFile = v.strictObject({
 
 /** An operation of a script. */
 export type RequestStep = Extract<
-  Step,
+  ScriptStep,
   { readonly node: string; readonly key: string } | { do: 'join' | 'leave' | 'lead' }
 >;
 
@@ -82,7 +82,7 @@ export function parseMeasurement(text: string): Measurement {
 }
 
 /** True for a request, which gets an answer. All other steps are faults. */
-export function isRequestStep(step: Step): step is RequestStep {
+export function isRequestStep(step: ScriptStep): step is RequestStep {
   const kinds: readonly string[] = OPERATION_KINDS;
   return kinds.includes(step.do);
 }
@@ -94,7 +94,7 @@ export function clientOf(step: RequestStep): string {
 
 /** A measurement as its file: one line for each step, so that a change of one is a change of one line. */
 export function measurementText({ source, script, steps }: Measurement): string {
-  const measured = new Map<Step, MeasuredStep>(steps.map((step) => [step.step, step]));
+  const measured = new Map<ScriptStep, MeasuredStep>(steps.map((step) => [step.step, step]));
   const lines = script.steps.map((step) => {
     const { answers } = measured.get(step) ?? {};
     return `    ${JSON.stringify({ ...step, answers })}`;

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { start, type Place } from './processes.ts';
+import { start, type CommandPrefix } from './processes.ts';
 
 /**
  * A client that runs at a node as a program of its own. Each line that it is given is a number and a request, and it says
@@ -12,7 +12,7 @@ export class ClientProgram {
   readonly #open = new Map<string, (answer: string) => void>();
   #count = 0;
 
-  constructor(place: Place, command: readonly string[]) {
+  constructor(place: CommandPrefix, command: readonly string[]) {
     this.#program = start(place, command);
     // Libraries log there, and would wait if nobody read.
     this.#program.stderr?.resume();

@@ -1,8 +1,8 @@
 import type { ChildProcess } from 'node:child_process';
-import { mustRun, start, type Place } from './processes.ts';
+import { mustRun, start, type CommandPrefix } from './processes.ts';
 
 /** A network host of its own: whatever is started at `place` has that address and no other network. */
-export type Host = { readonly name: string; readonly address: string; readonly place: Place };
+export type Host = { readonly name: string; readonly address: string; readonly place: CommandPrefix };
 
 /** A directed link between two hosts, by their names. */
 export type Link = readonly [from: string, to: string];
@@ -76,6 +76,6 @@ function started(child: ChildProcess): Promise<void> {
   });
 }
 
-function placeOf({ pid }: ChildProcess): Place {
+function placeOf({ pid }: ChildProcess): CommandPrefix {
   return ['nsenter', '--net', '--target', String(pid)];
 }

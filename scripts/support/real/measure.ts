@@ -3,7 +3,7 @@ import path from 'node:path';
 import { planOf } from '../../../shared/engine/engines.ts';
 import { keysOf } from '../../../shared/base/table.ts';
 import { compileScript } from '../../../shared/simulate/compile.ts';
-import type { Script, Step } from '../../../shared/simulate/script.ts';
+import type { Script, ScriptStep } from '../../../shared/simulate/script.ts';
 import { isRequestStep, MeasurementError, type Answer, type Measurement } from '../measured/measurement.ts';
 import { simulate } from '../measured/simulated.ts';
 import { couchdb } from './couchdb.ts';
@@ -42,7 +42,7 @@ export async function measure(
   demandScript(system, script);
   const { leader } = simulate(script);
   const asked = script.steps.filter(isRequestStep);
-  const played: ReadonlyMap<Step, Answer>[] = [];
+  const played: ReadonlyMap<ScriptStep, Answer>[] = [];
   for (let run = 1; run <= runs; run++) {
     onProgress(run);
     played.push(await playReal(system, script, leader));

@@ -6,7 +6,7 @@ import { createReplicaSet, priorityOf } from '../../../shared/systems/mongodb/co
 import type { MongoKnobs } from '../../../shared/systems/mongodb/knobs.ts';
 import { ClientProgram, clientIn } from './client-program.ts';
 import type { ClientReply, ClientRequest } from './mongodb-client.ts';
-import { mustRun, until, type Place } from './processes.ts';
+import { mustRun, until, type CommandPrefix } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem, Reply, Site } from './real-system.ts';
 
 const PORT = 27017;
@@ -153,7 +153,7 @@ class MongoCluster implements RealCluster {
 class Client {
   readonly #program: ClientProgram;
 
-  constructor(place: Place, ...args: readonly string[]) {
+  constructor(place: CommandPrefix, ...args: readonly string[]) {
     this.#program = new ClientProgram(place, [...PROGRAM, ...args]);
   }
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { compileScript } from '../../../shared/simulate/compile.ts';
 import { planOf } from '../../../shared/engine/engines.ts';
 import { membersOf } from '../../../shared/sim/members.ts';
-import type { Script, Step } from '../../../shared/simulate/script.ts';
+import type { Script, ScriptStep } from '../../../shared/simulate/script.ts';
 import { MeasurementError, type Answer } from '../measured/measurement.ts';
 import { Hosts } from './hosts.ts';
 import { killAll, pause, within } from './processes.ts';
@@ -20,7 +20,7 @@ export async function playReal(
   system: RealSystem,
   script: Script,
   leader: string | null,
-): Promise<ReadonlyMap<Step, Answer>> {
+): Promise<ReadonlyMap<ScriptStep, Answer>> {
   const schedule = scheduleOf(script);
   const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-measure-'));
   const close = () => {
@@ -82,9 +82,9 @@ async function formCluster(
 async function follow(
   schedule: readonly ScheduledAction[],
   stage: Stage,
-): Promise<ReadonlyMap<Step, Answer>> {
+): Promise<ReadonlyMap<ScriptStep, Answer>> {
   const began = Date.now();
-  const answers = new Map<Step, Answer>();
+  const answers = new Map<ScriptStep, Answer>();
   const open: Promise<void>[] = [];
   for (const moment of schedule) {
     await pause(began + moment.at - Date.now());

@@ -4,7 +4,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 export type Ran = { readonly code: number | null; readonly out: string; readonly err: string };
 
 /** A command line in front of another one, which puts that one into its place: `nsenter …`. */
-export type Place = readonly string[];
+export type CommandPrefix = readonly string[];
 
 /** The system kills what was started so as soon as this program is gone, however it ended. */
 const DIES_WITH_US = ['setpriv', '--pdeathsig', 'KILL'];
@@ -12,7 +12,7 @@ const DIES_WITH_US = ['setpriv', '--pdeathsig', 'KILL'];
 const running = new Set<ChildProcess>();
 
 /** Starts a long-running process: a server, or a client that takes one request per line. */
-export function start(place: Place, command: readonly string[]): ChildProcess {
+export function start(place: CommandPrefix, command: readonly string[]): ChildProcess {
   const [program = '', ...args] = [...place, ...DIES_WITH_US, ...command];
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'] });
   running.add(child);
@@ -26,7 +26,12 @@ export function killAll(): void {
 }
 
 /** Runs a program to its end, or kills it after `limit` milliseconds. */
-export function run(place: Place, command: readonly string[], input = '', limit = 60_000): Promise<Ran> {
+export function run(
+  place: CommandPrefix,
+  command: readonly string[],
+  input = '',
+  limit = 60_000,
+): Promise<Ran> {
   const child = start(place, command);
   let [out, err] = ['', ''];
   child.stdout?.on('data', (data: Buffer) => (out += data.toString()));
@@ -49,7 +54,7 @@ export function run(place: Place, command: readonly string[], input = '', limit 
 }
 
 /** Runs a program that must succeed. Throws with what it said. */
-export async function mustRun(place: Place, command: readonly string[], input = ''): Promise<string> {
+export async function mustRun(place: CommandPrefix, command: readonly string[], input = ''): Promise<string> {
   const { code, out, err } = await run(place, command, input);
   if (code === 0) return out;
   throw new Error(`${command.join(' ')}: ${(err || out).trim() || `exited with ${code}`}`);

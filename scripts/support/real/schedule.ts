@@ -2,7 +2,7 @@ import { createSimulation } from '../../../shared/engine/engines.ts';
 import type { World } from '../../../shared/engine/api.ts';
 import type { ClusterCommand } from '../../../shared/sim/command.ts';
 import { compileScript } from '../../../shared/simulate/compile.ts';
-import type { Script, Step } from '../../../shared/simulate/script.ts';
+import type { Script, ScriptStep } from '../../../shared/simulate/script.ts';
 import { MeasurementError } from '../measured/measurement.ts';
 import type { Link } from './hosts.ts';
 
@@ -10,7 +10,7 @@ import type { Link } from './hosts.ts';
 export type ScheduledAction = { readonly at: number } & (
   | { readonly do: 'cut'; readonly links: readonly Link[] }
   | { readonly do: 'process'; readonly command: ProcessFault }
-  | { readonly do: 'ask'; readonly command: ClusterCommand & { kind: 'operate' }; readonly step: Step }
+  | { readonly do: 'ask'; readonly command: ClusterCommand & { kind: 'operate' }; readonly step: ScriptStep }
 );
 
 type ProcessFault = Extract<ClusterCommand, { kind: 'crash' | 'restart' | 'pause' | 'resume' }>;

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { draw } from '../../../shared/base/random.ts';
+import { randomAt } from '../../../shared/base/random.ts';
 import { encodeAnswer } from '../../../shared/teaching/exercises/answer.ts';
 import { exerciseAround } from '../../../shared/teaching/exercises/exercise.ts';
 import { kindOf } from '../../../shared/teaching/exercises/kinds.ts';
 import { Lesson } from '../../../shared/teaching/lesson.ts';
 import { planOf } from '../../../shared/teaching/planning/plan.ts';
-import { compileRun, MAIN } from '../../../shared/teaching/planning/scripts.ts';
+import { compileRun, MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 import type { Slide, SlideQuestion } from '../../../shared/teaching/slide.ts';
 import { stepsOf } from '../../../shared/teaching/planning/steps.ts';
 import type { Camera } from './camera.ts';
@@ -58,7 +58,7 @@ async function answer({ clock }: Server, simulated: SimulatedClass, lesson: Less
   const plan = planOf(lesson);
   if (lesson.goal !== undefined && slide.index === plan.resultSlide - 1) {
     let now = plan.askedAt;
-    for (const { at, command, kind } of stepsOf(compileRun(lesson, MAIN))) {
+    for (const { at, command, kind } of stepsOf(compileRun(lesson, MAIN_RUN))) {
       if (at < plan.askedAt || kind !== 'card' || command.kind !== 'operate') continue;
       await clock.pass(at - now);
       now = at;
@@ -77,7 +77,7 @@ async function answer({ clock }: Server, simulated: SimulatedClass, lesson: Less
     const sizes = [choices.length, ...details];
     await simulated.vote((student) =>
       encodeAnswer(
-        sizes.map((size, part) => draw(draw(student, slide.index), part) % size),
+        sizes.map((size, part) => randomAt(randomAt(student, slide.index), part) % size),
         sizes,
       ),
     );

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { io, type Socket } from 'socket.io-client';
-import { draw } from '../../../shared/base/random.ts';
+import { randomAt } from '../../../shared/base/random.ts';
 import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
 import type { OperationRequest } from '../../../shared/sim/operation.ts';
 import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
@@ -78,7 +78,7 @@ export class SimulatedClass {
         if (open === null || open.id === decided) return;
         decided = open.id;
         // Made-up moves, so that clusters differ: mostly the first option, and sometimes each of the others.
-        const option = open.options[[1, 2][draw(index, ++moves) % 5] ?? 0] ?? open.options[0];
+        const option = open.options[[1, 2][randomAt(index, ++moves) % 5] ?? 0] ?? open.options[0];
         socket.emit('decide', { ref: randomUUID(), decision: open.id, option });
       });
       const { node = '' } = await sendRequest(socket, 'join', {

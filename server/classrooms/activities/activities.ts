@@ -1,4 +1,4 @@
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
@@ -42,7 +42,7 @@ export class Activities {
   /** A refused cue disturbs no other activity. Throws StoreError, QueueFull and Cancelled. */
   async run(cue: ActivityCue, ref: string): Promise<RequestResult<object>> {
     const owner =
-      this.#all.find(({ cues }) => cues.includes(cue.kind)) ?? impossible('a cue has an activity');
+      this.#all.find(({ cues }) => cues.includes(cue.kind)) ?? failInvariant('a cue has an activity');
     const result = await owner.run(cue, ref);
     const claim = owner.claimOf?.(cue) ?? null;
     if (!result.ok || claim === null) return result;

@@ -24,7 +24,7 @@ import { drawSeed, headerOf, nodesMaxFor } from '../setup/class-setup.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
-import type { Place } from '../state/classroom-state.ts';
+import type { NodeAddress } from '../state/classroom-state.ts';
 import type { LessonProgress } from '../state/lesson-progress.ts';
 import type { Roster } from '../state/roster.ts';
 
@@ -268,7 +268,7 @@ export class Acts {
     guests: readonly Guest[],
     headers: readonly Header[],
     { forms, lesson, keepsSeats }: NextAct,
-  ): ReadonlyMap<PersonId, Place> {
+  ): ReadonlyMap<PersonId, NodeAddress> {
     const before = this.#deps.seated().map(({ cluster }) => cluster.sequencer.simulation.header);
     const tables = headers.map((header): Table => {
       const groupOf = groupsBy(header.nodes, header.groups);
@@ -356,7 +356,7 @@ export class Acts {
 }
 
 /** One command per student, as when they join, so that the recording shows which nodes are shared. */
-function takenBy(places: ReadonlyMap<PersonId, Place>, cluster: string): Command[] {
+function takenBy(places: ReadonlyMap<PersonId, NodeAddress>, cluster: string): Command[] {
   return [...places.values()]
     .filter((place) => place.cluster === cluster)
     .map(({ node }) => ({ kind: 'seat', node, by: 'student' }));

@@ -1,5 +1,5 @@
 import { summarize } from '../../../shared/analysis/summary.ts';
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import { isIdleRun } from '../../../shared/teaching/grading/grading.ts';
 import { sleep } from '../../base/clock.ts';
@@ -64,7 +64,7 @@ export class CurrentAct {
   }
 
   get first(): SeatedCluster {
-    return this.#seated[0] ?? impossible('a classroom plays something');
+    return this.#seated[0] ?? failInvariant('a classroom plays something');
   }
 
   get ended(): boolean {

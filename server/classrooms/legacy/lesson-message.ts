@@ -1,6 +1,6 @@
 import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
 import type { Point } from '../../../shared/teaching/planning/points.ts';
-import type { Step } from '../../../shared/teaching/planning/steps.ts';
+import type { LessonStep } from '../../../shared/teaching/planning/steps.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
@@ -60,6 +60,6 @@ function describeLesson(
 }
 
 /** Background load is left out, so that the event neither grows with it nor changes with each of its requests. */
-function listedSteps({ steps }: LessonPlan, from: number, until: number): Step[] {
+function listedSteps({ steps }: LessonPlan, from: number, until: number): LessonStep[] {
   return steps.slice(from, until).filter(({ kind }) => kind !== 'load');
 }

@@ -1,4 +1,4 @@
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 
@@ -209,8 +209,8 @@ class Seats {
   }
 
   take(cluster: number, node: NodeId): { cluster: number; node: NodeId } {
-    const occupancy = this.#clusters[cluster] ?? impossible('a seat is in a cluster');
-    const seat = occupancy.nodes.get(node) ?? impossible('a seat is at a node');
+    const occupancy = this.#clusters[cluster] ?? failInvariant('a seat is in a cluster');
+    const seat = occupancy.nodes.get(node) ?? failInvariant('a seat is at a node');
     const { block } = seat;
     for (const counted of [occupancy, block, seat]) counted.people++;
     while ((occupancy.nodes.get(block.nodes[block.cursor] ?? '')?.people ?? 0) > block.level) {

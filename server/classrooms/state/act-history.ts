@@ -1,4 +1,4 @@
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import { captionsOf, type Captions } from '../../../shared/teaching/planning/captions.ts';
 import { startOf, type LessonPosition } from '../../../shared/teaching/progress/lesson-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
@@ -7,7 +7,7 @@ import { outlastsAct, showQuestion } from '../../../shared/teaching/questions/qu
 import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
-import type { Act, ActLesson, ClassroomState, Place, Student } from './classroom-state.ts';
+import type { Act, ActLesson, ClassroomState, NodeAddress, Student } from './classroom-state.ts';
 import type { StoredResult } from './stored-result.ts';
 
 /** The acts of one classroom. */
@@ -23,7 +23,7 @@ export class ActHistory {
   }
 
   get current(): Act {
-    return this.all.at(-1) ?? impossible('a classroom has an act');
+    return this.all.at(-1) ?? failInvariant('a classroom has an act');
   }
 
   /** The number of the current act, from 1. */
@@ -54,7 +54,7 @@ export class ActHistory {
    */
   start(
     act: Pick<Act, 'clusters' | 'overflow' | 'ref'>,
-    places: ReadonlyMap<PersonId, Place>,
+    places: ReadonlyMap<PersonId, NodeAddress>,
     lesson: Lesson | null,
   ): Promise<void> {
     const { label, position } = lessonState(lesson);

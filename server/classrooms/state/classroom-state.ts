@@ -13,7 +13,7 @@ import type { MergeRound } from '../../../shared/teaching/merge/round.ts';
 import type { StoredResult } from './stored-result.ts';
 
 /** A node of one of the classroom's clusters, which is named by its recording ID. */
-export type Place = { readonly cluster: string; readonly node: NodeId };
+export type NodeAddress = { readonly cluster: string; readonly node: NodeId };
 
 /** `token`, `ref` and `storyKey` are hashes. `ref`, the request ID of the join, is null once the seat is confirmed. */
 export type Student = {
@@ -28,7 +28,7 @@ export type Student = {
   /** How many questions had been asked when they joined, if any. Missing up to release 0.6.0. */
   readonly questionsBefore?: number | undefined;
   /** Where they have sat, act by act. The last is their seat now. */
-  readonly places: readonly Place[];
+  readonly places: readonly NodeAddress[];
   /** About when they were last connected, in milliseconds since 1970. */
   readonly seenAt?: number;
   /** They are still in the class, but have no seat until they return. */

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
-import type { ClassroomState, FormerStudent, Place, Student } from './classroom-state.ts';
+import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
 
 /** How many browsers can be blocked. A class that needs more should be locked. */
@@ -94,7 +94,7 @@ export class Roster {
   }
 
   /** Where someone has sat, act by act; empty once they are erased. */
-  placesOf(person: PersonId): readonly Place[] {
+  placesOf(person: PersonId): readonly NodeAddress[] {
     return this.#recordOf(person)?.places ?? [];
   }
 
@@ -103,7 +103,7 @@ export class Roster {
   }
 
   /** Null for someone who is absent or has left. */
-  placeOf(person: PersonId): Place | null {
+  placeOf(person: PersonId): NodeAddress | null {
     const student = this.#students.get(person);
     return student?.absent === true ? null : (student?.places.at(-1) ?? null);
   }
@@ -168,7 +168,7 @@ export class Roster {
 
   /** Seats someone under the name they want, or a similar free one. `shares`: others may sit there as well. */
   async sit(
-    place: Place,
+    place: NodeAddress,
     { name, studentId }: Identity,
     ref: string,
     shares = false,
@@ -221,7 +221,7 @@ export class Roster {
   }
 
   /** Seats someone who was absent. */
-  seatAgain(person: PersonId, place: Place, seenAt: number): Promise<void> {
+  seatAgain(person: PersonId, place: NodeAddress, seenAt: number): Promise<void> {
     return this.#update([person], (student) => {
       const places = [...student.places.filter(({ cluster }) => cluster !== place.cluster), place];
       return { ...student, places, seenAt, absent: undefined };
@@ -353,7 +353,7 @@ function indexOf(students: Students): PlaceIndex {
   return index;
 }
 
-function isAt({ places }: Student, { cluster, node }: Place): boolean {
+function isAt({ places }: Student, { cluster, node }: NodeAddress): boolean {
   const last = places.at(-1);
   return last?.cluster === cluster && last.node === node;
 }

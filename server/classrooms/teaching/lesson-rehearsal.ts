@@ -1,6 +1,6 @@
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { RehearsalSummary } from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
-import { MAIN } from '../../../shared/teaching/planning/scripts.ts';
+import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 import { Cancelled, isTransient, JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import type { Retries } from '../../jobs/retries.ts';
@@ -51,7 +51,7 @@ export class LessonRehearsal {
   async otherRuns(): Promise<OtherRuns> {
     const { lesson, engine } = this.#deps;
     const played = (await this.#attempt)?.requests.keys() ?? [];
-    return { lesson, names: [...played].filter((name) => name !== MAIN), engine };
+    return { lesson, names: [...played].filter((name) => name !== MAIN_RUN), engine };
   }
 
   async #rehearse(attempt: number): Promise<RehearsalSummary | null> {

@@ -6,7 +6,7 @@ import type { Graded } from '../../../shared/teaching/slides/kind.ts';
 import { predictionOf } from '../../../shared/teaching/questions/lesson-questions.ts';
 import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
 import { faultPeriod } from '../../../shared/teaching/rehearsal/rehearsal.ts';
-import { MAIN } from '../../../shared/teaching/planning/scripts.ts';
+import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 import { sinceAsked, type GradedCluster, type Grader } from './grader.ts';
 import type { LessonRehearsal } from './lesson-rehearsal.ts';
 import type { ScriptPlayer } from './script-player.ts';
@@ -63,7 +63,7 @@ export async function gradePrediction({
 
 /** The script's period of faults, in the cluster's own time. */
 export function scriptedFaults(plan: LessonPlan, { timeline }: ScriptPlayer): Evidence['faults'] {
-  const { from, until } = faultPeriod(plan, MAIN);
+  const { from, until } = faultPeriod(plan, MAIN_RUN);
   const offset = timeline?.offset ?? 0;
   return { from: from + offset, until: until + offset };
 }

@@ -1,4 +1,4 @@
-import type { Fact } from '../../../shared/teaching/grading/fact.ts';
+import type { RunPredicate } from '../../../shared/teaching/grading/fact.ts';
 import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -61,12 +61,12 @@ export class SceneOutcomes {
     this.#enqueue(player, reached, when, 1);
   }
 
-  #enqueue(player: ScriptPlayer, slide: number, when: Fact, attempt: number): void {
+  #enqueue(player: ScriptPlayer, slide: number, when: RunPredicate, attempt: number): void {
     this.#queue = this.#queue.then(() => this.#find(player, slide, when, attempt));
   }
 
   /** Until this has finished, and if it fails, the slide claims no outcome for the cluster. */
-  async #find(player: ScriptPlayer, slide: number, when: Fact, attempt: number): Promise<void> {
+  async #find(player: ScriptPlayer, slide: number, when: RunPredicate, attempt: number): Promise<void> {
     const { plan, grader, retries, log, reached, playerOf, onChange } = this.#deps;
     const { cluster } = player;
     const isCurrent = (): boolean => slide === reached() && playerOf(cluster.id) === player;

@@ -9,7 +9,7 @@ import {
   isAnswerRight,
 } from '../../../shared/teaching/questions/question-results.ts';
 import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
-import type { Activity } from '../../../shared/teaching/slide.ts';
+import type { StudentLessonView } from '../../../shared/teaching/slide.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
@@ -36,7 +36,7 @@ export function activityView(
   history: readonly AskedQuestion[],
   student: Participant,
   hasPoll: boolean,
-): Activity {
+): StudentLessonView {
   const { plan, position, act } = driver;
   const { node, player } = student;
   const slide = plan.slides[position.reached];
@@ -76,7 +76,7 @@ export function activityView(
   };
 }
 
-function taskOf(driver: LessonDriver): Activity['task'] {
+function taskOf(driver: LessonDriver): StudentLessonView['task'] {
   const { plan, position } = driver;
   const { spec = { kind: 'lobby' } } = plan.slides[position.reached] ?? {};
   const isGraded = position.reached >= plan.resultSlide;
@@ -87,7 +87,10 @@ function taskOf(driver: LessonDriver): Activity['task'] {
   return isGraded && slideKind(spec).keepsPhonesWaiting?.(spec) !== true ? 'result' : 'wait';
 }
 
-function resultOf(driver: LessonDriver, { person, clusters, player }: Participant): Activity['result'] {
+function resultOf(
+  driver: LessonDriver,
+  { person, clusters, player }: Participant,
+): StudentLessonView['result'] {
   const { lesson } = driver.plan;
   const asked =
     [driver.asked('apply'), driver.asked('prediction')].find((one) => one?.is === 'graded') ?? null;
@@ -107,9 +110,9 @@ function resultOf(driver: LessonDriver, { person, clusters, player }: Participan
 }
 
 /** Computed once per lesson, because every phone's view has them. */
-const labelledKeys = new WeakMap<LessonPlan, Activity['keys']>();
+const labelledKeys = new WeakMap<LessonPlan, StudentLessonView['keys']>();
 
-function labelledKeysOf(plan: LessonPlan): Activity['keys'] {
+function labelledKeysOf(plan: LessonPlan): StudentLessonView['keys'] {
   const keys =
     labelledKeys.get(plan) ?? keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) }));
   labelledKeys.set(plan, keys);

@@ -13,7 +13,7 @@ import {
   stillContent,
   type RehearsedSlide,
 } from '../../../shared/teaching/rehearsal/rehearsed-content.ts';
-import { MAIN } from '../../../shared/teaching/planning/scripts.ts';
+import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 import type { PlannedSpec, SlideOf } from '../../../shared/teaching/slide-spec.ts';
 import {
   evidenceLine,
@@ -207,7 +207,7 @@ function goalProgress(driver: LessonDriver): GoalProgress | null {
 function evidenceOf(asked: AskedQuestion, { plan, rehearsal }: LessonDriver): EvidenceLine[] {
   if (asked.question.goal !== undefined) {
     const by = allGrades(asked).find((grade) => grade.by !== null)?.by ?? null;
-    return by === null ? [] : [evidenceLine(plan, MAIN, by)];
+    return by === null ? [] : [evidenceLine(plan, MAIN_RUN, by)];
   }
   const shown = plan.slides
     .slice(0, plan.resultSlide)
@@ -236,7 +236,7 @@ function sceneContent(shown: Shown): SceneContent {
     debriefedPlayer(driver) ??
     players.find((player) => !isDisturbed(player)) ??
     players[0];
-  const isOwn = slide.run === MAIN;
+  const isOwn = slide.run === MAIN_RUN;
   const common = {
     ...stillContent(shown),
     ...(plan.isByHand && isOwn ? { run: null } : {}),
@@ -265,7 +265,7 @@ function sceneContent(shown: Shown): SceneContent {
     !plan.isByHand && featured.timeline === undefined && !featured.isFree && !isDisturbed(featured);
   // After a restart, or a change of cluster, only the rehearsal has the slide's messages.
   const rehearsed =
-    featured.isDone && followsScript && trace.startedAt > since ? still?.scenes.get(MAIN) : undefined;
+    featured.isDone && followsScript && trace.startedAt > since ? still?.scenes.get(MAIN_RUN) : undefined;
   const tally = { shown: players.indexOf(featured) + 1, clusters: players.length, finished: finished.length };
   return {
     ...common,
@@ -296,7 +296,7 @@ function sceneContent(shown: Shown): SceneContent {
 /** How the class's earlier scenes ended, so that the picture can mark what has changed. */
 function earlierScenes({ plan, position, rehearsal }: LessonDriver): Scene[] {
   return plan.slides.slice(0, position.shown).flatMap(({ spec }, i) => {
-    return (spec.kind === 'scene' ? rehearsal?.stills[i]?.scenes.get(MAIN) : undefined) ?? [];
+    return (spec.kind === 'scene' ? rehearsal?.stills[i]?.scenes.get(MAIN_RUN) : undefined) ?? [];
   });
 }
 

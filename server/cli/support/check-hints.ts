@@ -1,10 +1,10 @@
 import type { Consistency } from '../../../shared/checker/check.ts';
 import type { TimeDoubt } from '../../../shared/checker/formats/event-order.ts';
 import { isReadOnly, type Operation, type Unit } from '../../../shared/checker/history.ts';
-import type { Part } from '../../../shared/checker/parts.ts';
+import type { HistoryPart } from '../../../shared/checker/parts.ts';
 
 type Checked = {
-  readonly parts: readonly Part[];
+  readonly parts: readonly HistoryPart[];
   readonly witness: readonly Operation[];
   readonly consistency: Consistency;
   readonly isModelGiven: boolean;
@@ -32,7 +32,7 @@ export function hintsFor({ parts, witness, consistency, isModelGiven, doubt, uni
 }
 
 /** True for an operation on a register that the history only reads. */
-function isUnwritten(operation: Operation | undefined, parts: readonly Part[]): boolean {
+function isUnwritten(operation: Operation | undefined, parts: readonly HistoryPart[]): boolean {
   if (operation === undefined) return false;
   return parts.some(({ history: { model, operations, failed } }) => {
     const own = [...operations, ...failed].filter(({ key }) => key === operation.key);
@@ -43,7 +43,7 @@ function isUnwritten(operation: Operation | undefined, parts: readonly Part[]): 
 }
 
 /** It found a value before any change to its key had been acknowledged. */
-function seesStartingValue(operation: Operation, parts: readonly Part[]): boolean {
+function seesStartingValue(operation: Operation, parts: readonly HistoryPart[]): boolean {
   const { kind, key, call, value, out } = operation;
   const seen: unknown =
     kind === 'cas' && out !== false && Array.isArray(value) ? value[0] : kind === 'read' ? out : null;
@@ -55,7 +55,7 @@ function seesStartingValue(operation: Operation, parts: readonly Part[]): boolea
   );
 }
 
-function lastsUnderMillisecond(parts: readonly Part[]): boolean {
+function lastsUnderMillisecond(parts: readonly HistoryPart[]): boolean {
   const calls = parts
     .flatMap(({ history }) => history.operations.map(({ call }) => call))
     .sort((a, b) => a - b);

@@ -5,7 +5,7 @@ import { ConfigError, readConfig } from '../../config.ts';
 import { describeRedis, redisUrlFault } from '../../stores/redis-url.ts';
 import { StoreError } from '../../stores/store.ts';
 import { placeInFolder, type FolderAccess } from '../../stores/transfer/folder-place.ts';
-import type { PeopleReader, Place } from '../../stores/transfer/place.ts';
+import type { PeopleReader, TransferEndpoint } from '../../stores/transfer/place.ts';
 import { placeInRedis } from '../../stores/transfer/redis-place.ts';
 import { ProgramError } from './program.ts';
 
@@ -89,7 +89,7 @@ type Use = {
 export async function withPlace<T>(
   location: Location,
   use: Use,
-  task: (place: Place) => Promise<T>,
+  task: (place: TransferEndpoint) => Promise<T>,
 ): Promise<T> {
   const place = await open(location, use);
   try {
@@ -99,7 +99,7 @@ export async function withPlace<T>(
   }
 }
 
-async function open(location: Location, { role, folderAccess, isUnchecked }: Use): Promise<Place> {
+async function open(location: Location, { role, folderAccess, isUnchecked }: Use): Promise<TransferEndpoint> {
   if ('folder' in location) {
     if (role === 'source' && !existsSync(location.folder))
       throw new ProgramError(2, `${location.folder}: no such folder`);

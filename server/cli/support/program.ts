@@ -14,7 +14,7 @@ export class ProgramError extends Error {
 }
 
 /** What a program says of itself. */
-export interface Manual {
+export interface CommandHelp {
   readonly name: string;
   /** How it is called, line by line, without its name: shown after a mistake as well. */
   readonly usage: readonly string[];
@@ -23,7 +23,7 @@ export interface Manual {
 }
 
 /** How a program is called, in the way in which it was. */
-export function usageOf({ name, usage }: Manual): string {
+export function usageOf({ name, usage }: CommandHelp): string {
   const isScript = process.env['npm_lifecycle_event'] === name;
   const command = isScript ? `npm run --silent ${name} --` : `quorum-call ${name}`;
   return usage.map((line, i) => `${i === 0 ? 'Usage:' : '      '} ${command} ${line}`).join('\n');
@@ -34,7 +34,7 @@ type Parsed<T extends Options> = ReturnType<typeof parseArgs<{ options: T; allow
 
 /** Parses a command line. Throws ProgramError with the usage if an option is unknown or lacks its value. */
 export function parseArguments<const T extends Options>(
-  manual: Manual,
+  manual: CommandHelp,
   args: string[],
   options: T,
 ): Parsed<T> {
@@ -50,7 +50,7 @@ export function parseArguments<const T extends Options>(
  * to standard error and standard output stays empty.
  */
 export async function runProgram(
-  manual: Manual,
+  manual: CommandHelp,
   work: (args: string[], onProgress: ProgressListener) => unknown,
 ): Promise<void> {
   // Whoever reads only the beginning, as `head` does, has seen enough.

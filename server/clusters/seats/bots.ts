@@ -1,4 +1,4 @@
-import { draw } from '../../../shared/base/random.ts';
+import { randomAt } from '../../../shared/base/random.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { BotLoad } from '../../../shared/wire/watch.ts';
 import { drawRequest } from '../../../shared/workloads/load.ts';
@@ -14,7 +14,7 @@ type Recording = Pick<Sequencer, 'simulation' | 'health' | 'submit'>;
 const EVERY_MS: Readonly<Record<BotLoad, number | null>> = { off: null, slow: 2000, busy: 250 };
 /** The minimum real time between operations, whatever the pace. */
 const MIN_INTERVAL_MS = 250;
-/** The `draw` index for choosing a node; the workload uses lower ones. */
+/** The `randomAt` index for choosing a node; the workload uses lower ones. */
 const NODE_DRAW = 100;
 
 /**
@@ -50,7 +50,7 @@ export class Bots {
   async #submit(random: number): Promise<void> {
     const { simulation } = this.#sequencer;
     const nodes = simulation.header.nodes.filter((node) => this.#isFree(node));
-    const node = nodes[draw(random, NODE_DRAW) % Math.max(1, nodes.length)];
+    const node = nodes[randomAt(random, NODE_DRAW) % Math.max(1, nodes.length)];
     if (node === undefined) return;
     const request = drawRequest(simulation.plan.workload, random);
     const isOwn = request.value !== undefined && isTakenByNodes(simulation.plan.workload);

@@ -1,4 +1,4 @@
-import { impossible } from '../../../shared/base/assert.ts';
+import { failInvariant } from '../../../shared/base/assert.ts';
 import { hiddenPicturesOf } from '../../../shared/canvas/round.ts';
 import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { Header } from '../../../shared/engine/header.ts';
@@ -6,7 +6,7 @@ import { readHeader } from '../../../shared/recording/read.ts';
 import type { Story } from '../../../shared/story/model.ts';
 import { playedRounds, type RunSource } from '../../../shared/story/run-chapters.ts';
 import { RecentMap } from '../../base/recent-map.ts';
-import type { Act, Place } from '../../classrooms/state/classroom-state.ts';
+import type { Act, NodeAddress } from '../../classrooms/state/classroom-state.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { chaptersOf } from '../../classrooms/views/story/class-story.ts';
 import { OwnStories } from '../../classrooms/views/story/own-story.ts';
@@ -29,7 +29,7 @@ export type PreparedStory = {
   readonly response: ApiResponse;
   readonly ownStories: OwnStories;
   /** The clusters of a student's places, by recording. Those that the story does not show are replayed on demand. */
-  readonly runsOf: (places: readonly Place[]) => Promise<ReadonlyMap<string, RunSource>>;
+  readonly runsOf: (places: readonly NodeAddress[]) => Promise<ReadonlyMap<string, RunSource>>;
 };
 
 type Cached = {
@@ -133,7 +133,7 @@ export class Stories {
     const lookups = await Promise.all(
       recordings.map(async (id) => {
         const { act: number } = locationOf(id);
-        const act = stored.history.all[number - 1] ?? impossible('a recording belongs to an act');
+        const act = stored.history.all[number - 1] ?? failInvariant('a recording belongs to an act');
         const lookup = { act, number, id, header: await this.#headerOf(id) };
         return { lookup, request: requestFor(stored, lookup, isOver) };
       }),

@@ -4,7 +4,7 @@ import {
   debriefOf,
   pictureAt,
   type Debrief,
-  type Played,
+  type PlayedRun,
 } from '../../../shared/teaching/decisions/debrief.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { planOf } from '../../../shared/teaching/planning/plan.ts';
@@ -37,7 +37,7 @@ export function picture({
   return pictureAt(recordingOf(run), at, options);
 }
 
-function scripted(lesson: Lesson, run: string): Played {
+function scripted(lesson: Lesson, run: string): PlayedRun {
   const { header, entries } = compileRun(lesson, run);
   return { header: { ...header, engine: currentEngine.number }, entries };
 }

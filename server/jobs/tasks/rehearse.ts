@@ -8,7 +8,7 @@ import {
   type RehearsalSummary,
 } from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
 import { rehearse } from '../../../shared/teaching/rehearsal/rehearsal.ts';
-import { MAIN } from '../../../shared/teaching/planning/scripts.ts';
+import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 
 /** Throws LessonError. */
 export function checkFile(lesson: Lesson): RehearsalSummary {
@@ -31,7 +31,7 @@ export function rehearseLesson({
     checkLimits(lesson);
     return rehearse(planOf(lesson), engine);
   });
-  const rehearsal = whole ?? unlessMistaken(() => rehearse(planOf(lesson), engine, [MAIN]));
+  const rehearsal = whole ?? unlessMistaken(() => rehearse(planOf(lesson), engine, [MAIN_RUN]));
   return rehearsal === null ? null : summarizeRehearsal(rehearsal);
 }
 

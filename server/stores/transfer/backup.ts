@@ -2,7 +2,7 @@ import { realClock } from '../../base/clock.ts';
 import { StoreError } from '../store.ts';
 import { peopleFile, recordingFile, type BackupFolder, type ClassEntry } from './backup-folder.ts';
 import { isDamage } from './class-check.ts';
-import type { PeopleReader, Place } from './place.ts';
+import type { PeopleReader, TransferEndpoint } from './place.ts';
 import { addFindings, emptyReport, type Report } from './report.ts';
 import { inspectClass, listClasses, listSetAside } from './stored-class.ts';
 
@@ -13,7 +13,7 @@ export type BackedUp = Report & { classes: number; recordings: number; bytes: nu
  * `onProgress` gets the fraction done. Throws StoreError if the backup cannot be written.
  */
 export async function backUp(
-  from: Place,
+  from: TransferEndpoint,
   backup: BackupFolder,
   reader: PeopleReader,
   onProgress: (share: number) => void,

@@ -9,7 +9,7 @@ import type { PeopleReader, PeopleSummary } from './place.ts';
  * Something wrong with one file of a class. `id`: the recording's, or the class's for its people file. A `doubt` also
  * has harmless causes, so it is reported without counting as damage.
  */
-export type Finding = {
+export type StorageFinding = {
   readonly id: string;
   readonly file: string;
   readonly kind: 'damaged' | 'missing' | 'doubt';
@@ -19,8 +19,8 @@ export type Finding = {
   readonly isNewer?: boolean;
 };
 
-export const isDamage = ({ kind }: Finding): boolean => kind !== 'doubt';
-export const describeFinding = ({ file, fault }: Finding): string => `${file} ${fault}`;
+export const isDamage = ({ kind }: StorageFinding): boolean => kind !== 'doubt';
+export const describeFinding = ({ file, fault }: StorageFinding): string => `${file} ${fault}`;
 
 const TORN = 'ends in the middle of a line: that is harmless after a crash, but otherwise it was cut off';
 
@@ -29,7 +29,7 @@ export class ClassCheck {
   readonly #id: string;
   /** Undefined if the class has no people file, and null if that cannot be read. */
   readonly #people: PeopleSummary | null | undefined;
-  readonly #findings: Finding[] = [];
+  readonly #findings: StorageFinding[] = [];
   readonly #seen = new Set<string>();
   /** Whether somebody has used a recording, and whether a used one has yet to end. */
   #use: 'none' | 'ended' | 'unfinished' = 'none';
@@ -67,7 +67,7 @@ export class ClassCheck {
     this.#addForRecording(id, 'missing', 'is missing');
   }
 
-  finish(): Finding[] {
+  finish(): StorageFinding[] {
     if (this.#people === undefined && this.#use !== 'none')
       this.#addForPeople(this.#use === 'ended' ? 'doubt' : 'missing', 'is missing');
     // The people file is deleted with a class's last recording.
@@ -89,7 +89,7 @@ export class ClassCheck {
     return (seats?.length ?? 0) < joined.length;
   }
 
-  #addForPeople(kind: Finding['kind'], fault: string, isNewer = false): void {
+  #addForPeople(kind: StorageFinding['kind'], fault: string, isNewer = false): void {
     this.#findings.push({
       id: this.#id,
       file: peopleFile(this.#id),
@@ -99,7 +99,7 @@ export class ClassCheck {
     });
   }
 
-  #addForRecording(id: string, kind: Finding['kind'], fault: string, isNewer = false): void {
+  #addForRecording(id: string, kind: StorageFinding['kind'], fault: string, isNewer = false): void {
     this.#findings.push({ id, file: recordingFile(id), kind, fault, ...(isNewer ? { isNewer } : {}) });
   }
 }

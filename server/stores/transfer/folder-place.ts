@@ -9,7 +9,7 @@ import { putFile } from '../replace-file.ts';
 import { SET_ASIDE_FOLDER } from '../set-aside.ts';
 import { reasonOf, StoreError, type Store } from '../store.ts';
 import { looksLikeClassFile, peopleFile, recordingFile } from './backup-folder.ts';
-import type { Place, Shelf } from './place.ts';
+import type { TransferEndpoint, Shelf } from './place.ts';
 
 /** For use while a server is running: only for reading, and for adding new files. */
 const NO_LOCK: LockDeps = {
@@ -31,7 +31,7 @@ const WITHOUT_MKDIR = { ...fs, mkdir: () => Promise.resolve(undefined) };
 export type FolderAccess = 'locked' | 'unlocked' | 'read-only';
 
 /** Throws StoreError. */
-export async function placeInFolder(folder: string, access: FolderAccess): Promise<Place> {
+export async function placeInFolder(folder: string, access: FolderAccess): Promise<TransferEndpoint> {
   const disk = access === 'read-only' ? WITHOUT_MKDIR : fs;
   const store = await (access === 'locked' ? openFileStore(folder) : openFileStore(folder, disk, NO_LOCK));
   // It has the layout of a store, but exists only while something is set aside.
@@ -53,7 +53,7 @@ export async function placeInFolder(folder: string, access: FolderAccess): Promi
   };
 }
 
-async function survey(folder: string): ReturnType<Place['survey']> {
+async function survey(folder: string): ReturnType<TransferEndpoint['survey']> {
   const classIds: string[] = [];
   const unreadable: string[] = [];
   const entries = await fs.readdir(folder, { withFileTypes: true }).catch((error: unknown) => {

@@ -1,7 +1,7 @@
 import { AT_ONCE, readStored } from '../read-stored.ts';
 import { StoreError, type Store } from '../store.ts';
 import { recordingFile } from './backup-folder.ts';
-import { describeFinding, isDamage, type Finding } from './class-check.ts';
+import { describeFinding, isDamage, type StorageFinding } from './class-check.ts';
 import {
   compareCopies,
   readBytes,
@@ -9,7 +9,7 @@ import {
   writePeople,
   type Listed,
   type PeopleReader,
-  type Place,
+  type TransferEndpoint,
 } from './place.ts';
 import { addFindings, emptyReport, USE_NEWER_VERSION, type Report } from './report.ts';
 import { inspectClass, listClasses } from './stored-class.ts';
@@ -32,8 +32,8 @@ const DAMAGED = 'It is copied as it is; repair the class from a backup with rest
  * the fraction done.
  */
 export async function moveAll(
-  from: Place,
-  to: Place,
+  from: TransferEndpoint,
+  to: TransferEndpoint,
   people: PeopleReader,
   onProgress: (share: number) => void,
 ): Promise<Moved> {
@@ -83,13 +83,13 @@ export async function moveAll(
 type Source = {
   readonly classroom: string;
   readonly recordings: readonly Listed[];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly StorageFinding[];
 };
 
 /** Why the target's copy of a class cannot stand for the source's; null if it can. */
 async function faultOfTarget(
-  from: Place,
-  to: Place,
+  from: TransferEndpoint,
+  to: TransferEndpoint,
   source: Source,
   reader: PeopleReader,
 ): Promise<string | null> {
@@ -114,7 +114,7 @@ async function faultOfTarget(
 
 async function moveClass(
   from: Store,
-  to: Place,
+  to: TransferEndpoint,
   classroom: string,
   recordings: readonly Listed[],
   moved: Moved,

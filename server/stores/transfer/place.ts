@@ -12,7 +12,7 @@ export interface Shelf extends Pick<Store, 'read' | 'readSide'> {
 }
 
 /** A folder or Redis server that classes are copied from or to. Failures throw StoreError. */
-export interface Place {
+export interface TransferEndpoint {
   readonly store: Store;
   readonly active: Shelf;
   readonly setAside: Shelf;
@@ -90,7 +90,7 @@ export function compareCopies(one: Buffer, other: Buffer): 'same' | 'ahead' | 'b
 }
 
 /** Writes a class's people file, and reads it back. A server may already have appended to it or rewritten it. */
-export async function writePeople(to: Place, classroom: string, people: string): Promise<void> {
+export async function writePeople(to: TransferEndpoint, classroom: string, people: string): Promise<void> {
   await to.store.writeSide(classroom, withoutBreak(people));
   if ((await to.active.readSide(classroom)) === undefined)
     throw new StoreError('unwritable', 'the people file is not there after it was written; check the store');

@@ -12,7 +12,7 @@ import { checkSettings } from '../redis-settings.ts';
 import { RedisStore } from '../redis-store.ts';
 import { connectRedis, type Redis } from '../redis.ts';
 import { StoreError } from '../store.ts';
-import type { Place, Shelf } from './place.ts';
+import type { TransferEndpoint, Shelf } from './place.ts';
 
 const CONNECT_WITHIN_MS = 10_000;
 /** A whole recording travels in one command, perhaps over a slow link. */
@@ -24,7 +24,7 @@ const pack = promisify(gzip);
 export type RedisRole = 'source' | 'target' | 'unchecked';
 
 /** A Redis that servers may be using. Throws StoreError, ConfigError. */
-export async function placeInRedis(url: string, role: RedisRole): Promise<Place> {
+export async function placeInRedis(url: string, role: RedisRole): Promise<TransferEndpoint> {
   const redis = await connect(url);
   // Lease renewals must not queue behind an upload.
   const leases = await connect(url);

@@ -1,4 +1,4 @@
-import { describeFinding, isDamage, type Finding } from './class-check.ts';
+import { describeFinding, isDamage, type StorageFinding } from './class-check.ts';
 
 export const USE_NEWER_VERSION = 'Run this command with that version.';
 
@@ -19,7 +19,7 @@ export function emptyReport(): Report {
 }
 
 /** `advice`: what to do about damage. */
-export function addFindings(report: Report, findings: readonly Finding[], advice: string): void {
+export function addFindings(report: Report, findings: readonly StorageFinding[], advice: string): void {
   for (const finding of findings) {
     const remedy = finding.isNewer === true ? USE_NEWER_VERSION : advice;
     report.warnings.push(`${describeFinding(finding)}.${isDamage(finding) ? ` ${remedy}` : ''}`);

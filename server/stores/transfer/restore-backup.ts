@@ -3,15 +3,15 @@ import { realClock } from '../../base/clock.ts';
 import { AT_ONCE, readStored } from '../read-stored.ts';
 import { StoreError, StoreUnavailable } from '../store.ts';
 import { peopleFile, recordingFile, type BackupFolder, type ClassEntry } from './backup-folder.ts';
-import { ClassCheck, describeFinding, isDamage, type Finding } from './class-check.ts';
-import { compareCopies, readBytes, writePeople, type PeopleReader, type Place } from './place.ts';
+import { ClassCheck, describeFinding, isDamage, type StorageFinding } from './class-check.ts';
+import { compareCopies, readBytes, writePeople, type PeopleReader, type TransferEndpoint } from './place.ts';
 import { USE_NEWER_VERSION } from './report.ts';
 import { missingFrom, planRestoreAside, type Plan, type Restorable } from './restore.ts';
 import { ClassBusy, inspectClass, listSetAside } from './stored-class.ts';
 
 export interface RestoreDeps {
   readonly backup: BackupFolder;
-  readonly to: Place;
+  readonly to: TransferEndpoint;
   readonly reader: PeopleReader;
   /** Whether a stored copy that is damaged, or that lacks something in the backup, may be replaced. */
   readonly replaces: boolean;
@@ -21,7 +21,7 @@ export interface RestoreDeps {
 type Copy = {
   readonly entry: ClassEntry;
   readonly people: string | undefined;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly StorageFinding[];
 };
 
 /** Without `replaces`, these only add what is missing, so servers may be running. Throws StoreError. */
@@ -97,7 +97,7 @@ async function faultsOfStored(deps: RestoreDeps, copy: Copy, stored: Stored): Pr
   const { entry } = copy;
   const faults = new Map<string, string>();
   const damage = copy.findings.filter(isDamage);
-  let newer: Finding | undefined;
+  let newer: StorageFinding | undefined;
   let unchanged = 0;
   const compare = async (id: string, bytes: Buffer): Promise<void> => {
     const saved = entry.recordings.find((one) => one.id === id);

@@ -1,7 +1,7 @@
 import { realClock } from '../../base/clock.ts';
 import { reasonOf, StoreError } from '../store.ts';
-import type { Finding } from './class-check.ts';
-import { byClass, type PeopleReader, type Place } from './place.ts';
+import type { StorageFinding } from './class-check.ts';
+import { byClass, type PeopleReader, type TransferEndpoint } from './place.ts';
 import { addFindings, emptyReport, type Report } from './report.ts';
 import { inspectClass, listSetAside } from './stored-class.ts';
 
@@ -13,7 +13,7 @@ export interface Restorable {
    * Checks the copy to restore and what the target has, and plans to add what that lacks. `plan`: null if it lacks
    * nothing. Read-only. Throws StoreError.
    */
-  prepare(): Promise<{ readonly plan: Plan | null; readonly findings: readonly Finding[] }>;
+  prepare(): Promise<{ readonly plan: Plan | null; readonly findings: readonly StorageFinding[] }>;
 }
 
 export type Plan = { readonly recordings: number; apply(): Promise<void> };
@@ -32,7 +32,7 @@ export type Restored = Report & {
  */
 export async function restoreAll(
   classes: readonly Restorable[],
-  to: Place,
+  to: TransferEndpoint,
   isDryRun: boolean,
   onProgress: (share: number) => void,
 ): Promise<Restored> {
@@ -65,7 +65,7 @@ export async function restoreAll(
 }
 
 /** The classes that retention has set aside in this place. */
-export async function classesSetAside(place: Place, reader: PeopleReader): Promise<Restorable[]> {
+export async function classesSetAside(place: TransferEndpoint, reader: PeopleReader): Promise<Restorable[]> {
   const classes: Restorable[] = [];
   for (const [id, recordings] of byClass(await listSetAside(place))) {
     const prepare = async () => ({
@@ -78,7 +78,7 @@ export async function classesSetAside(place: Place, reader: PeopleReader): Promi
 }
 
 export async function planRestoreAside(
-  place: Place,
+  place: TransferEndpoint,
   classroom: string,
   recordings: readonly { readonly id: string }[],
 ): Promise<Plan | null> {
@@ -105,7 +105,7 @@ export async function planRestoreAside(
 }
 
 export async function missingFrom<T extends { readonly id: string }>(
-  place: Place,
+  place: TransferEndpoint,
   recordings: readonly T[],
 ): Promise<T[]> {
   const sizes = await Promise.all(recordings.map(({ id }) => place.active.sizeOf(id)));

@@ -3,8 +3,8 @@ import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { realClock, sleep } from '../../base/clock.ts';
 import { isId } from '../recording-name.ts';
 import { StoreError } from '../store.ts';
-import { ClassCheck, type Finding } from './class-check.ts';
-import { byClass, readBytes, type Listed, type PeopleReader, type Place } from './place.ts';
+import { ClassCheck, type StorageFinding } from './class-check.ts';
+import { byClass, readBytes, type Listed, type PeopleReader, type TransferEndpoint } from './place.ts';
 
 /** A class at one moment. Recordings only grow, so their lengths are enough to read them later. */
 type Snapshot = {
@@ -17,7 +17,10 @@ type Snapshot = {
   }[];
 };
 
-export type Inspected = { readonly people: string | undefined; readonly findings: readonly Finding[] };
+export type ClassInspection = {
+  readonly people: string | undefined;
+  readonly findings: readonly StorageFinding[];
+};
 
 /** A class could not be read at one moment, because it kept changing. Nothing is known to be wrong with it. */
 export class ClassBusy extends StoreError {}
@@ -32,7 +35,7 @@ const RestartSnapshotHead = v.object({ place: v.object({ bytes: v.number() }) })
  * files that look like a class's, but that no server reads.
  */
 export async function listClasses(
-  place: Place,
+  place: TransferEndpoint,
   recordings: readonly Listed[],
 ): Promise<{ classes: Map<string, Listed[]>; strays: string[] }> {
   const classes = byClass(recordings);
@@ -46,7 +49,7 @@ export async function listClasses(
 }
 
 /** Excludes the fragments that crash recovery truncated from recordings. */
-export async function listSetAside(place: Place): Promise<Listed[]> {
+export async function listSetAside(place: TransferEndpoint): Promise<Listed[]> {
   return (await place.setAside.list()).filter(({ id }) => isId(id) && !id.endsWith('-rest'));
 }
 
@@ -55,12 +58,12 @@ export async function listSetAside(place: Place): Promise<Listed[]> {
  * turn. Throws StoreError.
  */
 export async function inspectClass(
-  place: Place,
+  place: TransferEndpoint,
   classroom: string,
   listed: readonly { readonly id: string }[],
   reader: PeopleReader,
   onRecording: (id: string, bytes: Buffer) => Promise<void> = () => Promise.resolve(),
-): Promise<Inspected> {
+): Promise<ClassInspection> {
   const { people, recordings } = await takeSnapshot(place, classroom, listed, reader);
   const check = new ClassCheck(classroom, people, reader);
   let count = 0;
@@ -84,7 +87,7 @@ export async function inspectClass(
  * have left, so a server can resume it.
  */
 async function takeSnapshot(
-  place: Place,
+  place: TransferEndpoint,
   classroom: string,
   listed: readonly { readonly id: string }[],
   reader: PeopleReader,
@@ -113,12 +116,12 @@ async function takeSnapshot(
   );
 }
 
-async function readPeople(place: Place, classroom: string): Promise<string | undefined> {
+async function readPeople(place: TransferEndpoint, classroom: string): Promise<string | undefined> {
   return (await place.active.readSide(classroom)) ?? place.setAside.readSide(classroom);
 }
 
 /** A restart snapshot is written only after the lines that it stands for are on the disk. */
-async function syncedBytesOf(place: Place, id: string): Promise<number> {
+async function syncedBytesOf(place: TransferEndpoint, id: string): Promise<number> {
   try {
     const [head = ''] = (await place.store.readSnapshot(id))?.split('\n', 1) ?? [];
     return v.parse(RestartSnapshotHead, JSON.parse(head)).place.bytes;

@@ -1,4 +1,4 @@
-import { spend } from '../../base/work-budget.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
 import type { KeySnapshot, WriteSnapshot } from '../../engine/api.ts';
 import { isFinal, replaceInOrder, type Account, type Entry, type Rule, type Write } from './account.ts';
 import { registerRule } from './register.ts';
@@ -86,7 +86,7 @@ function addWrites({ all, entries }: Account, writes: readonly Write[], before: 
 function applySnapshot(account: Account, snapshot: KeySnapshot, rule: Rule): void {
   const { all, entries } = account;
   const before = entries.map(({ fate, cause }) => ({ fate, cause }));
-  spend(entries.length);
+  chargeBudget(entries.length);
   rule(account, snapshot);
   if (
     entries.length < all.length &&
@@ -97,7 +97,7 @@ function applySnapshot(account: Account, snapshot: KeySnapshot, rule: Rule): voi
       ...entries.filter(({ index }) => index < all.length - REOPENED_MAX),
       ...all.slice(-REOPENED_MAX),
     ];
-    spend(account.entries.length);
+    chargeBudget(account.entries.length);
     rule(account, snapshot);
   }
   const isRetired = (entry: Entry): boolean =>

@@ -1,6 +1,6 @@
 import { groupBy } from '../../checker/history.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import {
   isConfirmedAt,
   isFinal,
@@ -36,7 +36,7 @@ function isEdit({ action }: Entry): boolean {
   return action === 'add' || action === 'remove';
 }
 
-function hasItem(value: Stored, item: Value): boolean {
+function hasItem(value: StoredValue, item: Value): boolean {
   return Array.isArray(value) ? value.includes(item) : value === item;
 }
 

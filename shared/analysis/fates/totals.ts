@@ -1,7 +1,7 @@
 import { canonical } from '../../base/json.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { OPENING_BALANCE, OPENING_STOCK } from '../../workloads/programs.ts';
 import {
   isConfirmedAt,
@@ -18,7 +18,7 @@ import { markSiblings, valueWritten, versionsIn, type Version } from './versions
 type Total = {
   readonly changes: readonly Entry[];
   readonly amountOf: (change: Entry) => number;
-  readonly measure: (value: Stored) => number;
+  readonly measure: (value: StoredValue) => number;
 };
 
 /** The rule for a number that requests add to or take from: likes, stock, an account. */
@@ -35,7 +35,7 @@ export function counterRule(account: Account, snapshot: KeySnapshot): void {
 export function listRule(account: Account, snapshot: KeySnapshot): void {
   const appends = groupBy(account.entries.filter(isChange), ({ operation }) => operation.value);
   const totals = [...appends].map(([item, changes]): Total => {
-    const measure = (value: Stored): number => [value].flat().filter((one) => one === item).length;
+    const measure = (value: StoredValue): number => [value].flat().filter((one) => one === item).length;
     return { changes, amountOf: () => 1, measure };
   });
   judgeTotals(account, snapshot, totals);

@@ -1,13 +1,13 @@
 import { equal } from '../../base/json.ts';
 import type { KeySnapshot } from '../../engine/api.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { DataView, VersionView } from '../../sim/protocol.ts';
 import { isSameSide, precedes, setFate, type Account, type Entry } from './account.ts';
 
 /** A stored version, traced to the request that wrote it. */
 export type Version = {
   readonly copy: DataView;
-  readonly value: Stored;
+  readonly value: StoredValue;
   /** Undefined if the evidence fits no request, or several unconfirmed ones. */
   readonly author: Entry | undefined;
   /** Every request that the evidence fits. */
@@ -45,7 +45,7 @@ export function markSiblings(versions: readonly Version[]): void {
 }
 
 /** The whole value that a write stored, as far as its request or reply tells. */
-export function valueWritten({ action, operation: { value, result } }: Entry): Stored | undefined {
+export function valueWritten({ action, operation: { value, result } }: Entry): StoredValue | undefined {
   switch (action) {
     case 'write':
     case 'cas':

@@ -5,7 +5,7 @@ import { outcomeOf } from '../../describe/outcome.ts';
 import { quotedRequest, quotedValue } from '../../describe/quotes.ts';
 import { valuesOf } from '../../describe/values.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isWrite, type OperationRecord, type Stored } from '../../sim/operation.ts';
+import { isWrite, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { damageOf } from '../find-damage.ts';
 import { heldBy } from '../observation.ts';
 import { isConfirmed, isSame, itemsOf, valuesAt } from './data.ts';
@@ -158,7 +158,7 @@ function readOf({ pairs }: Runs): Contrast | null {
 }
 
 /** What a key holds: `“red”`, `nothing`, `2 conflicting versions`. */
-function heldText(values: readonly Stored[]): string {
+function heldText(values: readonly StoredValue[]): string {
   const [only] = values;
   if (only === undefined) return 'nothing';
   return values.length === 1 ? quotedValue(only) : `${values.length} conflicting versions`;

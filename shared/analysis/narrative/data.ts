@@ -1,7 +1,7 @@
 import { canonical } from '../../base/json.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isWrite, type NodeId, type OperationRecord, type Stored } from '../../sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { copiesOf } from '../copies.ts';
 
 export function isConfirmed(operation: OperationRecord): boolean {
@@ -15,9 +15,13 @@ export function writesIn({ world }: Simulation, from: number, until: number | nu
 }
 
 /** What most of these nodes hold under a key: nothing, one value, or conflicting versions. */
-export function valuesAt(simulation: Simulation, key: string, nodes: readonly NodeId[]): readonly Stored[] {
+export function valuesAt(
+  simulation: Simulation,
+  key: string,
+  nodes: readonly NodeId[],
+): readonly StoredValue[] {
   const views = new Map(nodes.map((node) => [node, simulation.world.view(node)]));
-  const tally = new Map<string, { readonly values: readonly Stored[]; readonly count: number }>();
+  const tally = new Map<string, { readonly values: readonly StoredValue[]; readonly count: number }>();
   for (const copy of copiesOf(key, simulation, views).values()) {
     const values = inFixedOrder(simulation, key, copy.values);
     const text = canonical(values);
@@ -27,24 +31,27 @@ export function valuesAt(simulation: Simulation, key: string, nodes: readonly No
 }
 
 /** Versions, and the items of a set, come in any order. The items of a list do not. */
-function inFixedOrder({ plan }: Simulation, key: string, values: readonly Stored[]): Stored[] {
+function inFixedOrder({ plan }: Simulation, key: string, values: readonly StoredValue[]): StoredValue[] {
   const isSet = plan.workload.offers.some(({ kind, keys }) => kind === 'add' && keys.includes(key));
   return sorted(values.map((value) => (isSet && isCollection(value) ? sorted(value) : value)));
 }
 
-function sorted<T extends Stored>(values: readonly T[]): T[] {
+function sorted<T extends StoredValue>(values: readonly T[]): T[] {
   return [...values].sort((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
 }
 
-export function isCollection(value: Stored): value is Extract<Stored, readonly unknown[]> {
+export function isCollection(value: StoredValue): value is Extract<StoredValue, readonly unknown[]> {
   return typeof value === 'object' && value !== null;
 }
 
 /** The items of all sets and lists among these values, and the other values themselves, each once. */
-export function itemsOf(values: readonly Stored[]): Stored[] {
+export function itemsOf(values: readonly StoredValue[]): StoredValue[] {
   return [...new Set(values.flat())];
 }
 
-export function isSame(a: Stored | readonly Stored[], b: Stored | readonly Stored[]): boolean {
+export function isSame(
+  a: StoredValue | readonly StoredValue[],
+  b: StoredValue | readonly StoredValue[],
+): boolean {
   return canonical(a) === canonical(b);
 }

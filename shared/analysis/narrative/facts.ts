@@ -1,4 +1,4 @@
-import type { NodeId, OperationRecord, Stored } from '../../sim/operation.ts';
+import type { NodeId, OperationRecord, StoredValue } from '../../sim/operation.ts';
 import type { Ability } from '../sides.ts';
 
 /* What the narrator can say. Pages word these facts: see `client/src/text/narrative`. */
@@ -68,7 +68,7 @@ export type CopiesFact =
   | { readonly kind: 'cells-differ'; readonly cells: number }
   | { readonly kind: 'rival-buyers'; readonly seats: readonly string[]; readonly isHealing: boolean }
   /** `versions`: what most copies hold, which may be a single one. */
-  | { readonly kind: 'conflict'; readonly key: string; readonly versions: readonly Stored[] }
+  | { readonly kind: 'conflict'; readonly key: string; readonly versions: readonly StoredValue[] }
   | { readonly kind: 'cell-conflicts' };
 
 /** What a heal or a merge did to the writes. */

@@ -1,4 +1,4 @@
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { Ability } from '../sides.ts';
 import type { Fact } from './facts.ts';
 
@@ -16,7 +16,7 @@ export type PartitionSide = {
   readonly nodes: readonly NodeId[];
   readonly ability: Ability;
   readonly lacksQuorum: boolean;
-  readonly values: readonly Stored[];
+  readonly values: readonly StoredValue[];
 };
 
 /** A network partition, as it last stood. Times are virtual milliseconds. */

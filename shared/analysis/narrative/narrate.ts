@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
 import { storedForOthers } from '../copies.ts';
 import { withStranded, type SituationView } from '../sides.ts';
-import type { Situation } from '../situation.ts';
+import type { ClusterStatus } from '../situation.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import { writeAbilityOf, type CopiesFact } from './facts.ts';
 import type { Narrative, Partition, Statement } from './model.ts';
@@ -24,7 +24,7 @@ type Cluster = {
  * Continues a narrative with the cluster's current state. Times never go back. The wall, the guide, screen readers, key
  * moments, the replay and the report all take their facts from here.
  */
-export function narrate(before: Narrative, simulation: Simulation, assessed: Situation): Narrative {
+export function narrate(before: Narrative, simulation: Simulation, assessed: ClusterStatus): Narrative {
   const { now, world } = simulation;
   const situation = withStranded(assessed, simulation);
   if (world.wholeSince === null || situation.sides.length > 1) {

@@ -1,14 +1,14 @@
 import type { Fact } from './facts.ts';
 
 /** What a fault did to the writes, in brief. */
-export type Verdict = { readonly tone: 'ok' | 'info' | 'fail' } & (
+export type FaultSummary = { readonly tone: 'ok' | 'info' | 'fail' } & (
   | { readonly kind: 'lost' | 'merged-with-losses'; readonly count: number }
   | { readonly kind: 'unaccounted' | 'untested' | 'healed' | 'split-brain-over' | 'merged' }
   | { readonly kind: 'overwritten'; readonly winner: string; readonly loser: string }
 );
 
 /** Null until it is known what a fault did to the writes. */
-export function verdictOf(fact: Fact): Verdict | null {
+export function verdictOf(fact: Fact): FaultSummary | null {
   if (fact.kind === 'connected-with-losses') return { kind: 'lost', count: fact.lost, tone: 'fail' };
   if (fact.kind === 'lost') return { kind: 'lost', count: fact.losses.count, tone: 'fail' };
   if (fact.kind === 'caught-up' || fact.kind === 'late-write') return { kind: 'healed', tone: 'ok' };

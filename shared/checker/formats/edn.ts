@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts';
-import { HistoryError, textOf } from '../history.ts';
-import { DEPTH_MAX, demandItems } from './limits.ts';
+import { HistoryError, canonicalText } from '../history.ts';
+import { DEPTH_MAX, checkItemCount } from './limits.ts';
 import { isExact, longNumber } from './numbers.ts';
 import { endOfString } from './strings.ts';
 
@@ -49,7 +49,7 @@ export class EdnReader {
       else if (isOpen && (token === ']' || token === ')')) isOpen = false;
       else if (token === '#_') this.#value(this.#need());
       else found.push({ line, value: this.#value(token) });
-      demandItems(found.length);
+      checkItemCount(found.length);
     }
     if (isOpen) throw this.#error('the file ends before its list is closed');
     return found;
@@ -176,7 +176,7 @@ function unquote(token: string): string {
 function compareItems(a: Json, b: Json): number {
   if (typeof a === 'number') return typeof b === 'number' ? a - b : -1;
   if (typeof b === 'number') return 1;
-  const [first, second] = [textOf(a), textOf(b)];
+  const [first, second] = [canonicalText(a), canonicalText(b)];
   return first < second ? -1 : Number(first > second);
 }
 
@@ -191,6 +191,6 @@ function atom(word: string): Json {
 /** A map key as a property name. Keywords lose their colon. */
 function nameOf(key: Json): string {
   // Avoid double quotes: each level of maps used as keys would double the backslashes that escape them.
-  if (typeof key !== 'string') return textOf(key).replaceAll('"', "'");
+  if (typeof key !== 'string') return canonicalText(key).replaceAll('"', "'");
   return key.startsWith(':') ? key.slice(1) : key;
 }

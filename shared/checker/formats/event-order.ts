@@ -1,5 +1,5 @@
 import { keysOf } from '../../base/table.ts';
-import { groupBy, HistoryError, textOf } from '../history.ts';
+import { groupBy, HistoryError, canonicalText } from '../history.ts';
 import type { HistoryEvent } from './history-event.ts';
 import { parseTimestamp, UNITS_PER_NANOSECOND, type Timestamp } from './timestamps.ts';
 
@@ -58,7 +58,7 @@ function withTimes(events: readonly HistoryEvent[]): Timed[] {
     if (timestamp === null)
       throw new HistoryError(
         at,
-        `time must be a number of nanoseconds or a date such as "2026-02-19T17:00:00.5Z", not ${textOf(value).slice(0, 60)}`,
+        `time must be a number of nanoseconds or a date such as "2026-02-19T17:00:00.5Z", not ${canonicalText(value).slice(0, 60)}`,
       );
     first ??= { kind: timestamp.kind, at };
     if (timestamp.kind !== first.kind)

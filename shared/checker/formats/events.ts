@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts';
-import { HistoryError, textOf, type HistoryLine, type Label } from '../history.ts';
+import { HistoryError, canonicalText, type HistoryLine, type Label } from '../history.ts';
 import { hasSameSteps, isTransaction } from '../models/transactions.ts';
-import type { Numbered } from '../prepare.ts';
+import type { NumberedLine } from '../prepare.ts';
 import { timelineOf, type OrderBy, type TimeDoubt } from './event-order.ts';
 import type { Fields, HistoryEvent } from './history-event.ts';
 
@@ -26,7 +26,7 @@ export function eventOf(fields: Fields, at: number): HistoryEvent | null {
   const couldBeTxn = value === null ? knownType !== 'invoke' : isTransaction(valueOf('txn', value));
   const f = fields['f'] ?? (couldBeTxn ? 'txn' : null);
   if (typeof f !== 'string') throw new HistoryError(at, 'f is missing: read, write, cas …');
-  return { at, type: knownType, process: textOf(process), f: word(f), fields };
+  return { at, type: knownType, process: canonicalText(process), f: word(f), fields };
 }
 
 /** Pairs each call with its return. An operation has the line number of its call. Throws HistoryError. */
@@ -34,7 +34,7 @@ export function linesOf(
   events: readonly HistoryEvent[],
   failures: Failures,
   orderBy: OrderBy,
-): { readonly lines: Numbered[]; readonly doubt: TimeDoubt | null } {
+): { readonly lines: NumberedLine[]; readonly doubt: TimeDoubt | null } {
   const { times, doubt } = timelineOf(events, orderBy);
   const ordered = [...times.keys()];
   const hasCalls = ordered.some(({ type, f }) => type === 'invoke' || f !== 'txn');
@@ -196,7 +196,7 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   if (isWellFormed && !hasSameSteps(line.value, line.out)) throw mismatch('different steps');
   // A value of another type is an acknowledgement, such as `true`.
   const isEcho = ECHOED_OPS.includes(line.op) && value !== null && typeof value === typeof line.value;
-  if (isEcho && textOf(value) !== textOf(line.value)) throw mismatch('a different value');
+  if (isEcho && canonicalText(value) !== canonicalText(line.value)) throw mismatch('a different value');
 }
 
 /** Aliases of operations. */
@@ -236,7 +236,7 @@ function valueOf(op: string, value: Json): Json {
 
 function labelOf(value: Json | undefined): Label {
   if (value === undefined || value === null) return null;
-  return typeof value === 'string' || typeof value === 'number' ? value : textOf(value);
+  return typeof value === 'string' || typeof value === 'number' ? value : canonicalText(value);
 }
 
 /** A keyword of EDN, or the same word in JSON. */
@@ -246,14 +246,14 @@ function word(value: Json | undefined): string {
 }
 
 /** An `add` is an increment if reads of its key return numbers. Otherwise it adds to a set. */
-function countersNamed(lines: readonly Numbered[]): Numbered[] {
+function countersNamed(lines: readonly NumberedLine[]): NumberedLine[] {
   const counters = new Set(
     lines.flatMap(({ line }) =>
-      line.op === 'read' && typeof line.out === 'number' ? [textOf(line.key)] : [],
+      line.op === 'read' && typeof line.out === 'number' ? [canonicalText(line.key)] : [],
     ),
   );
   return lines.map(({ at, line }) => {
-    const isCount = line.op === 'add' && counters.has(textOf(line.key));
+    const isCount = line.op === 'add' && counters.has(canonicalText(line.key));
     return { at, line: isCount ? { ...line, op: 'increment' } : line };
   });
 }

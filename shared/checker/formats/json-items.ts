@@ -1,7 +1,7 @@
 import { isDeeper, type Json } from '../../base/json.ts';
 import { HistoryError } from '../history.ts';
 import type { Fields } from './history-event.ts';
-import { DEPTH_MAX, demandItems } from './limits.ts';
+import { DEPTH_MAX, checkItemCount } from './limits.ts';
 import { quoteLongNumbers } from './numbers.ts';
 import { endOfString } from './strings.ts';
 
@@ -17,7 +17,7 @@ export function readJson(text: string): Item[] {
   const items: Item[] = [];
   let line = 0;
   const rows = text.trimEnd().split('\n');
-  demandItems(rows.length);
+  checkItemCount(rows.length);
   for (const raw of rows) {
     line++;
     if (raw.trim() !== '') items.push(itemOf(raw, line));
@@ -73,7 +73,7 @@ function splitObjects(
       if (depth === depthOfItems) {
         end = index + 1;
         found.push({ line: startLine, piece: text.slice(start, end) });
-        demandItems(found.length);
+        checkItemCount(found.length);
       }
     } else line++;
   }

@@ -7,7 +7,7 @@ export const DEPTH_MAX = 100;
 const ITEMS_MAX = 1_000_000;
 
 /** Throws HistoryError if `count` exceeds the limit. */
-export function demandItems(count: number): void {
+export function checkItemCount(count: number): void {
   if (count > ITEMS_MAX)
     throw new HistoryError(null, `has more than ${ITEMS_MAX} operations: split it and check each part`);
 }

@@ -3,7 +3,7 @@ import { HistoryError } from '../history.ts';
 import { EdnReader } from './edn.ts';
 import { eventOf, type Failures } from './events.ts';
 import type { HistoryEvent } from './history-event.ts';
-import { demandItems } from './limits.ts';
+import { checkItemCount } from './limits.ts';
 
 /**
  * The start of a line of Jepsen's history.txt: process, type and f. The value and the error, if any, follow. Fields are
@@ -59,7 +59,7 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
       { type, f, process: /^\d+$/.test(process) ? Number(process) : process, value, error, ...timing },
       at,
     );
-    if (event !== null) demandItems(events.push(event));
+    if (event !== null) checkItemCount(events.push(event));
   }
   return { events, failures: PORCUPINE.test(file) ? 'by type' : 'by error' };
 }

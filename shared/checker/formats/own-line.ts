@@ -13,7 +13,7 @@ const FIELDS: readonly string[] = [
  * Parses a line in our own history format (docs/reference/formats.md). Throws HistoryError, also for unknown
  * fields.
  */
-export function ownLine(fields: Fields, at: number): HistoryLine {
+export function parseNativeLine(fields: Fields, at: number): HistoryLine {
   const unknownField = keysOf(fields).find((name) => !FIELDS.includes(name));
   if (unknownField !== undefined) {
     throw new HistoryError(at, `unknown field ${unknownField}; the fields are ${FIELDS.join(', ')}`);

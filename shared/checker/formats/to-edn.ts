@@ -1,6 +1,6 @@
 import { keysOf } from '../../base/table.ts';
 import type { Json } from '../../base/json.ts';
-import { textOf, type HistoryLine } from '../history.ts';
+import { canonicalText, type HistoryLine } from '../history.ts';
 import { ABSENT } from './edn.ts';
 import { eventsOf, type ExportedEvent } from './processes.ts';
 
@@ -28,9 +28,11 @@ export function toEdn(lines: readonly HistoryLine[]): string {
 
 /** The register keys for which a read returned no value. */
 function registersFoundEmpty(lines: readonly HistoryLine[]): Map<string, HistoryLine['key']> {
-  const others = new Set(lines.filter(({ op }) => !REGISTER_OPS.includes(op)).map(({ key }) => textOf(key)));
+  const others = new Set(
+    lines.filter(({ op }) => !REGISTER_OPS.includes(op)).map(({ key }) => canonicalText(key)),
+  );
   const empty = lines.filter(({ op, status, out }) => op === 'read' && status === 'ok' && out === null);
-  const keys = empty.map(({ key }) => [textOf(key), key] as const);
+  const keys = empty.map(({ key }) => [canonicalText(key), key] as const);
   return new Map(keys.filter(([name]) => !others.has(name)));
 }
 
@@ -39,7 +41,7 @@ const REGISTER_OPS: readonly string[] = ['read', 'write', 'delete', 'cas'];
 function fieldsOf(event: ExportedEvent, registers: ReadonlyMap<string, unknown>): string[] {
   const { at, line, type, process } = event;
   const { client, op, key, out, order, version, siblings, judged } = line;
-  const nothing = registers.has(textOf(key)) ? ABSENT : 'nil';
+  const nothing = registers.has(canonicalText(key)) ? ABSENT : 'nil';
   const isRead = op === 'read' || op === 'get';
   const isAnswer = type !== 'invoke';
   // Jepsen reports a compare-and-set that found a different value as `:fail`.

@@ -1,5 +1,5 @@
 import { canonical, type Json } from '../../base/json.ts';
-import { textOf, type HistoryLine, type Label } from '../history.ts';
+import { canonicalText, type HistoryLine, type Label } from '../history.ts';
 import { eventsOf } from './processes.ts';
 
 /** A history in Porcupine's format. `left` lists the keys that were omitted because it has no model for them. */
@@ -14,8 +14,8 @@ export type PorcupineExport = { readonly text: string; readonly left: readonly L
 export function toPorcupine(lines: readonly HistoryLine[]): PorcupineExport {
   const byKey = new Map<string, HistoryLine[]>();
   for (const line of lines) {
-    const part = byKey.get(textOf(line.key));
-    if (part === undefined) byKey.set(textOf(line.key), [line]);
+    const part = byKey.get(canonicalText(line.key));
+    if (part === undefined) byKey.set(canonicalText(line.key), [line]);
     else part.push(line);
   }
   const parts = [...byKey.values()];

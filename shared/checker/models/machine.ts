@@ -1,5 +1,5 @@
-import { spend } from '../../base/work-budget.ts';
-import { textOf, type Operation } from '../history.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
+import { canonicalText, type Operation } from '../history.ts';
 
 /**
  * The sequential specification of one object, as a state machine for the search. States and operations are
@@ -56,7 +56,7 @@ export function classesOf(operations: readonly Operation[]): Int32Array {
   const numbering = new Numbering();
   return Int32Array.from(operations, ({ kind, value, out, client }) => {
     const owner = kind === 'acquire' || kind === 'release' ? client : '';
-    return numbering.of(`${kind} ${textOf(value)} ${textOf(out)} ${owner}`);
+    return numbering.of(`${kind} ${canonicalText(value)} ${canonicalText(out)} ${owner}`);
   });
 }
 
@@ -83,7 +83,7 @@ export function tabulate<State>(operations: readonly Operation[], rules: ModelRu
   const steps = new Map<number, number>();
   const numberOf = (state: State): number => {
     const text = rules.textOf(state);
-    spend(1 + text.length / 100);
+    chargeBudget(1 + text.length / 100);
     const number = numbering.of(text);
     if (number === states.length) {
       states.push(state);

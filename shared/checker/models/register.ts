@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts';
-import { isCertain, textOf, type Operation } from '../history.ts';
+import { hasReturned, canonicalText, type Operation } from '../history.ts';
 import { Numbering, REFUSED, type SequentialModel, type Lookahead } from './machine.ts';
 
 const READ = 0;
@@ -14,8 +14,8 @@ type Effect = { readonly kind: number; readonly from: number; readonly to: numbe
 /** A register with read, write, compare-and-set and claim. A state is an interned value; 0 is the initial one. */
 export function registerMachine(operations: readonly Operation[]): SequentialModel {
   const values = new Numbering();
-  values.of(textOf(null));
-  const numberOf = (value: Json) => values.of(textOf(value));
+  values.of(canonicalText(null));
+  const numberOf = (value: Json) => values.of(canonicalText(value));
   const effects = operations.map((operation) => effectOf(operation, numberOf));
   const kinds = Uint8Array.from(effects, ({ kind }) => kind);
   const from = Int32Array.from(effects, (effect) => effect.from);
@@ -52,7 +52,7 @@ function lookaheadOf(
   const writers = new Int32Array(values);
   const change = (operation: number, by: number) => {
     const { kind, from, to } = effects[operation] as Effect;
-    const certain = isCertain(operations[operation] as Operation);
+    const certain = hasReturned(operations[operation] as Operation);
     if ((kind === READ || kind === CAS) && certain) readers[from] = (readers[from] as number) + by;
     if (kind === WRITE || kind === CAS || kind === CLAIM) writers[to] = (writers[to] as number) + by;
   };
@@ -74,12 +74,12 @@ function lookaheadOf(
  */
 export function withoutUnseenWrites(operations: readonly Operation[]): Operation[] {
   let kept = [...operations];
-  if (kept.every(isCertain) || kept.some(({ kind, out }) => kind === 'cas' && out === false)) return kept;
+  if (kept.every(hasReturned) || kept.some(({ kind, out }) => kind === 'cas' && out === false)) return kept;
   for (;;) {
     const seen = new Set<string>();
     for (const operation of kept) for (const value of valueSeenBy(operation)) seen.add(value);
     const isUseful = (operation: Operation) =>
-      isCertain(operation) || seen.has(textOf(valueWritten(operation)));
+      hasReturned(operation) || seen.has(canonicalText(valueWritten(operation)));
     const useful = kept.filter(isUseful);
     // A dropped compare-and-set may have been the only reader of another write, so repeat.
     const isDone = !kept.some((operation) => operation.kind === 'cas' && !isUseful(operation));
@@ -90,8 +90,8 @@ export function withoutUnseenWrites(operations: readonly Operation[]): Operation
 
 /** The value that the operation must have found, in canonical form. Empty if it read nothing. */
 export function valueSeenBy({ kind, value, out }: Operation): string[] {
-  if (kind === 'read') return [textOf(out)];
-  return kind === 'cas' && out !== false ? [textOf((value as [Json, Json])[0])] : [];
+  if (kind === 'read') return [canonicalText(out)];
+  return kind === 'cas' && out !== false ? [canonicalText((value as [Json, Json])[0])] : [];
 }
 
 /** The written value as the history file gives it, without a version tag. */

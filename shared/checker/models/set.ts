@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts';
-import { textOf, type Operation } from '../history.ts';
+import { canonicalText, type Operation } from '../history.ts';
 import { Numbering, tabulate, type SequentialModel, type Lookahead } from './machine.ts';
 
 /** A set that starts empty. A remove that returns a boolean reports whether the item was present. */
@@ -17,7 +17,7 @@ function apply(items: readonly string[], { kind, value, out }: Operation): reado
     const seen = [...new Set(itemsOf(out))].sort();
     return seen.join('\n') === items.join('\n') ? items : null;
   }
-  const item = textOf(value);
+  const item = canonicalText(value);
   const found = items.includes(item);
   if (kind === 'contains') return found === (out === true) ? items : null;
   if (kind === 'add') return found ? items : [...items, item].sort();
@@ -26,7 +26,7 @@ function apply(items: readonly string[], { kind, value, out }: Operation): reado
 }
 
 function itemsOf(out: Json): string[] {
-  return ((out ?? []) as readonly Json[]).map(textOf);
+  return ((out ?? []) as readonly Json[]).map(canonicalText);
 }
 
 /** For one item: how many remaining operations need it present or absent, and how many can add or remove it. */
@@ -34,7 +34,9 @@ type ItemCounts = { present: number; absent: number; adds: number; removes: numb
 
 function lookaheadOf(operations: readonly Operation[]): Lookahead {
   const numbering = new Numbering();
-  const targets = operations.map(({ kind, value }) => (kind === 'read' ? -1 : numbering.of(textOf(value))));
+  const targets = operations.map(({ kind, value }) =>
+    kind === 'read' ? -1 : numbering.of(canonicalText(value)),
+  );
   const reads = operations.map(({ kind, out }) => (kind === 'read' ? itemsOf(out) : []));
   for (const items of reads) for (const item of items) numbering.of(item);
   const seen = reads.map((items) => new Set(items.map((item) => numbering.of(item))));

@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts';
-import { isCertain, textOf, type Operation } from '../history.ts';
+import { hasReturned, canonicalText, type Operation } from '../history.ts';
 import { tabulate, type SequentialModel, type Lookahead } from './machine.ts';
 
 /**
@@ -23,7 +23,7 @@ export function textViewOf(operations: readonly Operation[]): TextView {
   const plain = (value: Json) => (typeof value === 'string' ? value : '');
   // Appends alone do not distinguish strings from lists. If no read returned a list, either encoding works.
   if (texts) return { text: plain, item: plain };
-  const item = (value: Json) => `${textOf(value)}\n`;
+  const item = (value: Json) => `${canonicalText(value)}\n`;
   const text = (value: Json) => {
     if (value === null || value === '') return '';
     return Array.isArray(value) ? value.map(item).join('') : item(value);
@@ -75,7 +75,7 @@ class PrefixLookahead implements Lookahead {
 
   constructor(operations: readonly Operation[], view: TextView, states: readonly string[]) {
     this.#reads = operations.map((operation) =>
-      operation.kind === 'read' && isCertain(operation) ? view.text(operation.out) : null,
+      operation.kind === 'read' && hasReturned(operation) ? view.text(operation.out) : null,
     );
     this.#replaces = operations.map(({ kind, out }) => kind === 'write' || (kind === 'cas' && out !== false));
     this.#compares = operations.some(({ kind }) => kind === 'cas');

@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts';
-import { isCertain, textOf, type Operation } from '../history.ts';
+import { hasReturned, canonicalText, type Operation } from '../history.ts';
 import { Numbering, tabulate, type SequentialModel } from './machine.ts';
 
 /**
@@ -26,7 +26,7 @@ const KINDS: ReadonlyMap<Json, Access['kind']> = new Map([
 
 /** The steps of a transaction, without reads whose result is unknown. */
 export function accessesOf(operation: Operation): Access[] {
-  const isAnswered = isCertain(operation) && Array.isArray(operation.out);
+  const isAnswered = hasReturned(operation) && Array.isArray(operation.out);
   return stepsOf(isAnswered ? operation.out : operation.value).filter(
     ({ kind }) => isAnswered || kind !== 'read',
   );
@@ -35,7 +35,7 @@ export function accessesOf(operation: Operation): Access[] {
 /** Parses the steps in a transaction's `value` or `out`. */
 export function stepsOf(value: Json): Access[] {
   return (value as readonly (readonly Json[])[]).map(([cacheKey = null, key = null, item = null]) => {
-    return { kind: KINDS.get(cacheKey) ?? 'read', key: textOf(key), label: key, value: item };
+    return { kind: KINDS.get(cacheKey) ?? 'read', key: canonicalText(key), label: key, value: item };
   });
 }
 
@@ -48,7 +48,7 @@ export function isTransaction(value: Json): boolean {
 /** True if the answer has the steps of the call in the same order, with nothing changed but the values that were read. */
 export function hasSameSteps(call: Json, answer: Json): boolean {
   const requested = (steps: Json): string =>
-    textOf(stepsOf(steps).map(({ kind, key, value }) => [kind, key, kind === 'read' ? null : value]));
+    canonicalText(stepsOf(steps).map(({ kind, key, value }) => [kind, key, kind === 'read' ? null : value]));
   // A transaction without reads needs no result.
   if (answer === null) return stepsOf(call).every(({ kind }) => kind !== 'read');
   return requested(call) === requested(answer);
@@ -96,17 +96,17 @@ class ValueNumbering {
   }
 
   numberOf(value: Json): number {
-    return this.#number(Array.isArray(value) && value.length === 0 ? 'null' : textOf(value));
+    return this.#number(Array.isArray(value) && value.length === 0 ? 'null' : canonicalText(value));
   }
 
   /** The number of the list with `item` appended, or null if `before` is not a list. */
   appended(before: number, item: Json): number | null {
-    const cacheKey = `${before} ${textOf(item)}`;
+    const cacheKey = `${before} ${canonicalText(item)}`;
     const known = this.#appendCache.get(cacheKey);
     if (known !== undefined) return known;
     const text = this.#texts[before] ?? 'null';
     const start = text === 'null' ? '[' : text.startsWith('[') ? `${text.slice(0, -1)},` : null;
-    const after = start === null ? null : this.#number(`${start}${textOf(item)}]`);
+    const after = start === null ? null : this.#number(`${start}${canonicalText(item)}]`);
     this.#appendCache.set(cacheKey, after);
     return after;
   }

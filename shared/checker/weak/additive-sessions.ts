@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from '../history.ts';
+import { hasReturned, type Operation } from '../history.ts';
 import type { WeakResult } from './contradiction.ts';
 import { hasSumOf, PrefixSumSets } from './prefixes.ts';
 import type { Guarantee } from './sessions.ts';
@@ -60,8 +60,8 @@ function readYourWrites(tally: AdditiveHistory, account: string): WeakResult {
       }
       const amount = amountOf(tally, operation, account);
       if (amount === 0) continue;
-      if (isCertain(operation)) certain.push(operation);
-      if (isCertain(operation)) sum += amount;
+      if (hasReturned(operation)) certain.push(operation);
+      if (hasReturned(operation)) sum += amount;
       else pool.add(amount);
     }
   }
@@ -100,7 +100,7 @@ function monotonicReads(tally: AdditiveHistory, account: string): WeakResult {
 function monotonicWrites(tally: AdditiveHistory, account: string): WeakResult {
   const changesOf = (session: readonly Operation[]) =>
     session.filter((each) => amountOf(tally, each, account) !== 0);
-  const isConstrained = tally.sessions.some((session) => changesOf(session).slice(0, -1).some(isCertain));
+  const isConstrained = tally.sessions.some((session) => changesOf(session).slice(0, -1).some(hasReturned));
   const prefixes = new PrefixSumSets(tally, account);
   let isTested = false;
   let isUndecided = false;

@@ -1,6 +1,6 @@
-import { byCall, isCertain, type Operation } from '../history.ts';
+import { byCall, hasReturned, type Operation } from '../history.ts';
 import { additiveSessions } from './additive-sessions.ts';
-import type { WeakResult, Weaker } from './contradiction.ts';
+import type { WeakResult, WeakModel } from './contradiction.ts';
 import { GUARANTEES } from './sessions.ts';
 import {
   accountsOf,
@@ -23,7 +23,7 @@ import type { AdditiveHistory } from './tallies.ts';
  * observation separately. Otherwise it may be `undecided`. Causal and sequential consistency are violated if
  * a session guarantee is, and undecided otherwise.
  */
-export function additiveContradiction(tally: AdditiveHistory, model: Weaker, bound: number): WeakResult {
+export function additiveContradiction(tally: AdditiveHistory, model: WeakModel, bound: number): WeakResult {
   switch (model) {
     case 'bounded-staleness':
       return boundedStaleness(tally, bound);
@@ -49,7 +49,7 @@ function boundedStaleness(tally: AdditiveHistory, bound: number): WeakResult {
   const found = accountsOf(tally).map((account): WeakResult => {
     const amount = (operation: Operation) => amountOf(tally, operation, account);
     const byReturn = [...tally.changes.keys()]
-      .filter((change) => kept.has(change) && isCertain(change))
+      .filter((change) => kept.has(change) && hasReturned(change))
       .sort((a, b) => a.ret - b.ret);
     const pool = poolOfOthers(tally, [], account);
     let old = 0;
@@ -92,7 +92,7 @@ function converges(tally: AdditiveHistory, quiet: number): WeakResult {
     const pool = new Pool();
     let sum = tally.start(account);
     for (const change of tally.changes.keys()) {
-      if (known.has(change) && isCertain(change)) sum += amountOf(tally, change, account);
+      if (known.has(change) && hasReturned(change)) sum += amountOf(tally, change, account);
       else pool.add(amountOf(tally, change, account));
     }
     const observers = late.flatMap((read) =>
@@ -105,12 +105,12 @@ function converges(tally: AdditiveHistory, quiet: number): WeakResult {
     const explained = explains(first.look, sum, pool);
     if (explained === false) {
       return violatedBy([
-        ...changes.filter((each) => isCertain(each) && amountOf(tally, each, account) !== 0),
+        ...changes.filter((each) => hasReturned(each) && amountOf(tally, each, account) !== 0),
         first.read,
       ]);
     }
     return { isTested: true, contradiction: explained === null ? 'undecided' : null };
   });
-  const isUnknown = [...tally.changes.keys()].some((change) => !known.has(change) || !isCertain(change));
+  const isUnknown = [...tally.changes.keys()].some((change) => !known.has(change) || !hasReturned(change));
   return combineResults(found, isUnknown && (hasJointObservations(tally) || found.length > 1));
 }

@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from '../history.ts';
+import { hasReturned, type Operation } from '../history.ts';
 import { isWrite } from '../sources.ts';
 import { Graph } from './graph.ts';
 import { programOrderEdges, type Relations } from './relations.ts';
@@ -154,8 +154,8 @@ class CausalPast {
 
   #indexSessions(): void {
     for (const session of this.#relations.sessions) {
-      this.#addSession(session.filter(isCertain));
-      for (const operation of session) if (!isCertain(operation)) this.#addSession([operation]);
+      this.#addSession(session.filter(hasReturned));
+      for (const operation of session) if (!hasReturned(operation)) this.#addSession([operation]);
     }
   }
 

@@ -6,8 +6,8 @@ import {
   byClient,
   byKey,
   groupBy,
-  isCertain,
-  textOf,
+  hasReturned,
+  canonicalText,
   type History,
   type Operation,
 } from '../history.ts';
@@ -78,7 +78,7 @@ function findCollections({ model, operations }: History): CollectionsResult {
     }
   }
   const seen = new Set([...looks.values()].flat());
-  const happened = puts.filter((put) => isCertain(put) || seen.has(put));
+  const happened = puts.filter((put) => hasReturned(put) || seen.has(put));
   return { ...buildRelation(byCall([...happened, ...looks.keys()]), looks, happened), doubt };
 }
 
@@ -134,7 +134,7 @@ export function uniqueByCall(...operations: readonly Operation[]): Operation[] {
 
 /** A read covers every item of its key, and a `contains` only one. */
 function covers({ kind, value }: Operation, put: Operation): boolean {
-  return kind === 'read' || textOf(value) === textOf(put.value);
+  return kind === 'read' || canonicalText(value) === canonicalText(put.value);
 }
 
 /** The items of one key, and the puts that added them. */
@@ -148,9 +148,11 @@ class ItemIndex {
 
   constructor(part: readonly Operation[]) {
     this.#hasRemoveResults = part.some(({ kind, out }) => kind === 'remove' && typeof out === 'boolean');
-    const removed = new Set(part.filter(({ kind }) => kind === 'remove').map(({ value }) => textOf(value)));
+    const removed = new Set(
+      part.filter(({ kind }) => kind === 'remove').map(({ value }) => canonicalText(value)),
+    );
     const puts = part.filter(({ kind }) => kind === 'add' || kind === 'append');
-    for (const [item, writers] of groupBy(puts, ({ value }) => textOf(value))) {
+    for (const [item, writers] of groupBy(puts, ({ value }) => canonicalText(value))) {
       const [put, ...others] = writers;
       if (put !== undefined && others.length === 0 && !removed.has(item)) this.puts.set(item, put);
       else this.#ambiguous.set(item, writers);
@@ -166,7 +168,7 @@ class ItemIndex {
 
   /** The puts of the items that a look returned. Null if it returned an item that was never put, or one twice. */
   shownTo({ kind, value, out }: Operation): Operation[] | null {
-    const items = (kind === 'read' ? itemsOf(out) : out === true ? [textOf(value)] : []).filter(
+    const items = (kind === 'read' ? itemsOf(out) : out === true ? [canonicalText(value)] : []).filter(
       (item) => !this.#ambiguous.has(item),
     );
     const puts = items.flatMap((item) => this.puts.get(item) ?? []);
@@ -184,5 +186,5 @@ class ItemIndex {
 }
 
 function itemsOf(out: Json): string[] {
-  return ((out ?? []) as readonly Json[]).map(textOf);
+  return ((out ?? []) as readonly Json[]).map(canonicalText);
 }

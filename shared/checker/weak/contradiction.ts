@@ -6,7 +6,7 @@ import { sessionContradiction, type Guarantee } from './sessions.ts';
 import { eventualContradiction, stalenessContradiction } from './staleness.ts';
 
 /** Every consistency model except linearizability, strongest first. */
-export type Weaker =
+export type WeakModel =
   'sequential' | 'causal-convergence' | 'causal' | Guarantee | 'bounded-staleness' | 'eventual';
 
 /** The result of a weak check. `isTested` is false if nothing in the history could have violated the model. */
@@ -21,7 +21,7 @@ export const STEP_COST = 300;
  */
 export function contradictionOf(
   relations: Relations,
-  model: Weaker,
+  model: WeakModel,
   bound: number,
   steps: number = DEFAULT_STEPS,
 ): WeakResult {

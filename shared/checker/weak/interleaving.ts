@@ -1,5 +1,5 @@
-import { spend } from '../../base/work-budget.ts';
-import { byCall, byClient, isCertain, isReadOnly, type History, type Operation } from '../history.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
+import { byCall, byClient, hasReturned, isReadOnly, type History, type Operation } from '../history.ts';
 import { partition } from '../linearizable.ts';
 import { machineFor } from '../models/index.ts';
 import { REFUSED, type SequentialModel } from '../models/machine.ts';
@@ -104,7 +104,7 @@ class Interleaving implements OrderBuilder {
 
   /** The operations that can go next, in call order, with unknown outcomes last. */
   candidates(): number[] {
-    spend((this.#sessions.length + this.#optional.length / 4) / 4);
+    chargeBudget((this.#sessions.length + this.#optional.length / 4) / 4);
     const next = this.#sessions.flatMap((session, client) => session[this.row[client] as number] ?? []);
     const certain = next.filter((entry) => this.#after(entry) !== REFUSED).sort((a, b) => a - b);
     const optional = this.#optional.filter((entry) => {
@@ -178,8 +178,8 @@ function entriesOf(
   return operations.map((operation) => {
     const [object, index] = places.get(operation) ?? [0, 0];
     const before = counts.get(operation.client) ?? 0;
-    if (isCertain(operation)) counts.set(operation.client, before + 1);
+    if (hasReturned(operation)) counts.set(operation.client, before + 1);
     const client = clients.get(operation.client) ?? 0;
-    return { operation, object, index, client, before, optional: isCertain(operation) ? -1 : optional++ };
+    return { operation, object, index, client, before, optional: hasReturned(operation) ? -1 : optional++ };
   });
 }

@@ -1,10 +1,10 @@
 import type { History, Operation } from '../history.ts';
 import { impliedBy, linearizability, sequentialShortcut } from '../implied.ts';
-import { DEFAULT_BOUND, OK, UNTESTED, type PartJudgement, type Options } from '../judgement.ts';
+import { DEFAULT_BOUND, OK, UNTESTED, type PartJudgement, type CheckOptions } from '../judgement.ts';
 import { describeWitness } from '../describe-witness.ts';
 import { additiveContradiction } from './additive.ts';
 import { collectionsOf } from './collections.ts';
-import { contradictionOf, type WeakResult, type Weaker } from './contradiction.ts';
+import { contradictionOf, type WeakResult, type WeakModel } from './contradiction.ts';
 import { relationsOf } from './relations.ts';
 import { restrictTally, talliesOf } from './tallies.ts';
 import { restrictTokens, tokenContradiction, tokensOf } from './tokens.ts';
@@ -16,7 +16,7 @@ import { shrinkWitness, shrinkRegisterWitness, shrinkCollectionWitness } from '.
  * its own way: registers by unique values (relations.ts), sets and lists by their items (collections.ts),
  * counters and banks by their sums (tallies.ts), and locks by fencing tokens (tokens.ts).
  */
-export function judgeWeaker(history: History, model: Weaker, options: Options): PartJudgement {
+export function judgeWeaker(history: History, model: WeakModel, options: CheckOptions): PartJudgement {
   const known = sequentialShortcut(history, model, options);
   if (known !== null) return known;
   if (history.model === 'txn') return judgeTransactions(history, model, options);
@@ -36,7 +36,7 @@ export function judgeWeaker(history: History, model: Weaker, options: Options): 
 }
 
 /** For transactions, a weak model is decided only through linearizability or sequential consistency. */
-function judgeTransactions(history: History, model: Weaker, options: Options): PartJudgement {
+function judgeTransactions(history: History, model: WeakModel, options: CheckOptions): PartJudgement {
   if (linearizability(history, options.steps).verdict === 'vacuous') return UNTESTED;
   return (
     impliedBy([history], model, options) ??
@@ -45,7 +45,10 @@ function judgeTransactions(history: History, model: Weaker, options: Options): P
 }
 
 /** Sequential and causal consistency span all keys, so separate verdicts on groups of keys leave them undecided. */
-export function undecidedAcrossKeys(judged: readonly PartJudgement[], model: Weaker): PartJudgement | null {
+export function undecidedAcrossKeys(
+  judged: readonly PartJudgement[],
+  model: WeakModel,
+): PartJudgement | null {
   const spansAllKeys = ['sequential', 'causal', 'causal-convergence'].includes(model);
   if (!spansAllKeys || judged.length < 2) return null;
   return {
@@ -55,7 +58,7 @@ export function undecidedAcrossKeys(judged: readonly PartJudgement[], model: Wea
 }
 
 /** Null if the history has no registers. */
-function judgeRegisters(history: History, model: Weaker, options: Options): PartJudgement | null {
+function judgeRegisters(history: History, model: WeakModel, options: CheckOptions): PartJudgement | null {
   const { steps, bound = DEFAULT_BOUND } = options;
   const relations = relationsOf(history);
   if (relations.kind === 'thin-air') return violation([relations.reader], history, options);
@@ -73,7 +76,7 @@ function judgeRegisters(history: History, model: Weaker, options: Options): Part
 }
 
 /** Null if the history has no sets or lists. */
-function judgeCollections(history: History, model: Weaker, options: Options): PartJudgement | null {
+function judgeCollections(history: History, model: WeakModel, options: CheckOptions): PartJudgement | null {
   const { bound = DEFAULT_BOUND } = options;
   const collections = collectionsOf(history);
   if (collections.kind === 'thin-air') return violation(collections.witness, history, options);
@@ -88,7 +91,7 @@ function judgeCollections(history: History, model: Weaker, options: Options): Pa
 }
 
 /** Null if the history has no counters or bank. */
-function judgeTallies(history: History, model: Weaker, options: Options): PartJudgement | null {
+function judgeTallies(history: History, model: WeakModel, options: CheckOptions): PartJudgement | null {
   const { bound = DEFAULT_BOUND } = options;
   const found = talliesOf(history);
   if (found.kind === 'undecided') return undecided(found.reason);
@@ -105,7 +108,7 @@ function judgeTallies(history: History, model: Weaker, options: Options): PartJu
 }
 
 /** Null if the history has no locks. */
-function judgeTokens(history: History, model: Weaker, options: Options): PartJudgement | null {
+function judgeTokens(history: History, model: WeakModel, options: CheckOptions): PartJudgement | null {
   if (history.model !== 'lock') return null;
   const { bound = DEFAULT_BOUND } = options;
   const tokens = tokensOf(history);
@@ -123,7 +126,7 @@ function toJudgement(
   { isTested, contradiction }: WeakResult,
   doubt: string | null,
   history: History,
-  options: Options,
+  options: CheckOptions,
   shrink: (contradiction: readonly Operation[]) => Operation[],
 ): PartJudgement {
   if (contradiction === 'undecided') return undecided('the results do not show whose changes they include');
@@ -146,7 +149,7 @@ function undecided(reason: string): PartJudgement {
   return { verdict: 'unknown', reason };
 }
 
-function violation(witness: readonly Operation[], { model }: History, { cuts }: Options): PartJudgement {
+function violation(witness: readonly Operation[], { model }: History, { cuts }: CheckOptions): PartJudgement {
   const story = describeWitness(model, witness, cuts);
   return { verdict: 'violated', reason: 'these operations contradict each other', witness, story };
 }

@@ -1,4 +1,4 @@
-import { spend } from '../../base/work-budget.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
 import { Configurations } from '../configurations.ts';
 
 /** A partly built total order of numbered operations, which `canComplete` extends by backtracking. */
@@ -36,7 +36,7 @@ export function canComplete(order: OrderBuilder, steps: number): boolean | null 
       frames.pop();
       continue;
     }
-    spend(1 + order.row.length / 50);
+    chargeBudget(1 + order.row.length / 50);
     const from = order.taken;
     order.take(next);
     order.takeLooks();

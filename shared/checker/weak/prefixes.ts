@@ -1,4 +1,4 @@
-import { isCertain, type Operation } from '../history.ts';
+import { hasReturned, type Operation } from '../history.ts';
 import { amountOf, poolOfOthers } from './shares.ts';
 import { Sums } from './sums.ts';
 import type { Observation, AdditiveHistory } from './tallies.ts';
@@ -39,7 +39,7 @@ export class PrefixSumSets {
       before.push(known.copy());
       const amount = this.#amountOf(operation);
       if (amount === 0) continue;
-      if (isCertain(operation)) whole = whole.moved(amount);
+      if (hasReturned(operation)) whole = whole.moved(amount);
       else whole.allow(amount);
       known.join(whole);
     }

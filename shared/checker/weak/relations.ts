@@ -3,8 +3,8 @@ import {
   byClient,
   byKey,
   groupBy,
-  isCertain,
-  textOf,
+  hasReturned,
+  canonicalText,
   type History,
   type Model,
   type Operation,
@@ -62,15 +62,18 @@ function findRelations({ model, operations: all }: History): RelationsResult {
   if (claim !== undefined) {
     return {
       kind: 'undecided',
-      reason: `${textOf(claim.value)} was claimed more than once under key ${claim.key}`,
+      reason: `${canonicalText(claim.value)} was claimed more than once under key ${claim.key}`,
     };
   }
   const judged = operations.filter(({ kind, out }) => kind !== 'cas' || out !== false);
-  const writers = groupBy(judged.filter(isWrite), (write) => `${write.key} ${textOf(valueWritten(write))}`);
+  const writers = groupBy(
+    judged.filter(isWrite),
+    (write) => `${write.key} ${canonicalText(valueWritten(write))}`,
+  );
   const sources = new Map<Operation, Operation | null>();
   const ambiguousReads = new Set<Operation>();
   let doubt: string | null = null;
-  const queue = judged.filter((operation) => isCertain(operation) && valueSeenBy(operation).length > 0);
+  const queue = judged.filter((operation) => hasReturned(operation) && valueSeenBy(operation).length > 0);
   for (let reader = queue.pop(); reader !== undefined; reader = queue.pop()) {
     const value = valueSeenBy(reader)[0] ?? UNWRITTEN;
     const candidates = writers.get(`${reader.key} ${value}`) ?? [];
@@ -84,7 +87,7 @@ function findRelations({ model, operations: all }: History): RelationsResult {
     const source = candidates[0] ?? null;
     if (source === null && value !== UNWRITTEN) return { kind: 'thin-air', reader };
     sources.set(reader, source);
-    if (source?.kind === 'cas' && !isCertain(source) && !sources.has(source)) queue.push(source);
+    if (source?.kind === 'cas' && !hasReturned(source) && !sources.has(source)) queue.push(source);
   }
   const usable = byCall(judged.filter((operation) => !ambiguousReads.has(operation)));
   return { ...buildRelations(usable, sources), doubt };
@@ -92,7 +95,7 @@ function findRelations({ model, operations: all }: History): RelationsResult {
 
 function buildRelations(judged: readonly Operation[], sources: Sources): Omit<Relations, 'doubt'> {
   const seen = new Set(sources.values());
-  const operations = judged.filter((operation) => isCertain(operation) || seen.has(operation));
+  const operations = judged.filter((operation) => hasReturned(operation) || seen.has(operation));
   const sessions = [...byClient(operations).values()];
   return {
     kind: 'known',
@@ -109,7 +112,7 @@ export function programOrderEdges(session: readonly Operation[]): [Operation, Op
   let before: Operation | null = null;
   for (const operation of session) {
     if (before !== null) pairs.push([before, operation]);
-    if (isCertain(operation)) before = operation;
+    if (hasReturned(operation)) before = operation;
   }
   return pairs;
 }

@@ -1,4 +1,4 @@
-import { spend } from '../../base/work-budget.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
 import { isReadOnly, type Operation } from '../history.ts';
 import { isWrite } from '../sources.ts';
 import { causalContradiction, causalGraph, type Contradiction } from './causal.ts';
@@ -43,7 +43,7 @@ function saturate(
     else others.push(number);
   });
   for (;;) {
-    spend(operations.length ** 2 / 100);
+    chargeBudget(operations.length ** 2 / 100);
     const order = graph.sorted();
     if (order === null) return (graph.circle() ?? []).map((node) => operations[node] as Operation);
     const reach = new Reachability(operations.length, order, graph);

@@ -1,4 +1,4 @@
-import { byCall, byKey, isCertain, type Operation } from '../history.ts';
+import { byCall, byKey, hasReturned, type Operation } from '../history.ts';
 import { isWrite, type Sources } from '../sources.ts';
 import type { Contradiction } from './causal.ts';
 import { Graph } from './graph.ts';
@@ -84,7 +84,8 @@ class ConstraintGraph {
             operation,
           ]);
       }
-      if (!isCertain(operation) || !(fromWrite ? isWrite(operation) : this.#sources.has(operation))) continue;
+      if (!hasReturned(operation) || !(fromWrite ? isWrite(operation) : this.#sources.has(operation)))
+        continue;
       before.push(operation);
       points.push(this.#addAuxiliaryNode(points.at(-1), operation));
     }

@@ -1,4 +1,4 @@
-import { byKey, isCertain, textOf } from '../history.ts';
+import { byKey, hasReturned, canonicalText } from '../history.ts';
 import { Overwrites } from '../overwrites.ts';
 import { isWrite } from '../sources.ts';
 import type { Contradiction } from './causal.ts';
@@ -43,10 +43,10 @@ export function eventualContradiction(
     const [first] = late;
     if (first === undefined || writes.length === 0) continue;
     isTested = true;
-    const other = late.find((reader) => textOf(reader.out) !== textOf(first.out));
+    const other = late.find((reader) => canonicalText(reader.out) !== canonicalText(first.out));
     if (other !== undefined) return { isTested, contradiction: [first, other] };
     const source = sources.get(first) ?? null;
-    const newer = writes.find((write) => isCertain(write) && write.call > (source?.ret ?? -Infinity));
+    const newer = writes.find((write) => hasReturned(write) && write.call > (source?.ret ?? -Infinity));
     if (newer !== undefined) {
       return { isTested, contradiction: source === null ? [newer, first] : [source, newer, first] };
     }

@@ -1,5 +1,5 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import { byClient, byKey, isCertain, type History, type Model, type Operation } from '../history.ts';
+import { byClient, byKey, hasReturned, type History, type Model, type Operation } from '../history.ts';
 import type { Transfer } from '../models/bank.ts';
 
 /** What a result reveals about an account's balance before the operation's own update. */
@@ -153,7 +153,7 @@ function tallyOf(
   for (const operation of operations) {
     const change = changeOf(operation);
     if (change !== null) changes.set(operation, change);
-    const observations = isCertain(operation) ? observe(operation) : [];
+    const observations = hasReturned(operation) ? observe(operation) : [];
     if (observations.length > 0) looks.set(operation, observations);
   }
   return { start, changes, looks, sessions: [...byClient(operations).values()] };

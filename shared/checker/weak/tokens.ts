@@ -1,6 +1,6 @@
-import { byCall, byClient, byKey, isCertain, type History, type Operation } from '../history.ts';
+import { byCall, byClient, byKey, hasReturned, type History, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
-import type { WeakResult, Weaker } from './contradiction.ts';
+import type { WeakResult, WeakModel } from './contradiction.ts';
 import { Graph } from './graph.ts';
 import { programOrderEdges } from './relations.ts';
 
@@ -22,7 +22,7 @@ export type TokensResult =
 export function tokensOf({ model, operations }: History): TokensResult {
   const holders =
     model === 'lock'
-      ? operations.filter((each) => each.kind === 'acquire' && each.out !== false && isCertain(each))
+      ? operations.filter((each) => each.kind === 'acquire' && each.out !== false && hasReturned(each))
       : [];
   if (holders.some(({ out }) => typeof out !== 'number')) {
     return { kind: 'undecided', reason: 'a lock without a fencing token does not show who held it before' };
@@ -43,7 +43,7 @@ export function restrictTokens({ holders, sessions }: Tokens, kept: ReadonlySet<
  * so all session guarantees require the same: a session's tokens increase. Convergence does not apply. Tokens
  * do not show mutual exclusion, so sequential consistency can be refuted here but not confirmed.
  */
-export function tokenContradiction(tokens: Tokens, model: Weaker, bound: number): WeakResult {
+export function tokenContradiction(tokens: Tokens, model: WeakModel, bound: number): WeakResult {
   switch (model) {
     case 'eventual':
       return { isTested: false, contradiction: null };

@@ -1,7 +1,7 @@
-import { byCall, byKey, isCertain, type Operation } from '../history.ts';
+import { byCall, byKey, hasReturned, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
 import { uniqueByCall, isLook, type Collections } from './collections.ts';
-import type { WeakResult, Weaker } from './contradiction.ts';
+import type { WeakResult, WeakModel } from './contradiction.ts';
 import { Graph } from './graph.ts';
 import { programOrderEdges } from './relations.ts';
 import { visibleSessions } from './visible-sessions.ts';
@@ -11,7 +11,11 @@ import { visibleSessions } from './visible-sessions.ts';
  * reveals exactly which puts its replica had applied, so every model is decided in polynomial time, even
  * sequential consistency.
  */
-export function visibilityContradiction(collections: Collections, model: Weaker, bound: number): WeakResult {
+export function visibilityContradiction(
+  collections: Collections,
+  model: WeakModel,
+  bound: number,
+): WeakResult {
   switch (model) {
     case 'sequential':
       return tested(cycleOf(collections, orderGraph(collections, true)));
@@ -179,7 +183,7 @@ function converges({ sessions, shown, lacking, isOrdered }: Collections, quiet: 
     };
     const other = late.find((look) => resultKey(look) !== resultKey(one));
     if (other !== undefined) return tested(uniqueByCall(one, other));
-    const lost = lacking.get(one)?.find((put) => isCertain(put) && puts.includes(put));
+    const lost = lacking.get(one)?.find((put) => hasReturned(put) && puts.includes(put));
     if (lost !== undefined) return tested(uniqueByCall(lost, one));
   }
   return { isTested, contradiction: null };

@@ -1,6 +1,6 @@
 // A "put" is an add or an append, and a "look" is a read or a `contains` (collections.ts).
 
-import { byClient, byKey, isCertain, type Operation } from '../history.ts';
+import { byClient, byKey, hasReturned, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
 import { uniqueByCall, isLook, type Collections } from './collections.ts';
 import type { WeakResult } from './contradiction.ts';
@@ -32,7 +32,7 @@ export function visibleSessions(collections: Collections, guarantee: Guarantee):
         if (isLook(operation) !== constrainsPuts && requirements.length > 0) {
           targets.push({ of: operation, count: requirements.length });
         }
-        if (!isCertain(operation) || isLook(operation) === requiresOwnPuts) continue;
+        if (!hasReturned(operation) || isLook(operation) === requiresOwnPuts) continue;
         for (const put of requiresOwnPuts ? [operation] : (collections.shown.get(operation) ?? [])) {
           if (required.has(put)) continue;
           required.add(put);

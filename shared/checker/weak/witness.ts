@@ -1,8 +1,8 @@
-import { spend } from '../../base/work-budget.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
 import { byCall, type History, type Operation } from '../history.ts';
 import type { Sources } from '../sources.ts';
 import { restrictCollections, type Collections } from './collections.ts';
-import { contradictionOf, type Weaker } from './contradiction.ts';
+import { contradictionOf, type WeakModel } from './contradiction.ts';
 import { relationsOf, type Relations } from './relations.ts';
 import { visibilityContradiction } from './visibility.ts';
 
@@ -16,7 +16,7 @@ const SHRINK_STEPS = 200_000;
 export function shrinkRegisterWitness(
   relations: Relations,
   contradiction: readonly Operation[],
-  model: Weaker,
+  model: WeakModel,
   bound: number,
 ): Operation[] {
   return shrinkWitness(relations.operations, contradiction, (kept) =>
@@ -28,7 +28,7 @@ export function shrinkRegisterWitness(
 export function shrinkCollectionWitness(
   collections: Collections,
   contradiction: readonly Operation[],
-  model: Weaker,
+  model: WeakModel,
   bound: number,
 ): Operation[] {
   return shrinkWitness(collections.operations, contradiction, (kept) => {
@@ -55,7 +55,7 @@ export function shrinkWitness(
       const group = order.slice(start, start + size).filter((each) => kept.has(each));
       if (group.length === 0) continue;
       for (const each of group) kept.delete(each);
-      spend(kept.size + operations.length / 4);
+      chargeBudget(kept.size + operations.length / 4);
       if (!isViolated(kept)) for (const each of group) kept.add(each);
     }
   }
@@ -63,7 +63,12 @@ export function shrinkWitness(
 }
 
 /** True if the kept operations violate the model by themselves. */
-function contradicts(kept: ReadonlySet<Operation>, sources: Sources, model: Weaker, bound: number): boolean {
+function contradicts(
+  kept: ReadonlySet<Operation>,
+  sources: Sources,
+  model: WeakModel,
+  bound: number,
+): boolean {
   const history = historyOfOnly(kept, sources);
   const found = relationsOf(history);
   if (found.kind !== 'known') return false;

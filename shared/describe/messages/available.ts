@@ -1,6 +1,6 @@
 import type { LwwRegister } from '../../data/crdt/lww-register.ts';
 import type { MvRegister } from '../../data/crdt/mv-register.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { HubMessage, Row } from '../../systems/common/hubs/messages.ts';
 import type {
   AvailableMessage,
@@ -12,12 +12,12 @@ import { hubRules, labelRows } from './hubs.ts';
 import { confirm, data, found, read, write } from './label.ts';
 import { byKind, type Labeller } from './labeller.ts';
 
-type Held = LwwRegister<Stored> | MvRegister<Stored>;
+type Held = LwwRegister<StoredValue> | MvRegister<StoredValue>;
 
 /** A row has a value, a timestamp and a writer, or else a value and a vector clock for each sibling. */
-function valuesInRow([, ...fields]: Row): readonly Stored[] {
-  if (typeof fields[1] === 'number') return [fields[0] as Stored];
-  return fields.map((sibling) => (sibling as readonly [Stored, unknown])[0]);
+function valuesInRow([, ...fields]: Row): readonly StoredValue[] {
+  if (typeof fields[1] === 'number') return [fields[0] as StoredValue];
+  return fields.map((sibling) => (sibling as readonly [StoredValue, unknown])[0]);
 }
 
 /** The two textbook AP stores: last write wins, and vector clocks. */

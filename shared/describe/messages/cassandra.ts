@@ -1,5 +1,5 @@
 import type { Cells } from '../../data/cells.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import { namedColumns, read as readRow } from '../../systems/cassandra/columns.ts';
 import type { Message } from '../../systems/cassandra/messages.ts';
 import type { Reply, Request } from '../../systems/cassandra/requests.ts';
@@ -28,7 +28,7 @@ import { byKind, type Labeller } from './labeller.ts';
 
 const SET_ITEM = '/items/';
 
-function valuesIn(cells: Cells): readonly Stored[] {
+function valuesIn(cells: Cells): readonly StoredValue[] {
   const value = readRow(cells, null);
   if (value !== null) return [value];
   const columns = entriesOf(namedColumns(cells)).map(([name, held]) => `${name}=${String(held)}`);

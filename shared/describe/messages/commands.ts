@@ -1,4 +1,4 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Command, Entry } from '../../systems/common/store.ts';
 import { data, found, type MessageLabel, NO, OK, read, write } from './label.ts';
 import { byKind } from './labeller.ts';
@@ -16,12 +16,15 @@ export const labelCommand = byKind<Command>({
 });
 
 /** Reads and writes get the same reply: the key's value after the command. A transfer or a deletion has none. */
-export function labelResult(result: { readonly value: Stored; readonly applied: boolean }): MessageLabel {
+export function labelResult(result: {
+  readonly value: StoredValue;
+  readonly applied: boolean;
+}): MessageLabel {
   if (!result.applied) return NO;
   return result.value === null ? OK : found([result.value]);
 }
 
-export function entryValues(entry: Entry | null): readonly Stored[] {
+export function entryValues(entry: Entry | null): readonly StoredValue[] {
   if (entry === null) return [];
   return [entry.type === 'string' ? entry.value : entry.items];
 }

@@ -1,4 +1,4 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Item, Message, Reply, Request } from '../../systems/dynamodb/types.ts';
 import {
   background,
@@ -22,7 +22,7 @@ import {
 } from './label.ts';
 import { byKind, type Labeller } from './labeller.ts';
 
-function valuesIn(item: Item): readonly Stored[] {
+function valuesIn(item: Item): readonly StoredValue[] {
   return liveValues([item]);
 }
 

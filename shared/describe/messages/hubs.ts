@@ -1,8 +1,8 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Batch, Row } from '../../systems/common/hubs/messages.ts';
 import { batch, CONNECT, HEARTBEAT, type MessageLabel, RENEW, write } from './label.ts';
 
-type ValuesIn = (row: Row) => readonly Stored[];
+type ValuesIn = (row: Row) => readonly StoredValue[];
 
 export function labelRows(rows: readonly Row[], valuesIn: ValuesIn): MessageLabel {
   return batch(rows.map((row) => write(row[0], valuesIn(row)))) ?? HEARTBEAT;

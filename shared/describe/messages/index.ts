@@ -1,5 +1,5 @@
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Body } from '../../sim/node.ts';
+import type { MessageBody } from '../../sim/node.ts';
 import { available } from './available.ts';
 import { boxOffice } from './box-office.ts';
 import { cassandra } from './cassandra.ts';
@@ -60,7 +60,7 @@ function labellerOf(system: string): Labeller {
 }
 
 /** Never throws. A message of an unknown system or kind is labelled as data, with its kind as the word. */
-export function labelMessage({ system, stores }: Systems, body: Body): MessageLabel {
+export function labelMessage({ system, stores }: Systems, body: MessageBody): MessageLabel {
   const labeller =
     stores === undefined
       ? labellerOf(system)

@@ -1,5 +1,5 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 
 /** A message as a student sees it on an arrow. */
 export type MessageLabel = {
@@ -13,10 +13,10 @@ export type MessageLabel = {
   /** The key that it concerns, as requests and `ReplicaView.data` name it. Null if none, several or unknown. */
   readonly key: string | null;
   /** What it carries, as users know it: several values for siblings, none if it carries nothing. */
-  readonly values: readonly Stored[];
+  readonly values: readonly StoredValue[];
 };
 
-type Build = (word: string, key?: string | null, values?: readonly Stored[]) => MessageLabel;
+type Build = (word: string, key?: string | null, values?: readonly StoredValue[]) => MessageLabel;
 
 function withRole(role: MessageLabel['role']): Build {
   return (word, key = null, values = []) => ({ role, word, key, values });
@@ -52,13 +52,13 @@ export function confirm({ key }: { readonly key: string }): MessageLabel {
 }
 
 /** A key's new state. Without a value, it is a deletion. */
-export function write(key: string, values: readonly Stored[]): MessageLabel {
+export function write(key: string, values: readonly StoredValue[]): MessageLabel {
   const present = values.filter((value) => value !== null);
   return data(present.length === 0 ? 'delete' : 'write', key, present);
 }
 
 /** The answer to a read. */
-export function found(values: readonly Stored[], key: string | null = null): MessageLabel {
+export function found(values: readonly StoredValue[], key: string | null = null): MessageLabel {
   const present = values.filter((value) => value !== null);
   return data(present.length === 0 ? 'nothing' : 'value', key, present);
 }
@@ -78,8 +78,8 @@ export function inBackground(label: MessageLabel): MessageLabel {
 
 /** The values of the versions that are not tombstones. */
 export function liveValues(
-  versions: readonly { readonly value: Stored; readonly deleted: boolean }[],
-): readonly Stored[] {
+  versions: readonly { readonly value: StoredValue; readonly deleted: boolean }[],
+): readonly StoredValue[] {
   return versions.filter(({ deleted }) => !deleted).map(({ value }) => value);
 }
 
@@ -98,7 +98,7 @@ export function batch(labels: readonly MessageLabel[]): MessageLabel | null {
 export function transfer<T>(
   word: string,
   entries: readonly (readonly [key: string, held: T])[],
-  valuesIn: (held: T) => readonly Stored[],
+  valuesIn: (held: T) => readonly StoredValue[],
 ): MessageLabel {
   const last = entries.at(-1);
   if (last === undefined || entries.some(([key]) => key !== last[0])) return data(word);

@@ -1,5 +1,5 @@
 import { lookUp } from '../../base/table.ts';
-import type { Body } from '../../sim/node.ts';
+import type { MessageBody } from '../../sim/node.ts';
 import { background, data, type MessageLabel } from './label.ts';
 
 /** Labels one protocol's traffic. These are methods so that each protocol can narrow the parameters to its own types. */
@@ -29,7 +29,7 @@ export function labelUnknown(content: unknown): MessageLabel {
 export const UNKNOWN: Labeller = { message: labelUnknown, request: labelUnknown, reply: labelUnknown };
 
 /** Never throws: another engine's message may have a shape that the labeller does not expect. */
-export function labelBody(labeller: Labeller, body: Body): MessageLabel {
+export function labelBody(labeller: Labeller, body: MessageBody): MessageLabel {
   if (body.kind === 'disconnected' || body.kind === 'closed') return background('closed');
   const content =
     body.kind === 'message' ? body.message : body.kind === 'request' ? body.request : body.reply;

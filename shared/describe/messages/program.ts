@@ -1,4 +1,4 @@
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import { bodyOf, type Fields, type Line, parseFields } from '../../systems/program/messages.ts';
 import { ack, background, data, ERROR, found, type MessageLabel, query } from './label.ts';
 import type { Labeller } from './labeller.ts';
@@ -12,7 +12,7 @@ function isValue(value: unknown): value is Value {
   return value === null || ['string', 'number', 'boolean'].includes(typeof value);
 }
 
-function isStored(value: unknown): value is Stored {
+function isStored(value: unknown): value is StoredValue {
   return isValue(value) || (Array.isArray(value) && value.every(isValue));
 }
 

@@ -1,4 +1,4 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { isEmpty, valueOf } from '../../systems/riak/data-types.ts';
 import type { Entry } from '../../systems/riak/entry.ts';
 import type { Message, PutRequest, Reply, Request } from '../../systems/riak/types.ts';
@@ -25,7 +25,7 @@ import {
 import { byKind, type Labeller } from './labeller.ts';
 
 /** The object's siblings, or else the value of the key's data type, as a node's view shows them. */
-function valuesIn(entry: Entry | null): readonly Stored[] {
+function valuesIn(entry: Entry | null): readonly StoredValue[] {
   if (entry === null) return [];
   const siblings = liveValues(entry.object.values.map(({ value }) => value));
   if (siblings.length > 0) return siblings;

@@ -1,4 +1,4 @@
-import type { Knowledge, Message, Reply, Request } from '../../systems/textbook/two-phase-commit/types.ts';
+import type { KnownOutcome, Message, Reply, Request } from '../../systems/textbook/two-phase-commit/types.ts';
 import { labelCommand, labelResult } from './commands.ts';
 import { ack, data, ERROR, type MessageLabel, NO, OK, query, refusal } from './label.ts';
 import { byKind, type Labeller } from './labeller.ts';
@@ -6,7 +6,7 @@ import { byKind, type Labeller } from './labeller.ts';
 const COMMIT = data('commit');
 const ABORT = refusal('abort');
 
-const DECISIONS: Readonly<Record<Knowledge, MessageLabel>> = {
+const DECISIONS: Readonly<Record<KnownOutcome, MessageLabel>> = {
   committed: COMMIT,
   aborted: ABORT,
   // A participant that has not voted aborts when it is asked.

@@ -1,4 +1,4 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Message, Reply, Request, Slop, Versioned } from '../../systems/voldemort/types.ts';
 import {
   data,
@@ -18,12 +18,12 @@ import {
 } from './label.ts';
 import { byKind, type Labeller } from './labeller.ts';
 
-function valuesIn(versions: readonly Versioned[]): readonly Stored[] {
+function valuesIn(versions: readonly Versioned[]): readonly StoredValue[] {
   return versions.map(({ value }) => value);
 }
 
 /** A slop is Voldemort's name for a hint. */
-function slopValues(change: Slop['write']): readonly Stored[] {
+function slopValues(change: Slop['write']): readonly StoredValue[] {
   return 'value' in change ? [change.value] : [];
 }
 

@@ -1,4 +1,4 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Answer, ClientBody, ServerBody } from '../../systems/zookeeper/api.ts';
 import type { Frame } from '../../systems/zookeeper/connection.ts';
 import type { Change } from '../../systems/zookeeper/tree.ts';
@@ -29,7 +29,7 @@ function lockOf(path: string): string | undefined {
   return LOCK_PATH.exec(path)?.[1];
 }
 
-function labelWrite({ path, value }: { readonly path: string; readonly value: Stored }): MessageLabel {
+function labelWrite({ path, value }: { readonly path: string; readonly value: StoredValue }): MessageLabel {
   const lock = lockOf(path);
   return lock === undefined ? data('write', path, value === null ? [] : [value]) : data('lock', lock);
 }

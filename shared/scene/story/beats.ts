@@ -13,13 +13,13 @@ export type Leg = {
   readonly ended: Moment | null;
 };
 
-export type Happening = Moment &
+export type StoryEvent = Moment &
   (
     | { readonly kind: 'request' | 'outcome'; readonly node: NodeId; readonly request: string }
     | { readonly kind: 'fault' }
   );
 
-type Entry = Happening | (Moment & { readonly kind: 'departure' | 'arrival'; readonly leg: Leg });
+type Entry = StoryEvent | (Moment & { readonly kind: 'departure' | 'arrival'; readonly leg: Leg });
 
 export type Beats = {
   readonly steps: readonly StoryStep[];
@@ -33,7 +33,7 @@ export type Beats = {
  */
 export function assignBeats(
   legs: readonly Leg[],
-  happenings: readonly Happening[],
+  happenings: readonly StoryEvent[],
   waiting: readonly string[],
   start: Moment,
   end: Moment,
@@ -53,7 +53,7 @@ export function assignBeats(
   const answeredAt = new Map<NodeId, number>();
   /** The beat at which everything so far is over. */
   let settled = 0;
-  let previous: (Happening & { readonly start: number }) | null = null;
+  let previous: (StoryEvent & { readonly start: number }) | null = null;
   const clock = (): number => moments.length - 1;
   const reach = (beat: number, moment: Moment): void => {
     const last = moments[clock()] ?? start;

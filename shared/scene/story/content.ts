@@ -2,7 +2,7 @@ import { openingValue } from '../../analysis/copies.ts';
 import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { found, OK, wordOf, type MessageLabel } from '../../describe/messages/label.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues } from '../values.ts';
 import { sceneWords } from '../words.ts';
 import type { StoryMessage } from './model.ts';
@@ -11,7 +11,7 @@ import type { Trace, TracedMessage } from './trace.ts';
 export type MessageContent = Pick<StoryMessage, 'role' | 'word' | 'values'>;
 
 /** What a message says in this picture. */
-export function contentOf(subject: Subject, trace: Trace, traced: TracedMessage): MessageContent {
+export function contentOf(subject: SceneContext, trace: Trace, traced: TracedMessage): MessageContent {
   const label = labelOf(subject, traced);
   const { role, key } = label;
   const values = label.values.length === 0 ? [] : shownValues(subject, key ?? '', label.values);
@@ -21,7 +21,7 @@ export function contentOf(subject: Subject, trace: Trace, traced: TracedMessage)
   return { role, values, word: word ?? (losesToTimestamp(trace, traced) ? sceneWords.clocks.older : null) };
 }
 
-function labelOf(subject: Subject, traced: TracedMessage): MessageLabel {
+function labelOf(subject: SceneContext, traced: TracedMessage): MessageLabel {
   const { label } = traced;
   if (isEcho(subject, traced)) return OK;
   // Cards show the number that the application assumes for a key without a value.
@@ -30,7 +30,7 @@ function labelOf(subject: Subject, traced: TracedMessage): MessageLabel {
 }
 
 /** Some protocols confirm a write with its value, which would look like the write going back. */
-function isEcho({ history }: Subject, { label, request, to }: TracedMessage): boolean {
+function isEcho({ history }: SceneContext, { label, request, to }: TracedMessage): boolean {
   if (label.word !== 'value' || request === null) return false;
   const operation = history.findLast(({ id }) => id === request);
   return operation?.kind === 'write' && operation.node === to && equal(label.values, [operation.value]);

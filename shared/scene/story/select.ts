@@ -2,7 +2,7 @@ import { canonical, equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { VOTE } from '../../describe/messages/label.ts';
 import { isAdministration } from '../../sim/operation.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import type { MessageFate } from './model.ts';
 import { RECENT_MAX, type Trace, type TracedMessage } from './trace.ts';
 
@@ -19,7 +19,7 @@ const EPISODE_GAP = 500;
  * change what it shows. `since`: virtual time.
  */
 export function selectMessages(
-  subject: Subject,
+  subject: SceneContext,
   trace: Trace,
   requests: ReadonlySet<string>,
   since: number,
@@ -82,7 +82,7 @@ export function fateOf({ delivered, stopped, resumed }: TracedMessage): MessageF
 }
 
 /** Its arrow would cross a partition that came later, or stop at one that has healed. */
-function isOutdated({ simulation: { world } }: Subject, message: TracedMessage): boolean {
+function isOutdated({ simulation: { world } }: SceneContext, message: TracedMessage): boolean {
   const fate = fateOf(message);
   if (fate !== 'delivered' && fate !== 'blocked') return false;
   const cuts = (['replicas', 'clients'] as const).map((traffic) =>
@@ -93,7 +93,7 @@ function isOutdated({ simulation: { world } }: Subject, message: TracedMessage):
 
 /** It still waits at a healed partition for its next retransmission, while a copy of it has arrived. */
 function isOvertaken(
-  { simulation }: Subject,
+  { simulation }: SceneContext,
   message: TracedMessage,
   others: readonly TracedMessage[],
 ): boolean {
@@ -106,7 +106,11 @@ function isOvertaken(
 }
 
 /** Requests of the story's time that the picture leaves out, such as background load. */
-function ignoredRequests({ simulation }: Subject, drawn: ReadonlySet<string>, since: number): Set<string> {
+function ignoredRequests(
+  { simulation }: SceneContext,
+  drawn: ReadonlySet<string>,
+  since: number,
+): Set<string> {
   const ignored = simulation.world.operations
     .slice(-RECENT_MAX)
     .filter(
@@ -116,7 +120,7 @@ function ignoredRequests({ simulation }: Subject, drawn: ReadonlySet<string>, si
 }
 
 /** For a message that was sent before the story begins. */
-function isStillRelevant(subject: Subject, message: TracedMessage, since: number): boolean {
+function isStillRelevant(subject: SceneContext, message: TracedMessage, since: number): boolean {
   const fate = fateOf(message);
   const showsQueued = subject.options.view?.messages?.show?.includes('queued') === true;
   if (fate === 'queued') return showsQueued && message.label.values.length > 0;
@@ -126,14 +130,14 @@ function isStillRelevant(subject: Subject, message: TracedMessage, since: number
   return matters && (message.delivered?.at ?? -1) >= since;
 }
 
-function isInView({ keys, history }: Subject, key: string): boolean {
+function isInView({ keys, history }: SceneContext, key: string): boolean {
   return (
     keys.includes(key) ||
     history.some((operation) => operation.kind === 'lock' && key.startsWith(operation.key))
   );
 }
 
-function changesPicture({ keys }: Subject, { effect }: TracedMessage): boolean {
+function changesPicture({ keys }: SceneContext, { effect }: TracedMessage): boolean {
   if (effect === null) return false;
   const [before, after] = effect;
   if (after.leader !== null && after.leader !== before.leader) return true;

@@ -1,12 +1,12 @@
 import type { OperationRecord } from '../../sim/operation.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { quorumRule } from '../views/quorum-rules.ts';
 import type { NodeSet } from './model.ts';
 import type { Trace } from './trace.ts';
 import { storyWords as words } from './words.ts';
 
 /** The replicas behind the latest successful write of the key in view, and behind the latest read since. */
-export function nodeSetsOf(subject: Subject, trace: Trace): NodeSet[] {
+export function nodeSetsOf(subject: SceneContext, trace: Trace): NodeSet[] {
   const operations = subject.history.filter(({ key }) => key === subject.keys[0]);
   const write = operations.findLast(({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok');
   const read = operations.findLast(
@@ -20,7 +20,7 @@ export function nodeSetsOf(subject: Subject, trace: Trace): NodeSet[] {
 }
 
 /** The replicas that were heard from before the request ended. */
-function participants(subject: Subject, trace: Trace, operation: OperationRecord): NodeSet['nodes'] {
+function participants(subject: SceneContext, trace: Trace, operation: OperationRecord): NodeSet['nodes'] {
   const { id, key, kind, node, options, invoked } = operation;
   const rule = quorumRule(subject, key);
   if (rule === null || invoked < trace.remembersFrom) return [];

@@ -2,8 +2,8 @@ import { canonical, equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Scene, SceneNode } from '../model.ts';
-import type { Subject } from '../subject.ts';
-import { assignBeats, type Happening, type Leg } from './beats.ts';
+import type { SceneContext } from '../subject.ts';
+import { assignBeats, type StoryEvent, type Leg } from './beats.ts';
 import { contentOf, type MessageContent } from './content.ts';
 import type { Keyframe, Story, StoryMessage } from './model.ts';
 import { networkOf, nodesOf } from '../contents.ts';
@@ -24,7 +24,7 @@ const livePictures = new WeakMap<Trace, ReadonlyMap<string, Scene>>();
 
 /** The story that ends in `scene`. `draw` pictures the same view of an earlier state. */
 export function storyOf(
-  subject: Subject,
+  subject: SceneContext,
   scene: Scene,
   trace: Trace,
   draw: (past: Simulation) => Scene,
@@ -37,9 +37,9 @@ export function storyOf(
   const messages = selectMessages(subject, trace, new Set(senders.keys()), since);
   const legs = messages.flatMap((message) => legsOf(message, contentOf(subject, trace, message), since));
   const recent = trace.events.filter(({ at }) => at >= since);
-  const happenings: Happening[] = [
+  const happenings: StoryEvent[] = [
     ...recent.flatMap((event) => (event.kind === 'fault' ? [event] : [])).slice(-FAULTS_MAX),
-    ...recent.flatMap((event): Happening[] => {
+    ...recent.flatMap((event): StoryEvent[] => {
       if (event.kind === 'fault') return [];
       const node = senders.get(event.request);
       return node === undefined ? [] : [{ ...event, node }];
@@ -79,7 +79,7 @@ export function storyOf(
 }
 
 /** A cluster's start-up, with its first election, is no part of any story. */
-function beginningOf({ simulation, options }: Subject, trace: Trace): number {
+function beginningOf({ simulation, options }: SceneContext, trace: Trace): number {
   const since = Math.max(options.since, options.view?.messages?.from ?? 0, trace.startedAt);
   if (since > 0) return since;
   const request = simulation.world.operations.find(({ kind }) => !isAdministration(kind));
@@ -135,7 +135,7 @@ function keyframesOf(pictures: readonly Scene[], last: Scene, first: number): Ke
 }
 
 function activityOf(
-  { simulation, nodes }: Subject,
+  { simulation, nodes }: SceneContext,
   trace: Trace,
   drawn: readonly TracedMessage[],
 ): Story['activity'] {

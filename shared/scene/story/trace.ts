@@ -6,7 +6,7 @@ import type { ClusterCommand, Traffic } from '../../sim/command.ts';
 import type { Quality } from '../../sim/faults.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
-import type { Flight, LossCause, TimelineEvent } from '../../sim/timeline.ts';
+import type { InFlightMessage, LossCause, TimelineEvent } from '../../sim/timeline.ts';
 import type { MessageFate } from './model.ts';
 
 /** In a larger cluster, past states cost more than they show: its nodes are dots. */
@@ -204,7 +204,7 @@ export class Trace {
     append(this.events, { ...moment, kind: 'outcome', request });
   }
 
-  #sent(flight: Flight, sent: Moment): void {
+  #sent(flight: InFlightMessage, sent: Moment): void {
     const { from, to, body } = flight;
     const id = idOf(flight);
     // The network has duplicated it.
@@ -233,7 +233,7 @@ export class Trace {
     for (const oldest of [...this.#underWay.keys()].slice(0, LIST_MAX)) this.#underWay.delete(oldest);
   }
 
-  #delivered(flight: Flight, moment: Moment): void {
+  #delivered(flight: InFlightMessage, moment: Moment): void {
     const id = idOf(flight);
     const message = this.#underWay.get(id) ?? null;
     this.#underWay.delete(id);
@@ -243,7 +243,7 @@ export class Trace {
   }
 
   /** `cause` is null for a message that is queued. */
-  #stopped(flight: Flight, cause: LossCause | null, moment: Moment): void {
+  #stopped(flight: InFlightMessage, cause: LossCause | null, moment: Moment): void {
     const id = idOf(flight);
     const message = this.#underWay.get(id);
     if (message === undefined) return;
@@ -321,7 +321,7 @@ export function linkKey(from: NodeId, to: NodeId, traffic: Traffic): string {
   return `${from}>${to}>${traffic}`;
 }
 
-function idOf({ from, to, number }: Flight): string {
+function idOf({ from, to, number }: InFlightMessage): string {
   return `${from}>${to}#${number}`;
 }
 

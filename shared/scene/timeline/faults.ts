@@ -2,7 +2,7 @@ import { canonical, clone } from '../../base/json.ts';
 import type { Command } from '../../engine/command.ts';
 import { Faults } from '../../sim/faults.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import type { Band } from './model.ts';
 import { timelineWords as words } from './words.ts';
 
@@ -16,7 +16,7 @@ type Condition = Pick<Band, 'kind' | 'label' | 'sides'>;
  * The faults of a run, including planned ones. A cluster does not remember past faults, so they are replayed from its
  * script and then corrected by its present state, which an instructor may have changed.
  */
-export function faultBands(subject: Subject): Band[] {
+export function faultBands(subject: SceneContext): Band[] {
   const { simulation, options, history } = subject;
   const { now } = simulation;
   const { steps = [], offset = 0 } = options;
@@ -37,19 +37,19 @@ export function faultBands(subject: Subject): Band[] {
   return replay.bands;
 }
 
-export function plannedTime({ simulation: { now }, options }: Subject, index: number): number {
+export function plannedTime({ simulation: { now }, options }: SceneContext, index: number): number {
   const at = options.plannedAt?.[index];
   return at === undefined ? now + 1 + index : Math.max(now, at + (options.offset ?? 0));
 }
 
 class FaultReplay {
-  readonly #subject: Subject;
+  readonly #subject: SceneContext;
   readonly #network: Faults;
   readonly #stopped = new Map<NodeId, 'crash' | 'freeze'>();
   readonly #open = new Map<string, Band>();
   readonly #closed: Band[] = [];
 
-  constructor(subject: Subject) {
+  constructor(subject: SceneContext) {
     const { nodes, groups } = subject.simulation.world;
     this.#subject = subject;
     this.#network = new Faults(nodes, clone(groups) as Record<string, NodeId[]>);

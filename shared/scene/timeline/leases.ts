@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { tookPlace } from '../anomalies.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import type { Band } from './model.ts';
 import { timelineWords as words } from './words.ts';
 
@@ -11,7 +11,7 @@ const RENEWALS = 3;
  * When each client of the `lease` system held its lease. Renewals are not in the history, so an expiry is derived from
  * the faults that stopped them, and is right to within one message delay.
  */
-export function leaseBands(subject: Subject, faults: readonly Band[]): Band[] {
+export function leaseBands(subject: SceneContext, faults: readonly Band[]): Band[] {
   const { history, simulation } = subject;
   const { now, plan, world } = simulation;
   if (plan.system.id !== 'lease') return [];

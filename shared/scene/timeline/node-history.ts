@@ -5,7 +5,7 @@ import { sceneNode } from '../nodes.ts';
 import type { Note, SceneNode } from '../parts.ts';
 import { rewind } from '../story/rewind.ts';
 import type { NodeSample, Trace } from '../story/trace.ts';
-import { Subject } from '../subject.ts';
+import { SceneContext } from '../subject.ts';
 import { clocks } from '../views/clocks.ts';
 import { isLocked } from '../views/locks.ts';
 import { sceneWords } from '../words.ts';
@@ -20,7 +20,7 @@ const BLANK: Look = { holdings: [], notes: [], isLocked: false, role: null };
 
 /** What a node held from the subject's `since` on. `role` is its leading role, if it had that throughout. */
 export function nodeHistory(
-  subject: Subject,
+  subject: SceneContext,
   trace: Trace,
   node: NodeId,
 ): { states: NodeState[]; role: Note | null } {
@@ -29,7 +29,7 @@ export function nodeHistory(
   const changes = samplesOf(trace, node, options.since)
     .map((sample, i, all) => {
       const past = rewind(simulation, trace, sample) ?? simulation;
-      const then = new Subject(past, { ...options, view, earlier: [], planned: [] });
+      const then = new SceneContext(past, { ...options, view, earlier: [], planned: [] });
       return { at: sample.at, look: lookOf(then, node, all[i - 1]?.facts.up === false) };
     })
     .filter(({ at }, i, all) => i === 0 || at !== all[i + 1]?.at)
@@ -75,7 +75,7 @@ function withoutOldMessages(holdings: Look['holdings'], before: Look['holdings']
   });
 }
 
-function lookOf(subject: Subject, node: NodeId, hasRestarted: boolean): Look {
+function lookOf(subject: SceneContext, node: NodeId, hasRestarted: boolean): Look {
   if (!subject.isRunning(node)) return BLANK;
   const card = sceneNode(subject, subject.options.view?.timestamps === true ? clocks(subject) : {}, node, []);
   const hasLock = subject.keys.some((key) => isLocked(subject, node, key));
@@ -96,12 +96,12 @@ function lookOf(subject: Subject, node: NodeId, hasRestarted: boolean): Look {
 }
 
 /** Where each key has an owner, the other roles say who will take over. */
-function showsRole({ simulation: { plan } }: Subject, { isLeader }: SceneNode): boolean {
+function showsRole({ simulation: { plan } }: SceneContext, { isLeader }: SceneNode): boolean {
   return plan.system.family === 'owner' || (isLeader && plan.system.id !== 'single-copy');
 }
 
 /** In two-phase commit: a participant's guess, or what a recovering coordinator finds in its log. */
-function transactionNotes(subject: Subject, node: NodeId, isRecovering: boolean): Note[] {
+function transactionNotes(subject: SceneContext, node: NodeId, isRecovering: boolean): Note[] {
   if (subject.simulation.plan.system.id !== 'two-phase-commit') return [];
   const { doubt = 'wait', isCommitting = false } = reportOf(subject, node).transaction ?? {};
   if (doubt !== 'wait') return [{ text: sceneWords.accounts.guessed(doubt), tone: 'warning' }];

@@ -3,7 +3,7 @@ import { dataOperations, type NodeId, type OperationRecord } from '../../sim/ope
 import type { Note, SceneRequest } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
 import { importanceOf, pastRequests, plannedRequests } from '../requests.ts';
-import { Subject } from '../subject.ts';
+import { SceneContext } from '../subject.ts';
 import { availability } from '../views/availability.ts';
 import { clocks } from '../views/clocks.ts';
 import { lease } from '../views/lease.ts';
@@ -26,12 +26,12 @@ const SKEW_MIN = 1000;
 type Drawn = { readonly bar: Bar; readonly importance: number };
 
 /** The `timeline` view of a cluster: its run from the view's `from` until now, and what a question announces. */
-export function sceneTimeline(step: Subject): Timeline {
+export function sceneTimeline(step: SceneContext): Timeline {
   const { simulation, options, isQuestion } = step;
   const { view, steps = [], offset = 0 } = options;
   const from = (view?.from ?? 0) + offset;
   const hasLoad = steps.some(({ kind }) => kind === 'load');
-  const subject = new Subject(simulation, { ...options, since: from });
+  const subject = new SceneContext(simulation, { ...options, since: from });
   const faults = faultBands(subject);
   const bands = [...faults, ...leaseBands(subject, faults)]
     .filter(({ until }) => until === null || until > from)
@@ -82,7 +82,7 @@ export function sceneTimeline(step: Subject): Timeline {
 }
 
 /** Under background load, only the story's requests from `storySince` on are bars. */
-function pastBars(subject: Subject, faults: readonly Band[], storySince: number | null): Drawn[] {
+function pastBars(subject: SceneContext, faults: readonly Band[], storySince: number | null): Drawn[] {
   const { simulation, options, isQuestion } = subject;
   const { view, steps = [], offset = 0 } = options;
   const hasTimestamps = view?.timestamps === true;
@@ -129,9 +129,9 @@ function pastBars(subject: Subject, faults: readonly Band[], storySince: number 
   });
 }
 
-function plannedBars(subject: Subject): Drawn[] {
+function plannedBars(subject: SceneContext): Drawn[] {
   const times = subject.options.planned.map((_, i) => plannedTime(subject, i));
-  const timed = new Subject(subject.simulation, { ...subject.options, plannedAt: times });
+  const timed = new SceneContext(subject.simulation, { ...subject.options, plannedAt: times });
   return plannedRequests(timed).map(({ node, at, request }) => {
     const { id, label } = request;
     const empty = { outcome: '', got: [], anomaly: null, notes: [] };
@@ -144,7 +144,12 @@ function drawn(bar: Bar, request: SceneRequest): Drawn {
 }
 
 /** The view's own nodes in its order, or else the nodes to which something happens. */
-function lanesOf(subject: Subject, bars: readonly Bar[], bands: readonly Band[], hasLoad: boolean): NodeId[] {
+function lanesOf(
+  subject: SceneContext,
+  bars: readonly Bar[],
+  bands: readonly Band[],
+  hasLoad: boolean,
+): NodeId[] {
   const { simulation, options } = subject;
   const { nodes } = simulation.world;
   const named = [...new Set(options.view?.nodes)].filter((node) => nodes.includes(node));
@@ -162,7 +167,7 @@ function lanesOf(subject: Subject, bars: readonly Bar[], bands: readonly Band[],
   );
 }
 
-function laneNote(subject: Subject, node: NodeId, shares: Overlay | null): Note | null {
+function laneNote(subject: SceneContext, node: NodeId, shares: Overlay | null): Note | null {
   const skew = skewOf(subject, node);
   if (skew !== null) return { text: sceneWords.clocks.skew(skew), tone: 'warning', icon: 'clock' };
   const meter = shares?.node?.(node).meter;
@@ -173,7 +178,7 @@ function plainNote({ text, tone }: Pick<Note, 'text' | 'tone'>): Note {
   return { text, tone };
 }
 
-function skewOf(subject: Subject, node: NodeId): number | null {
+function skewOf(subject: SceneContext, node: NodeId): number | null {
   const skew = subject.clock(node) - subject.simulation.now;
   return subject.options.view?.timestamps === true && Math.abs(skew) >= SKEW_MIN ? skew : null;
 }

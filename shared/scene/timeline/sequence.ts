@@ -4,7 +4,7 @@ import { OK } from '../../describe/messages/label.ts';
 import { contentOf } from '../story/content.ts';
 import { fateOf, selectMessages } from '../story/select.ts';
 import type { Trace, TracedMessage } from '../story/trace.ts';
-import { Subject } from '../subject.ts';
+import { SceneContext } from '../subject.ts';
 import { locks } from '../views/locks.ts';
 import type { Arrow, Lane, Timeline } from './model.ts';
 import { nodeHistory } from './node-history.ts';
@@ -18,7 +18,7 @@ const NOTABLE_DELAY = 30;
 type Attempt = { readonly message: TracedMessage; readonly arrow: Arrow };
 
 /** The `sequence` view: a timeline with the run's messages, and with what each node held. */
-export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
+export function sequenceTimeline(step: SceneContext, trace: Trace): Timeline {
   const { simulation, options } = step;
   const { offset = 0, since } = options;
   const from = options.view?.from === undefined ? since : options.view.from + offset;
@@ -26,9 +26,9 @@ export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
   const named = options.view?.nodes?.filter((node) => step.nodes.has(node)) ?? [];
   const nodes = named.length > 0 ? named : participants(step, trace, from);
   const view = { ...options.view, kind: 'sequence', nodes, from: from - offset, singleCopy: false } as const;
-  const timeline = sceneTimeline(new Subject(simulation, { ...options, view }));
+  const timeline = sceneTimeline(new SceneContext(simulation, { ...options, view }));
   const lanes = timeline.lanes.map(({ id }) => id);
-  const subject = new Subject(simulation, { ...options, view: { ...view, nodes: lanes }, since: from });
+  const subject = new SceneContext(simulation, { ...options, view: { ...view, nodes: lanes }, since: from });
   const arrows = selectMessages(subject, trace, new Set(timeline.bars.map(({ id }) => id)), from)
     .filter((message, i, all) => message.from !== message.to && !isFutileRepeat(message, all.slice(0, i)))
     .flatMap((message) => arrowsOf(subject, trace, message).map((arrow) => ({ message, arrow })))
@@ -54,14 +54,14 @@ export function sequenceTimeline(step: Subject, trace: Trace): Timeline {
 }
 
 /** The story's name for a lane's group, unless the lane has a story name of its own. */
-function regionOf(subject: Subject, { id, label }: Lane): Lane['note'] {
+function regionOf(subject: SceneContext, { id, label }: Lane): Lane['note'] {
   const { groups } = subject.simulation.world;
   const group = keysOf(groups).find((name) => groups[name]?.includes(id)) ?? '';
   const text = subject.storyName(group);
   return text === undefined || label !== id ? null : { text, tone: 'plain' };
 }
 
-function participants({ nodes, history }: Subject, trace: Trace, from: number): string[] {
+function participants({ nodes, history }: SceneContext, trace: Trace, from: number): string[] {
   const clients = history.filter(({ returned }) => (returned ?? from) >= from).map(({ node }) => node);
   const peers = trace.messages.filter(({ sent }) => sent.at >= from).map(({ to }) => to);
   const chosen = [...new Set([...clients, ...peers, ...nodes])].slice(0, LANES_MAX);
@@ -69,7 +69,7 @@ function participants({ nodes, history }: Subject, trace: Trace, from: number): 
 }
 
 /** A message that was stopped and retransmitted has an arrow for each attempt. */
-function arrowsOf(subject: Subject, trace: Trace, message: TracedMessage): Arrow[] {
+function arrowsOf(subject: SceneContext, trace: Trace, message: TracedMessage): Arrow[] {
   const { from, to, sent, stopped, resumed, delivered } = message;
   const { word, values } = contentOf(
     subject,

@@ -1,6 +1,6 @@
 import { outcomeOf } from '../../describe/outcome.ts';
 import { valueText } from '../../describe/values.ts';
-import type { OperationKind, OperationRecord, Stored } from '../../sim/operation.ts';
+import type { OperationKind, OperationRecord, StoredValue } from '../../sim/operation.ts';
 import { amountOf, tookPlace, valuesRead } from '../anomalies.ts';
 import { shorten } from '../values.ts';
 import type { CopyStep, TimelineValue } from './model.ts';
@@ -10,7 +10,7 @@ const SEARCH_MAX = 12;
 const REGISTER: readonly OperationKind[] = ['write', 'delete'];
 const COUNTER: readonly OperationKind[] = ['increment', 'like'];
 
-type Placed = { readonly operation: OperationRecord; readonly value: Stored };
+type Placed = { readonly operation: OperationRecord; readonly value: StoredValue };
 
 /**
  * How a single copy of a register or counter would serve the `drawn` requests: a linearization of as many of the reads
@@ -44,7 +44,7 @@ export function singleCopy(
   for (const read of reads) if (linearize([...explained, read], initial) !== null) explained.push(read);
   const start = Math.min(...data.map(({ invoked }) => invoked));
   let at = -Infinity;
-  let opening: Stored = initial;
+  let opening: StoredValue = initial;
   const steps: (CopyStep & { at: number })[] = [];
   for (const { operation, value } of linearize(explained, initial) ?? []) {
     at = Math.max(at, operation.invoked);
@@ -62,14 +62,14 @@ export function singleCopy(
     : [{ bar: null, at: null, value: plainValue(opening), isExplained: true }, ...steps];
 }
 
-export function plainValue(value: Stored): TimelineValue {
+export function plainValue(value: StoredValue): TimelineValue {
   return { text: shorten(valueText(value)), items: null, isEmpty: value === null };
 }
 
 /** An order that respects real time and gives every read its value. It omits uncertain updates where it can. */
-function linearize(operations: readonly OperationRecord[], initial: Stored): Placed[] | null {
+function linearize(operations: readonly OperationRecord[], initial: StoredValue): Placed[] | null {
   const deadEnds = new Set<string>();
-  const search = (left: readonly OperationRecord[], value: Stored): Placed[] | null => {
+  const search = (left: readonly OperationRecord[], value: StoredValue): Placed[] | null => {
     const deadline = Math.min(...left.map(endOf));
     if (deadline === Infinity) return [];
     const state = JSON.stringify([left.map(({ id }) => id), value]);
@@ -99,7 +99,7 @@ function endOf(operation: OperationRecord): number {
   return tookPlace(operation) ? (operation.returned ?? Infinity) : Infinity;
 }
 
-function after(operation: OperationRecord, value: Stored): Stored {
+function after(operation: OperationRecord, value: StoredValue): StoredValue {
   if (operation.kind === 'read') return value;
   if (operation.kind === 'delete') return null;
   return operation.kind === 'write'
@@ -108,7 +108,7 @@ function after(operation: OperationRecord, value: Stored): Stored {
 }
 
 /** Some stores return numbers as text, and nothing for a counter at zero. */
-function returns(read: OperationRecord, value: Stored): boolean {
+function returns(read: OperationRecord, value: StoredValue): boolean {
   const got = valuesRead(read);
   const values = got.length === 0 ? [null] : got;
   return values.every((one) => String(one) === String(value) || (one === null && value === 0));

@@ -1,10 +1,10 @@
 import { accountsOf, type Account } from '../../analysis/balances.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { known } from '../../systems/decisions.ts';
+import { asKnownDecision } from '../../systems/decisions.ts';
 import { pendingOf, reportOf } from '../holdings.ts';
 import type { Holding, Note } from '../model.ts';
 import { slip, type Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { shownValues } from '../values.ts';
 import { sceneWords } from '../words.ts';
 import { isLocked, LOCKED, locks } from './locks.ts';
@@ -14,7 +14,7 @@ const ACCOUNTS_PER_NODE = 2;
 const OVERDRAWN: Note = { text: words.overdrawn, tone: 'bad', badge: { icon: 'anomaly', text: '' } };
 
 /** Two-phase commit by hand: every account and their total, and each guess beside what the coordinator had decided. */
-export function accounts(subject: Subject): Overlay {
+export function accounts(subject: SceneContext): Overlay {
   const all = accountsOf(subject.simulation);
   if (all.length === 0) return locks(subject);
   const reads = subject.history.filter(
@@ -72,8 +72,8 @@ function totalOf(all: readonly Account[], isPartial: boolean, isUnsettled: boole
 }
 
 /** The votes behind the outcome that a coordinator announced at a time. */
-function votesOn(subject: Subject, coordinator: NodeId, at: number | null): Note[] {
-  const moves = (subject.simulation.world.moves ?? []).map(known);
+function votesOn(subject: SceneContext, coordinator: NodeId, at: number | null): Note[] {
+  const moves = (subject.simulation.world.moves ?? []).map(asKnownDecision);
   const move = moves.find((one) => one.kind === 'outcome' && one.node === coordinator && one.at === at);
   if (move?.kind !== 'outcome') return [];
   const { no, silent } = move.facts;
@@ -83,7 +83,7 @@ function votesOn(subject: Subject, coordinator: NodeId, at: number | null): Note
 }
 
 /** What a node did in doubt about the coordinator that failed last, and the outcome that it could not know. */
-function doubtAt({ simulation, options }: Subject, node: NodeId): Note[] {
+function doubtAt({ simulation, options }: SceneContext, node: NodeId): Note[] {
   const moves = (simulation.world.moves ?? []).filter(({ at }) => at >= options.since);
   const doubts = moves.filter(({ kind }) => kind === 'doubt');
   const doubt = doubts.findLast((move) => move.node === node);

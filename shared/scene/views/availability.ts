@@ -1,14 +1,14 @@
 import { isAdministration, type NodeId } from '../../sim/operation.ts';
 import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.availability;
 
 type Tally = { ok: number; all: number };
 
-export function availability(subject: Subject): Overlay {
+export function availability(subject: SceneContext): Overlay {
   const { simulation, options, isQuestion } = subject;
   const promised = simulation.class.promised?.availabilityPerMille ?? null;
   const {

@@ -5,7 +5,7 @@ import { isOverwritten, tookPlace, valuesHeld } from '../anomalies.ts';
 import { reportOf } from '../holdings.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { shorten } from '../values.ts';
 import { sceneWords, timeOfDay } from '../words.ts';
 
@@ -14,7 +14,7 @@ const words = sceneWords.clocks;
 /** A clock that is less far off looks right. Milliseconds. */
 const SKEW_MIN = 1000;
 
-export function clocks(subject: Subject): Overlay {
+export function clocks(subject: SceneContext): Overlay {
   const [key] = subject.keys;
   const { world } = subject.simulation;
   const isSkewed = world.nodes.some((node) => Math.abs(subject.clock(node) - world.now) >= SKEW_MIN);
@@ -42,7 +42,7 @@ export function clocks(subject: Subject): Overlay {
   };
 }
 
-function clockNotes(subject: Subject, node: NodeId): Note[] {
+function clockNotes(subject: SceneContext, node: NodeId): Note[] {
   const { now } = subject.simulation;
   const offset = subject.clock(node) - now;
   const text = words.reading(timeOfDay(now + offset));
@@ -53,11 +53,11 @@ function clockNotes(subject: Subject, node: NodeId): Note[] {
   ];
 }
 
-function timestampAt(subject: Subject, node: NodeId, key: string): number | null {
+function timestampAt(subject: SceneContext, node: NodeId, key: string): number | null {
   return lookUp(reportOf(subject, node).data, key)?.timestamp ?? null;
 }
 
-function stampOf(subject: Subject, operation: OperationRecord): number | null {
+function stampOf(subject: SceneContext, operation: OperationRecord): number | null {
   const { key, node, invoked, result } = operation;
   if (!tookPlace(operation)) return null;
   if (result?.version !== undefined) return timestampOf(result, subject.simulation);
@@ -71,7 +71,7 @@ function stampNote(time: number | null): Note | null {
 }
 
 /** Compares the last two writes, once every copy holds the one with the higher timestamp. */
-function verdict(subject: Subject, key: string): Note[] {
+function verdict(subject: SceneContext, key: string): Note[] {
   const [winner, loser] = subject.history
     .filter((operation) => operation.key === key && operation.kind !== 'read')
     .flatMap((operation) => {

@@ -5,7 +5,7 @@ import { amountOf, tookPlace } from '../anomalies.ts';
 import { holdingsOf } from '../holdings.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { keyLabel } from '../values.ts';
 import { sceneWords as words } from '../words.ts';
 
@@ -13,7 +13,7 @@ import { sceneWords as words } from '../words.ts';
 const BALANCES_MAX = 10;
 
 /** Adds the totals that an application's invariant is about. */
-export function copies(subject: Subject): Overlay {
+export function copies(subject: SceneContext): Overlay {
   const { history, keys } = subject;
   const transfers = history.filter(({ kind }) => kind === 'transfer');
   const hasAllAccounts =
@@ -33,7 +33,7 @@ export function copies(subject: Subject): Overlay {
 }
 
 /** The nodes that show every account: those in focus, and in each group the first that takes a transfer. */
-function tellersOf({ simulation: { world }, options, history, nodes }: Subject): Set<NodeId> {
+function tellersOf({ simulation: { world }, options, history, nodes }: SceneContext): Set<NodeId> {
   const senders = [
     ...history.filter(({ kind }) => kind === 'transfer'),
     ...options.requests.filter(({ request }) => request.kind === 'transfer'),
@@ -45,7 +45,7 @@ function tellersOf({ simulation: { world }, options, history, nodes }: Subject):
   return new Set([...first, ...options.focus]);
 }
 
-function moneyAt(subject: Subject, node: NodeId): Note[] {
+function moneyAt(subject: SceneContext, node: NodeId): Note[] {
   const { workload } = subject.simulation.plan;
   const accounts = workload.offers.find(({ kind }) => kind === 'transfer')?.keys ?? [];
   let [sum, opening] = [0, 0];
@@ -69,7 +69,7 @@ function moneyAt(subject: Subject, node: NodeId): Note[] {
   ];
 }
 
-function confirmedTotal(subject: Subject, key: string): Note[] {
+function confirmedTotal(subject: SceneContext, key: string): Note[] {
   const updates = subject.history.filter(
     (update) => update.key === key && update.kind !== 'transfer' && tookPlace(update),
   );

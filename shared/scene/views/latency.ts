@@ -1,7 +1,7 @@
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { Meter } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { duration, sceneWords } from '../words.ts';
 
 /** The shortest time that fills a bar, so that fast requests look fast even with nothing to compare them to. */
@@ -9,7 +9,7 @@ const SCALE_MIN = 400;
 /** From here on a person notices the wait. Milliseconds. */
 const NOTICEABLE = 100;
 
-export function latency(subject: Subject): Overlay {
+export function latency(subject: SceneContext): Overlay {
   const { simulation, history, options } = subject;
   const timeOf = ({ invoked, returned }: OperationRecord): number => (returned ?? simulation.now) - invoked;
   const timeout = options.view?.timeout;
@@ -27,7 +27,7 @@ export function latency(subject: Subject): Overlay {
   };
 }
 
-function silenceMeter({ simulation, options }: Subject): Meter | null {
+function silenceMeter({ simulation, options }: SceneContext): Meter | null {
   const silence = options.view?.silence;
   if (silence === undefined || simulation.now < silence.from) return null;
   const time = simulation.now - silence.from;

@@ -4,7 +4,7 @@ import { isOverwritten } from '../anomalies.ts';
 import { reportOf } from '../holdings.ts';
 import type { Meter, Note } from '../model.ts';
 import type { Block, NodeDetail, Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.lease;
@@ -12,7 +12,7 @@ const words = sceneWords.lease;
 /** The lock as the lock service has it. `left`: milliseconds by the service's clock. */
 type Lease = { readonly holder: NodeId; readonly token: number; readonly left: number };
 
-export function lease(subject: Subject): Overlay {
+export function lease(subject: SceneContext): Overlay {
   const { history, simulation } = subject;
   const lock = history.findLast(({ kind }) => kind === 'lock')?.key ?? '';
   const believers = simulation.world.nodes.filter(
@@ -87,7 +87,12 @@ export function lease(subject: Subject): Overlay {
 }
 
 /** The lock request on the strength of which a node believed, at some time, that it held the lock. */
-function grantOf({ history }: Subject, node: NodeId, lock: string, at: number): OperationRecord | undefined {
+function grantOf(
+  { history }: SceneContext,
+  node: NodeId,
+  lock: string,
+  at: number,
+): OperationRecord | undefined {
   const last = history.findLast(
     ({ node: sender, key, kind, class: outcome, invoked }) =>
       sender === node &&
@@ -99,7 +104,7 @@ function grantOf({ history }: Subject, node: NodeId, lock: string, at: number): 
 }
 
 /** Null if the lock is free, or its lease has run out. */
-function leaseAt(subject: Subject, service: NodeId, lock: string): Lease | null {
+function leaseAt(subject: SceneContext, service: NodeId, lock: string): Lease | null {
   const granted = lookUp(reportOf(subject, service).leases ?? {}, lock);
   if (granted === undefined) return null;
   const left = granted.until - subject.clock(service);
@@ -107,13 +112,13 @@ function leaseAt(subject: Subject, service: NodeId, lock: string): Lease | null 
   return left <= 0 ? null : { holder: granted.holder.replace(/#\d+$/, ''), token: granted.token, left };
 }
 
-function leaseMeter({ simulation }: Subject, own: Lease | null): Meter {
+function leaseMeter({ simulation }: SceneContext, own: Lease | null): Meter {
   if (own === null) return { kind: 'bar', share: 0, target: null, text: words.expired, tone: 'bad' };
   const share = Math.min(1, own.left / Number(simulation.plan.knobs['leaseMs']));
   return { kind: 'bar', share, target: null, text: words.left(own.left), tone: 'good' };
 }
 
-function resourceDetail(subject: Subject, node: NodeId, isFenced: boolean): NodeDetail {
+function resourceDetail(subject: SceneContext, node: NodeId, isFenced: boolean): NodeDetail {
   const seen = reportOf(subject, node).highestToken ?? 0;
   const check: Pick<Note, 'text' | 'badge'> =
     seen > 0
@@ -127,16 +132,16 @@ function resourceDetail(subject: Subject, node: NodeId, isFenced: boolean): Node
 }
 
 /** A group of one node gives that node its name. */
-function ownGroup({ simulation: { world } }: Subject, node: NodeId): string | undefined {
+function ownGroup({ simulation: { world } }: SceneContext, node: NodeId): string | undefined {
   return keysOf(world.groups).find((name) => name.length > 1 && lookUp(world.groups, name)?.join() === node);
 }
 
-function clientName(subject: Subject, node: NodeId): string {
+function clientName(subject: SceneContext, node: NodeId): string {
   return subject.storyName(node) ?? subject.label(ownGroup(subject, node) ?? node);
 }
 
 /** The two servers in the middle, and the clients that take part on either side. */
-function arrange(subject: Subject, service: NodeId, resource: NodeId): Block[] {
+function arrange(subject: SceneContext, service: NodeId, resource: NodeId): Block[] {
   const { history, options, simulation } = subject;
   const clients = simulation.world.nodes.filter((node) => node !== service && node !== resource);
   const involved = clients.filter(

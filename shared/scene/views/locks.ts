@@ -6,7 +6,7 @@ import { valuesHeld } from '../anomalies.ts';
 import { reportOf } from '../holdings.ts';
 import type { Note } from '../model.ts';
 import { slip, type NodeDetail, type Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.locks;
@@ -18,13 +18,13 @@ export const LOCKED: Note = {
   badge: { icon: 'lock', text: '' },
 };
 
-export function isLocked(subject: Subject, node: NodeId, key: string): boolean {
+export function isLocked(subject: SceneContext, node: NodeId, key: string): boolean {
   return lookUp(reportOf(subject, node).data, key)?.isLocked === true;
 }
 /** A transfer that has been open for less than this is waiting for its own votes, not for another's locks. */
 const OWN_LOCKS_MS = 200;
 
-export function locks(subject: Subject): Overlay {
+export function locks(subject: SceneContext): Overlay {
   const { nodes } = subject.simulation.world;
   const isInDoubt = nodes.some((node) => subject.view(node).role === 'in doubt');
   const isKeyLocked = (key: string): boolean => nodes.some((node) => isLocked(subject, node, key));
@@ -50,7 +50,7 @@ export function locks(subject: Subject): Overlay {
 }
 
 /** The money in the accounts in view, provided that no transfer has involved any other. */
-function totalOf(subject: Subject): Note[] {
+function totalOf(subject: SceneContext): Note[] {
   const { keys, history, simulation } = subject;
   const transfers = history.filter(({ kind }) => kind === 'transfer');
   const isClosed = transfers.every(({ key, to = key }) => keys.includes(key) && keys.includes(to));
@@ -70,7 +70,7 @@ function totalOf(subject: Subject): Note[] {
   ];
 }
 
-function detailOf(subject: Subject, node: NodeId): NodeDetail {
+function detailOf(subject: SceneContext, node: NodeId): NodeDetail {
   const { votes, doubt, isCommitting } = reportOf(subject, node).transaction ?? {};
   const notes: Note[] = [];
   const willCrash = subject.options.planned.some(

@@ -3,7 +3,7 @@ import { membersOf } from '../../sim/members.ts';
 import type { NodeId, Options } from '../../sim/operation.ts';
 import { blockFor, CONSISTENCY_LEVELS, quorumOf } from '../../systems/cassandra/consistency.ts';
 import { latestVoters, systemFor, type Knobs } from '../../systems/system.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 
 /** How a system counts the replicas of one key. */
 export type QuorumRule = {
@@ -16,7 +16,7 @@ export type QuorumRule = {
 };
 
 /** Null for a system that counts no replicas. */
-export function quorumRule(subject: Subject, key: string): QuorumRule | null {
+export function quorumRule(subject: SceneContext, key: string): QuorumRule | null {
   const { header, plan } = subject.simulation;
   const system = systemFor(plan.system, key);
   const { store, knobs } = storeOf(subject, key);
@@ -70,7 +70,10 @@ export function quorumRule(subject: Subject, key: string): QuorumRule | null {
 }
 
 /** The store that has a key, with its settings. The main store's name is empty. */
-function storeOf({ simulation: { header, plan } }: Subject, key: string): { store: string; knobs: Knobs } {
+function storeOf(
+  { simulation: { header, plan } }: SceneContext,
+  key: string,
+): { store: string; knobs: Knobs } {
   const store = key.slice(0, Math.max(0, key.indexOf('/')));
   const given = lookUp(header.stores ?? {}, store)?.knobs;
   if (given === undefined) return { store: '', knobs: plan.knobs };

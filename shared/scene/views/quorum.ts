@@ -3,14 +3,14 @@ import { isAdministration, type NodeId, type OperationRecord } from '../../sim/o
 import { quorumOf } from '../../systems/cassandra/consistency.ts';
 import type { Meter, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { sceneWords } from '../words.ts';
 import { copies } from './copies.ts';
 import { quorumRule, type QuorumRule } from './quorum-rules.ts';
 
 const words = sceneWords.quorum;
 
-export function quorum(subject: Subject): Overlay {
+export function quorum(subject: SceneContext): Overlay {
   const rules = new Map<string, QuorumRule | null>();
   const ruleFor = (key: string): QuorumRule | null => {
     if (!rules.has(key)) rules.set(key, quorumRule(subject, key));
@@ -48,7 +48,7 @@ export function quorum(subject: Subject): Overlay {
   return { ...base, summary, meter: sideMeter(subject, rule, world.nodes) };
 }
 
-function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRule): string {
+function describeRule(subject: SceneContext, { replicas, isMajority, need }: QuorumRule): string {
   const { history, options, simulation } = subject;
   const planned = options.planned.flatMap((command) =>
     command.kind === 'operate' ? [command.operation] : [],
@@ -66,7 +66,7 @@ function describeRule(subject: Subject, { replicas, isMajority, need }: QuorumRu
   return (needed(false) === majority ? words.majorityRule : words.majority)(majority, replicas.length);
 }
 
-function reachOf(subject: Subject, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
+function reachOf(subject: SceneContext, { replicas, isSloppy }: QuorumRule, from: NodeId): number {
   const candidates = isSloppy
     ? subject.simulation.world.nodes.filter((node) => subject.view(node).role !== 'spare')
     : replicas;
@@ -74,7 +74,7 @@ function reachOf(subject: Subject, { replicas, isSloppy }: QuorumRule, from: Nod
 }
 
 /** Says so where a request succeeded with too few of the key's own replicas in reach. */
-function standInNotes(subject: Subject, rule: QuorumRule, operation: OperationRecord): Note[] {
+function standInNotes(subject: SceneContext, rule: QuorumRule, operation: OperationRecord): Note[] {
   if (!rule.isSloppy || operation.class !== 'ok' || !subject.sawCurrentNetwork(operation)) return [];
   const need = rule.need(operation.kind === 'read', operation.options ?? {});
   const home = reachOf(subject, { ...rule, isSloppy: false }, operation.node);
@@ -85,7 +85,7 @@ function standInNotes(subject: Subject, rule: QuorumRule, operation: OperationRe
   return [{ text: words.withStandIns(home, need - home), tone: 'warning' }];
 }
 
-function sideMeter(subject: Subject, rule: QuorumRule, nodes: readonly NodeId[]): Meter | null {
+function sideMeter(subject: SceneContext, rule: QuorumRule, nodes: readonly NodeId[]): Meter | null {
   const from = nodes.find((node) => subject.isRunning(node));
   if (from === undefined) return null;
   const of = rule.replicas.length;
@@ -103,7 +103,7 @@ function sideMeter(subject: Subject, rule: QuorumRule, nodes: readonly NodeId[])
 }
 
 function requestMeter(
-  subject: Subject,
+  subject: SceneContext,
   rule: QuorumRule,
   operation: OperationRecord,
   hasSides: boolean,

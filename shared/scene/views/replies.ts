@@ -3,13 +3,13 @@ import type { OperationRecord } from '../../sim/operation.ts';
 import { amountOf, tookPlace, valuesHeld } from '../anomalies.ts';
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues, textOf } from '../values.ts';
 import { sceneWords } from '../words.ts';
 
 const words = sceneWords.replies;
 
-export function replies(subject: Subject): Overlay {
+export function replies(subject: SceneContext): Overlay {
   const [key] = subject.keys;
   if (subject.isQuestion || key === undefined) return {};
   return {
@@ -26,7 +26,7 @@ export function replies(subject: Subject): Overlay {
 }
 
 /** Where the network stops a request to the node that leads, or its reply. A cut may have come after it arrived. */
-function journeyOf(subject: Subject, operation: OperationRecord, hasArrived: boolean): Note[] {
+function journeyOf(subject: SceneContext, operation: OperationRecord, hasArrived: boolean): Note[] {
   const { node } = operation;
   const { world } = subject.simulation;
   const server = subject.view(node).leader;
@@ -38,7 +38,7 @@ function journeyOf(subject: Subject, operation: OperationRecord, hasArrived: boo
 }
 
 /** True only where the stored data cannot be explained without this operation. */
-function tookEffect(subject: Subject, operation: OperationRecord): boolean {
+function tookEffect(subject: SceneContext, operation: OperationRecord): boolean {
   const { key, kind, value } = operation;
   if (kind === 'read' || operation.class !== 'info' || !subject.isHistoryComplete) return false;
   const held = valuesHeld(subject, key);
@@ -54,7 +54,7 @@ function tookEffect(subject: Subject, operation: OperationRecord): boolean {
 }
 
 /** What the clients were told, beside what is stored, once the two can differ. */
-function compare(subject: Subject, key: string): Note[] {
+function compare(subject: SceneContext, key: string): Note[] {
   const updates = subject.history.filter(
     (update) => update.key === key && update.kind !== 'read' && update.returned !== null,
   );

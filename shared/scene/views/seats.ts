@@ -1,9 +1,9 @@
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
-import { known } from '../../systems/decisions.ts';
+import { asKnownDecision } from '../../systems/decisions.ts';
 import type { Badge, Holding, Note, Tone } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { shownValues, textOf } from '../values.ts';
 import { sceneWords } from '../words.ts';
 
@@ -16,7 +16,7 @@ const ORDERS_PER_NODE = 4;
  * Lists what each node did for its latest customers. Once the network is whole, it shows instead who has the seats that
  * were sold twice, in each node's copy. A view with both `keys` and `messages` follows the customers of those seats.
  */
-export function seats(subject: Subject): Overlay {
+export function seats(subject: SceneContext): Overlay {
   const { history, options, simulation } = subject;
   const chosen = options.view?.keys;
   const orders = history.filter(
@@ -74,18 +74,18 @@ export function seats(subject: Subject): Overlay {
   };
 }
 
-function holdingAt(subject: Subject, node: NodeId, key: string): Holding {
+function holdingAt(subject: SceneContext, node: NodeId, key: string): Holding {
   const values = shownValues(subject, key, subject.copies(key).get(node)?.values ?? []);
   return { key, label: subject.label(key), values, isChanged: false, was: null };
 }
 
-function isDisputed(subject: Subject, seat: string): boolean {
+function isDisputed(subject: SceneContext, seat: string): boolean {
   const running = subject.simulation.world.nodes.filter((node) => subject.isRunning(node));
   return new Set(running.map((node) => textOf(holdingAt(subject, node, seat).values))).size > 1;
 }
 
 /** Marks the seats for which at most half of the copies name the same owner as this node's. */
-function dissent(subject: Subject, node: NodeId, drawn: readonly string[]): Note[] {
+function dissent(subject: SceneContext, node: NodeId, drawn: readonly string[]): Note[] {
   const { nodes } = subject.simulation.world;
   const differing = drawn.filter((seat) => {
     const ownerAt = (holder: NodeId): string => textOf(holdingAt(subject, holder, seat).values);
@@ -101,10 +101,12 @@ function doubleSales(twice: readonly string[]): Note {
 }
 
 /** What it cost to wait, and whether a silent node answered in the meantime. */
-function waiting({ simulation, options }: Subject): Note[] {
+function waiting({ simulation, options }: SceneContext): Note[] {
   const silentAtFirst = new Map<string, number>();
   const helped = new Set<string>();
-  for (const move of (simulation.world.moves ?? []).filter(({ at }) => at >= options.since).map(known)) {
+  for (const move of (simulation.world.moves ?? [])
+    .filter(({ at }) => at >= options.since)
+    .map(asKnownDecision)) {
     if (move.kind !== 'serve') continue;
     const { seat, customer, silent, waits } = move.facts;
     const order = JSON.stringify([move.node, seat, customer]);
@@ -129,7 +131,7 @@ function agreement(twice: readonly string[], disputed: readonly string[]): Note[
 }
 
 /** The customers who were sold one of `seats`, and whom no copy names as its owner. */
-function losers(subject: Subject, orders: readonly OperationRecord[], seats: readonly string[]): Note[] {
+function losers(subject: SceneContext, orders: readonly OperationRecord[], seats: readonly string[]): Note[] {
   const texts = seats.flatMap((seat) => {
     const owners = subject.simulation.world.nodes.map((node) =>
       textOf(holdingAt(subject, node, seat).values),

@@ -1,13 +1,13 @@
 import type { Note } from '../model.ts';
 import type { Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { shownValues, textOf } from '../values.ts';
 import { sceneWords } from '../words.ts';
 import { versionTable } from './versions.ts';
 
 const words = sceneWords.siblings;
 
-export function siblings(subject: Subject): Overlay {
+export function siblings(subject: SceneContext): Overlay {
   if (subject.isQuestion) return {};
   const tables = subject.keys.flatMap((key) => versionTable(subject, key) ?? []);
   const [versions = null] = tables.sort((a, b) => b.rows.length - a.rows.length);
@@ -15,7 +15,7 @@ export function siblings(subject: Subject): Overlay {
   return { versions, summary: others.flatMap((key) => describeConflict(subject, key)).slice(0, 1) };
 }
 
-function describeConflict(subject: Subject, key: string): Note[] {
+function describeConflict(subject: SceneContext, key: string): Note[] {
   const copies = [...subject.copies(key).values()];
   const count = Math.max(0, ...copies.map(({ values }) => values.length));
   if (count > 1) return [{ text: words.conflict(count), tone: 'warning' }];

@@ -1,6 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import type { Note, SceneValue, VersionTable } from '../model.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { keyLabel, shownValues } from '../values.ts';
 import { sceneWords } from '../words.ts';
 
@@ -22,7 +22,7 @@ type Version = {
  * The vector clocks of a key's versions, including those that were replaced since the previous picture. Null if the
  * system has none, they do not fit, or they would misdescribe its siblings.
  */
-export function versionTable(subject: Subject, key: string): VersionTable | null {
+export function versionTable(subject: SceneContext, key: string): VersionTable | null {
   const held = heldVersions(subject, key);
   if (held.length === 0 || held.length > ROWS_MAX) return null;
   const before = earlierVersions(subject, key).map(
@@ -55,7 +55,7 @@ export function versionTable(subject: Subject, key: string): VersionTable | null
   };
 }
 
-function heldVersions(subject: Subject, key: string): Version[] {
+function heldVersions(subject: SceneContext, key: string): Version[] {
   const versions = new Map<string, Version>();
   for (const node of subject.copies(key).keys()) {
     const { values = [], version = '' } = lookUp(subject.view(node).data, key) ?? {};
@@ -83,7 +83,7 @@ function parseClock(text: string): Version['clock'] {
   );
 }
 
-function earlierVersions({ options }: Subject, key: string): Version[] {
+function earlierVersions({ options }: SceneContext, key: string): Version[] {
   const table = options.earlier?.findLast(({ versions }) => versions !== null)?.versions;
   if (table?.key !== key) return [];
   return table.rows

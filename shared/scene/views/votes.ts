@@ -1,8 +1,8 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { known } from '../../systems/decisions.ts';
+import { asKnownDecision } from '../../systems/decisions.ts';
 import type { Meter, Note } from '../model.ts';
 import { slip, type NodeDetail, type Overlay } from '../overlay.ts';
-import type { Subject } from '../subject.ts';
+import type { SceneContext } from '../subject.ts';
 import { sceneWords } from '../words.ts';
 import { logOf } from './log.ts';
 
@@ -11,10 +11,10 @@ const words = sceneWords.votes;
 type Ballot = { readonly term: number; readonly voter: NodeId; readonly candidate: NodeId };
 
 /** A Raft election by hand: whom each node voted for in its term, and each candidate's votes against the majority. */
-export function votes(subject: Subject): Overlay {
+export function votes(subject: SceneContext): Overlay {
   const { nodes } = subject.simulation.world;
   const ballots = ballotsOf(subject);
-  const moves = (subject.simulation.world.moves ?? []).map(known);
+  const moves = (subject.simulation.world.moves ?? []).map(asKnownDecision);
   const need = Math.floor(nodes.length / 2) + 1;
   const showsLogs = subject.options.view?.logs ?? true;
   const showsValues =
@@ -70,11 +70,11 @@ export function votes(subject: Subject): Overlay {
 }
 
 /** The votes that were granted, and each candidate's own. */
-function ballotsOf({ simulation, views }: Subject): Ballot[] {
+function ballotsOf({ simulation, views }: SceneContext): Ballot[] {
   const ballots = new Map<string, Ballot>();
   const cast = (term: number, voter: NodeId, candidate: NodeId): void =>
     void ballots.set(`${term} ${voter} ${candidate}`, { term, voter, candidate });
-  for (const move of (simulation.world.moves ?? []).map(known)) {
+  for (const move of (simulation.world.moves ?? []).map(asKnownDecision)) {
     if (move.kind !== 'vote') continue;
     const { term, candidate } = move.facts;
     cast(term, candidate, candidate);
@@ -86,7 +86,7 @@ function ballotsOf({ simulation, views }: Subject): Ballot[] {
   return [...ballots.values()];
 }
 
-function leadersOf(subject: Subject): Note[] {
+function leadersOf(subject: SceneContext): Note[] {
   const leaders = subject.simulation.world.nodes.filter(
     (node) => subject.isRunning(node) && subject.view(node).role === 'leader',
   );

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { type Cell, type Cells, liveNames } from '../../data/cells.ts';
-import type { NodeId, Stored, Value } from '../../sim/operation.ts';
+import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 import type { Change, Condition } from './requests.ts';
 
 /**
@@ -49,7 +49,7 @@ export function shardName(disk: string): string {
 /**
  * The result of a `SELECT`: the named column, or else the set, the list, the counter or the value, in that order.
  */
-export function read(cells: Cells, column: string | null): Stored {
+export function read(cells: Cells, column: string | null): StoredValue {
   if (column !== null) return valueOf(cells, columnName(column));
   const live = liveNames(cells);
   const valuesUnder = (prefix: string): Value[] =>

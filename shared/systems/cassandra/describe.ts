@@ -4,7 +4,7 @@ import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cells, liveNames, newestTimestamp } from '../../data/cells.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { read } from './columns.ts';
 import { errorOf } from './errors.ts';
 import type { Ballot, Message, PaxosState } from './messages.ts';
@@ -148,7 +148,7 @@ export function describeTime(at: number): string {
   return `@${seconds}.${String(rest).padStart(6, '0')} s`;
 }
 
-export function describeValue(value: Stored): string {
+export function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 

@@ -1,6 +1,6 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome, Result, Value } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import {
@@ -19,7 +19,7 @@ import { classOf, errorOf, NO_HOST } from './errors.ts';
 import type { CassandraKnobs } from './types.ts';
 import type { Change, Condition, Reply, Request } from './requests.ts';
 
-export interface CassandraDriverShape extends DriverShape {
+export interface CassandraDriverShape extends DriverTypes {
   readonly knobs: CassandraKnobs;
   readonly state: CassandraDriverState;
   readonly timer: `errand-${string}`;
@@ -173,7 +173,7 @@ function requestOf(operation: Operation, byDefault: Consistency): Request {
     case 'sync':
       return { kind: 'repair' };
     default:
-      return impossible(`the Cassandra driver takes no ${kind}`);
+      return failInvariant(`the Cassandra driver takes no ${kind}`);
   }
 }
 
@@ -220,7 +220,7 @@ function outcomeOf(operation: Operation, reply: Reply): Outcome {
     case 'moved':
       return ok({});
     case 'moving':
-      return impossible('what is not done yet has no outcome');
+      return failInvariant('what is not done yet has no outcome');
     default:
       return { class: classOf(reply), error: errorOf(reply) };
   }

@@ -6,7 +6,7 @@ import { REMOVAL_ERRORS } from './movement-errors.ts';
 import { endRemoval } from './removal.ts';
 import { declareStatus, isServing, statusOf } from './statuses.ts';
 import { replyToAdmin, finishCommand, schedulePoll, RING_DELAY } from './tool.ts';
-import { mark } from '../common/step-context.ts';
+import { logEvent } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { ForcedRemoval, AdminCaller } from './membership.ts';
 import type { CassandraState } from './types.ts';
@@ -42,7 +42,7 @@ export function startAssassination(ctx: StepContext, tool: AdminCaller, node: No
     startForcedRemoval(ctx, { tool, victim: null, until: now + ASSASSINATE_WAIT_MS });
     return;
   }
-  mark(ctx, 'role', `${state.self}: assassinates ${node}: waits whether it is heard of`);
+  logEvent(ctx, 'role', `${state.self}: assassinates ${node}: waits whether it is heard of`);
   const victim = { node, heartbeat: heartbeatOf(state, node) };
   startForcedRemoval(ctx, { tool, victim, until: now + RING_DELAY });
 }
@@ -93,7 +93,7 @@ function removeCommand(state: CassandraState, command: ForcedRemoval): void {
 
 function dropFromRing(ctx: StepContext, node: NodeId): void {
   declareStatus(ctx, node, 'LEFT');
-  mark(ctx, 'role', `${ctx.state.self}: ${node} is off the ring, and nobody is given its rows`);
+  logEvent(ctx, 'role', `${ctx.state.self}: ${node} is off the ring, and nobody is given its rows`);
 }
 
 /** The error that aborts an assassination if the node's heartbeat has changed, or null. */

@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { arrive, firstArrival, isSuspicious } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -11,7 +11,7 @@ import type { GossipMessage, HeartbeatUpdates } from './messages.ts';
 import { onContact } from './movement.ts';
 import { restoreRanges } from './removal.ts';
 import { forgetSilentJoiners, isActive, learnStatuses, peersOf, statusesOf } from './statuses.ts';
-import { mark, setTimer } from '../common/step-context.ts';
+import { logEvent, setTimer } from '../common/step-context.ts';
 import { nextRandom, isAlive, send, type StepContext } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
@@ -33,10 +33,10 @@ export function onGossip(ctx: StepContext): void {
   const up = peers.filter((node) => node !== state.self && !down.includes(node));
   const target = up.length > 0 ? pick(ctx, up) : null;
   if (target !== null) sendSyn(ctx, target);
-  if (below(nextRandom(ctx), up.length + 1) < down.length) sendSyn(ctx, pick(ctx, down));
+  if (randomBelow(nextRandom(ctx), up.length + 1) < down.length) sendSyn(ctx, pick(ctx, down));
   const seeds = seedsFor(state);
   const isTargetSeed = target !== null && seeds.includes(target);
-  if (!isTargetSeed && seeds.length > 0 && below(nextRandom(ctx), peers.length) < seeds.length) {
+  if (!isTargetSeed && seeds.length > 0 && randomBelow(nextRandom(ctx), peers.length) < seeds.length) {
     sendSyn(ctx, pick(ctx, seeds));
   }
   convictSilentPeers(ctx);
@@ -122,7 +122,7 @@ function markAlive(ctx: StepContext, node: NodeId): void {
   if (isAlive(state, node)) return;
   delete state.down[node];
   arrive(state.arrivals, state.nodes.indexOf(node), state.round);
-  mark(ctx, 'trust', `${state.self}: ${node} is now UP`);
+  logEvent(ctx, 'trust', `${state.self}: ${node} is now UP`);
   if (lookUp(state.durable.hints, node) !== undefined) dispatchHints(ctx);
 }
 
@@ -134,7 +134,7 @@ function convictSilentPeers(ctx: StepContext): void {
     if (!isSuspicious(state.arrivals, index, state.round, state.knobs.phiConvictThreshold)) return;
     state.down[node] = now;
     closeConnections(ctx, node);
-    mark(ctx, 'suspect', `${state.self}: ${node} is now DOWN`);
+    logEvent(ctx, 'suspect', `${state.self}: ${node} is now DOWN`);
   });
   forgetSilentJoiners(ctx);
 }
@@ -146,7 +146,7 @@ function seedsFor(state: CassandraState): NodeId[] {
 }
 
 function pick(ctx: StepContext, nodes: readonly NodeId[]): NodeId {
-  const node = nodes[below(nextRandom(ctx), nodes.length)];
+  const node = nodes[randomBelow(nextRandom(ctx), nodes.length)];
   assert(node !== undefined, 'there is somebody to gossip with');
   return node;
 }

@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cells, mergeCells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { applyLate, graceOf } from './storage.ts';
-import { mark, save, setTimer } from '../common/step-context.ts';
+import { logEvent, markDirty, setTimer } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
 import type { CassandraState, Hint } from './types.ts';
 
@@ -24,8 +24,8 @@ export function storeHint(ctx: StepContext, owner: NodeId, key: string, cells: C
     cells: before === undefined ? cells : mergeCells(before.cells, cells),
     since: before?.since ?? ctx.now,
   };
-  save(ctx);
-  if (before === undefined) mark(ctx, 'hint', `${state.self} keeps a hint for ${owner}: ${key}`);
+  markDirty(ctx);
+  if (before === undefined) logEvent(ctx, 'hint', `${state.self} keeps a hint for ${owner}: ${key}`);
   scheduleHintDispatch(ctx);
   return true;
 }
@@ -62,7 +62,7 @@ export function onHints(ctx: StepContext, from: NodeId, entries: HintEntries): v
   const { state } = ctx;
   for (const [key, , cells] of entries) {
     if (applyLate(ctx, key, cells, from))
-      mark(ctx, 'handoff', `${state.self} gets ${key} from ${from}'s hints`);
+      logEvent(ctx, 'handoff', `${state.self} gets ${key} from ${from}'s hints`);
   }
   send(ctx, from, { kind: 'hints-ok', taken: entries.map(([key, hint]) => [key, hint] as const) });
 }
@@ -102,7 +102,7 @@ function deleteHints(ctx: StepContext, owner: NodeId, keys: readonly string[]): 
   if (ownerHints === undefined || keys.length === 0) return;
   for (const key of keys) delete ownerHints[key];
   if (keysOf(ownerHints).length === 0) delete hints[owner];
-  save(ctx);
+  markDirty(ctx);
 }
 
 function entryOf(key: string, hint: Hint | undefined): readonly [string, number, Cells] {

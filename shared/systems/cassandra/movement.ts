@@ -6,7 +6,7 @@ import { checkJoin, checkLeave, checkStart } from './preconditions.ts';
 import { setOwnStatus, peersOf, statusesOf, statusOf } from './statuses.ts';
 import { requestRows, sendRows, streamsToJoin, streamsToLeave } from './streams.ts';
 import { replyToAdmin, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
-import { cancelTimer, mark, save, setTimer } from '../common/step-context.ts';
+import { cancelTimer, logEvent, markDirty, setTimer } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
 import type { Movement, AdminCaller } from './membership.ts';
 import type { CassandraState } from './types.ts';
@@ -29,7 +29,7 @@ export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' 
   replyToAdmin(ctx, tool, { kind: 'moving' });
   if (kind === 'leave') {
     setOwnStatus(ctx, 'LEAVING');
-    mark(ctx, 'role', `${state.self}: LEAVING: waits until all know`);
+    logEvent(ctx, 'role', `${state.self}: LEAVING: waits until all know`);
     state.movement = { ...movement, stage: 'announce', until: now + RING_DELAY };
   } else if (statusOf(state, state.self) === 'JOINING') {
     state.movement = { ...movement, stage: 'announce', until: now };
@@ -52,7 +52,7 @@ export function onContact(ctx: StepContext): void {
   }
   setOwnStatus(ctx, 'JOINING');
   renewShardId(ctx);
-  mark(ctx, 'role', `${state.self}: JOINING: waits until all know`);
+  logEvent(ctx, 'role', `${state.self}: JOINING: waits until all know`);
   setTimer(ctx, 'gossip', 1000);
   state.movement = { ...movement, stage: 'announce', until: now + RING_DELAY };
 }
@@ -118,7 +118,7 @@ function resetForBootstrap(ctx: StepContext): void {
   for (const key of keysOf(durable.rows)) delete durable.rows[key];
   for (const key of keysOf(durable.paxos)) delete durable.paxos[key];
   for (const node of nodes) if (node !== self) down[node] = ctx.now;
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** A returning node may be streamed its own old counter shard, so it uses a new shard ID from now on. */
@@ -150,7 +150,7 @@ function startStreams(ctx: StepContext, movement: Movement): void {
   }
   const started: Movement = { ...movement, stage: 'stream', until: now + STREAM_TIMEOUT, streams };
   state.movement = started;
-  mark(ctx, 'role', `${state.self}: ${isJoin ? 'JOINING' : 'LEAVING'}: streams rows`);
+  logEvent(ctx, 'role', `${state.self}: ${isJoin ? 'JOINING' : 'LEAVING'}: streams rows`);
   if (streams.waiting.length === 0) complete(ctx, started);
   else stream(ctx, started);
 }
@@ -175,19 +175,19 @@ function complete(ctx: StepContext, movement: Movement): void {
   const { state, now } = ctx;
   if (movement.kind === 'join') {
     setOwnStatus(ctx, 'NORMAL');
-    mark(ctx, 'role', `${state.self}: NORMAL: has joined the ring`);
+    logEvent(ctx, 'role', `${state.self}: NORMAL: has joined the ring`);
     gossipToAll(ctx);
     endMovement(ctx, movement, { kind: 'moved' });
     return;
   }
   setOwnStatus(ctx, 'LEFT');
-  mark(ctx, 'role', `${state.self}: LEFT: says so for half a minute`);
+  logEvent(ctx, 'role', `${state.self}: LEFT: says so for half a minute`);
   gossipToAll(ctx);
   state.movement = { ...movement, stage: 'farewell', until: now + RING_DELAY };
 }
 
 function depart(ctx: StepContext, movement: Movement): void {
-  mark(ctx, 'role', `${ctx.state.self}: DECOMMISSIONED`);
+  logEvent(ctx, 'role', `${ctx.state.self}: DECOMMISSIONED`);
   endMovement(ctx, movement, { kind: 'moved' });
 }
 

@@ -1,6 +1,6 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { Cell, Cells } from '../../data/cells.ts';
-import { save } from '../common/step-context.ts';
+import { markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import { apply } from './storage.ts';
 import type { CassandraState } from './types.ts';
@@ -69,6 +69,6 @@ export const NO_BALLOT: Ballot = { at: 0, node: '' };
 
 function savePaxos(ctx: StepContext, key: string, paxos: PaxosState): PaxosState {
   ctx.state.durable.paxos[key] = paxos;
-  save(ctx);
+  markDirty(ctx);
   return paxos;
 }

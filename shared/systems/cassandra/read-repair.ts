@@ -3,7 +3,7 @@ import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { selectCells } from './columns.ts';
 import { digestOf } from './storage.ts';
-import { mark } from '../common/step-context.ts';
+import { logEvent } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
 import type { ReadWork } from './work.ts';
 
@@ -41,7 +41,7 @@ export function onRepaired(from: NodeId, work: ReadWork): boolean {
 
 function sendRepair(ctx: StepContext, work: ReadWork, node: NodeId): void {
   const { id, key, result } = work;
-  mark(ctx, 'repair', `${ctx.state.self} repairs ${key} at ${node}`);
+  logEvent(ctx, 'repair', `${ctx.state.self} repairs ${key} at ${node}`);
   send(ctx, node, { kind: 'mutate', id, key, cells: cellsToRepair(work, result) });
 }
 

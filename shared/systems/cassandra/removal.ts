@@ -7,7 +7,7 @@ import { checkRemoval } from './preconditions.ts';
 import { declareStatus, peersOf, normalNodesOf, statusOf } from './statuses.ts';
 import { requestRows, streamsToRestore } from './streams.ts';
 import { replyToAdmin, finishCommand, schedulePoll, RING_DELAY, STREAM_TIMEOUT } from './tool.ts';
-import { mark } from '../common/step-context.ts';
+import { logEvent } from '../common/step-context.ts';
 import { isAlive, ringOf, send, type StepContext } from './step-context.ts';
 import type { Removal, Restoration, AdminCaller } from './membership.ts';
 import type { CassandraState } from './types.ts';
@@ -27,7 +27,7 @@ export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId):
   }
   const generation = knownGeneration(state, node);
   state.removal = { node, tool, generation, stage: 'announce', until: now + RING_DELAY, waiting: [] };
-  mark(ctx, 'role', `${state.self}: removes ${node}: waits whether it starts again`);
+  logEvent(ctx, 'role', `${state.self}: removes ${node}: waits whether it starts again`);
   schedulePoll(ctx, 'removal');
   replyToAdmin(ctx, tool, { kind: 'moving' });
 }
@@ -138,7 +138,7 @@ function announce(ctx: StepContext, removal: Removal): void {
     return;
   }
   declareStatus(ctx, node, 'REMOVING');
-  mark(ctx, 'role', `${state.self}: ${node} is REMOVING: new owners fetch its rows`);
+  logEvent(ctx, 'role', `${state.self}: ${node} is REMOVING: new owners fetch its rows`);
   removal.stage = 'stream';
   removal.waiting = newOwnersOf(state, node);
   restoreRanges(ctx);
@@ -157,7 +157,7 @@ function newOwnersOf(state: CassandraState, node: NodeId): readonly NodeId[] {
 
 function complete(ctx: StepContext, removal: Removal): void {
   declareStatus(ctx, removal.node, 'LEFT');
-  mark(ctx, 'role', `${ctx.state.self}: ${removal.node} is removed from the ring`);
+  logEvent(ctx, 'role', `${ctx.state.self}: ${removal.node} is removed from the ring`);
   endRemoval(ctx, removal, { kind: 'moved' });
 }
 

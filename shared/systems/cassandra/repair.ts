@@ -6,7 +6,7 @@ import { positionOf, rangesOf } from '../common/ring.ts';
 import { NO_REPLIES } from './errors.ts';
 import type { Entries, RepairMessage } from './messages.ts';
 import { applyLate, rowOf } from './storage.ts';
-import { mark, setTimer } from '../common/step-context.ts';
+import { logEvent, setTimer } from '../common/step-context.ts';
 import {
   startWork,
   endWork,
@@ -128,7 +128,8 @@ function push(ctx: StepContext, work: RepairWork): void {
 
 function applyEntries(ctx: StepContext, from: NodeId, entries: Entries): void {
   for (const [key, cells] of entries) {
-    if (applyLate(ctx, key, cells, from)) mark(ctx, 'repair', `${ctx.state.self} learns ${key} from ${from}`);
+    if (applyLate(ctx, key, cells, from))
+      logEvent(ctx, 'repair', `${ctx.state.self} learns ${key} from ${from}`);
   }
 }
 

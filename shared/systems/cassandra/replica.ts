@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import { steadyArrivals } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -119,7 +119,7 @@ function onStart(ctx: StepContext): void {
     return;
   }
   restoreRanges(ctx);
-  setTimer(ctx, 'gossip', 1 + below(ctx.random, GOSSIP_INTERVAL_MS));
+  setTimer(ctx, 'gossip', 1 + randomBelow(ctx.random, GOSSIP_INTERVAL_MS));
   if (state.incarnation > 1) {
     for (const node of state.nodes) if (node !== state.self) state.down[node] = now;
     gossipToSeeds(ctx);

@@ -1,4 +1,4 @@
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { Consistency } from './consistency.ts';
 import type { AdminRequest } from './membership.ts';
 
@@ -47,10 +47,10 @@ export type Request =
 export type WriteType = 'SIMPLE' | 'COUNTER' | 'CAS';
 
 export type Reply =
-  | { readonly kind: 'row'; readonly value: Stored; readonly timestamp: number }
+  | { readonly kind: 'row'; readonly value: StoredValue; readonly timestamp: number }
   | { readonly kind: 'written'; readonly timestamp: number }
   /** The result of a conditional write. `value` is the value that the condition was checked against. */
-  | { readonly kind: 'conditional'; readonly applied: boolean; readonly value: Stored }
+  | { readonly kind: 'conditional'; readonly applied: boolean; readonly value: StoredValue }
   | { readonly kind: 'repaired' }
   /** An admin command is still running (`moving`) or has succeeded (`moved`). */
   | { readonly kind: 'moving' | 'moved' }

@@ -3,7 +3,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { firstArrival } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save } from '../common/step-context.ts';
+import { markDirty } from '../common/step-context.ts';
 import type { Statuses } from './messages.ts';
 import { ringOf, type StepContext } from './step-context.ts';
 import type { Status, StatusEntry } from './membership.ts';
@@ -136,5 +136,5 @@ function setStatus(ctx: StepContext, node: NodeId, entry: StatusEntry): void {
     delete state.down[node];
   }
   computeRing(state);
-  save(ctx);
+  markDirty(ctx);
 }

@@ -1,4 +1,4 @@
-import { draw } from '../../base/random.ts';
+import { randomAt } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -27,7 +27,7 @@ export function send(ctx: StepContext, to: NodeId, message: Message): void {
 
 /** The step's next random number. */
 export function nextRandom(ctx: StepContext): number {
-  return ctx.draws === 0 ? (ctx.draws++, ctx.random) : draw(ctx.random, ctx.draws++);
+  return ctx.draws === 0 ? (ctx.draws++, ctx.random) : randomAt(ctx.random, ctx.draws++);
 }
 
 /** A new request ID. It includes the incarnation, so that responses from before a restart match nothing. */

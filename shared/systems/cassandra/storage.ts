@@ -3,7 +3,7 @@ import { streamSeed } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cell, type Cells, mergeCells, purgeTombstones } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, setTimer } from '../common/step-context.ts';
+import { logEvent, markDirty, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { CassandraKnobs, CassandraState } from './types.ts';
 
@@ -19,7 +19,7 @@ export function apply(ctx: StepContext, key: string, cells: Cells): boolean {
   const after = mergeCells(before, cells);
   if (after === before) return false;
   state.durable.rows[key] = after;
-  save(ctx);
+  markDirty(ctx);
   scheduleCompaction(ctx);
   return true;
 }
@@ -37,7 +37,7 @@ export function applyLate(ctx: StepContext, key: string, cells: Cells, from: Nod
     if (!isValue(theirs) || !isValue(mine) || theirs.at === mine.at) continue;
     const [lost, kept] = theirs.at < mine.at ? [theirs, mine] : [mine, theirs];
     const where = `${self} gets ${key} from ${from}`;
-    mark(ctx, 'conflict', `${where}: ${show(kept)} has the later timestamp, ${show(lost)} is dropped`);
+    logEvent(ctx, 'conflict', `${where}: ${show(kept)} has the later timestamp, ${show(lost)} is dropped`);
   }
   return isNew;
 }
@@ -61,7 +61,7 @@ export function compact(ctx: StepContext): void {
     if (after === before) continue;
     if (keysOf(after).length > 0) rows[key] = after;
     else delete rows[key];
-    save(ctx);
+    markDirty(ctx);
   }
   scheduleCompaction(ctx);
 }

@@ -2,11 +2,11 @@
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { type Move, movesOf, placement } from '../common/ring.ts';
+import { type RangeMove, movesOf, placement } from '../common/ring.ts';
 import type { Entries, MovementMessage } from './messages.ts';
 import { inOrder, normalNodesOf } from './statuses.ts';
 import { applyLate, rowOf } from './storage.ts';
-import { mark, save } from '../common/step-context.ts';
+import { logEvent, markDirty } from '../common/step-context.ts';
 import { isAlive, nextId, ringOf, send, type StepContext } from './step-context.ts';
 import type { StreamSession } from './membership.ts';
 import type { CassandraState } from './types.ts';
@@ -78,13 +78,13 @@ export function receiveRows(
 ): void {
   const { durable, self } = ctx.state;
   for (const [key, cells] of entries) {
-    if (applyLate(ctx, key, cells, from)) mark(ctx, 'handoff', `${self} gets ${key} from ${from}`);
+    if (applyLate(ctx, key, cells, from)) logEvent(ctx, 'handoff', `${self} gets ${key} from ${from}`);
   }
   for (const key of keysOf(paxos)) {
     const theirs = paxos[key];
     if (theirs === undefined || durable.paxos[key] !== undefined) continue;
     durable.paxos[key] = theirs;
-    save(ctx);
+    markDirty(ctx);
   }
 }
 
@@ -93,7 +93,7 @@ function gainsOf(
   { self, knobs }: CassandraState,
   before: readonly NodeId[],
   after: readonly NodeId[],
-): readonly Move[] {
+): readonly RangeMove[] {
   return movesOf(before, after, knobs.replicationFactor).filter(
     (move) => move.after.includes(self) && !move.before.includes(self),
   );

@@ -1,4 +1,4 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cells, newestTimestamp } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -219,7 +219,7 @@ function onAccepted(ctx: StepContext, work: TransactionWork): void {
 /** Another proposer has a higher ballot: back off, so that it can finish. */
 function backOff(ctx: StepContext, work: TransactionWork): void {
   work.stage = 'pause';
-  setTimer(ctx, `wait-${work.id}`, 1 + below(nextRandom(ctx), BACKOFF_MAX_MS));
+  setTimer(ctx, `wait-${work.id}`, 1 + randomBelow(nextRandom(ctx), BACKOFF_MAX_MS));
 }
 
 function enterStage(ctx: StepContext, work: TransactionWork, stage: 'prepare' | 'propose'): void {

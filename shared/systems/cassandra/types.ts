@@ -2,7 +2,7 @@ import type { Table } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { Arrivals } from '../../data/phi-accrual.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Shape } from '../../sim/protocol.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { Consistency } from './consistency.ts';
 import type {
   ForcedRemoval,
@@ -16,7 +16,7 @@ import type { Message, PaxosState } from './messages.ts';
 import type { Work } from './work.ts';
 import type { Reply, Request } from './requests.ts';
 
-export interface CassandraShape extends Shape {
+export interface CassandraShape extends ProtocolTypes {
   readonly knobs: CassandraKnobs;
   readonly state: CassandraState;
   readonly durable: Durable;

@@ -1,8 +1,8 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Outcome } from '../../sim/operation.ts';
 
-type Disconnected = Extract<DriverInput<DriverShape>, { kind: 'disconnected' }>;
+type Disconnected = Extract<DriverInput<DriverTypes>, { kind: 'disconnected' }>;
 
 /** The outcome of a request that the local server did not answer. */
 export type Unanswered<Pending> = {

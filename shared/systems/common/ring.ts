@@ -38,10 +38,10 @@ export function partitionOf(key: string, nodes: readonly NodeId[]): number {
 }
 
 /** A range's owners before and after a membership change. */
-export type Move = { readonly before: readonly NodeId[]; readonly after: readonly NodeId[] };
+export type RangeMove = { readonly before: readonly NodeId[]; readonly after: readonly NodeId[] };
 
 /** The ranges that gain an owner when the membership changes. */
-export function movesOf(before: readonly NodeId[], after: readonly NodeId[], n: number): Move[] {
+export function movesOf(before: readonly NodeId[], after: readonly NodeId[], n: number): RangeMove[] {
   const tokens = [...ringOf(before), ...ringOf(after)].map(({ position }) => position);
   const moves = [...new Set(tokens)].map((position) => ({
     before: firstOf(walkFrom(ringOf(before), position), n),

@@ -1,21 +1,21 @@
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { DecisionKind, FactsOf, OptionOf } from '../decisions.ts';
-import type { StepEnvironment, Effects, Input, MarkName, Output, Shape } from '../../sim/protocol.ts';
+import type { StepEnvironment, Effects, Input, MarkName, Output, ProtocolTypes } from '../../sim/protocol.ts';
 
 /**
  * The context of one replica step. Handlers mutate its state and collect the effects that `step` returns. A protocol
  * that needs more can extend it with its own `StepContext`.
  */
-export interface StepContextOf<P extends Shape> extends StepEnvironment, Effects<P> {
+export interface StepContextOf<P extends ProtocolTypes> extends StepEnvironment, Effects<P> {
   readonly state: P['state'];
   readonly outputs: Output<P>[];
-  /** Set by `save` at any point in the step. */
+  /** Set by `markDirty` at any point in the step. */
   saves: boolean;
 }
 
 /** A protocol's handler for each kind of input. Inputs without a handler are ignored. */
-export interface Handlers<P extends Shape, T extends StepContextOf<P>> {
+export interface Handlers<P extends ProtocolTypes, T extends StepContextOf<P>> {
   start?(ctx: T): void;
   message?(ctx: T, from: NodeId, message: P['message']): void;
   timer?(ctx: T, timer: P['timer']): void;
@@ -27,7 +27,7 @@ export interface Handlers<P extends Shape, T extends StepContextOf<P>> {
 }
 
 /** Dispatches an input to its handler. Starting always counts as a save, because the disk may be new or empty. */
-export function dispatchInput<P extends Shape, T extends StepContextOf<P>>(
+export function dispatchInput<P extends ProtocolTypes, T extends StepContextOf<P>>(
   ctx: T,
   input: Input<P>,
   handlers: Handlers<P, T>,
@@ -58,20 +58,24 @@ export function dispatchInput<P extends Shape, T extends StepContextOf<P>>(
 }
 
 /** Marks the durable state as changed. It reaches the disk before any of this step's outputs are executed. */
-export function save<P extends Shape>(ctx: StepContextOf<P>): void {
+export function markDirty<P extends ProtocolTypes>(ctx: StepContextOf<P>): void {
   ctx.saves = true;
 }
 
 /** Discards the step's outputs and aborts the process, as real ones do when their disk contradicts their peers. */
-export function halt<P extends Shape>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
+export function halt<P extends ProtocolTypes>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
   return { saves, outputs: [{ kind: 'halt', reason }] };
 }
 
-export function send<P extends Shape>(ctx: StepContextOf<P>, to: NodeId, message: P['message']): void {
+export function send<P extends ProtocolTypes>(
+  ctx: StepContextOf<P>,
+  to: NodeId,
+  message: P['message'],
+): void {
   ctx.outputs.push({ kind: 'send', to, message });
 }
 
-export function reply<P extends Shape>(
+export function reply<P extends ProtocolTypes>(
   ctx: StepContextOf<P>,
   to: NodeId,
   id: number,
@@ -81,12 +85,12 @@ export function reply<P extends Shape>(
 }
 
 /** Closes a connection to another replica. Its queued messages are lost. */
-export function close<P extends Shape>(ctx: StepContextOf<P>, to: NodeId, lane = 0): void {
+export function close<P extends ProtocolTypes>(ctx: StepContextOf<P>, to: NodeId, lane = 0): void {
   ctx.outputs.push({ kind: 'close', to, lane });
 }
 
 /** Logs an event for the timeline. `term` is its term or epoch, if the protocol has one. */
-export function mark<P extends Shape>(
+export function logEvent<P extends ProtocolTypes>(
   ctx: StepContextOf<P>,
   name: MarkName,
   text: string,
@@ -107,10 +111,14 @@ export function choose<K extends DecisionKind>(
   return ctx.choose === undefined ? rule : (ctx.choose({ ...describe(), rule }) as OptionOf<K>);
 }
 
-export function setTimer<P extends Shape>(ctx: StepContextOf<P>, timer: P['timer'], after: number): void {
+export function setTimer<P extends ProtocolTypes>(
+  ctx: StepContextOf<P>,
+  timer: P['timer'],
+  after: number,
+): void {
   ctx.outputs.push({ kind: 'set-timer', timer, after });
 }
 
-export function cancelTimer<P extends Shape>(ctx: StepContextOf<P>, timer: P['timer']): void {
+export function cancelTimer<P extends ProtocolTypes>(ctx: StepContextOf<P>, timer: P['timer']): void {
   ctx.outputs.push({ kind: 'cancel-timer', timer });
 }

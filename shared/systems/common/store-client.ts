@@ -1,5 +1,5 @@
-import { impossible } from '../../base/assert.ts';
-import type { Operation, Result, Stored } from '../../sim/operation.ts';
+import { failInvariant } from '../../base/assert.ts';
+import type { Operation, Result, StoredValue } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
 /** The store command that implements an operation. */
@@ -22,14 +22,14 @@ export function commandOf({ kind, key, value = null, expected = null }: Operatio
     case 'cas':
       return { kind: 'cas', key, expected, value };
     default:
-      return impossible(`a store's client takes no ${kind}`);
+      return failInvariant(`a store's client takes no ${kind}`);
   }
 }
 
 /** The part of a command's reply that the client returns. */
 export function resultOf(
   { kind }: Operation,
-  { value, applied }: { readonly value: Stored; readonly applied: boolean },
+  { value, applied }: { readonly value: StoredValue; readonly applied: boolean },
 ): Result {
   if (kind === 'read' || kind === 'increment') return { value };
   if (kind === 'cas') return applied ? { applied } : { applied, value };

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
 /** Describes a store command, for every screen that shows one. */
@@ -25,7 +25,7 @@ export function describeCommand(command: Command): string {
   }
 }
 
-export function describeStored(value: Stored): string {
+export function describeStored(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 
 /** A key's content: a single value, a set or a list. Immutable: a write replaces it. */
 export type Entry =
@@ -19,7 +19,7 @@ export type Effect =
   | { readonly kind: 'error'; readonly reason: 'wrong type' | 'not an integer' }
   | {
       readonly kind: 'done';
-      readonly value: Stored;
+      readonly value: StoredValue;
       readonly applied: boolean;
       readonly entry: Entry | null | undefined;
     };
@@ -55,12 +55,12 @@ export function execute(data: Readonly<Table<Entry>>, command: Command): Effect 
   }
 }
 
-export function valueOf(entry: Entry | undefined): Stored {
+export function valueOf(entry: Entry | undefined): StoredValue {
   if (entry === undefined) return null;
   return entry.type === 'string' ? entry.value : entry.items;
 }
 
-function done(value: Stored, entry: Entry | null | undefined): Effect {
+function done(value: StoredValue, entry: Entry | null | undefined): Effect {
   return { kind: 'done', value, applied: true, entry };
 }
 

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, reply, save } from '../common/step-context.ts';
+import { cancelTimer, close, logEvent, reply, markDirty } from '../common/step-context.ts';
 import { DISTRIBUTION } from './connections.ts';
 import { CONFLICT, INTERRUPTED, MISSING, REFUSED } from './errors.ts';
 import { hasForeign, isReplicating, hasUnsentChanges } from './foreign.ts';
@@ -80,8 +80,12 @@ function setMaintenance(ctx: StepContext, on: boolean): Reply {
   const cluster = clusterOf(ctx);
   if (cluster.maintenance !== on) {
     cluster.maintenance = on;
-    save(ctx);
-    mark(ctx, 'members', `${ctx.state.self} is ${on ? 'in maintenance mode' : 'out of maintenance mode'}`);
+    markDirty(ctx);
+    logEvent(
+      ctx,
+      'members',
+      `${ctx.state.self} is ${on ? 'in maintenance mode' : 'out of maintenance mode'}`,
+    );
   }
   return edited(200);
 }
@@ -91,7 +95,7 @@ function editTargets(ctx: StepContext, add: readonly NodeId[], remove: readonly 
   const before = targetsOf(state);
   const wanted = new Set([...before, ...add].filter((node) => node !== state.self && !remove.includes(node)));
   state.durable.targets = state.nodes.filter((node) => wanted.has(node));
-  save(ctx);
+  markDirty(ctx);
   rearrangeJobs(ctx, null);
   return edited(201);
 }
@@ -106,8 +110,8 @@ function start(ctx: StepContext): Reply {
     const document = edit([], null, true, false)?.document ?? [];
     durable.cluster ??= { nodes: { [self]: document }, map: [], maintenance: false };
   }
-  save(ctx);
-  mark(ctx, 'members', `${self} starts CouchDB`);
+  markDirty(ctx);
+  logEvent(ctx, 'members', `${self} starts CouchDB`);
   startLiveness(ctx);
   startJobs(ctx);
   return edited(200);
@@ -127,7 +131,7 @@ function stop(ctx: StepContext, force: boolean): Reply {
   const isBusy = isAlone || hasForeign(state) || targets.some((target) => hasUnsentChanges(state, target));
   const holdsShards = knobs.mode === 'cluster' && shardHoldersOf(state).includes(self);
   if (!force && (isBusy || holdsShards)) return { kind: 'error', class: 'info', error: CONFLICT };
-  mark(ctx, 'members', `${self} stops CouchDB`);
+  logEvent(ctx, 'members', `${self} stops CouchDB`);
   if (knobs.mode === 'cluster') for (const node of othersOf(ctx)) close(ctx, node, DISTRIBUTION);
   abortRequests(ctx);
   for (const target of keysOf(state.jobs)) cancelTimer(ctx, `job-${target}`);
@@ -138,7 +142,7 @@ function stop(ctx: StepContext, force: boolean): Reply {
   durable.stopped = true;
   if (knobs.mode === 'peers') durable.targets = [];
   else if (!force) deleteData(ctx);
-  save(ctx);
+  markDirty(ctx);
   return edited(200);
 }
 

@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import { type Change, type AdminTask, type Step, timesDone } from './change.ts';
 import { nextClusterStep } from './cluster-plan.ts';
@@ -16,7 +16,7 @@ export type AdministratorState = {
   changes?: Table<Change>;
 };
 
-interface AdministratorShape extends DriverShape {
+interface AdministratorShape extends DriverTypes {
   readonly timer: `change-${string}`;
   readonly request: Request;
   readonly reply: Reply;

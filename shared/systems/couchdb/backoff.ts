@@ -1,6 +1,6 @@
 // The replicator's backoff and startup delays, in milliseconds.
 
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import type { Job } from './types.ts';
 
 /**
@@ -41,16 +41,18 @@ export function crashesInRow({ crashes, began }: Job, now: number): number {
  */
 export function pauseAfterCrash(crashes: number, random: number): number {
   const least = crashes === 0 ? 0 : CRASH_PAUSE * 2 ** Math.min(crashes - 1, CRASH_DOUBLINGS);
-  return least + below(random, SCHEDULER_INTERVAL) + below(draw(random, 1), STARTUP_JITTER);
+  return least + randomBelow(random, SCHEDULER_INTERVAL) + randomBelow(randomAt(random, 1), STARTUP_JITTER);
 }
 
 /** How long until the replications to all targets have started, each after a random jitter. */
 export function pauseBeforeAll(random: number, targets: number): number {
-  const pauses = Array.from({ length: targets }, (_, target) => below(draw(random, target), STARTUP_JITTER));
+  const pauses = Array.from({ length: targets }, (_, target) =>
+    randomBelow(randomAt(random, target), STARTUP_JITTER),
+  );
   return Math.max(0, ...pauses);
 }
 
 /** How long after the server's start the replication to the target with this index starts. */
 export function pauseAfterStart(random: number, target: number): number {
-  return START_PERIOD + below(draw(random, target), STARTUP_JITTER);
+  return START_PERIOD + randomBelow(randomAt(random, target), STARTUP_JITTER);
 }

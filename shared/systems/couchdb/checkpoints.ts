@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../base/table.ts';
-import { save, send, setTimer } from '../common/step-context.ts';
+import { markDirty, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './types.ts';
 
 /** replicator.ini: checkpoint_interval. */
@@ -21,7 +21,7 @@ export function onCheckpointTimer(ctx: StepContext): void {
     const job = lookUp(state.jobs, target);
     if (job === undefined || job.through <= (lookUp(state.durable.sent, target) ?? 0)) continue;
     state.durable.sent[target] = job.through;
-    save(ctx);
+    markDirty(ctx);
     send(ctx, target, { kind: 'checkpoint', sequence: job.through });
   }
 }

@@ -1,7 +1,7 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { conflictsOf, edit as editTree, graft, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save } from '../common/step-context.ts';
+import { logEvent, markDirty } from '../common/step-context.ts';
 import { shorten } from './describe.ts';
 import { belongsAt } from './membership.ts';
 import type { CouchState, Document, DocumentLeaf, Edit, StepContext } from './types.ts';
@@ -49,16 +49,16 @@ function store(ctx: StepContext, key: string, revisions: Document): void {
   const { self, durable } = ctx.state;
   const before = conflictsOf(documentAt(ctx.state, key)).length;
   durable.documents[key] = { sequence: ++durable.sequence, revisions };
-  save(ctx);
+  markDirty(ctx);
   const conflicts = conflictsOf(revisions);
   const winner = winnerOf(revisions);
   if (winner === null || conflicts.length === before) return;
   if (conflicts.length > before) {
     const losers = conflicts.map((leaf) => shorten(revisionOf(leaf))).join(', ');
-    mark(
+    logEvent(
       ctx,
       'conflict',
       `${self}: ${key} is in conflict, ${shorten(revisionOf(winner))} wins over ${losers}`,
     );
-  } else if (conflicts.length === 0) mark(ctx, 'merge', `${self}: ${key} is in conflict no more`);
+  } else if (conflicts.length === 0) logEvent(ctx, 'merge', `${self}: ${key} is in conflict no more`);
 }

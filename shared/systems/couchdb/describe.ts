@@ -4,7 +4,7 @@ import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { revisionOf, winnerOf } from '../../data/revision-tree.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { isRunning } from './membership.ts';
 import type { ShardMap } from './shard-map.ts';
 import type {
@@ -158,7 +158,7 @@ export function shorten(revision: string): string {
   return revision.slice(0, at + 1 + SHOWN_DIGITS);
 }
 
-export function describeValue(value: Stored): string {
+export function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 

@@ -1,15 +1,15 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import { equal } from '../../base/json.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import { conflictsOf, revisionOf, winnerOf } from '../../data/revision-tree.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import {
   isMembershipChange,
   type Operation,
   type OptionValue,
   type Outcome,
   type Result,
-  type Stored,
+  type StoredValue,
   type Value,
 } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
@@ -19,7 +19,7 @@ import { BAD_REVISION, CONFLICT, DELETED, INTERRUPTED, MISSING, NOT_A_LIST, REFU
 import type { CouchKnobs, Document, DocumentLeaf, Reply, Request } from './types.ts';
 import { mergedValue } from '../common/cart.ts';
 
-export interface CouchDriverShape extends DriverShape {
+export interface CouchDriverShape extends DriverTypes {
   readonly knobs: CouchKnobs;
   readonly state: CouchDriverState;
   readonly timer: `change-${string}`;
@@ -36,9 +36,9 @@ export type CouchDriverState = AdministratorState & {
 type Pending = {
   readonly operation: Operation;
   readonly attempts: number;
-  readonly put: { readonly value: Stored; readonly deleted: boolean } | null;
+  readonly put: { readonly value: StoredValue; readonly deleted: boolean } | null;
   /** For a merge: its result, and the losing revisions that it has yet to delete. */
-  readonly merge?: { readonly value: Stored; readonly losers: readonly string[] };
+  readonly merge?: { readonly value: StoredValue; readonly losers: readonly string[] };
 };
 
 type Output = DriverOutput<CouchDriverShape>;
@@ -121,7 +121,7 @@ function onReply(state: CouchDriverState, pending: Pending, reply: Reply): Outpu
       return onError(state, pending, reply);
     case 'status':
     case 'edited':
-      return impossible(`a client was answered as an administrator is: ${reply.kind}`);
+      return failInvariant(`a client was answered as an administrator is: ${reply.kind}`);
     default:
       return unreachable(reply);
   }
@@ -220,12 +220,12 @@ function modifyDocument(
       return put(state, operation, attempts, parent, { value: changed, deleted: false });
     }
     default:
-      return impossible(`the CouchDB driver was asked to ${kind}`);
+      return failInvariant(`the CouchDB driver was asked to ${kind}`);
   }
 }
 
 /** The value as a list, or null if it is something else. */
-function itemsOf(found: Stored): readonly Value[] | null {
+function itemsOf(found: StoredValue): readonly Value[] | null {
   if (found === null) return [];
   return typeof found === 'object' ? found : null;
 }
@@ -235,7 +235,7 @@ function put(
   operation: Operation,
   attempts: number,
   parent: string | null,
-  wanted: { readonly value: Stored; readonly deleted: boolean },
+  wanted: { readonly value: StoredValue; readonly deleted: boolean },
   merge?: Pending['merge'],
 ): Output[] {
   const w = numberOf(operation, 'w');

@@ -4,7 +4,7 @@ import { equal } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { knows, merge, revisionOf, winnerOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, mark, reply, send, setTimer } from '../common/step-context.ts';
+import { cancelTimer, logEvent, reply, send, setTimer } from '../common/step-context.ts';
 import { documentAt, mergeLeaves, update } from './database.ts';
 import { CONFLICT, NO_DATABASE, NO_SHARDS, NOBODY_READ, NOBODY_WROTE, READ_TIMED_OUT } from './errors.ts';
 import { wakeJobs } from './jobs.ts';
@@ -168,7 +168,7 @@ function readRepair(ctx: StepContext, key: string, found: Open['found'], all: Do
   for (const { node, revisions } of found) {
     const leaves = all.filter((leaf) => !knows(revisions, leaf));
     if (leaves.length === 0) continue;
-    mark(ctx, 'repair', `${self} repairs ${key} at ${node}`);
+    logEvent(ctx, 'repair', `${self} repairs ${key} at ${node}`);
     if (node !== self) send(ctx, node, { kind: 'repair', key, leaves });
     else if (mergeLeaves(ctx, key, leaves)) wakeJobs(ctx);
   }

@@ -3,7 +3,7 @@
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save } from '../common/step-context.ts';
+import { logEvent, markDirty } from '../common/step-context.ts';
 import { changesSince } from './database.ts';
 import { belongsAt, copiesAt, mapRevisionOf } from './membership.ts';
 import type { CouchState, StepContext } from './types.ts';
@@ -41,8 +41,8 @@ export function removeForeign(ctx: StepContext): void {
   });
   if (removed.length === 0) return;
   for (const key of removed) delete state.durable.documents[key];
-  save(ctx);
-  mark(ctx, 'handoff', `${state.self} removes what others keep now: ${removed.join(', ')}`);
+  markDirty(ctx);
+  logEvent(ctx, 'handoff', `${state.self} removes what others keep now: ${removed.join(', ')}`);
 }
 
 function foreignKeys(state: CouchState): string[] {

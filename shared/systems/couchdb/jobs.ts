@@ -1,7 +1,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { revisionOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, send, setTimer } from '../common/step-context.ts';
+import { cancelTimer, close, logEvent, send, setTimer } from '../common/step-context.ts';
 import { noteProgress } from './checkpoints.ts';
 import { CONNECTION_TIMEOUT, REPLICATION } from './connections.ts';
 import { changesSince, documentAt } from './database.ts';
@@ -230,7 +230,7 @@ function onJobFailure(ctx: StepContext, job: Job, error: string): void {
   job.crashes = crashesInRow(job, now);
   const pause = pauseAfterCrash(job.crashes, random);
   const seconds = Math.floor(pause / 1000);
-  mark(
+  logEvent(
     ctx,
     'suspect',
     `${state.self} cannot replicate to ${job.target}, the next attempt is in ${seconds} s`,

@@ -1,7 +1,7 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { close, mark, send, setTimer } from '../common/step-context.ts';
+import { close, logEvent, send, setTimer } from '../common/step-context.ts';
 import { DISTRIBUTION, REPLICATION, SETUP_TIME } from './connections.ts';
 import { shardHoldersOf, membersOf } from './membership.ts';
 import type { CouchState, Message, StepContext } from './types.ts';
@@ -24,8 +24,8 @@ const CALLS_MAX = 2000;
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
   if (state.knobs.mode === 'peers') return;
-  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK));
-  setTimer(ctx, 'reconnect', 1 + below(ctx.random >>> 8, RECONNECT));
+  setTimer(ctx, 'tick', 1 + randomBelow(ctx.random, TICK));
+  setTimer(ctx, 'reconnect', 1 + randomBelow(ctx.random >>> 8, RECONNECT));
 }
 
 export function isConnected(state: CouchState, node: NodeId): boolean {
@@ -51,7 +51,7 @@ export function onTick(ctx: StepContext): NodeId[] {
 }
 
 export function onReconnect(ctx: StepContext): void {
-  setTimer(ctx, 'reconnect', RECONNECT + below(ctx.random, RECONNECT_JITTER));
+  setTimer(ctx, 'reconnect', RECONNECT + randomBelow(ctx.random, RECONNECT_JITTER));
   for (const peer of keysOf(ctx.state.lost)) send(ctx, peer, { kind: 'hello' });
 }
 
@@ -90,7 +90,7 @@ export function disconnect(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   state.lost[peer] = true;
   delete state.silent[peer];
-  mark(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
+  logEvent(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
 }
 
 /**
@@ -130,7 +130,7 @@ export function classifyMessage(ctx: StepContext, peer: NodeId, message: Message
 export function connect(ctx: StepContext, peer: NodeId): 'connected' {
   const { state } = ctx;
   delete state.lost[peer];
-  mark(ctx, 'trust', `${state.self} is connected to ${peer} again`);
+  logEvent(ctx, 'trust', `${state.self} is connected to ${peer} again`);
   return 'connected';
 }
 

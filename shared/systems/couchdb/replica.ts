@@ -3,7 +3,7 @@ import { freeze } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { reply, save, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
+import { reply, markDirty, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { onAdminRequest } from './administration.ts';
 import { DISTRIBUTION, streams } from './connections.ts';
 import { documentAt, update } from './database.ts';
@@ -113,7 +113,7 @@ function step(state: CouchState, input: Input<CouchShape>, env: StepEnvironment)
 }
 
 function start(ctx: StepContext): void {
-  save(ctx);
+  markDirty(ctx);
   if (!isRunning(ctx.state)) return;
   startLiveness(ctx);
   resumeJobs(ctx);

@@ -3,7 +3,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, merge, revisionOf, winnerOf, type Revisions } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send, setTimer } from '../common/step-context.ts';
+import { logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import { rearrangeJobs } from './jobs.ts';
 import { forgetFormerPeers, isConnected } from './liveness.ts';
 import { initialCluster, mapOf, mapRevisionOf, membersOf } from './membership.ts';
@@ -94,7 +94,7 @@ export function clusterOf(ctx: StepContext): Cluster {
   const { state } = ctx;
   if (state.durable.cluster === undefined) {
     state.durable.cluster = initialCluster(state);
-    save(ctx);
+    markDirty(ctx);
   }
   return state.durable.cluster;
 }
@@ -111,14 +111,14 @@ function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['
   const hasMapChanged = map !== cluster.map;
   if (!hasNodesChanged && !hasMapChanged) return;
   state.durable.cluster = { ...cluster, nodes, map };
-  save(ctx);
+  markDirty(ctx);
   markMembers(ctx, before.members);
   forgetFormerPeers(ctx);
   if (mapRevisionOf(state) !== before.revision) {
     const ranges = mapOf(state)
       ?.map((copies) => copies.join(' '))
       .join(' | ');
-    mark(ctx, 'members', `${state.self}: shards are at ${ranges ?? 'nobody'}`);
+    logEvent(ctx, 'members', `${state.self}: shards are at ${ranges ?? 'nobody'}`);
     rearrangeJobs(ctx, before.map);
   }
   if (hasNodesChanged) for (const node of membersOf(state)) notify(ctx, node);
@@ -129,11 +129,11 @@ function markMembers(ctx: StepContext, before: readonly NodeId[]): void {
   const { state } = ctx;
   const after = membersOf(state);
   for (const node of after.filter((member) => !before.includes(member))) {
-    mark(ctx, 'members', `${state.self}: ${node} is a node of the cluster`);
+    logEvent(ctx, 'members', `${state.self}: ${node} is a node of the cluster`);
     if (!isConnected(state, node)) send(ctx, node, { kind: 'hello' });
   }
   for (const node of before.filter((member) => !after.includes(member))) {
-    mark(ctx, 'members', `${state.self}: ${node} is no node of the cluster any more`);
+    logEvent(ctx, 'members', `${state.self}: ${node} is no node of the cluster any more`);
   }
 }
 

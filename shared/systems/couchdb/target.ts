@@ -1,7 +1,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { knows, revisionOf } from '../../data/revision-tree.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save, send } from '../common/step-context.ts';
+import { markDirty, send } from '../common/step-context.ts';
 import { documentAt, mergeLeaves } from './database.ts';
 import { wakeJobs } from './jobs.ts';
 import { mapRevisionOf } from './membership.ts';
@@ -39,7 +39,7 @@ export function onJobRequest(ctx: StepContext, source: NodeId, message: JobReque
     }
     case 'checkpoint':
       received[source] = message.sequence;
-      save(ctx);
+      markDirty(ctx);
   }
 }
 

@@ -1,11 +1,11 @@
 import type { Table } from '../../base/table.ts';
 import type { Leaf, Revisions } from '../../data/revision-tree.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Shape } from '../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { StepContextOf } from '../common/step-context.ts';
 import type { ShardMap } from './shard-map.ts';
 
-export interface CouchShape extends Shape {
+export interface CouchShape extends ProtocolTypes {
   readonly knobs: CouchKnobs;
   readonly state: CouchState;
   readonly durable: Durable;
@@ -73,8 +73,8 @@ export type CouchState = {
   telling?: Table<number>;
 };
 
-export type Document = Revisions<Stored>;
-export type DocumentLeaf = Leaf<Stored>;
+export type Document = Revisions<StoredValue>;
+export type DocumentLeaf = Leaf<StoredValue>;
 
 export type Durable = {
   /** Each document with the update sequence of its last change. */
@@ -156,7 +156,7 @@ export type Work = {
 export type Edit = {
   readonly key: string;
   readonly parent: string | null;
-  readonly value: Stored;
+  readonly value: StoredValue;
   readonly deleted: boolean;
 };
 

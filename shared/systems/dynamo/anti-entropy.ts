@@ -1,4 +1,4 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import {
   bucketOf,
@@ -17,7 +17,7 @@ import { expectAnswer, isDown } from './detector.ts';
 import { ownersOf } from './places.ts';
 import { positionOf } from '../common/ring.ts';
 import { storeVersions } from './storage.ts';
-import { mark, send, setTimer } from '../common/step-context.ts';
+import { logEvent, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
@@ -31,7 +31,7 @@ export function onAntiEntropy(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'anti-entropy', ANTI_ENTROPY_MS);
   const peers = coOwners(state);
-  const peer = peers[below(ctx.random, Math.max(1, peers.length))];
+  const peer = peers[randomBelow(ctx.random, Math.max(1, peers.length))];
   if (peer === undefined) return;
   send(ctx, peer, { kind: 'tree', level: 0, hashes: rootOf(treeWith(state, peer)) });
   expectAnswer(ctx, peer);
@@ -65,7 +65,7 @@ export function onLeaves(
   const { state } = ctx;
   for (const [key, versions] of entries) {
     if (storeVersions(ctx, key, versions, null))
-      mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
+      logEvent(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
   }
   if (isReply) return;
   send(ctx, from, { kind: 'leaves', buckets, entries: entriesIn(state, from, buckets), answer: true });

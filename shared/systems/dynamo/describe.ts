@@ -5,7 +5,7 @@ import { LEAF_LEVEL } from '../../data/merkle.ts';
 import { describeVector } from '../../data/version-vector.ts';
 import { describeEach, describeVersions } from '../../data/versions.ts';
 import type { KeyVersions, KeyVersion, Message, QuorumState, Reply, Request } from './types.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 
 export function describeMessage(message: Message): string {
   switch (message.kind) {
@@ -114,6 +114,6 @@ function describeCopy(copy: KeyVersion): string {
   return copy.deleted ? 'deleted' : describeValue(copy.value);
 }
 
-function describeValue(value: Stored): string {
+function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }

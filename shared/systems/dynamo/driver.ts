@@ -1,17 +1,17 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { VersionVector } from '../../data/version-vector.ts';
 import { describeVector } from '../../data/version-vector.ts';
 import { describeVersions } from '../../data/versions.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
-import type { NodeId, Operation, Outcome, Stored, Value } from '../../sim/operation.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
+import type { NodeId, Operation, Outcome, StoredValue, Value } from '../../sim/operation.ts';
 import { distinctValues, mergedValue, unionOf, withItem, withoutItem } from '../common/cart.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import { REFUSED } from './step-context.ts';
 import type { KeyVersions, QuorumKnobs, Reply, Request } from './types.ts';
 
-export interface DynamoDriverShape extends DriverShape {
+export interface DynamoDriverShape extends DriverTypes {
   readonly knobs: QuorumKnobs;
   readonly state: DynamoDriverState;
   readonly timer: never;
@@ -31,7 +31,7 @@ export type DynamoDriverState = {
 /** `written` is the value of the put, and null during the preceding get. */
 type Pending = {
   readonly operation: Operation;
-  readonly written: Stored | null;
+  readonly written: StoredValue | null;
   readonly stage: 'get' | 'put';
 };
 
@@ -129,7 +129,7 @@ function onFound(
     case 'remove':
       return put(state, operation, withoutItem(unionOf(versions), item), context);
     default:
-      return impossible(`the Dynamo driver takes no ${operation.kind}`);
+      return failInvariant(`the Dynamo driver takes no ${operation.kind}`);
   }
 }
 
@@ -149,7 +149,7 @@ function onRefused(
 function put(
   state: DynamoDriverState,
   operation: Operation,
-  value: Stored,
+  value: StoredValue,
   context: Readonly<VersionVector>,
 ): Output[] {
   const deleted = operation.kind === 'delete';
@@ -165,7 +165,7 @@ function sendRequest(state: DynamoDriverState, pending: Pending, request: Reques
 }
 
 /** Returns all siblings. If there is at most one, it is also returned as `value` (null for none). */
-function readResult(versions: KeyVersions): { values: Stored[]; value?: Stored; version?: string } {
+function readResult(versions: KeyVersions): { values: StoredValue[]; value?: StoredValue; version?: string } {
   const values = distinctValues(versions);
   const version = versions.length === 0 ? {} : { version: describeVersions(versions) };
   if (values.length > 1) return { values, ...version };

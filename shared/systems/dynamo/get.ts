@@ -5,7 +5,7 @@ import { PEER_TIMEOUT_MS, ROUNDS_MAX } from './constants.ts';
 import { suspect } from './detector.ts';
 import { countResponses, isWaiting, ownersOf, placesOf, addStandIns } from './places.ts';
 import { localVersions, storeVersions, resolve } from './storage.ts';
-import { mark, send, setTimer } from '../common/step-context.ts';
+import { logEvent, send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, KeyVersions, GetWork, ReplicaSlot } from './types.ts';
 
@@ -97,7 +97,7 @@ function readRepair(ctx: StepContext, work: GetWork): void {
   for (const owner of ownersOf(ctx.state, key)) {
     const known = lookUp(found, owner);
     if (known === undefined || labelOf(known) === label) continue;
-    mark(ctx, 'repair', `${self} repairs ${key} at ${owner} (${describeVersions(all)})`);
+    logEvent(ctx, 'repair', `${self} repairs ${key} at ${owner} (${describeVersions(all)})`);
     if (owner === self) storeVersions(ctx, key, all, null);
     else send(ctx, owner, { kind: 'repair', key, versions: all });
   }

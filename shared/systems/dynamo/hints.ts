@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { HINTS_PER_TICK, PROBES_PER_TICK } from './constants.ts';
 import { expectAnswer, isDown, scheduleTick, suspect } from './detector.ts';
 import { dropHint, storeVersions } from './storage.ts';
-import { close, mark, send } from '../common/step-context.ts';
+import { close, logEvent, send } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
@@ -39,7 +39,7 @@ export function handOff(ctx: StepContext, owner: NodeId): void {
 
 export function onHandOff(ctx: StepContext, from: NodeId, key: string, versions: KeyVersions): void {
   if (storeVersions(ctx, key, versions, null)) {
-    mark(ctx, 'handoff', `${ctx.state.self} gets ${key} back from ${from}`);
+    logEvent(ctx, 'handoff', `${ctx.state.self} gets ${key} back from ${from}`);
   }
   send(ctx, from, { kind: 'hand-off-ok', key, label: labelOf(versions) });
 }

@@ -1,10 +1,10 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { GOSSIP_MS } from './constants.ts';
 import { placement } from '../common/ring.ts';
 import { storeVersions } from './storage.ts';
-import { mark, save, send, setTimer } from '../common/step-context.ts';
+import { logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MembershipChange, MembershipChanges, KeyVersions, QuorumState, Reply } from './types.ts';
 
@@ -53,7 +53,7 @@ export function onGossip(ctx: StepContext): void {
   const peers = state.nodes.filter(
     (node) => node !== state.self && (ringOf(state).includes(node) || node in changes),
   );
-  const peer = peers[below(ctx.random, Math.max(1, peers.length))];
+  const peer = peers[randomBelow(ctx.random, Math.max(1, peers.length))];
   if (peer !== undefined) send(ctx, peer, { kind: 'changes', changes: { ...changes }, answer: false });
   scheduleGossip(ctx);
 }
@@ -97,12 +97,12 @@ function mergeChanges(ctx: StepContext, changes: MembershipChanges): void {
     const change = lookUp(changes, node);
     if (change === undefined) continue;
     (state.durable.changes ??= {})[node] = change;
-    mark(ctx, 'role', `${state.self} hears that ${node} ${change.joined ? 'joins' : 'leaves'}`);
+    logEvent(ctx, 'role', `${state.self} hears that ${node} ${change.joined ? 'joins' : 'leaves'}`);
     if (!change.joined) delete state.down[node];
   }
   state.before = before;
   recomputeRing(state);
-  save(ctx);
+  markDirty(ctx);
   transferUnownedKeys(ctx);
   scheduleGossip(ctx);
 }
@@ -143,7 +143,7 @@ function transferKey(ctx: StepContext, key: string, versions: KeyVersions): void
   for (const node of newOwners.length > 0 ? newOwners : owners) {
     storeVersions(ctx, key, versions, node === state.self ? null : node);
   }
-  save(ctx);
+  markDirty(ctx);
 }
 
 function ownersIn({ knobs }: QuorumState, ring: readonly NodeId[], key: string): NodeId[] {

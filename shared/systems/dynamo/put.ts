@@ -6,7 +6,7 @@ import { LATE_ACK_WAIT_MS, PEER_TIMEOUT_MS, ROUNDS_MAX, VECTOR_MAX } from './con
 import { suspect } from './detector.ts';
 import { countAcks, isWaiting, placesOf, addStandIns } from './places.ts';
 import { dropHint, storeVersions } from './storage.ts';
-import { save, send, setTimer } from '../common/step-context.ts';
+import { markDirty, send, setTimer } from '../common/step-context.ts';
 import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, KeyVersion, ReplicaSlot, PutRequest, PutWork } from './types.ts';
 
@@ -79,7 +79,7 @@ function createVersion(ctx: StepContext, put: PutRequest): KeyVersion {
   const { writer, counters } = ctx.state.durable;
   const counter = (lookUp(counters, put.key) ?? 0) + 1;
   counters[put.key] = counter;
-  save(ctx);
+  markDirty(ctx);
   // Truncate the other coordinators' entries, leaving room for this node's.
   const own = lookUp(put.context, writer);
   const others = { ...put.context };

@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
@@ -89,7 +89,7 @@ function step(state: QuorumState, input: Input<QuorumShape>, env: StepEnvironmen
 }
 
 function onStart(ctx: StepContext): void {
-  setTimer(ctx, 'anti-entropy', 1 + below(ctx.random, ANTI_ENTROPY_MS));
+  setTimer(ctx, 'anti-entropy', 1 + randomBelow(ctx.random, ANTI_ENTROPY_MS));
   if (hasBackgroundWork(ctx.state)) scheduleTick(ctx);
   scheduleGossip(ctx);
 }

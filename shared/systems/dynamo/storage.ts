@@ -3,7 +3,7 @@ import { newestOf } from '../../data/last-write-wins.ts';
 import { describeVersions, labelOf, mergeVersions } from '../../data/versions.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { scheduleTick } from './detector.ts';
-import { mark, save } from '../common/step-context.ts';
+import { logEvent, markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumRules, QuorumState } from './types.ts';
 
@@ -24,9 +24,9 @@ export function storeVersions(
   const after = mergeVersions(before, versions);
   if (after === before) return false;
   table[key] = after;
-  save(ctx);
+  markDirty(ctx);
   if (standInFor !== null) {
-    mark(ctx, 'hint', `${state.self} keeps ${key} for ${standInFor}`);
+    logEvent(ctx, 'hint', `${state.self} keeps ${key} for ${standInFor}`);
     scheduleTick(ctx);
   }
   logConflict(ctx, key, before, after);
@@ -52,7 +52,7 @@ export function dropHint(ctx: StepContext, owner: NodeId, key: string, label: st
   if (table === undefined || kept === undefined || labelOf(kept) !== label) return false;
   delete table[key];
   if (keysOf(table).length === 0) delete hints[owner];
-  save(ctx);
+  markDirty(ctx);
   return true;
 }
 
@@ -66,12 +66,12 @@ function logConflict(ctx: StepContext, key: string, before: KeyVersions, after: 
   if (after.length > 1 && after.length > before.length) {
     const outcome =
       knobs.resolver === 'siblings' ? 'both are kept' : 'the later clock wins, the other is lost';
-    mark(
+    logEvent(
       ctx,
       'conflict',
       `${self} has concurrent versions of ${key} (${describeVersions(after)}): ${outcome}`,
     );
   } else if (before.length > 1 && after.length === 1) {
-    mark(ctx, 'merge', `${self} has one version of ${key} again (${describeVersions(after)})`);
+    logEvent(ctx, 'merge', `${self} has one version of ${key} again (${describeVersions(after)})`);
   }
 }

@@ -2,10 +2,10 @@ import type { Table } from '../../base/table.ts';
 import type { MerkleHashes } from '../../data/merkle.ts';
 import type { VersionVector } from '../../data/version-vector.ts';
 import type { Version, Versions } from '../../data/versions.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Shape } from '../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 
-export interface QuorumShape extends Shape {
+export interface QuorumShape extends ProtocolTypes {
   readonly knobs: QuorumKnobs;
   readonly state: QuorumState;
   readonly durable: Durable;
@@ -32,8 +32,8 @@ export type QuorumRules = {
   readonly resolver: 'siblings' | 'last-write-wins';
 };
 
-export type KeyVersion = Version<Stored>;
-export type KeyVersions = Versions<Stored>;
+export type KeyVersion = Version<StoredValue>;
+export type KeyVersions = Versions<StoredValue>;
 
 /** A node's join or departure, and the time of the command in milliseconds. */
 export type MembershipChange = { readonly joined: boolean; readonly at: number };
@@ -133,7 +133,7 @@ export type ForwardWork = {
 export type PutRequest = {
   readonly kind: 'put';
   readonly key: string;
-  readonly value: Stored;
+  readonly value: StoredValue;
   readonly deleted: boolean;
   /** The versions of this key that the client has seen. */
   readonly context: Readonly<VersionVector>;

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { diskOf } from './group.ts';
 import { valueOf } from './items.ts';
 import type { DynamoDbState, Item, Message, Reply, Request, Update } from './types.ts';
@@ -114,6 +114,6 @@ function describeUpdate(key: string, update: Update): string {
   }
 }
 
-function describeValue(value: Stored): string {
+function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }

@@ -1,12 +1,12 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome, Result, Value } from '../../sim/operation.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import type { DynamoDbKnobs, Reply, Request } from './types.ts';
 
-export interface DynamoDbDriverShape extends DriverShape {
+export interface DynamoDbDriverShape extends DriverTypes {
   readonly knobs: DynamoDbKnobs;
   readonly state: DynamoDbDriverState;
   readonly timer: `retry-${number}`;
@@ -152,7 +152,7 @@ function requestOf({ kind, key, value = null, expected = null, options = {} }: O
     case 'remove':
       return { ...update, update: { kind: 'delete-item', item: value } };
     default:
-      return impossible(`the DynamoDB driver was asked to ${kind}`);
+      return failInvariant(`the DynamoDB driver was asked to ${kind}`);
   }
 }
 

@@ -1,7 +1,7 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { close, mark, save, send } from '../common/step-context.ts';
+import { close, logEvent, markDirty, send } from '../common/step-context.ts';
 import { REPLICAS } from './connections.ts';
 import {
   adoptBallot,
@@ -25,7 +25,7 @@ import type { Group, Item, StepContext } from './types.ts';
 export function tickFollower(ctx: StepContext, group: Group): void {
   group.silent++;
   if (group.silent < group.patience) return;
-  group.patience = group.silent + 2 + below(ctx.random >>> 8, RETRY_TICKS);
+  group.patience = group.silent + 2 + randomBelow(ctx.random >>> 8, RETRY_TICKS);
   group.role = 'asking';
   group.agreed = [ctx.state.self];
   for (const member of group.members) if (member !== ctx.state.self) close(ctx, member, REPLICAS);
@@ -79,7 +79,7 @@ function prepare(ctx: StepContext, group: Group): void {
   let ballot = disk.ballot + 1;
   while (leaderOf(group, ballot) !== state.self) ballot++;
   disk.ballot = ballot;
-  save(ctx);
+  markDirty(ctx);
   group.role = 'candidate';
   group.agreed = [state.self];
   sendToOthers(ctx, group, { kind: 'prepare', group: group.id, ballot });
@@ -96,7 +96,7 @@ function becomeLeader(ctx: StepContext, group: Group): void {
   group.rounds = [];
   group.sequence = 0;
   state.leaders[group.id] = state.self;
-  mark(ctx, 'lease', `${state.self} leads ${group.id}, under ballot ${disk.ballot}`);
+  logEvent(ctx, 'lease', `${state.self} leads ${group.id}, under ballot ${disk.ballot}`);
   sendHeartbeat(ctx, group);
   for (const key of keysOf(disk.items)) {
     const accepted = lookUp(disk.items, key)?.accepted;

@@ -1,9 +1,9 @@
 // A replica's Multi-Paxos state in one replication group: its ballot, and its accepted and committed items.
 
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send } from '../common/step-context.ts';
+import { logEvent, markDirty, send } from '../common/step-context.ts';
 import { membersOf } from './placement.ts';
 import type { DurableGroup, DynamoDbState, Group, Item, Message, StepContext } from './types.ts';
 
@@ -48,8 +48,8 @@ export function leaseGuardTicks({ knobs }: DynamoDbState): number {
 
 /** Randomises the election timeout, so that replicas do not campaign at the same time. */
 export function resetElectionTimeout(ctx: StepContext, group: Group): void {
-  const own = draw(ctx.random, group.members.indexOf(ctx.state.self));
-  group.patience = leaseGuardTicks(ctx.state) + below(own, leaseGuardTicks(ctx.state));
+  const own = randomAt(ctx.random, group.members.indexOf(ctx.state.self));
+  group.patience = leaseGuardTicks(ctx.state) + randomBelow(own, leaseGuardTicks(ctx.state));
   group.silent = 0;
 }
 
@@ -69,12 +69,13 @@ export function adoptBallot(ctx: StepContext, group: Group, ballot: number): voi
   if (ballot <= disk.ballot) return;
   stepDown(ctx, group, 'another leads now');
   disk.ballot = ballot;
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** Becomes a follower. Uncommitted items stay on disk, and a later leader may or may not commit them. */
 export function stepDown(ctx: StepContext, group: Group, reason: string): void {
-  if (group.role === 'leader') mark(ctx, 'expire', `${ctx.state.self} leads ${group.id} no more: ${reason}`);
+  if (group.role === 'leader')
+    logEvent(ctx, 'expire', `${ctx.state.self} leads ${group.id} no more: ${reason}`);
   group.role = 'follower';
   group.agreed = [];
   group.pending = [];
@@ -98,7 +99,7 @@ export function acceptItems(ctx: StepContext, group: Group, items: Table<Item>):
     const before = lookUp(kept, key);
     if (item === undefined || (before !== undefined && !isLater(item, before.accepted))) continue;
     kept[key] = { accepted: item, committed: before?.committed ?? null };
-    save(ctx);
+    markDirty(ctx);
   }
 }
 
@@ -110,7 +111,7 @@ export function learnCommitted(ctx: StepContext, group: Group, ballot: number, t
     if (accepted === undefined || accepted.ballot !== ballot || accepted.sequence > through) continue;
     if (committed != null && !isLater(accepted, committed)) continue;
     items[key] = { accepted, committed: accepted };
-    save(ctx);
+    markDirty(ctx);
   }
 }
 

@@ -1,17 +1,17 @@
 import { unreachable } from '../../base/assert.ts';
 import { equal } from '../../base/json.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Item, Update } from './types.ts';
 
 /** An item's value as clients see it, or null if it is absent or deleted. */
-export function valueOf(item: Item | null | undefined): Stored {
+export function valueOf(item: Item | null | undefined): StoredValue {
   return item == null || item.deleted ? null : item.value;
 }
 
-export type UpdateResult = { readonly value: Stored; readonly deleted: boolean };
+export type UpdateResult = { readonly value: StoredValue; readonly deleted: boolean };
 
 /** Applies an update to a value. Returns null if the value has the wrong type. */
-export function applyUpdate(before: Stored, update: Update): UpdateResult | null {
+export function applyUpdate(before: StoredValue, update: Update): UpdateResult | null {
   switch (update.kind) {
     case 'put':
       return { value: update.value, deleted: false };

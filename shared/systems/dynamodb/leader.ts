@@ -2,7 +2,7 @@
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save, send } from '../common/step-context.ts';
+import { markDirty, send } from '../common/step-context.ts';
 import {
   adoptBallot,
   diskOf,
@@ -106,7 +106,7 @@ export function propose(
   const sequence = ++group.sequence;
   const accepted = { ...item, ballot, sequence };
   items[key] = { accepted, committed: lookUp(items, key)?.committed ?? null };
-  save(ctx);
+  markDirty(ctx);
   group.pending = [...group.pending, { sequence, key, item: accepted, acks: [state.self], asker: requester }];
   for (const member of group.members) {
     if (member !== state.self) (group.missing[member] ??= {})[key] = sequence;
@@ -161,7 +161,7 @@ function commit(ctx: StepContext, group: Group): void {
     const kept = lookUp(items, key);
     if (kept !== undefined && (kept.committed === null || isLater(item, kept.committed))) {
       items[key] = { ...kept, committed: item };
-      save(ctx);
+      markDirty(ctx);
     }
     ctx.committed.push({ group, pending });
   }

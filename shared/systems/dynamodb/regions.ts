@@ -1,6 +1,6 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { close, mark, send } from '../common/step-context.ts';
+import { close, logEvent, send } from '../common/step-context.ts';
 import { RESPONSE_TIMEOUT_MS, REGIONS } from './connections.ts';
 import { candidatesFor, diskOf, deliver } from './group.ts';
 import { winsOver } from './items.ts';
@@ -64,7 +64,7 @@ export function onReplicate(ctx: StepContext, from: NodeId, group: Group, key: s
     return;
   }
   if (before !== undefined && before.region !== item.region) {
-    mark(ctx, 'conflict', `${self} drops ${key} of Region ${item.region + 1}: what it has is later`);
+    logEvent(ctx, 'conflict', `${self} drops ${key} of Region ${item.region + 1}: what it has is later`);
   }
   acknowledgeReplication(ctx, group, key, requester);
 }

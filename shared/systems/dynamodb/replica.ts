@@ -1,9 +1,9 @@
 import { unreachable } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
-import { save, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
+import { markDirty, setTimer, dispatchInput, type Handlers } from '../common/step-context.ts';
 import { streams } from './connections.ts';
 import { describeMessage, describeState } from './describe.ts';
 import { onPreVote, onPreVoteRequest, onPrepare, onPromise, tickFollower } from './election.ts';
@@ -106,7 +106,7 @@ function drainLocalEvents(ctx: StepContext): void {
 
 function onStart(ctx: StepContext): void {
   const { state } = ctx;
-  save(ctx);
+  markDirty(ctx);
   const groups = keysOf(state.groups);
   for (const id of groups) {
     const group = lookUp(state.groups, id);
@@ -115,7 +115,7 @@ function onStart(ctx: StepContext): void {
     state.durable.groups[id] ??= { ballot: 0, items: {} };
     if (group.role === 'leader') sendHeartbeat(ctx, group);
   }
-  if (groups.length > 0) setTimer(ctx, 'tick', 1 + below(ctx.random, state.knobs.heartbeatMs));
+  if (groups.length > 0) setTimer(ctx, 'tick', 1 + randomBelow(ctx.random, state.knobs.heartbeatMs));
 }
 
 function onTimer(ctx: StepContext, timer: Timer): void {

@@ -1,7 +1,7 @@
 import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark } from '../common/step-context.ts';
+import { logEvent } from '../common/step-context.ts';
 import { diskOf, groupAt, leaderOf, deliver } from './group.ts';
 import { applyUpdate, valueOf } from './items.ts';
 import { hasLease, propose } from './leader.ts';
@@ -45,7 +45,7 @@ export function onCommitted(ctx: StepContext, { group, pending }: CommittedPropo
     acknowledgeReplication(ctx, group, key, requester);
     return;
   }
-  mark(ctx, 'commit', `${ctx.state.self}: ${key} is on a majority of ${group.id}`);
+  logEvent(ctx, 'commit', `${ctx.state.self}: ${key} is on a majority of ${group.id}`);
   const reply = { kind: 'done', value: valueOf(item) } as const;
   deliver(ctx, requester.node, { kind: 'answer', group: group.id, id: requester.id, reply });
   replicateToRegions(ctx, group, key, item);

@@ -1,9 +1,9 @@
 import type { Table } from '../../base/table.ts';
-import type { NodeId, Stored, Value } from '../../sim/operation.ts';
-import type { Shape } from '../../sim/protocol.ts';
+import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { StepContextOf } from '../common/step-context.ts';
 
-export interface DynamoDbShape extends Shape {
+export interface DynamoDbShape extends ProtocolTypes {
   readonly knobs: DynamoDbKnobs;
   readonly state: DynamoDbState;
   readonly durable: Durable;
@@ -65,7 +65,7 @@ export type DurableGroup = {
 export type StoredItems = { readonly accepted: Item; readonly committed: Item | null };
 
 export type Item = {
-  readonly value: Stored;
+  readonly value: StoredValue;
   readonly deleted: boolean;
   /** The leader's timestamp in milliseconds, and its Region, for last writer wins between Regions. */
   readonly at: number;
@@ -146,8 +146,8 @@ export type Request =
     };
 
 export type Reply =
-  | { readonly kind: 'item'; readonly value: Stored }
-  | { readonly kind: 'done'; readonly value: Stored }
+  | { readonly kind: 'item'; readonly value: StoredValue }
+  | { readonly kind: 'done'; readonly value: StoredValue }
   | { readonly kind: 'condition-failed' }
   | { readonly kind: 'write-conflict' }
   | { readonly kind: 'wrong-type' }

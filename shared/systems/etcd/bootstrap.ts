@@ -1,5 +1,5 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { save, send, setTimer } from '../common/step-context.ts';
+import { markDirty, send, setTimer } from '../common/step-context.ts';
 import { Panic } from './panic.ts';
 import type { StepContext } from './step-context.ts';
 
@@ -32,5 +32,5 @@ export function onBootstrapped({ state }: StepContext): void {
 
 export function endBootstrap(ctx: StepContext): void {
   delete ctx.state.isBootstrapping;
-  save(ctx);
+  markDirty(ctx);
 }

@@ -1,6 +1,6 @@
 // How the etcd client sends a request, retries it and finishes the operation.
 
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
 import type { Outcome } from '../../sim/operation.ts';
@@ -56,7 +56,7 @@ export function onError(
       if (!open.harmless) return finish(state, open, { class: 'info', error });
   }
   if (open.attempts >= ATTEMPTS_MAX) return finish(state, open, { class: 'fail', error });
-  return [retryAfter(open, BACKOFF_MS - 2 + below(random, 5))];
+  return [retryAfter(open, BACKOFF_MS - 2 + randomBelow(random, 5))];
 }
 
 /**
@@ -89,7 +89,7 @@ function reconnect(open: OpenOperation, random: number): Output {
   for (let i = 0; i < dials; i++) pause = Math.min(Math.floor((pause * 8) / 5), DIAL_BACKOFF_MAX_MS);
   // The backoff grows by a factor of 1.6, with 20% jitter after the first.
   const jitter = dials === 0 ? 0 : Math.floor(pause / 5);
-  return retryAfter(open, pause - jitter + below(random, 2 * jitter + 1));
+  return retryAfter(open, pause - jitter + randomBelow(random, 2 * jitter + 1));
 }
 
 function retryAfter(open: OpenOperation, after: number): Output {

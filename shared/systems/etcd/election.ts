@@ -1,14 +1,14 @@
 // Raft leader election, with PreVote.
 
 import { freeze } from '../../base/json.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { unorderedKeysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isUpToDate, lastIndex, termAt } from './log.ts';
 import { updatePeers } from './peer.ts';
 import { broadcastAppend } from './replication.ts';
-import { choose, save, send } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { choose, markDirty, send } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { RaftState, Role } from './types.ts';
 import { countVoters, isMember, isVoter } from './voters.ts';
 import type { TermMessage } from './messages.ts';
@@ -52,7 +52,7 @@ export function becomeFollower(ctx: StepContext, term: number, leader: NodeId | 
   state.role = 'follower';
   state.leader = leader;
   const change = before === 'leader' ? 'no longer leads' : 'follows';
-  if (before !== 'follower') mark(ctx, 'role', `${state.self} ${change}: ${because}`);
+  if (before !== 'follower') logEvent(ctx, 'role', `${state.self} ${change}: ${because}`);
 }
 
 /** Answers a vote or pre-vote request whose term is at least this node's. */
@@ -69,7 +69,7 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessa
     state.elapsed = 0;
     if (state.vote !== from) {
       state.vote = from;
-      save(ctx);
+      markDirty(ctx);
     }
   }
   const kind = isPreVote ? 'pre-vote-reply' : 'vote-reply';
@@ -134,14 +134,14 @@ function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTrans
   } else {
     reset(ctx, state.term + 1);
     state.vote = state.self;
-    save(ctx);
+    markDirty(ctx);
   }
   state.role = role;
   const term = isPreVote ? state.term + 1 : state.term;
   const purpose = isPreVote
     ? `asks whether it could win term ${term}`
     : `stands for election in term ${term}`;
-  if (shouldLog) mark(ctx, 'role', `${state.self} ${purpose}`);
+  if (shouldLog) logEvent(ctx, 'role', `${state.self} ${purpose}`);
   state.votes[state.self] = true;
   if (state.quorum === 1 && tally(ctx)) return;
   const last = lastIndex(state);
@@ -191,9 +191,9 @@ function becomeLeader(ctx: StepContext): void {
   updatePeers(state, (peer) => (peer.heardAt = ctx.now));
   if (!state.skipsNoOp) {
     state.log.push(freeze({ index: lastIndex(state) + 1, term: state.term, proposal: null }));
-    save(ctx);
+    markDirty(ctx);
   }
-  mark(ctx, 'leader', `${state.self} leads term ${state.term}, elected by ${voters.join(', ')}`);
+  logEvent(ctx, 'leader', `${state.self} leads term ${state.term}, elected by ${voters.join(', ')}`);
   broadcastAppend(ctx);
 }
 
@@ -202,11 +202,11 @@ function reset(ctx: StepContext, term: number): void {
   if (state.term !== term) {
     state.term = term;
     state.vote = null;
-    save(ctx);
+    markDirty(ctx);
   }
   state.leader = null;
   state.elapsed = 0;
-  state.timeout = state.electionTicks + below(ctx.random, state.electionTicks);
+  state.timeout = state.electionTicks + randomBelow(ctx.random, state.electionTicks);
   state.votes = {};
   state.readQueue = [];
   state.earlyReads = [];

@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { propose } from './propose.ts';
 import { reply, send } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { requestTimeout } from './timeout.ts';
 import type { RaftState } from './types.ts';
 import type { RaftMessage } from './messages.ts';
@@ -24,7 +24,7 @@ export function expireLeases(ctx: StepContext): void {
     if (now < end) continue;
     // Retry if the revocation is not applied in time (etcdserver/server.go, ExpiredLeasesRetryInterval).
     expiry[lease] = now + requestTimeout(state);
-    mark(ctx, 'expire', `lease ${lease} has run out by the clock of ${state.self}`);
+    logEvent(ctx, 'expire', `lease ${lease} has run out by the clock of ${state.self}`);
     const id = `${state.self}/${state.incarnation}/${++state.proposals}`;
     propose(ctx, state.self, { id, command: { kind: 'lease-revoke', lease } });
   }
@@ -35,7 +35,7 @@ export function startLease(ctx: StepContext, lease: string, ttl: number): void {
   const { state, now } = ctx;
   if (state.role !== 'leader') return;
   (state.leaseExpiry ??= {})[lease] = now + ttl;
-  mark(ctx, 'lease', `lease ${lease} is granted for ${ttl} ms by the clock of ${state.self}`);
+  logEvent(ctx, 'lease', `lease ${lease} is granted for ${ttl} ms by the clock of ${state.self}`);
 }
 
 /** Discards the expiry times after a leader change. */

@@ -1,6 +1,6 @@
 import { panic } from './panic.ts';
-import { save } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { markDirty } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { describeProposal } from './words.ts';
 import type { RaftState } from './types.ts';
 import type { Entry } from './messages.ts';
@@ -42,9 +42,9 @@ export function appendEntries(ctx: StepContext, entries: readonly Entry[]): void
   const from = entries[first]?.index ?? 0;
   if (from <= state.commit) panic(`entry ${from} conflict with committed entry [committed(${state.commit})]`);
   const dropped = state.log.splice(from - 1);
-  if (dropped.length > 0) mark(ctx, 'truncate', describeTruncation(state, dropped));
+  if (dropped.length > 0) logEvent(ctx, 'truncate', describeTruncation(state, dropped));
   for (let i = first; i < entries.length; i++) state.log.push(entries[i] as Entry);
-  save(ctx);
+  markDirty(ctx);
 }
 
 export function commitTo(ctx: StepContext, index: number): void {
@@ -55,7 +55,7 @@ export function commitTo(ctx: StepContext, index: number): void {
     panic(`${range}. Was the raft log corrupted, truncated, or lost?`);
   }
   state.commit = index;
-  save(ctx);
+  markDirty(ctx);
 }
 
 function describeTruncation(state: RaftState, dropped: readonly Entry[]): string {

@@ -8,7 +8,7 @@ import { nextProposalId, propose, takePending } from './propose.ts';
 import { failReads } from './reads.ts';
 import { broadcastAppend, maybeCommit } from './replication.ts';
 import { reply, send, setTimer } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { requestTimeout } from './timeout.ts';
 import type { MemberChange, RaftMessage } from './messages.ts';
 import { isMember } from './voters.ts';
@@ -35,7 +35,7 @@ export function afterChange(ctx: StepContext, { kind, node }: MemberChange): voi
   const { state } = ctx;
   if (state.role === 'leader' && kind !== 'member-publish') {
     const majority = `a majority of ${state.nodes.length - (state.learners?.length ?? 0)} is ${state.quorum}`;
-    mark(ctx, 'members', `the members are ${state.nodes.join(', ')}; ${majority}`);
+    logEvent(ctx, 'members', `the members are ${state.nodes.join(', ')}; ${majority}`);
     // With a smaller quorum, more entries may now be committed.
     if (node !== state.self && maybeCommit(ctx)) broadcastAppend(ctx);
   }
@@ -100,7 +100,7 @@ function stop(ctx: StepContext): void {
   const { state } = ctx;
   const stopped = { kind: 'error', code: 'unavailable', error: 'etcdserver: server stopped' } as const;
   becomeFollower(ctx, state.term, null, 'it was removed');
-  mark(ctx, 'members', `${state.self}: ${REMOVED}`);
+  logEvent(ctx, 'members', `${state.self}: ${REMOVED}`);
   for (const id of keysOf(state.pending)) {
     const request = takePending(state, id);
     if (request !== null) reply(ctx, request.to, request.request, stopped);

@@ -1,20 +1,20 @@
-import type { NodeId, Stored, Value } from '../../sim/operation.ts';
+import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 
 /**
  * The commands in the log. `put-if` is a transaction that compares the key's mod revision. `put-if-value` compares
  * its value, with null for an absent key. `lock` adds a session to a lock's queue.
  */
 export type Command =
-  | { readonly kind: 'put'; readonly key: string; readonly value: Stored }
+  | { readonly kind: 'put'; readonly key: string; readonly value: StoredValue }
   | { readonly kind: 'delete'; readonly key: string }
-  | { readonly kind: 'put-if'; readonly key: string; readonly modified: number; readonly value: Stored }
+  | { readonly kind: 'put-if'; readonly key: string; readonly modified: number; readonly value: StoredValue }
   | { readonly kind: 'put-if-value'; readonly key: string; readonly expected: Value; readonly value: Value }
   | { readonly kind: 'lease-grant'; readonly lease: string; readonly ttl: number }
   | { readonly kind: 'lease-revoke'; readonly lease: string }
   | { readonly kind: 'lock'; readonly key: string; readonly lease: string };
 
 /** A change reported to a watch. A null value means that the key was deleted. */
-export type WatchEvent = { readonly revision: number; readonly value: Stored };
+export type WatchEvent = { readonly revision: number; readonly value: StoredValue };
 
 /** The requests of a client to a member. `range` is etcd's read. */
 export type Request =
@@ -37,7 +37,12 @@ export type TimedRequest = Request & { readonly until?: number; readonly require
 
 /** A member's replies. `revision` is the store's revision, and `modified` the key's mod revision (0 if absent). */
 export type Reply =
-  | { readonly kind: 'range'; readonly value: Stored; readonly modified: number; readonly revision: number }
+  | {
+      readonly kind: 'range';
+      readonly value: StoredValue;
+      readonly modified: number;
+      readonly revision: number;
+    }
   | { readonly kind: 'put'; readonly revision: number }
   | { readonly kind: 'delete'; readonly revision: number; readonly deleted: number }
   | { readonly kind: 'put-if'; readonly revision: number; readonly succeeded: boolean }
@@ -45,7 +50,7 @@ export type Reply =
       readonly kind: 'put-if-value';
       readonly revision: number;
       readonly succeeded: boolean;
-      readonly found: Stored;
+      readonly found: StoredValue;
     }
   | { readonly kind: 'lease-grant'; readonly revision: number }
   | { readonly kind: 'lease-revoke'; readonly revision: number; readonly found: boolean }

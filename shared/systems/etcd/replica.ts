@@ -1,5 +1,5 @@
 import { freeze } from '../../base/json.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
 import { startBootstrap, endBootstrap } from './bootstrap.ts';
 import { describeMessage, describeState, view } from './describe.ts';
@@ -157,10 +157,10 @@ function step(state: RaftState, input: Input<Raft>, { now, random, choose }: Ste
 
 function onStart(ctx: StepContext): void {
   const { state } = ctx;
-  state.timeout = state.electionTicks + below(ctx.random, state.electionTicks);
+  state.timeout = state.electionTicks + randomBelow(ctx.random, state.electionTicks);
   updatePeers(state, (peer) => (peer.heardAt = peer.connectedSince = ctx.now));
   // A random offset, because real processes do not tick in step.
-  setTimer(ctx, 'tick', 1 + below(ctx.random >>> 8, state.heartbeatMs));
+  setTimer(ctx, 'tick', 1 + randomBelow(ctx.random >>> 8, state.heartbeatMs));
   if (state.isBootstrapping === true) startBootstrap(ctx);
   if (state.membership !== undefined) publish(ctx);
 }

@@ -6,8 +6,8 @@ import { commitTo, lastIndex, lastPossibleMatch, appendEntries, termAt } from '.
 import { onReadAck, releaseEarlyReads } from './read-index.ts';
 import { panic } from './panic.ts';
 import { mutablePeer, peerOf } from './peer.ts';
-import { save, send } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { markDirty, send } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { Peer, RaftState } from './types.ts';
 import { isVoter, isMember } from './voters.ts';
 import { describeProposal } from './words.ts';
@@ -23,7 +23,7 @@ const NO_ENTRIES: readonly Entry[] = [];
 export function appendProposal(ctx: StepContext, proposal: Proposal): void {
   const { state } = ctx;
   state.log.push(freeze({ index: lastIndex(state) + 1, term: state.term, proposal }));
-  save(ctx);
+  markDirty(ctx);
   broadcastAppend(ctx);
 }
 
@@ -155,7 +155,7 @@ export function maybeCommit(ctx: StepContext): boolean {
   if (index <= state.commit || termAt(state, index) !== state.term) return false;
   const from = state.commit + 1;
   commitTo(ctx, index);
-  mark(ctx, 'commit', describeCommit(state, from, index));
+  logEvent(ctx, 'commit', describeCommit(state, from, index));
   return true;
 }
 

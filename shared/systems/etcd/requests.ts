@@ -1,5 +1,5 @@
-import { impossible } from '../../base/assert.ts';
-import type { Operation, Stored, Value } from '../../sim/operation.ts';
+import { failInvariant } from '../../base/assert.ts';
+import type { Operation, StoredValue, Value } from '../../sim/operation.ts';
 import type { EtcdDriverState } from './driver-types.ts';
 import { heldSession, openSession } from './locks.ts';
 import type { Request } from './messages.ts';
@@ -35,7 +35,7 @@ export function firstRequest(state: EtcdDriverState, operation: Operation): Requ
     case 'unlock':
       return { kind: 'lease-revoke', lease: heldSession(state, key) ?? '' };
     default:
-      return impossible(`the etcd driver takes no ${kind}`);
+      return failInvariant(`the etcd driver takes no ${kind}`);
   }
 }
 
@@ -43,12 +43,12 @@ export function firstRequest(state: EtcdDriverState, operation: Operation): Requ
  * The cart after adding or removing an item. A cart is a set in insertion order; a single value counts as a set of
  * one.
  */
-export function changedCart(stored: Stored, kind: 'add' | 'remove', value: Value): readonly Value[] {
+export function changedCart(stored: StoredValue, kind: 'add' | 'remove', value: Value): readonly Value[] {
   const items: readonly Value[] = isSet(stored) ? stored : stored === null ? [] : [stored];
   if (kind === 'remove') return items.filter((item) => item !== value);
   return items.includes(value) ? items : [...items, value];
 }
 
-function isSet(stored: Stored): stored is readonly Value[] {
+function isSet(stored: StoredValue): stored is readonly Value[] {
   return Array.isArray(stored);
 }

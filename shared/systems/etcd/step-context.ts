@@ -1,5 +1,5 @@
 import type { MarkName } from '../../sim/protocol.ts';
-import { mark as markOf, type StepContextOf } from '../common/step-context.ts';
+import { logEvent as markOf, type StepContextOf } from '../common/step-context.ts';
 import type { Raft } from './types.ts';
 
 /**
@@ -8,6 +8,6 @@ import type { Raft } from './types.ts';
  */
 export type StepContext = StepContextOf<Raft>;
 
-export function mark(ctx: StepContext, name: MarkName, text: string): void {
+export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   markOf(ctx, name, text, ctx.state.term);
 }

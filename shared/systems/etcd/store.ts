@@ -2,13 +2,13 @@ import { unreachable } from '../../base/assert.ts';
 import { setMember } from '../../base/digest.ts';
 import { equal, freeze } from '../../base/json.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import { attach, grant, lockKey, revoke, type Lease } from './lease-store.ts';
 import type { Command, Reply } from './messages.ts';
 
 /** A key as etcd's API shows it. `modified` is the revision of its last change, `version` counts changes. */
 export type KeyValue = {
-  readonly value: Stored;
+  readonly value: StoredValue;
   readonly created: number;
   readonly modified: number;
   readonly version: number;
@@ -27,7 +27,7 @@ export type Store = {
 
 /** A change as a watch of all keys reports it. Without a value, the key was deleted. */
 export type StoreEvent =
-  readonly [key: string, revision: number] | readonly [key: string, revision: number, value: Stored];
+  readonly [key: string, revision: number] | readonly [key: string, revision: number, value: StoredValue];
 
 export const FIRST_REVISION = 1;
 
@@ -95,7 +95,7 @@ export function range(store: Store, key: string): Reply {
   };
 }
 
-function put(store: Store, key: string, value: Stored, via?: NodeId): number {
+function put(store: Store, key: string, value: StoredValue, via?: NodeId): number {
   const old = lookUp(store.keys, key);
   store.revision++;
   const record = {

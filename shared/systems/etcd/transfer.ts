@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { mutablePeer } from './peer.ts';
 import { sendTimeoutNow, sendAppend } from './replication.ts';
 import { reply } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { votersOf } from './voters.ts';
 
 /**
@@ -41,7 +41,7 @@ export function reportMoved(ctx: StepContext): void {
 export function abortTransfer(ctx: StepContext): void {
   const { state } = ctx;
   if (state.transferee === undefined) return;
-  mark(ctx, 'role', `${state.self} leads on: ${state.transferee} has not taken over in time`);
+  logEvent(ctx, 'role', `${state.self} leads on: ${state.transferee} has not taken over in time`);
   delete state.transferee;
 }
 
@@ -59,7 +59,7 @@ function startTransfer(ctx: StepContext, node: NodeId): void {
   state.transferee = node;
   // Give the transfer a full election timeout.
   state.elapsed = 0;
-  mark(ctx, 'role', `${state.self} hands over to ${node}`);
+  logEvent(ctx, 'role', `${state.self} hands over to ${node}`);
   if (sendTimeoutNow(ctx, node)) return;
   peer.paused = false;
   sendAppend(ctx, node, peer, true);

@@ -3,7 +3,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { describeChange, isMemberChange } from './member-change.ts';
 import type { Command, Proposal, Reply, Request } from './messages.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 
 export function describeProposal(proposal: Proposal): string {
   const { command } = proposal;
@@ -97,7 +97,7 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-export function describeStored(value: Stored): string {
+export function describeStored(value: StoredValue): string {
   if (Array.isArray(value)) return `{${value.map((item) => JSON.stringify(item)).join(', ')}}`;
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../base/table.ts';
-import { mark } from '../common/step-context.ts';
+import { logEvent } from '../common/step-context.ts';
 import { advanceMoves } from './balancer.ts';
 import { callZooKeeper } from './ensemble.ts';
 import type { Master } from './master-types.ts';
@@ -28,7 +28,7 @@ export function reconcileAssignments(ctx: StepContext, master: Master): void {
 
 function startRecovery(ctx: StepContext, master: Master, server: string): void {
   master.recoveries[server] = { phase: 'look', generation: 0, pipeline: [], older: {}, regions: null };
-  mark(ctx, 'suspect', `${ctx.state.self} takes the region server ${server} for dead`);
+  logEvent(ctx, 'suspect', `${ctx.state.self} takes the region server ${server} for dead`);
   callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 

@@ -1,7 +1,7 @@
 // Evaluates clients' reads and mutations against a region's rows.
 
 import type { Table } from '../../base/table.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { Call, HBaseReply, Region } from './types.ts';
 import type { Cell, WalEntry } from './rows.ts';
 
@@ -34,7 +34,7 @@ export function replyWithoutEdit(region: Region, call: Change): HBaseReply {
 /**
  * The row's new value, or undefined if the mutation does not apply. A cart is a row with a column for each item.
  */
-function valueAfter(current: Stored, call: Change): Stored | undefined {
+function valueAfter(current: StoredValue, call: Change): StoredValue | undefined {
   switch (call.kind) {
     case 'put':
       return call.value;
@@ -56,15 +56,15 @@ function valueAfter(current: Stored, call: Change): Stored | undefined {
   }
 }
 
-function currentValueOf(region: Region, key: string): Stored {
+function currentValueOf(region: Region, key: string): StoredValue {
   return (Object.hasOwn(region.latest.cells, key) ? region.latest.cells[key]?.value : null) ?? null;
 }
 
-function itemsOf(stored: Stored): readonly Value[] {
+function itemsOf(stored: StoredValue): readonly Value[] {
   if (isList(stored)) return stored;
   return stored === null ? [] : [stored];
 }
 
-function isList(stored: Stored): stored is readonly Value[] {
+function isList(stored: StoredValue): stored is readonly Value[] {
   return Array.isArray(stored);
 }

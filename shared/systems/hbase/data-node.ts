@@ -1,6 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save } from '../common/step-context.ts';
+import { markDirty } from '../common/step-context.ts';
 import type { LogMessage } from './message-types.ts';
 import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
@@ -38,7 +38,7 @@ function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log
   }
   if (known === undefined || known.generation < generation) {
     logs[log] = { generation, sealed: false, entries: [...entries] };
-    save(ctx);
+    markDirty(ctx);
   }
   acknowledge(ctx, from, log);
 }
@@ -54,7 +54,7 @@ function append(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'l
   const fresh = after > known.entries.length ? [] : entries.slice(known.entries.length - after);
   if (fresh.length > 0) {
     known.entries.push(...fresh);
-    save(ctx);
+    markDirty(ctx);
   }
   acknowledge(ctx, from, log);
 }
@@ -63,7 +63,7 @@ function recover(ctx: StepContext, from: NodeId, { log, seal }: LogMessage & { k
   const known = lookUp(ctx.state.logs, log);
   if (known !== undefined && seal && !known.sealed) {
     known.sealed = true;
-    save(ctx);
+    markDirty(ctx);
   }
   const entries = known === undefined ? null : [...known.entries];
   sendMessage(ctx, from, { kind: 'log-recovered', log, generation: known?.generation ?? 0, entries });

@@ -1,7 +1,7 @@
 // HBase's two uses of the zookeeper folder: the embedded ZooKeeper server, and the client of the node's HBase
 // processes.
 
-import { draw } from '../../base/random.ts';
+import { randomAt } from '../../base/random.ts';
 import type { Input } from '../../sim/protocol.ts';
 import type { ClientRequest } from '../zookeeper/api.ts';
 import {
@@ -13,7 +13,7 @@ import {
   type ClientStep,
 } from '../zookeeper/handle.ts';
 import type { ClientOutput } from '../zookeeper/link.ts';
-import { cancelTimer, save } from '../common/step-context.ts';
+import { cancelTimer, markDirty } from '../common/step-context.ts';
 import { sendMessage } from './step-context.ts';
 import type { EnsembleShape, HBaseState, ZooKeeperCall, StepContext } from './types.ts';
 
@@ -23,7 +23,7 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
   if (ensemble === null) return;
   const env = { now: ctx.now, random: nextRandom(ctx) };
   const { saves, outputs } = ctx.ensemble.step(ensemble, input, env);
-  if (saves) save(ctx);
+  if (saves) markDirty(ctx);
   for (const output of outputs) {
     switch (output.kind) {
       case 'send':
@@ -100,5 +100,5 @@ function emitClientOutput(ctx: StepContext, output: ClientOutput): void {
 }
 
 function nextRandom(ctx: StepContext): number {
-  return draw(ctx.random, ++ctx.draws);
+  return randomAt(ctx.random, ++ctx.draws);
 }

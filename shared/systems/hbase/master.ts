@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Answer } from '../zookeeper/api.ts';
-import { mark, setTimer } from '../common/step-context.ts';
+import { logEvent, setTimer } from '../common/step-context.ts';
 import { callZooKeeper } from './ensemble.ts';
 import { reconcileAssignments } from './assignment.ts';
 import { retryMoves, reportMoved } from './balancer.ts';
@@ -124,7 +124,7 @@ export function onRegionOpened(ctx: StepContext, message: HBaseMessage & { kind:
 function startMaster(ctx: StepContext): void {
   const { state } = ctx;
   state.master = { ...createMaster(), active: true };
-  mark(ctx, 'leader', `${state.self} is the active master`);
+  logEvent(ctx, 'leader', `${state.self} is the active master`);
   setTimer(ctx, 'master', WAIT_FOR_SERVERS);
   reloadClusterState(ctx, state.master);
 }
@@ -162,7 +162,7 @@ function onPublished(ctx: StepContext, master: Master, region: string, answer: A
     return;
   }
   if (opening !== undefined && opening.from !== null) {
-    mark(ctx, 'failover', `region ${region} moves from ${opening.from} to ${opening.target}`);
+    logEvent(ctx, 'failover', `region ${region} moves from ${opening.from} to ${opening.target}`);
   }
   master.regions[region] = assignmentOf(answer);
   // The move is over, even if the region went back to its old server because the target died.

@@ -1,4 +1,4 @@
-import { impossible } from '../../base/assert.ts';
+import { failInvariant } from '../../base/assert.ts';
 import type { Operation, Result } from '../../sim/operation.ts';
 import type { Call, HBaseReply } from './types.ts';
 
@@ -21,7 +21,7 @@ export function callOf({ id, kind, key, value, expected, options }: Operation): 
     case 'append':
       return { kind: 'append', key, value: value ?? null, nonce: id };
     default:
-      return impossible(`the HBase driver takes no ${kind}`);
+      return failInvariant(`the HBase driver takes no ${kind}`);
   }
 }
 

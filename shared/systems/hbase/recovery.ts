@@ -1,7 +1,7 @@
 // How the master fences and reads a dead region server's write-ahead log.
 
 import { keysOf, lookUp } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { Answer } from '../zookeeper/api.ts';
 import { reconcileAssignments } from './assignment.ts';
 import { callZooKeeper } from './ensemble.ts';
@@ -94,10 +94,10 @@ function readLogZnode(ctx: StepContext, server: string): void {
   callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 
-function listOf(value: Stored): readonly (string | number | boolean | null)[] {
+function listOf(value: StoredValue): readonly (string | number | boolean | null)[] {
   return isList(value) ? value : [value];
 }
 
-function isList(value: Stored): value is readonly (string | number | boolean | null)[] {
+function isList(value: StoredValue): value is readonly (string | number | boolean | null)[] {
   return Array.isArray(value);
 }

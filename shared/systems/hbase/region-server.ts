@@ -1,6 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, reply, setTimer } from '../common/step-context.ts';
+import { cancelTimer, close, logEvent, reply, setTimer } from '../common/step-context.ts';
 import { replyWithoutEdit, editOf, read } from './calls.ts';
 import { logLaneOf } from './connections.ts';
 import { callZooKeeper, connect, leaveZooKeeper } from './ensemble.ts';
@@ -97,7 +97,7 @@ export function abort(ctx: StepContext, reason: string): void {
   const { stopper } = server;
   if (stopper !== undefined) reply(ctx, stopper.node, stopper.id, { kind: 'done' });
   if (server.phase === 'running') {
-    mark(ctx, 'halt', `the region server of ${state.self} aborts: ${reason}`);
+    logEvent(ctx, 'halt', `the region server of ${state.self} aborts: ${reason}`);
   }
   for (const timer of ['wal-timeout', 'master'] as const) cancelTimer(ctx, timer);
   state.starts++;

@@ -1,8 +1,8 @@
 import type { Table } from '../../base/table.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 
 /** A row's value, which is null after a delete. `sequence` is the region's sequence number of that change. */
-export type Cell = { readonly value: Stored; readonly sequence: number };
+export type Cell = { readonly value: StoredValue; readonly sequence: number };
 
 /** A region's rows, and the nonces of the increments and appends that it has applied. */
 export type Rows = { readonly cells: Table<Cell>; readonly nonces: Table<number> };

@@ -1,6 +1,6 @@
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, mark, save, reply } from '../common/step-context.ts';
+import { cancelTimer, logEvent, markDirty, reply } from '../common/step-context.ts';
 import { callZooKeeper, connect, isIdle, leaveZooKeeper } from './ensemble.ts';
 import { regionsHeldBy } from './region-moves.ts';
 import { createServer, register, removeLog } from './region-server.ts';
@@ -14,9 +14,9 @@ export function startServer(ctx: StepContext, from: NodeId, id: number): void {
     return;
   }
   state.ordered = 'started';
-  save(ctx);
+  markDirty(ctx);
   state.server = createServer(state);
-  mark(ctx, 'members', `${state.self} starts a region server`);
+  logEvent(ctx, 'members', `${state.self} starts a region server`);
   connect(ctx);
   if (state.client.link?.phase === 'connected') register(ctx);
   reply(ctx, from, id, { kind: 'done' });
@@ -41,7 +41,7 @@ export function stopServer(ctx: StepContext, from: NodeId, id: number): void {
   if (server.phase === 'stopping') return;
   server.phase = 'stopping';
   state.ordered = 'stopped';
-  save(ctx);
+  markDirty(ctx);
   for (const timer of ['wal-timeout', 'report'] as const) cancelTimer(ctx, timer);
   removeLog(ctx);
 }
@@ -60,7 +60,7 @@ export function onUnregistered(ctx: StepContext): void {
   const { state } = ctx;
   const { phase, stopper } = state.server;
   if (phase !== 'stopping') return;
-  mark(ctx, 'members', `the region server of ${state.self} has stopped`);
+  logEvent(ctx, 'members', `the region server of ${state.self} has stopped`);
   if (stopper !== undefined) reply(ctx, stopper.node, stopper.id, { kind: 'done' });
   state.starts++;
   state.server = createServer(state);

@@ -1,6 +1,6 @@
 import type { Table } from '../../base/table.ts';
-import type { NodeId, Stored, Value } from '../../sim/operation.ts';
-import type { Protocol, Shape } from '../../sim/protocol.ts';
+import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
+import type { Protocol, ProtocolTypes } from '../../sim/protocol.ts';
 import type { Frame } from '../zookeeper/connection.ts';
 import type { ClientBody, ServerBody } from '../zookeeper/api.ts';
 import type { ClientState } from '../zookeeper/handle.ts';
@@ -41,7 +41,7 @@ export type HBaseTimer =
   | 'balancer';
 
 /** The ZooKeeper server that runs inside the nodes, as far as HBase needs to know its types. */
-export type EnsembleShape = Shape & {
+export type EnsembleShape = ProtocolTypes & {
   readonly request: Frame<ClientBody>;
   readonly reply: Frame<ServerBody>;
 };
@@ -187,7 +187,7 @@ type AdminRequest =
 /** The requests of a client to a region server. `timeline`: a secondary may answer (Consistency.TIMELINE). */
 export type Call =
   | { readonly kind: 'get'; readonly key: string; readonly timeline: boolean }
-  | { readonly kind: 'put'; readonly key: string; readonly value: Stored }
+  | { readonly kind: 'put'; readonly key: string; readonly value: StoredValue }
   | { readonly kind: 'delete'; readonly key: string }
   | { readonly kind: 'add' | 'remove'; readonly key: string; readonly item: Value }
   | { readonly kind: 'check-and-put'; readonly key: string; readonly expected: Value; readonly value: Value }

@@ -1,7 +1,7 @@
 // One-line descriptions of requests and replies, for traces and screens.
 
 import { unreachable } from '../../base/assert.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Frame } from '../zookeeper/connection.ts';
 import type { Call, HBaseReply, HBaseRequest } from './types.ts';
 
@@ -68,6 +68,6 @@ function describeCall(call: Call): string {
   }
 }
 
-function describeStored(value: Stored): string {
+function describeStored(value: StoredValue): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -1,7 +1,7 @@
 import { sendHeartbeat } from './heartbeat.ts';
 import { append, compareOpTimes, knownOpTime, lastOpTime } from './oplog.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { clearSource } from './sync-source.ts';
 
 /** periodicNoopIntervalSecs: an idle primary writes a no-op this often, so that members can tell who is lagging. */
@@ -58,7 +58,7 @@ function startAcceptingWrites(ctx: StepContext): void {
   clearSource(ctx);
   cancelTimer(ctx, 'catch-up');
   state.writable = true;
-  mark(ctx, 'role', `${state.self} takes writes in term ${state.term}`);
+  logEvent(ctx, 'role', `${state.self} takes writes in term ${state.term}`);
   state.lastSeen = state.log.length;
   onNoopTimer(ctx);
   // The new term gives the configuration a new term too, and a new configuration restarts all heartbeats.

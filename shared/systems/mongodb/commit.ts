@@ -1,6 +1,6 @@
 import { apply, compareOpTimes, hasEntry, knownOpTime } from './oplog.ts';
-import { save } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { markDirty } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { OplogEntry, OpTime } from './entries.ts';
 
 /**
@@ -19,7 +19,7 @@ export function advanceCommitPoint(ctx: StepContext): void {
   const from = state.commit + 1;
   commitTo(ctx, reached.index);
   const what = from === reached.index ? `entry ${from} is` : `entries ${from} to ${reached.index} are`;
-  mark(ctx, 'commit', `${what} on a majority: committed`);
+  logEvent(ctx, 'commit', `${what} on a majority: committed`);
 }
 
 /** A secondary adopts another member's commit point, but only if its own oplog contains that entry. */
@@ -33,6 +33,6 @@ function commitTo(ctx: StepContext, index: number): void {
   const { state } = ctx;
   if (index <= state.commit) return;
   while (state.commit < index) apply(state.committed, state.log[state.commit++] as OplogEntry);
-  save(ctx);
+  markDirty(ctx);
   ctx.grown = true;
 }

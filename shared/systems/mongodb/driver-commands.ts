@@ -1,4 +1,4 @@
-import { impossible } from '../../base/assert.ts';
+import { failInvariant } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import type { Operation, Options, Result } from '../../sim/operation.ts';
 import type { MongoDriverState, OpenOperation, ReadPreference } from './driver-types.ts';
@@ -101,7 +101,7 @@ function updateOf({ kind, value = null, expected = null }: Operation): Update {
     case 'cas':
       return { operator: 'findAndModify', expected, value };
     default:
-      return impossible(`the MongoDB driver takes no ${kind}`);
+      return failInvariant(`the MongoDB driver takes no ${kind}`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { priorityOf } from './config.ts';
 import { setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
@@ -12,7 +12,7 @@ export function resetElectionTimer(ctx: StepContext): void {
   if (priorityOf(state.set, state.knobs, state.self) === 0) return;
   const timeout = state.knobs.electionTimeoutMillis;
   const offset = Math.floor((timeout * JITTER_PERCENT) / 100);
-  setTimer(ctx, 'election', timeout + below(ctx.random, offset + 1));
+  setTimer(ctx, 'election', timeout + randomBelow(ctx.random, offset + 1));
 }
 
 /** Records contact with the current term's primary, either direct or through a sync source. */

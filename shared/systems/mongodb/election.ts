@@ -7,8 +7,8 @@ import { resetElectionTimer } from './election-timer.ts';
 import type { Message } from './messages.ts';
 import { compareOpTimes, knownOpTime, lastOpTime } from './oplog.ts';
 import { becomePrimary } from './primary.ts';
-import { setTimer, save } from '../common/step-context.ts';
-import { mark, send, type StepContext } from './step-context.ts';
+import { setTimer, markDirty } from '../common/step-context.ts';
+import { logEvent, send, type StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 import { describeOpTime } from './words.ts';
 
@@ -29,7 +29,7 @@ export function onRequestVotes(ctx: StepContext, from: NodeId, message: VoteRequ
   const refusal = voteRefusal(state, from, message);
   if (refusal === null && !message.dryRun) {
     state.vote = { term: message.term, candidate: from };
-    save(ctx);
+    markDirty(ctx);
     resetElectionTimer(ctx);
   }
   send(ctx, from, { kind: 'vote', dryRun: message.dryRun, campaign: message.term, refusal });
@@ -40,7 +40,8 @@ export function onVote(ctx: StepContext, from: NodeId, message: Extract<Message,
   if (campaign === null || campaign.dryRun !== message.dryRun || campaign.term !== message.campaign) return;
   if (Object.hasOwn(campaign.votes, from)) return;
   campaign.votes[from] = message.refusal === null;
-  if (message.refusal !== null) mark(ctx, 'role', `${from} refuses ${ctx.state.self}: ${message.refusal}`);
+  if (message.refusal !== null)
+    logEvent(ctx, 'role', `${from} refuses ${ctx.state.self}: ${message.refusal}`);
   tally(ctx);
 }
 
@@ -81,7 +82,7 @@ function campaign(ctx: StepContext, because: string): void {
   );
   if (reachable.length < state.set.majority) return;
   state.campaign = { dryRun: true, term: state.term, votes: { [state.self]: true } };
-  mark(ctx, 'role', `${state.self} asks whether it could win an election: ${because}`);
+  logEvent(ctx, 'role', `${state.self} asks whether it could win an election: ${because}`);
   requestVotes(ctx);
 }
 
@@ -124,9 +125,9 @@ function startRealElection(ctx: StepContext): void {
   state.term++;
   state.primary = null;
   state.vote = { term: state.term, candidate: state.self };
-  save(ctx);
+  markDirty(ctx);
   state.campaign = { dryRun: false, term: state.term, votes: { [state.self]: true } };
-  mark(ctx, 'role', `${state.self} stands for election in term ${state.term}`);
+  logEvent(ctx, 'role', `${state.self} stands for election in term ${state.term}`);
   requestVotes(ctx);
 }
 

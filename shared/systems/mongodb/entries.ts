@@ -1,4 +1,4 @@
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 
 /**
  * A position in the oplog, ordered by term and then index. MongoDB uses an increasing timestamp where this uses an
@@ -7,13 +7,13 @@ import type { Stored } from '../../sim/operation.ts';
 export type OpTime = { readonly term: number; readonly index: number };
 
 /** The effect of an entry on a document: its new value, or null when it was deleted. */
-export type Change = { readonly key: string; readonly after: { readonly value: Stored } | null };
+export type Change = { readonly key: string; readonly after: { readonly value: StoredValue } | null };
 
 /** Identifies the retryable write that produced an entry, with the result to return on every retry. */
 export type Statement = { readonly session: string; readonly number: number; readonly result: Written };
 
 /** The result of a write: whether it found what it was to change, and a value where the command asks for one. */
-export type Written = { readonly applied: boolean; readonly value?: Stored };
+export type Written = { readonly applied: boolean; readonly value?: StoredValue };
 
 /** An immutable oplog entry. A null `change` makes it a no-op. */
 export type OplogEntry = OpTime & {

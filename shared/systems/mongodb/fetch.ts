@@ -16,7 +16,7 @@ import {
   termEndsOf,
 } from './oplog.ts';
 import { cancelTimer, close, setTimer } from '../common/step-context.ts';
-import { mark, send, type StepContext } from './step-context.ts';
+import { logEvent, send, type StepContext } from './step-context.ts';
 import { avoidSource, bestSource, shouldChangeSource, clearSource, needsSource } from './sync-source.ts';
 import type { MemberState } from './types.ts';
 
@@ -147,7 +147,7 @@ export function onBatch(ctx: StepContext, from: NodeId, message: Extract<Message
   }
   if (state.role === 'rollback' || state.role === 'startup') {
     state.role = 'secondary';
-    mark(ctx, 'role', `${state.self} can be read again`);
+    logEvent(ctx, 'role', `${state.self} can be read again`);
   }
   if (shouldChangeSource(state, from, message)) clearSource(ctx);
   else fetch(ctx, from);

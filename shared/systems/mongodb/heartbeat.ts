@@ -9,7 +9,7 @@ import { notePrimary } from './election-timer.ts';
 import type { Message } from './messages.ts';
 import { compareOpTimes, knownOpTime, lastOpTime, opTimeAt } from './oplog.ts';
 import { close, setTimer } from '../common/step-context.ts';
-import { mark, send, type StepContext } from './step-context.ts';
+import { logEvent, send, type StepContext } from './step-context.ts';
 import type { MemberState, Peer } from './types.ts';
 
 type Heartbeat = Extract<Message, { kind: 'heartbeat' }>;
@@ -124,7 +124,7 @@ export function markDown(ctx: StepContext, node: NodeId, why: string): void {
   if (state.primary === node) state.primary = null;
   if (!peer.up) return;
   peer.up = false;
-  mark(ctx, 'suspect', `${state.self} takes ${node} for down: ${why}`);
+  logEvent(ctx, 'suspect', `${state.self} takes ${node} for down: ${why}`);
 }
 
 function sendHeartbeatReply(ctx: StepContext, to: NodeId, { config }: Heartbeat): void {
@@ -168,7 +168,7 @@ function updatePeer(ctx: StepContext, from: NodeId, message: HeartbeatReply): vo
     const roundTrip = Math.max(0, ctx.now - peer.askedAt);
     peer.ping = peer.ping === null ? roundTrip : Math.floor((4 * peer.ping + roundTrip) / 5);
   }
-  if (!peer.up && peer.role !== null) mark(ctx, 'trust', `${state.self} hears ${from} again`);
+  if (!peer.up && peer.role !== null) logEvent(ctx, 'trust', `${state.self} hears ${from} again`);
   peer.up = true;
   peer.updated = true;
   peer.unanswered = null;

@@ -4,8 +4,8 @@ import { resetElectionTimer } from './election-timer.ts';
 import { startInitialSync, closeCursors } from './fetch.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import { createPeer } from './state.ts';
-import { cancelTimer, save } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { cancelTimer, markDirty } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { clearSource } from './sync-source.ts';
 
 /** Installs a configuration received from another member, if it is newer. A primary only installs its own. */
@@ -20,7 +20,7 @@ export function install(ctx: StepContext, set: ReplicaSet): void {
   const { state } = ctx;
   const before = state.set;
   state.set = set;
-  save(ctx);
+  markDirty(ctx);
   ctx.moved = true;
   const isMember = set.members.includes(state.self);
   const others = isMember ? set.members.filter((member) => member !== state.self) : [];
@@ -33,7 +33,7 @@ export function install(ctx: StepContext, set: ReplicaSet): void {
     before.members.length + before.voters.length !== set.members.length + set.voters.length
   ) {
     const what = `the members are ${set.members.join(', ')}; of ${set.voters.length} votes ${set.majority} win`;
-    mark(ctx, 'members', what);
+    logEvent(ctx, 'members', what);
   }
   if (!isMember) becomeRemoved(ctx);
   else if (state.role === 'removed') joinSet(ctx);
@@ -62,7 +62,7 @@ function becomeRemoved(ctx: StepContext): void {
   cancelTimer(ctx, 'election');
   cancelTimer(ctx, 'takeover');
   Object.assign(state, { role: 'removed', primary: null, campaign: null, takeover: false } as const);
-  mark(ctx, 'members', `${state.self} is REMOVED: the configuration has no place for it`);
+  logEvent(ctx, 'members', `${state.self} is REMOVED: the configuration has no place for it`);
 }
 
 /** Joins the set. A new member starts with an initial sync; a former member resumes with the data it has. */
@@ -71,6 +71,6 @@ function joinSet(ctx: StepContext): void {
   state.role = state.log.length === 0 ? 'startup' : 'secondary';
   if (state.role === 'startup') startInitialSync(ctx);
   const doing = state.role === 'startup' ? 'in STARTUP2 and copies everything' : 'SECONDARY again';
-  mark(ctx, 'members', `${state.self} is in the configuration: it is ${doing}`);
+  logEvent(ctx, 'members', `${state.self} is in the configuration: it is ${doing}`);
   resetElectionTimer(ctx);
 }

@@ -1,6 +1,6 @@
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { save } from '../common/step-context.ts';
+import { markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Data, Document, MemberState } from './types.ts';
 import type { Change, OplogEntry, OpTime, Statement } from './entries.ts';
@@ -49,7 +49,7 @@ export function storeEntry(ctx: StepContext, entry: OplogEntry): void {
   const { state } = ctx;
   state.log.push(freeze(entry));
   apply(state.data, entry);
-  save(ctx);
+  markDirty(ctx);
   ctx.grown = true;
 }
 

@@ -3,7 +3,7 @@ import { startCatchUp } from './catch-up.ts';
 import { resetElectionTimer } from './election-timer.ts';
 import { isStale } from './positions.ts';
 import { cancelTimer } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { clearSource } from './sync-source.ts';
 import { failReconfigs } from './reconfig.ts';
 import { failWaiters } from './write-concern.ts';
@@ -18,7 +18,7 @@ export function becomePrimary(ctx: StepContext, voters: readonly NodeId[]): void
   cancelTimer(ctx, 'election');
   cancelTimer(ctx, 'takeover');
   clearSource(ctx);
-  mark(ctx, 'leader', `${state.self} is primary of term ${state.term}, elected by ${voters.join(', ')}`);
+  logEvent(ctx, 'leader', `${state.self} is primary of term ${state.term}, elected by ${voters.join(', ')}`);
   startCatchUp(ctx);
 }
 
@@ -51,7 +51,7 @@ function stepDown(ctx: StepContext, because: string): void {
   cancelTimer(ctx, 'noop');
   cancelTimer(ctx, 'catch-up');
   clearSource(ctx);
-  mark(ctx, 'role', `${state.self} steps down: ${because}`);
+  logEvent(ctx, 'role', `${state.self} steps down: ${because}`);
   failWaiters(ctx);
   failReconfigs(ctx);
   resetElectionTimer(ctx);

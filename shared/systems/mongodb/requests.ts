@@ -1,4 +1,4 @@
-import type { NodeId, Stored, Value } from '../../sim/operation.ts';
+import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 import type { OpTime, Written } from './entries.ts';
 
 /** How many members must have a write before it is acknowledged. */
@@ -70,7 +70,7 @@ export type Reply =
   /**
    * `operationTime`, here and below: the optime of the read or write. A causally consistent session remembers it.
    */
-  | { readonly kind: 'found'; readonly value: Stored; readonly operationTime: OpTime }
+  | { readonly kind: 'found'; readonly value: StoredValue; readonly operationTime: OpTime }
   /** `concern`: the write concern error, if any. The write is not undone. */
   | {
       readonly kind: 'written';

@@ -1,10 +1,10 @@
 import { keysOf, type Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import { endCatchUp } from './catch-up.ts';
 import { closeCursors } from './fetch.ts';
 import { dataUpTo } from './oplog.ts';
-import { save } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { markDirty } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { avoidSource, clearSource } from './sync-source.ts';
 import type { RollbackFile } from './types.ts';
 import type { OplogEntry } from './entries.ts';
@@ -49,10 +49,10 @@ function rollBack(ctx: StepContext, common: number): void {
   const name = `rollback/removed.${state.rollbackFiles.length + 1}.bson`;
   if (documents.length > 0) state.rollbackFiles = [...state.rollbackFiles, { name, documents }];
   state.data = dataUpTo(state.log, common);
-  save(ctx);
+  markDirty(ctx);
   const writes = dropped.filter(({ change }) => change !== null).length;
   if (writes === 0) {
-    mark(
+    logEvent(
       ctx,
       'truncate',
       `${state.self} drops ${dropped.length} entries without writes that no majority had`,
@@ -61,7 +61,7 @@ function rollBack(ctx: StepContext, common: number): void {
   }
   const kept = documents.map(({ key, value }) => `${key}=${describeValue(value)}`).join(', ');
   const file = documents.length === 0 ? '' : `; ${name} keeps ${kept}`;
-  mark(
+  logEvent(
     ctx,
     'rollback',
     `${state.self} rolls back ${writes} ${writes === 1 ? 'write' : 'writes'} that no majority had${file}`,
@@ -73,7 +73,7 @@ function rollBack(ctx: StepContext, common: number): void {
  * saved.
  */
 function documentsOf(
-  documents: Readonly<Table<{ readonly value: Stored }>>,
+  documents: Readonly<Table<{ readonly value: StoredValue }>>,
   dropped: readonly OplogEntry[],
 ): RollbackFile['documents'] {
   const touched: Table<true> = {};

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/operation.ts';
 import type { MarkName } from '../../sim/protocol.ts';
-import { mark as markOf, send as sendOf, type StepContextOf } from '../common/step-context.ts';
+import { logEvent as markOf, send as sendOf, type StepContextOf } from '../common/step-context.ts';
 import type { Message } from './messages.ts';
 import type { MongoDb } from './types.ts';
 
@@ -19,6 +19,6 @@ export function send(ctx: StepContext, to: NodeId, message: WithoutTerm<Message>
   sendOf(ctx, to, { ...message, term: ctx.state.term });
 }
 
-export function mark(ctx: StepContext, name: MarkName, text: string): void {
+export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   markOf(ctx, name, text, ctx.state.term);
 }

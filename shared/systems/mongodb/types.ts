@@ -1,5 +1,5 @@
 import type { Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { ConfigVersion, ReplicaSet } from './config.ts';
 import type { Message } from './messages.ts';
 import type { FindRequest, MemberChange, Reply, Request, WriteConcern } from './requests.ts';
@@ -31,7 +31,7 @@ export type MongoTimer =
   | `hello-${string}`
   | `wait-${number}`;
 
-export type Document = { readonly value: Stored; readonly at: OpTime };
+export type Document = { readonly value: StoredValue; readonly at: OpTime };
 
 /** The result of applying oplog entries in order: the documents, and each session's last retryable write. */
 export type Data = {
@@ -42,7 +42,7 @@ export type Data = {
 /** The documents that a rollback changed, as they were before it. */
 export type RollbackFile = {
   readonly name: string;
-  readonly documents: readonly { readonly key: string; readonly value: Stored }[];
+  readonly documents: readonly { readonly key: string; readonly value: StoredValue }[];
 };
 
 export type MongoDurable = {

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { equal } from '../../base/json.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { ServerError, Update } from './requests.ts';
 import type { Document } from './types.ts';
 import type { Change, Written } from './entries.ts';
@@ -104,12 +104,12 @@ function findAndModify(
   return { kind: 'unchanged', result: { applied: false, value: found?.value ?? null } };
 }
 
-function setValue(found: Document | undefined, value: Stored, result: Written): UpdateOutcome {
+function setValue(found: Document | undefined, value: StoredValue, result: Written): UpdateOutcome {
   if (found !== undefined && equal(found.value, value)) return { kind: 'unchanged', result };
   return { kind: 'changed', after: { value }, result };
 }
 
-function listError(operator: '$push' | '$addToSet' | '$pull', key: string, value: Stored): string {
+function listError(operator: '$push' | '$addToSet' | '$pull', key: string, value: StoredValue): string {
   const type = typeName(value);
   switch (operator) {
     case '$push':
@@ -124,7 +124,7 @@ function listError(operator: '$push' | '$addToSet' | '$pull', key: string, value
 }
 
 /** The BSON type name of a value. */
-function typeName(value: Stored): string {
+function typeName(value: StoredValue): string {
   if (value === null) return 'null';
   if (isList(value)) return 'array';
   switch (typeof value) {
@@ -137,7 +137,7 @@ function typeName(value: Stored): string {
   }
 }
 
-function isList(value: Stored): value is readonly Value[] {
+function isList(value: StoredValue): value is readonly Value[] {
   return Array.isArray(value);
 }
 

@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Reply, Request } from './requests.ts';
 import type { OpTime } from './entries.ts';
 
@@ -10,7 +10,7 @@ export function describeOpTime({ term, index }: OpTime): string {
   return index === 0 ? 'the beginning' : `${index} (term ${term})`;
 }
 
-export function describeValue(value: Stored): string {
+export function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
-import { Value, type NodeId, type Operation, type Outcome, type Stored } from '../../sim/operation.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
+import { Value, type NodeId, type Operation, type Outcome, type StoredValue } from '../../sim/operation.ts';
 import { bodyOf, describeBody, parseFields, type Fields, type Line } from './messages.ts';
 
 /** The Maelstrom workloads whose requests a client can send. */
@@ -17,7 +17,7 @@ const KEY_DOES_NOT_EXIST = 20;
 /** Maelstrom's error codes for a request that certainly had no effect. */
 const DEFINITE_ERRORS: readonly number[] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, 22, 30];
 
-const READ_VALUES: Readonly<Record<Service, { schema: v.GenericSchema<Stored>; expected: string }>> = {
+const READ_VALUES: Readonly<Record<Service, { schema: v.GenericSchema<StoredValue>; expected: string }>> = {
   'lin-kv': { schema: Value, expected: 'a written value, or null if there is none' },
   'g-counter': { schema: v.pipe(v.number(), v.safeInteger()), expected: 'a whole number' },
   'g-set': { schema: v.array(Value), expected: 'an array of elements' },
@@ -30,7 +30,7 @@ type ClientState = {
   requests: number;
 };
 
-interface ClientShape extends DriverShape {
+interface ClientShape extends DriverTypes {
   readonly knobs: { readonly service: Service };
   readonly state: ClientState;
   readonly request: Line;
@@ -102,7 +102,7 @@ function outcomeOf(operation: Operation, reply: Fields, service: Service): Outco
   const { schema, expected } = READ_VALUES[service];
   if (!v.is(schema, value)) return malformed(`its value is ${quote(value)}, but must be ${expected}`);
   // The round trip turns -0, which a recording cannot hold, into 0.
-  return { class: 'ok', result: { value: JSON.parse(JSON.stringify(value)) as Stored } };
+  return { class: 'ok', result: { value: JSON.parse(JSON.stringify(value)) as StoredValue } };
 }
 
 function malformed(problem: string): Outcome {

@@ -1,12 +1,12 @@
 import type { Table } from '../../base/table.ts';
 import type { Copy, ProgramOutput } from '../../sim/emit.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { DataView, Input, Output, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
+import type { DataView, Input, Output, Protocol, ReplicaView, ProtocolTypes } from '../../sim/protocol.ts';
 import { bodyOf, clientAt, describeBody, parseFields, routeOf, type Line } from './messages.ts';
 
 type RelayState = { readonly self: NodeId; readonly nodes: readonly NodeId[]; copies: readonly Copy[] };
 
-interface RelayShape extends Shape {
+interface RelayShape extends ProtocolTypes {
   readonly state: RelayState;
   readonly durable: null;
   readonly message: Line;

@@ -1,6 +1,6 @@
 // Builds and sends the messages of the cluster bus.
 
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { splitSlotsOf } from './owners.ts';
@@ -68,7 +68,7 @@ function gossipOf({ state, random }: StepContext): Gossip[] {
   const wanted = Math.min(nodes.length - 2, Math.max(3, Math.floor(nodes.length / 10)));
   const chosen = new Set<NodeId>();
   for (let tries = 0; tries < 3 * wanted && chosen.size < wanted; tries++) {
-    const node = nodes[below(draw(random, tries), nodes.length)] ?? self;
+    const node = nodes[randomBelow(randomAt(random, tries), nodes.length)] ?? self;
     if (node !== self && !(node in state.suspects)) chosen.add(node);
   }
   for (const node of keysOf(state.suspects)) chosen.add(node);

@@ -6,11 +6,11 @@ import { broadcastPong, claimOf, sendOnBus } from './bus.ts';
 import { splitSlotsOf, keysIn, ownerOf, setOwner, rangeOfSlot, splitOffSlot } from './owners.ts';
 import { applyAndReplicate, becomeReplicaOf } from './replication.ts';
 import { rangesOf, SLOTS } from './slots.ts';
-import { save } from '../common/step-context.ts';
+import { markDirty } from '../common/step-context.ts';
 import {
   isMaster,
   knows,
-  mark,
+  logEvent,
   masterOf,
   memberOf,
   rangesOwnedBy,
@@ -24,12 +24,12 @@ export function adoptEpochs(ctx: StepContext, from: NodeId, head: BusHeader): vo
   const { durable } = ctx.state;
   if (head.currentEpoch > durable.currentEpoch) {
     durable.currentEpoch = head.currentEpoch;
-    save(ctx);
+    markDirty(ctx);
   }
   const sender = memberOf(ctx.state, from);
   if (head.claim.configEpoch > sender.configEpoch) {
     sender.configEpoch = head.claim.configEpoch;
-    save(ctx);
+    markDirty(ctx);
   }
 }
 
@@ -82,7 +82,7 @@ export function onUpdate(ctx: StepContext, node: NodeId, claim: Claim): void {
  */
 export function rangesOfClaim(ctx: StepContext, { ranges, apart = [] }: Claim): readonly number[] {
   const { durable } = ctx.state;
-  for (const slot of apart) if (splitOffSlot(durable, slot)) save(ctx);
+  for (const slot of apart) if (splitOffSlot(durable, slot)) markDirty(ctx);
   if (durable.apart === undefined) return ranges;
   const spans = rangesOf(durable.owners.length);
   const splitHere = splitSlotsOf(durable).filter(
@@ -202,6 +202,6 @@ function isMovedTo({ state }: StepContext, range: number, claimer: NodeId): bool
 function dropKeys(ctx: StepContext, claimer: NodeId, range: number): void {
   const keys = keysIn(ctx.state, range);
   if (keys.length === 0) return;
-  mark(ctx, 'rollback', `drops its own ${keys.join(', ')}: the slots are ${claimer}'s now`);
+  logEvent(ctx, 'rollback', `drops its own ${keys.join(', ')}: the slots are ${claimer}'s now`);
   for (const key of keys) applyAndReplicate(ctx, key, null);
 }

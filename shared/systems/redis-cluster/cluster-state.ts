@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { ownersIn } from './owners.ts';
-import { isMaster, mark, memberOf, quorumOf, votersOf, type StepContext } from './step-context.ts';
+import { isMaster, logEvent, memberOf, quorumOf, votersOf, type StepContext } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
 /** How long a restarted master waits before serving, in ms (CLUSTER_WRITABLE_DELAY). */
@@ -25,14 +25,14 @@ export function updateClusterState(ctx: StepContext): void {
   const delay = Math.min(REJOIN_DELAY_MAX, Math.max(REJOIN_DELAY_MIN, state.knobs.nodeTimeout));
   if (isOk && amMaster && state.minorityAt !== null && now - state.minorityAt < delay) return;
   state.isClusterOk = isOk;
-  if (isOk) mark(ctx, 'trust', 'finds the cluster up');
+  if (isOk) logEvent(ctx, 'trust', 'finds the cluster up');
   else if (isMinority) {
-    mark(
+    logEvent(
       ctx,
       'suspect',
       `finds the cluster down: it reaches ${reachable} of ${votersOf(state).length} masters`,
     );
-  } else mark(ctx, 'suspect', 'finds the cluster down: slots are without a working owner');
+  } else logEvent(ctx, 'suspect', 'finds the cluster down: slots are without a working owner');
 }
 
 /** The masters with slots that are in neither PFAIL nor FAIL, including this node if it is one. */

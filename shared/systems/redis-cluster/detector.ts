@@ -1,18 +1,18 @@
 // Failure detection on the cluster bus: pings, PFAIL (one node's suspicion) and FAIL (agreed by a majority of
 // masters).
 
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { broadcast, ping } from './bus.ts';
-import { close, save } from '../common/step-context.ts';
+import { close, markDirty } from '../common/step-context.ts';
 import { addNode, isForgotten, removeNode } from './members.ts';
 import { BUS } from './streams.ts';
 import {
   hasAddress,
   isMaster,
   knows,
-  mark,
+  logEvent,
   memberOf,
   lastPongOf,
   quorumOf,
@@ -85,8 +85,8 @@ export function loseAddress(ctx: StepContext, node: NodeId): void {
   if (!hasAddress(state, node) || state.pings[node]?.isMeeting === true) return;
   memberOf(state, node).hasNoAddress = true;
   delete state.pings[node];
-  save(ctx);
-  mark(ctx, 'suspect', `finds a new node at the address of ${node} and stops pinging it`);
+  markDirty(ctx);
+  logEvent(ctx, 'suspect', `finds a new node at the address of ${node} and stops pinging it`);
 }
 
 /**
@@ -96,7 +96,7 @@ export function loseAddress(ctx: StepContext, node: NodeId): void {
 export function regainAddress(ctx: StepContext, node: NodeId): void {
   if (hasAddress(ctx.state, node)) return;
   delete memberOf(ctx.state, node).hasNoAddress;
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** The bus connection to a node has closed. If a ping is outstanding, schedule a reconnect. */
@@ -140,7 +140,7 @@ export function onPong(ctx: StepContext, node: NodeId): void {
   member.failed = false;
   delete state.failures[node];
   markConfigChanged(ctx);
-  mark(ctx, 'trust', `finds that ${node} has not failed after all`);
+  logEvent(ctx, 'trust', `finds that ${node} has not failed after all`);
 }
 
 /**
@@ -181,7 +181,7 @@ function pingRandomNode(ctx: StepContext): void {
   const { state, random } = ctx;
   let oldest: NodeId | null = null;
   for (let i = 0; i < RANDOM_PING_DRAWS; i++) {
-    const node = state.nodes[below(draw(random, i), state.nodes.length)] ?? state.self;
+    const node = state.nodes[randomBelow(randomAt(random, i), state.nodes.length)] ?? state.self;
     if (node === state.self || node in state.pings || !hasAddress(state, node)) continue;
     if (oldest === null || lastPongOf(state, node) < lastPongOf(state, oldest)) oldest = node;
   }
@@ -229,7 +229,7 @@ function failIfAgreed(ctx: StepContext, node: NodeId): void {
   const reports = reporters.length + (isMaster(state, state.self) ? 1 : 0);
   if (reports < quorumOf(state)) return;
   setFailed(ctx, node);
-  mark(ctx, 'suspect', `marks ${node} as failed: ${reports} masters cannot reach it`);
+  logEvent(ctx, 'suspect', `marks ${node} as failed: ${reports} masters cannot reach it`);
   broadcast(ctx, { kind: 'fail', node });
 }
 

@@ -1,15 +1,15 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { broadcast, broadcastPong, gossipSection, sendOnBus } from './bus.ts';
 import { rangesOfClaim } from './claims.ts';
 import { ownerOf, setOwner } from './owners.ts';
 import { startNewStream, REPLICA_PING } from './replication.ts';
-import { close, save } from '../common/step-context.ts';
+import { close, markDirty } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
 import {
   isMaster,
-  mark,
+  logEvent,
   memberOf,
   quorumOf,
   rangesOwnedBy,
@@ -72,7 +72,7 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, head: BusHeader): 
   if (isOutdated) return;
   durable.lastVoteEpoch = durable.currentEpoch;
   state.votes[master] = now;
-  save(ctx);
+  markDirty(ctx);
   sendOnBus(ctx, from, { kind: 'vote' });
 }
 
@@ -117,7 +117,7 @@ function siblingsOf(state: RedisState, master: NodeId): NodeId[] {
 function scheduleElection(ctx: StepContext, master: NodeId): void {
   const { state, now, random } = ctx;
   const rank = rankOf(state, master);
-  const startAt = now + ELECTION_DELAY + below(random, ELECTION_JITTER) + rank * RANK_DELAY;
+  const startAt = now + ELECTION_DELAY + randomBelow(random, ELECTION_JITTER) + rank * RANK_DELAY;
   state.election = { startAt, rank, epoch: null, votes: {} };
   // Tell the other replicas our offset, so that those which are behind delay their elections.
   const gossip = gossipSection(ctx);
@@ -128,7 +128,7 @@ function requestVotes(ctx: StepContext, election: NonNullable<RedisState['electi
   const { durable } = ctx.state;
   election.epoch = ++durable.currentEpoch;
   markConfigChanged(ctx);
-  mark(ctx, 'role', `asks the masters for their votes in epoch ${election.epoch}`);
+  logEvent(ctx, 'role', `asks the masters for their votes in epoch ${election.epoch}`);
   broadcast(ctx, { kind: 'vote-request' });
 }
 
@@ -143,6 +143,6 @@ function replaceMaster(ctx: StepContext, master: NodeId): void {
   for (const range of ranges) setOwner(state.durable, range, state.self);
   startNewStream(state);
   markConfigChanged(ctx);
-  mark(ctx, 'failover', `takes over the slots of ${master}`);
+  logEvent(ctx, 'failover', `takes over the slots of ${master}`);
   broadcastPong(ctx);
 }

@@ -1,7 +1,7 @@
 // Jedis's retry loop for one command: routing by slot, redirections, timeouts and slot cache refreshes.
 
-import { impossible } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { failInvariant } from '../../base/assert.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
@@ -69,7 +69,8 @@ function chooseNode(state: JedisDriverState, key: string, readonly: boolean, ran
   const service = splitSlot ?? state.services[rangeOf(key, Math.max(1, state.services.length))];
   const replicas = service?.replicas ?? [];
   if (readonly && replicas.includes(state.self)) return state.self;
-  const replica = readonly && replicas.length > 0 ? replicas[below(random, replicas.length)] : undefined;
+  const replica =
+    readonly && replicas.length > 0 ? replicas[randomBelow(random, replicas.length)] : undefined;
   return replica ?? service?.master ?? state.self;
 }
 
@@ -117,7 +118,7 @@ export function onReply(
     case 'error':
       return finish(state, open, { class: open.isDoubtful ? 'info' : 'fail', error: reply.error });
     default:
-      return impossible(`a client was answered with ${reply.kind}`);
+      return failInvariant(`a client was answered with ${reply.kind}`);
   }
 }
 
@@ -210,7 +211,7 @@ function onFailedAttempt(state: JedisDriverState, open: OpenOperation, env: Step
   const left = open.deadline - env.now;
   if (open.attemptsLeft > 0 && left < 0) return giveUp(state, open, JEDIS_ERRORS.deadline);
   const longest = open.attemptsLeft > 0 ? Math.floor(left / (open.attemptsLeft * open.attemptsLeft)) : 0;
-  const after = below(env.random, longest + 1);
+  const after = randomBelow(env.random, longest + 1);
   return [
     { kind: 'cancel-timer', timer: `socket-${open.operation.id}` },
     { kind: 'set-timer', timer: `sleep-${open.operation.id}`, after },
@@ -231,7 +232,7 @@ function retry(
   const known = state.services
     .flatMap(({ master, replicas }) => (master === null ? replicas : [master, ...replicas]))
     .filter((node) => node !== NO_ADDRESS);
-  const first = known.length === 0 ? 0 : below(env.random, known.length);
+  const first = known.length === 0 ? 0 : randomBelow(env.random, known.length);
   open.sources = [...new Set([source, state.self, ...known.slice(first), ...known.slice(0, first)])];
   return askNextSource(state, open, env);
 }

@@ -1,11 +1,11 @@
 import type { Table } from '../../base/table.ts';
-import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Operation, Result } from '../../sim/operation.ts';
 import type { Command } from '../common/store.ts';
 import type { ToolState } from './redis-cli-types.ts';
 import type { Reply, Request, Service } from './requests.ts';
 
-export interface JedisDriverShape extends DriverShape {
+export interface JedisDriverShape extends DriverTypes {
   readonly knobs: object;
   readonly state: JedisDriverState;
   readonly timer: `socket-${string}` | `sleep-${string}` | `tool-${string}`;

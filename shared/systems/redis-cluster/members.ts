@@ -4,13 +4,13 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { clearOpenSlots, clearOpenSlotsWith, rangesOwnedIn, setOwner } from './owners.ts';
 import { dropReplica, startNewStream } from './replication.ts';
-import { cancelTimer, close, setTimer, save } from '../common/step-context.ts';
+import { cancelTimer, close, setTimer, markDirty } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
 import {
   CRON_MS,
   isMaster,
   knows,
-  mark,
+  logEvent,
   memberOf,
   markConfigChanged,
   REPLICATION_CRON_MS,
@@ -41,7 +41,7 @@ export function becomeMember(ctx: StepContext): void {
   setTimer(ctx, 'cron', CRON_MS);
   setTimer(ctx, 'replication', REPLICATION_CRON_MS);
   startNewStream(state);
-  mark(ctx, 'role', 'belongs to a cluster now');
+  logEvent(ctx, 'role', 'belongs to a cluster now');
   markConfigChanged(ctx);
 }
 
@@ -65,8 +65,8 @@ export function resetCluster(ctx: StepContext): string | null {
   state.isClusterOk = false;
   cancelTimer(ctx, 'cron');
   cancelTimer(ctx, 'replication');
-  mark(ctx, 'role', 'belongs to no cluster any more');
-  save(ctx);
+  logEvent(ctx, 'role', 'belongs to no cluster any more');
+  markDirty(ctx);
   return null;
 }
 

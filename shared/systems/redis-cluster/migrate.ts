@@ -7,7 +7,7 @@ import type { Reply, Request } from './requests.ts';
 import { slotOf } from './slots.ts';
 import { MIGRATION } from './streams.ts';
 import { cancelTimer, close, reply, send, setTimer } from '../common/step-context.ts';
-import { isMaster, mark, type StepContext } from './step-context.ts';
+import { isMaster, logEvent, type StepContext } from './step-context.ts';
 import type { Migration, RedisShape, RestoredMessage, RestoreMessage } from './types.ts';
 
 /** The source's error when the target died or did not reply in time. */
@@ -94,7 +94,7 @@ export function onRestored(ctx: StepContext, from: NodeId, { id, keys, error }: 
   const { migration } = ctx.state;
   if (migration === undefined || migration.id !== id || migration.target !== from) return;
   for (const key of keys) applyAndReplicate(ctx, key, null);
-  if (keys.length > 0) mark(ctx, 'handoff', `has moved ${keys.join(', ')} to ${from}`);
+  if (keys.length > 0) logEvent(ctx, 'handoff', `has moved ${keys.join(', ')} to ${from}`);
   if (error === null) finishMigration(ctx, { kind: 'ok' });
   else finishMigration(ctx, { kind: 'error', error: `ERR Target instance replied with error: ${error}` });
 }

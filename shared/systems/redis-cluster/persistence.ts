@@ -1,8 +1,8 @@
-import { save } from '../common/step-context.ts';
+import { markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Durable, RedisState } from './types.ts';
 
-/** The default `save` points of redis.conf: a snapshot is due after this many milliseconds and changes. */
+/** The default `markDirty` points of redis.conf: a snapshot is due after this many milliseconds and changes. */
 const SAVE_POINTS = [
   { after: 3_600_000, changes: 1 },
   { after: 300_000, changes: 100 },
@@ -18,7 +18,7 @@ export function diskOf({ durable, data, knobs }: RedisState): Durable {
 
 export function recordChange(ctx: StepContext): void {
   ctx.state.unsavedChanges++;
-  if (ctx.state.knobs.appendOnly) save(ctx);
+  if (ctx.state.knobs.appendOnly) markDirty(ctx);
 }
 
 export function snapshotIfDue(ctx: StepContext): void {
@@ -34,5 +34,5 @@ export function takeSnapshot(ctx: StepContext): void {
   state.durable.snapshot = { ...state.data };
   state.savedAt = ctx.now;
   state.unsavedChanges = 0;
-  save(ctx);
+  markDirty(ctx);
 }

@@ -1,4 +1,4 @@
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { brokenRanges, mastersIn, openRanges, ownersOf } from './redis-cli-check.ts';
@@ -42,7 +42,10 @@ export function planFix(known: PlanInput, random: number): readonly Call[] | str
     if (typeof fixed === 'string') return fixed;
     calls.push(...fixed);
   }
-  return [...calls, ...uncovered.flatMap((range, index) => coverRange(known, range, draw(random, index)))];
+  return [
+    ...calls,
+    ...uncovered.flatMap((range, index) => coverRange(known, range, randomAt(random, index))),
+  ];
 }
 
 function unreachableMasters({ entry, seen }: PlanInput): number {
@@ -150,7 +153,7 @@ function coverRange(known: PlanInput, range: number, random: number): Call[] {
   const { masters, keys } = inspectRange(known, range);
   const holders = masters.filter((node) => keys(node) > 0);
   const target = nodeWithMostKeys(
-    holders.length > 0 ? holders : [masters[below(random, masters.length)] ?? ''],
+    holders.length > 0 ? holders : [masters[randomBelow(random, masters.length)] ?? ''],
     keys,
   );
   return [

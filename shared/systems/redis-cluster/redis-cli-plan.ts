@@ -1,4 +1,4 @@
-import { impossible } from '../../base/assert.ts';
+import { failInvariant } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import { rangeOfSlot } from './owners.ts';
@@ -36,7 +36,7 @@ export function planOf(known: PlanInput, random: number): readonly Call[] | stri
     case 'leave':
       return planDeleteNode(operation.key, seen);
     default:
-      return impossible(`redis-cli has no ${operation.kind}`);
+      return failInvariant(`redis-cli has no ${operation.kind}`);
   }
 }
 

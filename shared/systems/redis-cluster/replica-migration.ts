@@ -6,7 +6,7 @@ import { becomeReplicaOf } from './replication.ts';
 import { layoutOf } from './slots.ts';
 import {
   isMaster,
-  mark,
+  logEvent,
   memberOf,
   rangesOwnedBy,
   markConfigChanged,
@@ -41,7 +41,7 @@ export function considerMigration(ctx: StepContext): void {
   const candidates = [...working.values()].filter(({ length }) => length === most).flat();
   if (target === undefined || candidates.some((node) => node < state.self)) return;
   if (now - (lookUp(state.orphans ?? {}, target) ?? now) <= MIGRATION_DELAY) return;
-  mark(ctx, 'role', `leaves ${master} for ${target}, which has no replica any more`);
+  logEvent(ctx, 'role', `leaves ${master} for ${target}, which has no replica any more`);
   becomeReplicaOf(ctx, target);
   markConfigChanged(ctx);
   broadcastPong(ctx);

@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Input, Effects, Protocol } from '../../sim/protocol.ts';
@@ -35,7 +35,7 @@ import { startStreamAfterRestart, onLinkMessage, onReplicationTimer, onWaitTimer
 import { onRequest } from './serve.ts';
 import { verifyConfigWithData } from './setslot.ts';
 import { BUS, redisStreams, REPLICATION } from './streams.ts';
-import { dispatchInput, type Handlers, setTimer, save } from '../common/step-context.ts';
+import { dispatchInput, type Handlers, setTimer, markDirty } from '../common/step-context.ts';
 import {
   CRON_MS,
   hasAddress,
@@ -135,20 +135,20 @@ function start(ctx: StepContext): void {
   const { self, nodes, durable, replication } = state;
   state.startedAt = now;
   state.savedAt = now;
-  save(ctx);
+  markDirty(ctx);
   const isFirst = state.incarnation <= 1;
   const half = Math.max(1, Math.floor(state.knobs.nodeTimeout / 2));
   const others = nodes.filter((node) => node !== self);
   nodes.forEach((node, index) => {
     // Stagger the last pong times, as in a running cluster, so that the pings are not all due at once.
-    setPong(state, node, isFirst ? now - below(draw(random, index + 2), half) : now);
+    setPong(state, node, isFirst ? now - randomBelow(randomAt(random, index + 2), half) : now);
   });
   if (!durable.isMember) {
     if (durable.hasNewId === true) startStreamAfterRestart(ctx);
     return;
   }
-  setTimer(ctx, 'cron', 1 + below(random, CRON_MS));
-  setTimer(ctx, 'replication', 1 + below(draw(random, 1), REPLICATION_CRON_MS));
+  setTimer(ctx, 'cron', 1 + randomBelow(random, CRON_MS));
+  setTimer(ctx, 'replication', 1 + randomBelow(randomAt(random, 1), REPLICATION_CRON_MS));
   replication.openedAt = now;
   if (isFirst) {
     replication.heardAt = now;

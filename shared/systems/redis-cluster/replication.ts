@@ -8,7 +8,7 @@ import { clearOpenSlots } from './owners.ts';
 import { recordChange, takeSnapshot } from './persistence.ts';
 import { close, reply, send, setTimer } from '../common/step-context.ts';
 import { REPLICATION } from './streams.ts';
-import { mark, memberOf, type StepContext } from './step-context.ts';
+import { logEvent, memberOf, type StepContext } from './step-context.ts';
 import type { LinkMessage, RedisState, Replication } from './types.ts';
 
 /** How often a master pings its replicas, in ms (repl-ping-replica-period). */
@@ -126,7 +126,7 @@ export function becomeReplicaOf(ctx: StepContext, master: NodeId): void {
   const self = memberOf(state, state.self);
   if (self.master === null) {
     replication.wasMaster = true;
-    mark(ctx, 'role', `is no master any more: ${master} has its slots`);
+    logEvent(ctx, 'role', `is no master any more: ${master} has its slots`);
   }
   if (self.master !== null) close(ctx, self.master, REPLICATION);
   for (const node of keysOf(replication.replicas)) dropReplica(ctx, node);
@@ -233,7 +233,8 @@ function onSync(ctx: StepContext, from: NodeId, { id, offset, data }: LinkMessag
   if (replication.wasMaster) {
     const keys = keysOf({ ...state.data, ...data });
     const lost = keys.filter((key) => textAt(state.data, key) !== textAt(data, key));
-    if (lost.length > 0) mark(ctx, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
+    if (lost.length > 0)
+      logEvent(ctx, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
     replication.wasMaster = false;
   }
   state.data = { ...data };

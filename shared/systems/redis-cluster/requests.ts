@@ -1,5 +1,5 @@
 import type { Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { Command } from '../common/store.ts';
 
 /** The address that Redis gives clients for a node whose address it has lost. Nobody can connect to it. */
@@ -85,7 +85,7 @@ export type ClusterNodes = {
 
 export type Reply =
   | ({ readonly kind: 'slots' } & ServiceMap)
-  | { readonly kind: 'done'; readonly value: Stored; readonly applied: boolean; readonly offset: number }
+  | { readonly kind: 'done'; readonly value: StoredValue; readonly applied: boolean; readonly offset: number }
   | { readonly kind: 'waited'; readonly replicas: number }
   /** An ASK redirection applies to this command only: the slot still belongs to this node. */
   | { readonly kind: 'moved' | 'ask'; readonly slot: number; readonly to: NodeId }

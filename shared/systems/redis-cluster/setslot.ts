@@ -17,7 +17,7 @@ import { slotOf } from './slots.ts';
 import {
   isMaster,
   knows,
-  mark,
+  logEvent,
   memberOf,
   rangesOwnedBy,
   markConfigChanged,
@@ -89,7 +89,7 @@ export function takeSlots(ctx: StepContext, range: number): void {
   dropEmptyTables(durable);
   bumpEpoch(ctx);
   markConfigChanged(ctx);
-  mark(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
+  logEvent(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
 }
 
 /** CLUSTER DELSLOTS: marks the slots as unassigned on this node. Returns the error, or null. */
@@ -121,7 +121,7 @@ function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
   if (wasImporting) {
     delete durable.importing?.[String(range)];
     bumpEpoch(ctx);
-    mark(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
+    logEvent(ctx, 'failover', `owns ${describeSlots(durable, range)} now`);
     broadcastPong(ctx);
   } else if (
     wasMine &&

@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { MarkName } from '../../sim/protocol.ts';
-import { mark as markOf, save, type StepContextOf } from '../common/step-context.ts';
+import { logEvent as markOf, markDirty, type StepContextOf } from '../common/step-context.ts';
 import { ownersIn, rangesOwnedIn } from './owners.ts';
 import type { Member, RedisShape, RedisState } from './types.ts';
 
@@ -14,14 +14,14 @@ export interface StepContext extends StepContextOf<RedisShape> {
   isUnsettled: boolean;
 }
 
-export function mark(ctx: StepContext, name: MarkName, text: string): void {
+export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   const { self, durable } = ctx.state;
   markOf(ctx, name, `${self} ${text}`, durable.currentEpoch);
 }
 
 /** Records a configuration change: it is saved to disk, and the cluster state is recomputed. */
 export function markConfigChanged(ctx: StepContext): void {
-  save(ctx);
+  markDirty(ctx);
   ctx.isUnsettled = true;
 }
 

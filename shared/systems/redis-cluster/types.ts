@@ -1,10 +1,10 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import type { Input, Shape } from '../../sim/protocol.ts';
+import type { Input, ProtocolTypes } from '../../sim/protocol.ts';
 import type { Reply, Request } from './requests.ts';
 import type { Entry } from '../common/store.ts';
 
-export interface RedisShape extends Shape {
+export interface RedisShape extends ProtocolTypes {
   readonly knobs: RedisKnobs;
   readonly state: RedisState;
   readonly durable: Durable;

@@ -1,6 +1,6 @@
 import { unreachable as closed } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, send } from '../common/step-context.ts';
+import { logEvent, send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
 import { callNode, endCall, nodeDownError, notReachableError } from './calls.ts';
 import { isSamePlan, plannedRing } from './claimant.ts';
@@ -68,7 +68,7 @@ function startJoin(ctx: StepContext, requester: Requester, to: NodeId): void {
 function join(ctx: StepContext, ring: Ring): Reply {
   const { self } = ctx.state;
   if (ringOf(ctx.state) !== null) return { kind: 'done' };
-  mark(ctx, 'members', `${self} is joining`);
+  logEvent(ctx, 'members', `${self} is joining`);
   acceptRing(ctx, recordChange(withStatus(ring, self, 'joining'), self));
   return { kind: 'done' };
 }
@@ -88,7 +88,7 @@ function ping(ctx: StepContext, requester: Requester, node: NodeId): void {
 function markAsDown(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const { self } = ctx.state;
   if (!allMembers(ring).includes(node)) return definiteError(ADMIN_ERRORS.notMember(`"${nameOf(node)}"`));
-  mark(ctx, 'members', `${self} marks ${node} as down`);
+  logEvent(ctx, 'members', `${self} marks ${node} as down`);
   acceptRing(ctx, recordChange(withStatus(ring, node, 'down'), self));
   return { kind: 'done' };
 }
@@ -161,10 +161,10 @@ function commit(ctx: StepContext, ring: Ring): Reply {
   if (ring.claimant !== self) return indeterminateError(ADMIN_ERRORS.unableToCommit);
   if (!isSamePlan(shown, next)) return indeterminateError(ADMIN_ERRORS.planChanged);
   delete ctx.state.staged;
-  mark(ctx, 'members', `${self} commits: ${next.pending.length} partitions are to change hands`);
+  logEvent(ctx, 'members', `${self} commits: ${next.pending.length} partitions are to change hands`);
   for (const node of changes.removing ?? []) {
     const owned = ring.owners.filter((owner) => owner === node).length;
-    mark(ctx, 'members', `${node} is removed by force: its ${owned} partitions begin empty elsewhere`);
+    logEvent(ctx, 'members', `${node} is removed by force: its ${owned} partitions begin empty elsewhere`);
   }
   acceptRing(ctx, recordChange(next, self));
   return { kind: 'done' };

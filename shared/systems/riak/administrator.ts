@@ -1,5 +1,5 @@
 import { lookUp, type Table } from '../../base/table.ts';
-import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import {
   type AdminTask,
@@ -18,7 +18,7 @@ export type AdministratorState = {
   errands?: Table<Change>;
 };
 
-interface AdministratorShape extends DriverShape {
+interface AdministratorShape extends DriverTypes {
   readonly timer: `errand-${string}`;
   readonly request: Request;
   readonly reply: Reply;

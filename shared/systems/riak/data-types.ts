@@ -1,4 +1,4 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import {
   addItem,
   type CrdtMap,
@@ -22,7 +22,7 @@ import {
 } from '../../data/crdt/counter.ts';
 import { type LwwRegister, mergeLww } from '../../data/crdt/lww-register.ts';
 import { mergeObserved, NOTHING } from '../../data/crdt/observed-remove.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 
 /**
  * Riak's data types (basho_docs riak/kv/2.2.3, "Data Types") are CRDTs: they merge automatically, and have no
@@ -133,11 +133,11 @@ export function mergeTypes(a: DataType, b: DataType): DataType {
   if (a.type === 'flag' && b.type === 'flag') {
     return { type: 'flag', content: mergeObserved(a.content, b.content) };
   }
-  return impossible(`a ${a.type} and a ${b.type} lie in different buckets`);
+  return failInvariant(`a ${a.type} and a ${b.type} lie in different buckets`);
 }
 
 /** The value that a reader sees, or null. A map is shown as a list of `field=value` strings. */
-export function valueOf(held: DataType): Stored {
+export function valueOf(held: DataType): StoredValue {
   switch (held.type) {
     case 'register':
       return held.content.value;

@@ -4,7 +4,7 @@ import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { type Change, valueOf } from './data-types.ts';
 import type { Entry, Update } from './entry.ts';
 import { ownersOf } from './membership.ts';
@@ -189,6 +189,6 @@ function describeContent({ object, types }: Entry): string {
   return parts.join(', ') || 'nothing';
 }
 
-function describeValue(value: Stored): string {
+function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }

@@ -1,7 +1,7 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import { isMembershipChange, type Operation, type Outcome } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
 import { takeUnanswered } from '../common/own-server.ts';
@@ -15,7 +15,7 @@ import { readResult, writeResult } from './results.ts';
 import type { Reply, Request, RiakKnobs, QuorumOptions } from './types.ts';
 import { mergedValue } from '../common/cart.ts';
 
-export interface RiakDriverShape extends DriverShape {
+export interface RiakDriverShape extends DriverTypes {
   readonly knobs: RiakKnobs;
   readonly state: RiakDriverState;
   readonly timer: `errand-${string}`;
@@ -115,7 +115,7 @@ function onReply(state: RiakDriverState, id: number, reply: Reply): Output[] {
       return finish(operation, { class: reply.class, error: reply.error });
     case 'done':
     case 'planned':
-      return impossible('what an administrator is told is no answer to a client');
+      return failInvariant('what an administrator is told is no answer to a client');
     default:
       return unreachable(reply);
   }
@@ -133,7 +133,7 @@ function onFound(state: RiakDriverState, operation: Operation, entry: Entry): Ou
     return put(state, operation, { kind: 'clear', seen: typesIn(shown, type) });
   const change = type === null ? null : changeOf(type, operation);
   if (type === null || change === null)
-    return impossible(`the Riak driver fetches nothing for a ${operation.kind}`);
+    return failInvariant(`the Riak driver fetches nothing for a ${operation.kind}`);
   return put(state, operation, { kind: 'change', change, seen: lookUp(shown, type) ?? null });
 }
 

@@ -12,7 +12,7 @@ import {
   undotted,
 } from '../../data/siblings.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import {
   type Change,
   applyChange,
@@ -34,7 +34,7 @@ export type Entry = {
 };
 
 export type Content = {
-  readonly value: Stored;
+  readonly value: StoredValue;
   /** A tombstone. Real Riak reaps it three seconds after all primaries have it; here it stays. */
   readonly deleted: boolean;
   /** `X-Riak-Last-Modified`: the coordinator's clock. */
@@ -49,7 +49,7 @@ export type EntryRules = {
 
 /** A client's write. */
 export type Update =
-  | { readonly kind: 'store'; readonly value: Stored }
+  | { readonly kind: 'store'; readonly value: StoredValue }
   /** Deletes what the client has seen: the object by its vector clock, and the data types by `seen`. */
   | { readonly kind: 'clear'; readonly seen: Readonly<Table<DataType>> }
   /** `seen`: the value that the client fetched earlier, as the context for a removal. */
@@ -133,7 +133,7 @@ export function digestOf(entry: Entry): string {
 }
 
 /** The object's values, without tombstones. */
-export function liveValues({ values }: Siblings<Content>): Stored[] {
+export function liveValues({ values }: Siblings<Content>): StoredValue[] {
   return values.filter(({ value }) => !value.deleted).map(({ value }) => value.value);
 }
 

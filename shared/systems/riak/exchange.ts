@@ -1,4 +1,4 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import {
   answerTo,
@@ -9,7 +9,7 @@ import {
   rootOf,
 } from '../../data/merkle.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, send, setTimer } from '../common/step-context.ts';
+import { logEvent, send, setTimer } from '../common/step-context.ts';
 import { positionOf } from '../common/ring.ts';
 import { EXCHANGE_INTERVAL } from './constants.ts';
 import { type Entry, digestOf } from './entry.ts';
@@ -30,7 +30,7 @@ export function onExchange(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'exchange', EXCHANGE_INTERVAL);
   const pairs = exchangePairs(state);
-  const pair = pairs[below(ctx.random, Math.max(1, pairs.length))];
+  const pair = pairs[randomBelow(ctx.random, Math.max(1, pairs.length))];
   if (pair === undefined) return;
   const [mine, yours] = pair;
   if (isOwn(state, yours)) {
@@ -86,7 +86,7 @@ export function onLeaves(
   if (!isOwn(state, mine)) return;
   for (const [key, entry] of entries) {
     if (mergeIntoVnode(ctx, mine, key, entry))
-      mark(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
+      logEvent(ctx, 'repair', `${state.self} learns ${key} from ${from}`);
   }
   if (isAnswer) return;
   const answer = entriesIn(state, mine, yours, buckets);

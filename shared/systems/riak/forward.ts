@@ -1,4 +1,4 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { send, setTimer } from '../common/step-context.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { COORDINATOR_TIMEOUT, REQUEST_TIMEOUT } from './constants.ts';
@@ -70,7 +70,7 @@ function coordinators({ state }: StepContext, key: string, excluded: readonly No
 }
 
 function forwardToRandom(ctx: StepContext, work: ForwardWork, candidates: readonly NodeId[]): void {
-  const chosen = candidates[below(ctx.random, candidates.length)] ?? '';
+  const chosen = candidates[randomBelow(ctx.random, candidates.length)] ?? '';
   work.asked.push(chosen);
   send(ctx, chosen, { kind: 'forward', id: work.id, put: work.put });
 }

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../base/table.ts';
-import { mark, send } from '../common/step-context.ts';
+import { logEvent, send } from '../common/step-context.ts';
 import { countAnswers, isEnough, readQuorum } from './quorums.ts';
 import { EMPTY, type Entry, digestOf, mergeEntries } from './entry.ts';
 import { insufficientVnodes, valuesInvalid, REQUEST_TIMED_OUT, unsatisfied } from './errors.ts';
@@ -86,7 +86,7 @@ function repair(ctx: StepContext, work: GetWork): void {
   });
   for (const { node, partition } of stale) if (node === self) mergeIntoVnode(ctx, partition, key, entry);
   for (const { node, partition } of stale) {
-    mark(ctx, 'repair', `${self} repairs ${key} at ${node}`);
+    logEvent(ctx, 'repair', `${self} repairs ${key} at ${node}`);
     if (node !== self) send(ctx, node, { kind: 'repair', partition, key, entry });
   }
 }

@@ -1,7 +1,7 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send, setTimer } from '../common/step-context.ts';
+import { logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import { advanceRing } from './claimant.ts';
 import { GOSSIP_INTERVAL, GOSSIP_LIMIT } from './constants.ts';
 import { CONNECTION_CLOSED } from './errors.ts';
@@ -68,7 +68,7 @@ export function acceptRing(ctx: StepContext, ring: Ring): void {
  */
 function rejoin(ctx: StepContext, mine: Ring, theirs: Ring): void {
   const { self } = ctx.state;
-  mark(ctx, 'members', `${self} was marked as down, and joins again`);
+  logEvent(ctx, 'members', `${self} was marked as down, and joins again`);
   acceptRing(ctx, recordChange(withStatus(adoptRing(mine, theirs), self, 'joining', 'rejoin'), self));
 }
 
@@ -83,22 +83,22 @@ export function onGossip(ctx: StepContext): void {
   if (next !== ring) acceptRing(ctx, next);
   else exitWhenDone(ctx);
   const peers = peersOf(state);
-  const peer = peers[below(ctx.random, Math.max(1, peers.length))];
+  const peer = peers[randomBelow(ctx.random, Math.max(1, peers.length))];
   const latest = ringOf(state);
   if (peer !== undefined && latest !== null) send(ctx, peer, { kind: 'ring', ring: latest });
 }
 
 /** Resumes gossip after a restart. There is none until the ring has changed for the first time. */
 export function startGossip(ctx: StepContext): void {
-  if (ctx.state.durable.ring) setTimer(ctx, 'gossip', 1 + below(ctx.random >>> 12, GOSSIP_INTERVAL));
+  if (ctx.state.durable.ring) setTimer(ctx, 'gossip', 1 + randomBelow(ctx.random >>> 12, GOSSIP_INTERVAL));
 }
 
 function install(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const before = membersOf(state);
-  if (!state.durable.ring) setTimer(ctx, 'gossip', 1 + below(ctx.random >>> 12, GOSSIP_INTERVAL));
+  if (!state.durable.ring) setTimer(ctx, 'gossip', 1 + randomBelow(ctx.random >>> 12, GOSSIP_INTERVAL));
   state.durable.ring = ring;
-  save(ctx);
+  markDirty(ctx);
   const after = membersOf(state);
   if (after !== before) updatePeers(ctx, before, after);
   if (ring.pending.some(({ from }) => from === state.self) || fallbacks(state).length > 0)
@@ -140,7 +140,7 @@ function exitWhenDone(ctx: StepContext): void {
     ring.pending.some(({ from, to }) => from === state.self || to === state.self) ||
     fallbacks(state).length > 0;
   if (isHolding) return;
-  mark(ctx, 'members', `${state.self} has handed everything off and exits`);
+  logEvent(ctx, 'members', `${state.self} has handed everything off and exits`);
   acceptRing(ctx, recordChange(withStatus(ring, state.self, 'exiting'), state.self));
 }
 
@@ -148,7 +148,7 @@ function exitWhenDone(ctx: StepContext): void {
 function stop(ctx: StepContext): void {
   const { state } = ctx;
   state.durable.ring = null;
-  save(ctx);
+  markDirty(ctx);
   for (const id of keysOf(state.work)) {
     const work = lookUp(state.work, id);
     if (work === undefined) continue;
@@ -159,5 +159,5 @@ function stop(ctx: StepContext): void {
   for (const peer of keysOf(state.silent)) delete state.silent[peer];
   delete state.transfers;
   delete state.staged;
-  mark(ctx, 'members', `${state.self} is no member any more and stops`);
+  logEvent(ctx, 'members', `${state.self} is no member any more and stops`);
 }

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send } from '../common/step-context.ts';
+import { logEvent, markDirty, send } from '../common/step-context.ts';
 import { HANDOFF_BATCH, HANDOFF_CHECK_INTERVAL, HANDOFF_IDLE } from './constants.ts';
 import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
@@ -39,7 +39,7 @@ export function onHandoff(
 ): void {
   for (const [key, entry] of entries) {
     if (!mergeIntoVnode(ctx, partition, key, entry)) continue;
-    mark(ctx, 'handoff', `${ctx.state.self} gets ${key} from ${from}`);
+    logEvent(ctx, 'handoff', `${ctx.state.self} gets ${key} from ${from}`);
   }
   const labels = entries.map(([key, entry]): [string, string] => [key, digestOf(entry)]);
   send(ctx, from, { kind: 'handoff-ok', partition, labels });
@@ -68,7 +68,7 @@ export function onHandoffOk(
     delete ctx.state.durable.vnodes[String(partition)];
     delete ctx.state.idle[String(partition)];
   }
-  save(ctx);
+  markDirty(ctx);
   handOff(ctx, partition);
 }
 

@@ -1,7 +1,7 @@
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { close, mark, send, setTimer } from '../common/step-context.ts';
+import { close, logEvent, send, setTimer } from '../common/step-context.ts';
 import { RECONNECT_INTERVAL, SILENT_TICKS, TICK_INTERVAL } from './constants.ts';
 import { endCallsTo } from './calls.ts';
 import { peersOf } from './membership.ts';
@@ -21,8 +21,8 @@ const NEVER_CONNECTED = -1;
  */
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
-  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK_INTERVAL));
-  setTimer(ctx, 'reconnect', 1 + below(ctx.random >>> 8, RECONNECT_INTERVAL));
+  setTimer(ctx, 'tick', 1 + randomBelow(ctx.random, TICK_INTERVAL));
+  setTimer(ctx, 'reconnect', 1 + randomBelow(ctx.random >>> 8, RECONNECT_INTERVAL));
   for (const peer of keysOf(state.down)) sendHello(ctx, peer);
 }
 
@@ -60,7 +60,7 @@ export function markDisconnected(ctx: StepContext, peer: NodeId): void {
   if (!isUp(state, peer)) return;
   state.down[peer] = ctx.now;
   delete state.silent[peer];
-  mark(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
+  logEvent(ctx, 'suspect', `${state.self} has lost the connection to ${peer}`);
   endCallsTo(ctx, peer);
 }
 
@@ -129,5 +129,5 @@ function connect(ctx: StepContext, peer: NodeId): void {
   const since = lookUp(state.down, peer);
   if (since === undefined) return;
   delete state.down[peer];
-  if (since !== NEVER_CONNECTED) mark(ctx, 'trust', `${state.self} is connected to ${peer} again`);
+  if (since !== NEVER_CONNECTED) logEvent(ctx, 'trust', `${state.self} is connected to ${peer} again`);
 }

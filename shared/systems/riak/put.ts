@@ -1,4 +1,4 @@
-import { save, send } from '../common/step-context.ts';
+import { markDirty, send } from '../common/step-context.ts';
 import { SIBLINGS_MAX } from './constants.ts';
 import { countAnswers, isEnough, writeQuorum } from './quorums.ts';
 import { EMPTY, absentRemoval, applyUpdate } from './entry.ts';
@@ -42,7 +42,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
   const entry = applyUpdate(state.knobs, held?.entry ?? EMPTY, put.update, put.context, actor, ctx.now);
   const siblings = entry.object.values.length;
   if (siblings > SIBLINGS_MAX) {
-    save(ctx);
+    markDirty(ctx);
     respond(ctx, requester, tooManySiblings(siblings));
     return;
   }

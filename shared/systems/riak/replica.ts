@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { StepEnvironment, Config, Input, Effects, Protocol } from '../../sim/protocol.ts';
@@ -106,7 +106,7 @@ function step(state: RiakState, input: Input<RiakShape>, env: StepEnvironment): 
 function onStart(ctx: StepContext): void {
   const { state, random } = ctx;
   startLiveness(ctx);
-  if (!state.isPassive) setTimer(ctx, 'exchange', 1 + below(random >>> 4, EXCHANGE_INTERVAL));
+  if (!state.isPassive) setTimer(ctx, 'exchange', 1 + randomBelow(random >>> 4, EXCHANGE_INTERVAL));
   if (fallbacks(state).length > 0 || hasTransfers(state)) scheduleHandoffCheck(ctx);
   startGossip(ctx);
 }

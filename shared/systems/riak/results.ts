@@ -1,6 +1,6 @@
 import { lookUp } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
-import type { Operation, Result, Stored } from '../../sim/operation.ts';
+import type { Operation, Result, StoredValue } from '../../sim/operation.ts';
 import { typeOf } from './data-type-operations.ts';
 import { isEmpty, valueOf } from './data-types.ts';
 import { type Entry, liveValues } from './entry.ts';
@@ -26,7 +26,7 @@ export function writeResult(operation: Operation, entry: Entry): Result {
   return { status: 200, ...(held === undefined ? {} : { value: valueOf(held) }) };
 }
 
-function withValues(values: readonly Stored[], { object }: Entry): Result {
+function withValues(values: readonly StoredValue[], { object }: Entry): Result {
   const text = describeClock(object.seen);
   const version = text === '' ? {} : { version: text };
   if (values.length > 1) return { values, status: 300, ...version };

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { mark, save, send } from '../common/step-context.ts';
+import { logEvent, markDirty, send } from '../common/step-context.ts';
 import { FORCED_TRANSFERS, HANDOFF_BATCH, TRANSFER_LIMIT } from './constants.ts';
 import { type Entry, digestOf } from './entry.ts';
 import { isUp } from './liveness.ts';
@@ -100,8 +100,12 @@ function finish(ctx: StepContext, partition: number): void {
   const pending = ring.pending.map((other) => (other === move ? { ...move, done: true } : other));
   delete durable.vnodes[String(partition)];
   durable.ring = recordChange({ ...ring, pending }, self);
-  save(ctx);
+  markDirty(ctx);
   if (keys.length > 0) {
-    mark(ctx, 'handoff', `${self} has handed partition ${partition} over to ${move.to}: ${keys.join(', ')}`);
+    logEvent(
+      ctx,
+      'handoff',
+      `${self} has handed partition ${partition} over to ${move.to}: ${keys.join(', ')}`,
+    );
   }
 }

@@ -2,14 +2,14 @@ import type { Table } from '../../base/table.ts';
 import type { MerkleHashes } from '../../data/merkle.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
 import type { NodeId, OptionValue } from '../../sim/operation.ts';
-import type { Shape } from '../../sim/protocol.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { AdminRequest, Call, Staged } from './admin-types.ts';
 import type { Entry, Update } from './entry.ts';
 import type { PreflistEntry } from './ring.ts';
 import type { Ring } from './ring-state.ts';
 import type { NodeBitset } from './node-bitset.ts';
 
-export interface RiakShape extends Shape {
+export interface RiakShape extends ProtocolTypes {
   readonly knobs: RiakKnobs;
   readonly state: RiakState;
   readonly durable: Durable;

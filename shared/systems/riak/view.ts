@@ -1,6 +1,6 @@
 import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { DataView, HintView, ReplicaView } from '../../sim/protocol.ts';
 import { isEmpty, valueOf } from './data-types.ts';
 import { EMPTY, type Entry, liveValues, mergeEntries } from './entry.ts';
@@ -37,7 +37,7 @@ export function view(state: RiakState, onlyKey?: string): ReplicaView {
 }
 
 /** The values for a read that names no type: the object's, or else that of the first non-empty data type. */
-export function visibleValues({ object, types }: Entry): Stored[] {
+export function visibleValues({ object, types }: Entry): StoredValue[] {
   const values = liveValues(object);
   if (values.length > 0) return values;
   const held = keysOf(types)

@@ -1,6 +1,6 @@
 import { keysOf, lookUp } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
-import { mark, save, send, setTimer } from '../common/step-context.ts';
+import { logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import { HANDOFF_CHECK_INTERVAL } from './constants.ts';
 import { concurrentValues, EMPTY, type Entry, mergeEntries, applyReplicatedPut } from './entry.ts';
 import { isSpare, isFuturePrimary, ownersOf } from './membership.ts';
@@ -43,12 +43,13 @@ export function storeEntry(ctx: StepContext, partition: number, key: string, hel
   const vnodeData = (state.durable.vnodes[String(partition)] ??= {});
   const isNew = lookUp(vnodeData, key) === undefined;
   vnodeData[key] = held;
-  save(ctx);
+  markDirty(ctx);
   forwardToNextOwner(ctx, partition, key, held);
   if (isOwnOrIncoming(state, partition)) return;
   state.idle[String(partition)] = 0;
   scheduleHandoffCheck(ctx);
-  if (isNew) mark(ctx, 'hint', `${state.self} keeps ${key} for ${ownersOf(state)[partition] ?? 'nobody'}`);
+  if (isNew)
+    logEvent(ctx, 'hint', `${state.self} keeps ${key} for ${ownersOf(state)[partition] ?? 'nobody'}`);
 }
 
 /**
@@ -118,8 +119,8 @@ function logSiblingChange(ctx: StepContext, key: string, before: Entry, arrived:
   if (concurrentValues(knobs, before, arrived) > 1 && countAfter >= countBefore) {
     const outcome = countAfter > 1 ? 'all are kept' : 'the one modified last stays, the others are lost';
     const versions = describeClock(after.object.seen);
-    mark(ctx, 'conflict', `${self} has concurrent values of ${key} (${versions}): ${outcome}`);
+    logEvent(ctx, 'conflict', `${self} has concurrent values of ${key} (${versions}): ${outcome}`);
   } else if (countBefore > 1 && countAfter === 1) {
-    mark(ctx, 'merge', `${self} has one value of ${key} again (${describeClock(after.object.seen)})`);
+    logEvent(ctx, 'merge', `${self} has one value of ${key} again (${describeClock(after.object.seen)})`);
   }
 }

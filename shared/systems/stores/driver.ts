@@ -1,7 +1,16 @@
 import type { Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { StepEnvironment, Config } from '../../sim/protocol.ts';
-import { perStore, MAIN, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
+import {
+  perStore,
+  MAIN_STORE,
+  withStoreName,
+  partOf,
+  tag,
+  untag,
+  type Stores,
+  type Tagged,
+} from './parts.ts';
 
 /** Combines the drivers of all stores into one. `storeFor` returns the name of the store that holds a key. */
 export function storesDriver(stores: Stores, storeFor: (key: string) => string): Driver {
@@ -10,13 +19,13 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
   const step = (
     state: Table<object>,
     name: string,
-    input: DriverInput<DriverShape>,
+    input: DriverInput<DriverTypes>,
     env: StepEnvironment,
-  ): DriverOutput<DriverShape>[] => {
+  ): DriverOutput<DriverTypes>[] => {
     const storeIndex = names.indexOf(name);
     return driverIn(name)
       .step(partOf(state, name), input, env)
-      .map((output): DriverOutput<DriverShape> => {
+      .map((output): DriverOutput<DriverTypes> => {
         switch (output.kind) {
           case 'request': {
             // Each driver numbers its requests independently, so encode the store's index in the ID.
@@ -32,8 +41,8 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
       });
   };
   return {
-    refused: driverIn(MAIN).refused,
-    interrupted: driverIn(MAIN).interrupted,
+    refused: driverIn(MAIN_STORE).refused,
+    interrupted: driverIn(MAIN_STORE).interrupted,
     outlivesServer: names.every((name) => driverIn(name).outlivesServer === true),
     init: (config: Config<object>) =>
       perStore(names, (name) => driverIn(name).init({ ...config, knobs: stores.knobs(name, config.knobs) })),
@@ -43,7 +52,7 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
         case 'disconnected': {
           const { refused } = input;
           if (refused === undefined) return names.flatMap((name) => step(states, name, input, env));
-          const store = names[refused % names.length] ?? MAIN;
+          const store = names[refused % names.length] ?? MAIN_STORE;
           const id = Math.floor(refused / names.length);
           return step(states, store, { ...input, refused: id }, env);
         }

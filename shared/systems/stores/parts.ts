@@ -3,7 +3,7 @@ import { lookUp, type Table } from '../../base/table.ts';
 import type { RunnableSystem } from '../system.ts';
 
 /** The name of the main store, which holds every key that no other store claims. */
-export const MAIN = '';
+export const MAIN_STORE = '';
 
 /** The stores of a cluster, as the combined protocol and driver see them. */
 export interface Stores {
@@ -42,5 +42,5 @@ export function untag(timer: string): [store: string, timer: string] {
 
 /** Prefixes a description with its store's name, except for the main store. */
 export function withStoreName(store: string, text: string): string {
-  return store === MAIN ? text : `${store}: ${text}`;
+  return store === MAIN_STORE ? text : `${store}: ${text}`;
 }

@@ -7,7 +7,7 @@ import type {
   Output,
   Protocol,
   ReplicaView,
-  Shape,
+  ProtocolTypes,
 } from '../../sim/protocol.ts';
 import { perStore, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
@@ -18,11 +18,21 @@ export function storesProtocol(stores: Stores): Protocol {
   const protocolIn = (name: string): Protocol => stores.system(name).protocol;
   const isStream = names.some((name) => protocolIn(name).channel === 'stream');
   const lanes = sharedLanes(stores);
-  const step = (state: object, name: string, input: Input<Shape>, env: StepEnvironment): Effects<Shape> => {
+  const step = (
+    state: object,
+    name: string,
+    input: Input<ProtocolTypes>,
+    env: StepEnvironment,
+  ): Effects<ProtocolTypes> => {
     const { saves, outputs } = protocolIn(name).step(partOf(state as Table<object>, name), input, env);
     return { saves, outputs: outputs.map((output) => tagOutput(name, output, lanes)) };
   };
-  const stepAll = (all: readonly string[], state: object, input: Input<Shape>, env: StepEnvironment) => {
+  const stepAll = (
+    all: readonly string[],
+    state: object,
+    input: Input<ProtocolTypes>,
+    env: StepEnvironment,
+  ) => {
     const parts = all.map((name) => step(state, name, input, env));
     return { saves: parts.some(({ saves }) => saves), outputs: parts.flatMap(({ outputs }) => outputs) };
   };
@@ -83,7 +93,7 @@ export function storesProtocol(stores: Stores): Protocol {
   };
 }
 
-function tagOutput(store: string, output: Output<Shape>, lanes: Lanes): Output<Shape> {
+function tagOutput(store: string, output: Output<ProtocolTypes>, lanes: Lanes): Output<ProtocolTypes> {
   switch (output.kind) {
     case 'send':
       return { ...output, message: { store, message: output.message } };

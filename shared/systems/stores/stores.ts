@@ -5,7 +5,7 @@ import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { isAboutNode, type NodeId } from '../../sim/operation.ts';
 import { storesDriver } from './driver.ts';
-import { MAIN, withStoreName, type Stores } from './parts.ts';
+import { MAIN_STORE, withStoreName, type Stores } from './parts.ts';
 import { storesProtocol } from './replica.ts';
 import type { KeyService, Knobs, SideMember, SideStatus, RunnableSystem } from '../system.ts';
 
@@ -15,14 +15,14 @@ export type Store = { readonly system: RunnableSystem; readonly knobs: Knobs };
 /** The store that holds a key: `stock` for `stock/lamp` if that store exists, and otherwise the main store. */
 export function storeName(stores: Table<unknown>, key: string): string {
   const end = key.indexOf('/');
-  const name = end < 0 ? MAIN : key.slice(0, end);
-  return lookUp(stores, name) === undefined ? MAIN : name;
+  const name = end < 0 ? MAIN_STORE : key.slice(0, end);
+  return lookUp(stores, name) === undefined ? MAIN_STORE : name;
 }
 
 /** Combines several systems into one for the kernel. Every node runs a replica and a driver of each. */
 export function withStores(main: RunnableSystem, stores: Table<Store>): RunnableSystem {
   const all: Stores = {
-    names: [MAIN, ...keysOf(stores)],
+    names: [MAIN_STORE, ...keysOf(stores)],
     system: (name) => lookUp(stores, name)?.system ?? main,
     knobs: (name, knobs) => lookUp(stores, name)?.knobs ?? knobs,
   };

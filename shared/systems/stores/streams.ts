@@ -1,5 +1,5 @@
-import { impossible } from '../../base/assert.ts';
-import type { Shape, StreamsOf } from '../../sim/protocol.ts';
+import { failInvariant } from '../../base/assert.ts';
+import type { ProtocolTypes, StreamsOf } from '../../sim/protocol.ts';
 import type { Stores, Tagged } from './parts.ts';
 
 /** Numbers the connections between two nodes across all stores. Each store has its own. */
@@ -20,11 +20,11 @@ export function sharedLanes(stores: Stores): Lanes {
   return {
     count: all.length,
     tag: (store, lane) => all.findIndex(([name]) => name === store) + lane,
-    untag: (lane) => all[lane] ?? impossible(`there is no lane ${lane}`),
+    untag: (lane) => all[lane] ?? failInvariant(`there is no lane ${lane}`),
   };
 }
 
-export function sharedStreams(stores: Stores, lanes: Lanes): StreamsOf<Shape> {
+export function sharedStreams(stores: Stores, lanes: Lanes): StreamsOf<ProtocolTypes> {
   const streamsOf = (store: string) => stores.system(store).protocol.streams;
   return {
     lanes: lanes.count,

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId, Operation, Result } from '../../sim/operation.ts';
 import { takeUnanswered } from '../common/own-server.ts';
 import {
@@ -12,7 +12,7 @@ import {
 } from './available-replica.ts';
 import { editOf, mustRead } from './edit.ts';
 
-export interface AvailableDriverShape extends DriverShape {
+export interface AvailableDriverShape extends DriverTypes {
   readonly knobs: AvailableKnobs;
   readonly state: AvailableDriverState;
   readonly timer: never;

@@ -1,16 +1,23 @@
 import { digest, setMember } from '../../base/digest.ts';
 import { freeze, type Json } from '../../base/json.ts';
-import { below, draw } from '../../base/random.ts';
+import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Config, DataView, VersionView, Protocol, ReplicaView, Shape } from '../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
+import type {
+  Config,
+  DataView,
+  VersionView,
+  Protocol,
+  ReplicaView,
+  ProtocolTypes,
+} from '../../sim/protocol.ts';
 import { dataViewer } from '../common/data-viewer.ts';
 import type { HubKnobs } from '../common/hubs/layout.ts';
 import {
   close,
-  mark,
+  logEvent,
   reply,
-  save,
+  markDirty,
   send,
   setTimer,
   dispatchInput,
@@ -32,11 +39,11 @@ const BREAKER = { peersMax: 32, probes: 4, slowdown: 3 };
 export type ConflictRules<Held extends Json> = {
   readonly name: string;
   /** The key's state after a local write. A null `value` is a delete. */
-  write(held: Held | null, value: Stored, node: NodeId, clock: Clock): Held;
+  write(held: Held | null, value: StoredValue, node: NodeId, clock: Clock): Held;
   /** Merges a replicated state into the local one. Returns `held` itself if `arrived` adds nothing. */
   merge(held: Held, arrived: Held): Held;
   /** The values that a read returns: none, one, or siblings. */
-  valuesIn(held: Held): readonly Stored[];
+  valuesIn(held: Held): readonly StoredValue[];
   /** The version of each of those values. */
   versionsIn(held: Held): readonly VersionView[];
   describe(held: Held): string;
@@ -52,7 +59,7 @@ export type ConflictRules<Held extends Json> = {
 /** The node's time. With `isHybrid`, timestamps also advance past those already seen (a hybrid logical clock). */
 export type Clock = { readonly now: number; readonly isHybrid: boolean };
 
-export interface AvailableShape<Held extends Json> extends Shape {
+export interface AvailableShape<Held extends Json> extends ProtocolTypes {
   readonly knobs: AvailableKnobs;
   readonly state: AvailableState<Held>;
   readonly durable: AvailableDisk<Held>;
@@ -94,7 +101,7 @@ export type AvailableRequest =
   | { readonly kind: 'edit'; readonly key: string; readonly edit: Edit };
 
 export type AvailableReply = {
-  readonly values: readonly Stored[];
+  readonly values: readonly StoredValue[];
   readonly version: string | null;
   readonly timestamp?: number;
 };
@@ -230,7 +237,7 @@ function onRequest<Held extends Json>(
     setMember(disk.data, key, held);
     const peers = nodes.filter((peer) => peer !== self);
     if (peers.length > 0) disk.owed[key] = peers;
-    save(ctx);
+    markDirty(ctx);
     const message = { kind: 'replicate', key, held } as const;
     for (const peer of peers) send(ctx, peer, message);
     scheduleRetry(ctx);
@@ -250,10 +257,10 @@ function onReplicate<Held extends Json>(
   const after = before === undefined ? arrived : rules.merge(before, arrived);
   if (after !== before) {
     setMember(disk.data, key, freeze(after));
-    save(ctx);
+    markDirty(ctx);
   }
   const conflict = before === undefined ? null : rules.conflictIn(before, arrived, after);
-  if (conflict !== null) mark(ctx, 'conflict', `${self}: ${key}: ${conflict}`);
+  if (conflict !== null) logEvent(ctx, 'conflict', `${self}: ${key}: ${conflict}`);
   send(ctx, from, { kind: 'confirm', key, label: digest(arrived) });
 }
 
@@ -272,7 +279,7 @@ function onConfirm<Held extends Json>(
   if (index < 0 || digest(lookUp(data, key)) !== label) return;
   peers.splice(index, 1);
   if (peers.length === 0) delete owed[key];
-  save(ctx);
+  markDirty(ctx);
 }
 
 function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
@@ -282,7 +289,7 @@ function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
   const queues = queuesByPeer(state.disk.owed);
   const peers = keysOf(queues);
   if (peers.length > BREAKER.peersMax && state.probed?.length !== 0) {
-    const pick = (i: number): NodeId => peers[below(draw(ctx.random, i), peers.length)] ?? '';
+    const pick = (i: number): NodeId => peers[randomBelow(randomAt(ctx.random, i), peers.length)] ?? '';
     state.probed = Array.from({ length: BREAKER.probes }, (_, i) => pick(i));
   } else delete state.probed;
   for (const peer of peers) {

@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import type { ItemChoice, Operation, Stored, Value } from '../../sim/operation.ts';
+import type { ItemChoice, Operation, StoredValue, Value } from '../../sim/operation.ts';
 import { mergedValue, withItem, withoutItem } from '../common/cart.ts';
 
 /** A write to a store with opaque values. Sets and counters are updated by read-modify-write. */
@@ -37,7 +37,7 @@ export function mustRead(edit: Edit): boolean {
 }
 
 /** Computes the value to write from the current ones. Siblings are merged: sets by union, counters by maximum. */
-export function applyEdit(values: readonly Stored[], edit: Edit): Stored {
+export function applyEdit(values: readonly StoredValue[], edit: Edit): StoredValue {
   switch (edit.kind) {
     case 'set':
       return edit.value;
@@ -75,19 +75,19 @@ export function describeEdit(key: string, edit: Edit): string {
   }
 }
 
-export function describeStored(value: Stored): string {
+export function describeStored(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 
-function itemsIn(values: readonly Stored[]): Value[] {
+function itemsIn(values: readonly StoredValue[]): Value[] {
   const items = values.flatMap((value) => (isList(value) ? [...value] : value === null ? [] : [value]));
   return items.reduce<Value[]>((united, item) => withItem(united, item), []);
 }
 
-function countIn(value: Stored): number {
+function countIn(value: StoredValue): number {
   return typeof value === 'number' ? value : 0;
 }
 
-function isList(value: Stored): value is readonly Value[] {
+function isList(value: StoredValue): value is readonly Value[] {
   return Array.isArray(value);
 }

@@ -4,17 +4,17 @@ import { equal } from '../../base/json.ts';
 import { type LwwRegister, mergeLww } from '../../data/crdt/lww-register.ts';
 import { contextOfMv, mergeMv, type MvRegister, writeMv } from '../../data/crdt/mv-register.ts';
 import { describeClock, type VectorClock } from '../../data/vector-clock.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { nodeOfWriter, type ConflictRules } from './available-replica.ts';
 import { availableStoreWithRelays } from './relays/protocol.ts';
 
-const describeStamp = ({ at, writer }: LwwRegister<Stored>): string => `${at} by ${writer}`;
+const describeStamp = ({ at, writer }: LwwRegister<StoredValue>): string => `${at} by ${writer}`;
 
 /**
  * Last write wins, by the textbook's `time.time()`. Its `max` breaks ties by arrival order, which would let
  * replicas diverge, so ties are broken by writer name here.
  */
-const lastWriteWins: ConflictRules<LwwRegister<Stored>> = {
+const lastWriteWins: ConflictRules<LwwRegister<StoredValue>> = {
   name: 'textbook last write wins',
   write: (held, value, writer, { now, isHybrid }) => {
     if (held === null) return { value, at: now, writer };
@@ -28,7 +28,7 @@ const lastWriteWins: ConflictRules<LwwRegister<Stored>> = {
   versionsIn: (held) => [{ id: describeStamp(held), author: nodeOfWriter(held.writer) }],
   describe: describeStamp,
   pack: ({ value, at, writer }) => [value, at, writer],
-  unpack: ([value, at, writer]) => ({ value, at, writer }) as LwwRegister<Stored>,
+  unpack: ([value, at, writer]) => ({ value, at, writer }) as LwwRegister<StoredValue>,
   timestampOf: ({ at }) => at,
   conflictIn: (before, arrived, after) => {
     if (equal(before, arrived) || arrived.writer === before.writer) return null;
@@ -41,7 +41,7 @@ const lastWriteWins: ConflictRules<LwwRegister<Stored>> = {
  * Vector clocks keep concurrent writes as siblings. The context is the node's, not the client's: a write
  * supersedes every version that its node has received, whether or not the client read it.
  */
-const vectorClocks: ConflictRules<MvRegister<Stored>> = {
+const vectorClocks: ConflictRules<MvRegister<StoredValue>> = {
   name: 'textbook vector clocks',
   write: (held, value, writer) => writeMv(held ?? [], value, writer),
   merge: mergeMv,
@@ -51,7 +51,7 @@ const vectorClocks: ConflictRules<MvRegister<Stored>> = {
   describe: (versions) => versions.map(({ clock }) => describeClock(clock)).join(' | '),
   pack: (versions) => versions.map(({ value, clock }) => [value, clock]),
   unpack: (fields) =>
-    (fields as readonly [Stored, VectorClock][]).map(([value, clock]) => ({ value, clock })),
+    (fields as readonly [StoredValue, VectorClock][]).map(([value, clock]) => ({ value, clock })),
   conflictIn: (before, _arrived, after) =>
     after.length > 1 && after.length > before.length
       ? `${after.length} writes have not seen each other (${describeClock(contextOfMv(after))}): all are kept`

@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../sim/driver.ts';
-import type { NodeId, Operation, Outcome, Stored } from '../../sim/operation.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/driver.ts';
+import type { NodeId, Operation, Outcome, StoredValue } from '../../sim/operation.ts';
 import { applyEdit, describeStored, type Edit, editOf, mustRead } from './edit.ts';
 import {
   describeVersionedValue,
@@ -14,7 +14,7 @@ import {
   type VersionedValue,
 } from './quorum-replica.ts';
 
-export interface QuorumDriverShape extends DriverShape {
+export interface QuorumDriverShape extends DriverTypes {
   readonly knobs: QuorumStoreKnobs;
   readonly state: QuorumDriverState;
   readonly timer: `wait-${string}`;
@@ -37,7 +37,7 @@ type Pending = {
   readonly operation: Operation;
   readonly pass:
     | { readonly kind: 'read' }
-    | { readonly kind: 'write'; readonly value: Stored; readonly version: Version | null };
+    | { readonly kind: 'write'; readonly value: StoredValue; readonly version: Version | null };
   /** How many replicas this pass has contacted, including the current one. */
   readonly asked: number;
   /** How many have responded, and the newest version in their responses. */

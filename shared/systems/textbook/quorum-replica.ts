@@ -1,5 +1,5 @@
 import { keysOf, lookUp, selectKeys, type Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type {
   StepEnvironment,
   Config,
@@ -7,14 +7,14 @@ import type {
   Input,
   Effects,
   Protocol,
-  Shape,
+  ProtocolTypes,
 } from '../../sim/protocol.ts';
-import { reply, save, dispatchInput, type StepContextOf } from '../common/step-context.ts';
+import { reply, markDirty, dispatchInput, type StepContextOf } from '../common/step-context.ts';
 import { describeStored } from './edit.ts';
 
 type StepContext = StepContextOf<QuorumStoreShape>;
 
-export interface QuorumStoreShape extends Shape {
+export interface QuorumStoreShape extends ProtocolTypes {
   readonly knobs: QuorumStoreKnobs;
   readonly state: QuorumStoreState;
   readonly durable: Table<VersionedValue>;
@@ -33,7 +33,7 @@ export type QuorumStoreKnobs = {
 
 export type QuorumStoreState = { readonly data: Table<VersionedValue>; readonly self: NodeId };
 
-export type VersionedValue = { readonly value: Stored; readonly version: Version };
+export type VersionedValue = { readonly value: StoredValue; readonly version: Version };
 
 /** The writer's name breaks ties between equal numbers. */
 export type Version = { readonly number: number; readonly writer: NodeId };
@@ -44,7 +44,7 @@ export type StoreRequest =
   | {
       readonly kind: 'write';
       readonly key: string;
-      readonly value: Stored;
+      readonly value: StoredValue;
       readonly version: Version | null;
     };
 
@@ -122,7 +122,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: StoreReq
   const version = request.version ?? { number: (stored?.version.number ?? 0) + 1, writer: '' };
   if (stored === null || isLater(version, stored.version)) {
     data[request.key] = { value: request.value, version };
-    save(ctx);
+    markDirty(ctx);
   }
   reply(ctx, from, id, { kind: 'written', version });
 }

@@ -2,7 +2,7 @@
 
 import { lookUp, type Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
-import type { DriverOutput, DriverShape } from '../../sim/driver.ts';
+import type { DriverOutput, DriverTypes } from '../../sim/driver.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { placement, walk } from '../common/ring.ts';
 import { type Cluster, preferenceList } from './cluster.ts';
@@ -19,7 +19,7 @@ import type { Job } from './job.ts';
 import type { Task } from './task.ts';
 import type { Reply, Request, Slop, VoldemortKnobs } from './types.ts';
 
-export interface VoldemortDriverShape extends DriverShape {
+export interface VoldemortDriverShape extends DriverTypes {
   readonly knobs: VoldemortKnobs;
   readonly state: ClientState;
   readonly timer: Timer;

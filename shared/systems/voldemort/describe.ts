@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { describeClock } from '../../data/vector-clock.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import { describeLayout, partitionsAt } from './cluster.ts';
 import type { Message, Reply, Request, Slop, Versioned, VoldemortState } from './types.ts';
 
@@ -116,7 +116,7 @@ export function describeVersions(versions: readonly Versioned[]): string {
   );
 }
 
-export function describeValue(value: Stored): string {
+export function describeValue(value: StoredValue): string {
   return typeof value === 'string' ? value : canonical(value);
 }
 

@@ -1,4 +1,4 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import { describeClock, type VectorClock } from '../../data/vector-clock.ts';
@@ -9,7 +9,7 @@ import {
   type Operation,
   type Outcome,
   type Result,
-  type Stored,
+  type StoredValue,
 } from '../../sim/operation.ts';
 import { onJobAnswer, onJobTimer, startJob } from './administrator.ts';
 import { bootstrap } from './bootstrap.ts';
@@ -224,7 +224,7 @@ function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versione
     case 'cas':
       return compareAndSet(ctx, task, only?.value ?? null, clock);
     default:
-      return impossible(`the Voldemort client takes no ${kind}`);
+      return failInvariant(`the Voldemort client takes no ${kind}`);
   }
 }
 
@@ -232,7 +232,7 @@ function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versione
 function compareAndSet(
   ctx: ClientContext,
   task: Task,
-  found: Stored,
+  found: StoredValue,
   clock: VectorClock,
 ): StageResult | null {
   const { value = null, expected = null } = task.operation;
@@ -241,7 +241,7 @@ function compareAndSet(
   return null;
 }
 
-function unstampedVersion(clock: VectorClock, value: Stored): Versioned {
+function unstampedVersion(clock: VectorClock, value: StoredValue): Versioned {
   return { clock, at: 0, value };
 }
 

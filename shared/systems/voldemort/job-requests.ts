@@ -1,4 +1,4 @@
-import { impossible, unreachable } from '../../base/assert.ts';
+import { failInvariant, unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Job } from './job.ts';
 import type { Request } from './types.ts';
@@ -27,12 +27,12 @@ export function requestOf(job: Job, node: NodeId): Request {
       return { kind: 'change-state', cluster: before, source: before, tasks: [], rollback: true };
     case 'steal': {
       const task = job.tasks[job.task];
-      return task === undefined ? impossible('no task') : { kind: 'steal', task, again: isBegun };
+      return task === undefined ? failInvariant('no task') : { kind: 'steal', task, again: isBegun };
     }
     case 'repair':
       return { kind: 'repair-job' };
     case 'pause':
-      return impossible('a pause asks nothing');
+      return failInvariant('a pause asks nothing');
     default:
       return unreachable(step);
   }

@@ -2,7 +2,7 @@
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, mark, save } from '../common/step-context.ts';
+import { cancelTimer, logEvent, markDirty } from '../common/step-context.ts';
 import {
   type Cluster,
   initialCluster,
@@ -104,10 +104,10 @@ export function setRebalancing(ctx: StepContext, rebalancing: Durable['rebalanci
   const wasRebalancing = isRebalancing(ctx.state);
   if (rebalancing) durable.rebalancing = rebalancing;
   else delete durable.rebalancing;
-  save(ctx);
+  markDirty(ctx);
   const isRebalancingNow = isRebalancing(ctx.state);
   if (wasRebalancing !== isRebalancingNow)
-    mark(ctx, 'role', `${self} is ${isRebalancingNow ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
+    logEvent(ctx, 'role', `${self} is ${isRebalancingNow ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
 }
 
 /** While rebalancing: the key's donor, which previously held this server's replica position. Null if there is none. */
@@ -134,8 +134,8 @@ const DONE: Reply = { kind: 'done' };
 function storeCluster(ctx: StepContext, cluster: Cluster): void {
   const { durable, self } = ctx.state;
   durable.cluster = cluster;
-  save(ctx);
+  markDirty(ctx);
   const count = partitionsAt(cluster, self).length;
   const has = cluster.nodes.includes(self) ? `has ${count} partitions` : 'is not in it';
-  mark(ctx, 'members', `${self}: cluster.xml ${cluster.version}, ${self} ${has}`);
+  logEvent(ctx, 'members', `${self}: cluster.xml ${cluster.version}, ${self} ${has}`);
 }

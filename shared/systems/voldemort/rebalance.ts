@@ -2,7 +2,7 @@
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, save, send, setTimer } from '../common/step-context.ts';
+import { cancelTimer, close, logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import { partitionOf } from '../common/ring.ts';
 import { FETCHES } from './connections.ts';
 import { foundersOf, isMember, ownersBy, setRebalancing } from './metadata.ts';
@@ -53,7 +53,7 @@ export function onFetched(
   for (const [key, versions] of entries) for (const version of versions) put(ctx, key, version);
   fetch.status = 'done';
   cancelTimer(ctx, `steal-${donor}`);
-  mark(ctx, 'handoff', `${state.self} has fetched ${partitions.length} partitions from ${donor}`);
+  logEvent(ctx, 'handoff', `${state.self} has fetched ${partitions.length} partitions from ${donor}`);
   const remaining = rebalancing.tasks.filter((task) => task.donor !== donor);
   setRebalancing(ctx, remaining.length > 0 ? { ...rebalancing, tasks: remaining } : null);
 }
@@ -79,8 +79,8 @@ export function runRepairJob(ctx: StepContext): void {
   const unowned = keysOf(data).filter((key) => !ownersBy(cluster, state, key).includes(state.self));
   if (unowned.length === 0) return;
   for (const key of unowned) delete data[key];
-  save(ctx);
-  mark(ctx, 'truncate', `${state.self} deletes what is not its own: ${unowned.join(', ')}`);
+  markDirty(ctx);
+  logEvent(ctx, 'truncate', `${state.self} deletes what is not its own: ${unowned.join(', ')}`);
 }
 
 /** In milliseconds. The real admin socket allows a minute to connect and a day for the transfer. */

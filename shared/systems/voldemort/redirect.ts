@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { cancelTimer, close, mark, reply, send, setTimer } from '../common/step-context.ts';
+import { cancelTimer, close, logEvent, reply, send, setTimer } from '../common/step-context.ts';
 import { PROXIES } from './connections.ts';
 import { donorOf, ownersBy, refuseKey } from './metadata.ts';
 import { put, remove } from './storage.ts';
@@ -79,7 +79,7 @@ function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest):
     case 'put': {
       const refusal = put(ctx, request.key, request.versioned);
       if (refusal === null && request.repair)
-        mark(ctx, 'repair', `${self} learns ${request.key} from a reader`);
+        logEvent(ctx, 'repair', `${self} learns ${request.key} from a reader`);
       reply(ctx, from, id, refusal === null ? { kind: 'done' } : { kind: 'obsolete', error: refusal });
       if (refusal === null) notifyDonor(ctx, request.key, request.versioned);
       return;

@@ -1,7 +1,7 @@
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { close, mark, save, send, setTimer } from '../common/step-context.ts';
+import { close, logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import { SLOPS } from './connections.ts';
 import { clusterOf, isMember } from './metadata.ts';
 import { put, remove } from './storage.ts';
@@ -12,8 +12,8 @@ export function storeSlop(ctx: StepContext, owner: NodeId, key: string, write: S
   const slops = lookUp(durable.slops, owner) ?? [];
   if (slops.some((slop) => slop.key === key && canonical(slop.write) === canonical(write))) return;
   durable.slops[owner] = [...slops, { id: ++durable.kept, key, write }];
-  save(ctx);
-  mark(ctx, 'hint', `${self} keeps a slop for ${owner}: ${key}`);
+  markDirty(ctx);
+  logEvent(ctx, 'hint', `${self} keeps a slop for ${owner}: ${key}`);
   schedulePush(ctx);
 }
 
@@ -52,7 +52,7 @@ export function applySlops(ctx: StepContext, from: NodeId, slops: readonly Slop[
   for (const { key, write } of slops) {
     if ('deleted' in write) remove(ctx, key, write.deleted);
     else if (put(ctx, key, write) === null) {
-      mark(ctx, 'handoff', `${ctx.state.self} gets ${key} from ${from}'s slops`);
+      logEvent(ctx, 'handoff', `${ctx.state.self} gets ${key} from ${from}'s slops`);
     }
   }
   send(ctx, from, { kind: 'pushed', ids: slops.map(({ id }) => id) });
@@ -65,5 +65,5 @@ export function dropSlops(ctx: StepContext, owner: NodeId, ids: readonly number[
   if (remaining.length === before.length) return;
   if (remaining.length > 0) slops[owner] = remaining;
   else delete slops[owner];
-  save(ctx);
+  markDirty(ctx);
 }

@@ -1,7 +1,7 @@
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { lookUp } from '../../base/table.ts';
 import { compareClocks, type VectorClock } from '../../data/vector-clock.ts';
-import { mark, save } from '../common/step-context.ts';
+import { logEvent, markDirty } from '../common/step-context.ts';
 import { describeVersions } from './describe.ts';
 import type { StepContext, Versioned } from './types.ts';
 import { concurrentOf, versionText } from './versions.ts';
@@ -22,10 +22,10 @@ export function put(ctx: StepContext, key: string, versioned: Versioned): string
   }
   const after = concurrentOf([...before, versioned]);
   durable.data[key] = after;
-  save(ctx);
+  markDirty(ctx);
   if (after.length > 1)
-    mark(ctx, 'conflict', `${self} has concurrent versions of ${key}: ${describeVersions(after)}`);
-  else if (before.length > 1) mark(ctx, 'merge', `${self} has one version of ${key} again`);
+    logEvent(ctx, 'conflict', `${self} has concurrent versions of ${key}: ${describeVersions(after)}`);
+  else if (before.length > 1) logEvent(ctx, 'merge', `${self} has one version of ${key} again`);
   return null;
 }
 
@@ -39,5 +39,5 @@ export function remove(ctx: StepContext, key: string, clock: VectorClock): void 
   if (before === undefined || after === undefined || after.length === before.length) return;
   if (after.length > 0) data[key] = after;
   else delete data[key];
-  save(ctx);
+  markDirty(ctx);
 }

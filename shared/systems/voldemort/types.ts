@@ -1,12 +1,12 @@
 import type { Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
-import type { Shape } from '../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { StepContextOf } from '../common/step-context.ts';
 import type { Cluster } from './cluster.ts';
 import type { StealTask } from './plan.ts';
 
-export interface VoldemortShape extends Shape {
+export interface VoldemortShape extends ProtocolTypes {
   readonly knobs: VoldemortKnobs;
   readonly state: VoldemortState;
   readonly durable: Durable;
@@ -78,7 +78,7 @@ export type Durable = {
 };
 
 /** A value with its vector clock and the writer's timestamp in milliseconds. */
-export type Versioned = { readonly clock: VectorClock; readonly at: number; readonly value: Stored };
+export type Versioned = { readonly clock: VectorClock; readonly at: number; readonly value: StoredValue };
 
 /** A hint: a write that one of the key's owners missed. */
 export type Slop = {

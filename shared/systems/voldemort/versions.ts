@@ -1,6 +1,6 @@
 import { canonical } from '../../base/json.ts';
 import { compareClocks, describeClock, joinClocks, type VectorClock } from '../../data/vector-clock.ts';
-import type { Stored, Value } from '../../sim/operation.ts';
+import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { Versioned, VoldemortKnobs } from './types.ts';
 
 /** The versions that no other version supersedes (versioning/VectorClockInconsistencyResolver.java). */
@@ -35,13 +35,13 @@ export function clockOf(versions: readonly Versioned[]): VectorClock {
 }
 
 /** The items of a stored set; a single value counts as a set of one. */
-export function itemsOf(value: Stored): readonly Value[] {
+export function itemsOf(value: StoredValue): readonly Value[] {
   if (isList(value)) return value;
   return value === null ? [] : [value];
 }
 
 /** The distinct items in a canonical order, whichever replicas they came from. */
-export function unionOf(values: readonly Stored[]): Value[] {
+export function unionOf(values: readonly StoredValue[]): Value[] {
   const items = values.flatMap(itemsOf).map((item) => ({ item, text: canonical(item) }));
   return items
     .filter(({ text }, index) => items.findIndex((other) => other.text === text) === index)
@@ -54,6 +54,6 @@ export function versionText({ clock, at }: Omit<Versioned, 'value'>): string {
   return `version(${describeClock(clock).replaceAll(' ', ', ')}) ts:${at}`;
 }
 
-function isList(value: Stored): value is readonly Value[] {
+function isList(value: StoredValue): value is readonly Value[] {
   return Array.isArray(value);
 }

@@ -1,12 +1,12 @@
 // The client protocol: the requests, replies and watch events that a client and its server exchange.
 
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 
 /**
  * A znode's data and metadata (ZooKeeper's Stat). `owner` is the session of an ephemeral znode, and otherwise null.
  */
 export type Znode = {
-  readonly value: Stored;
+  readonly value: StoredValue;
   /** Counts the changes of its data, from 0. */
   readonly version: number;
   /** The zxid that created it (czxid). `modified` is the zxid of its last change (mzxid). */
@@ -50,11 +50,11 @@ export type ClientRequest =
   | {
       readonly kind: 'create';
       readonly path: string;
-      readonly value: Stored;
+      readonly value: StoredValue;
       readonly ephemeral: boolean;
       readonly sequential: boolean;
     }
-  | { readonly kind: 'set'; readonly path: string; readonly value: Stored; readonly version: number }
+  | { readonly kind: 'set'; readonly path: string; readonly value: StoredValue; readonly version: number }
   | { readonly kind: 'delete'; readonly path: string; readonly version: number }
   /** Adds or removes a voting server (`reconfig -add`, `reconfig -remove`). */
   | { readonly kind: 'reconfig'; readonly node: NodeId; readonly joins: boolean };

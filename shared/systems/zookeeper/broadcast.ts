@@ -6,7 +6,7 @@ import { applyUpTo, completeRequest } from './clients.ts';
 import { currentVoters, haveQuorum, isVoter, prepareReconfig } from './configuration.ts';
 import { isSynced, sendToLearner, sendToForwarding } from './learners.ts';
 import { append, lastZxid } from './log.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { Leading, Learner, Transaction } from './types.ts';
 import { describeChange } from './words.ts';
 import { makeZxid, showZxid } from './zxid.ts';
@@ -47,7 +47,7 @@ export function commit(ctx: StepContext, role: Leading): void {
     const { zxid } = next;
     const hasAcked = (learner: Learner) => isSynced(learner) && learner.acknowledged >= zxid;
     if (!haveQuorum(state, role, hasAcked)) break;
-    mark(ctx, 'commit', `${showZxid(zxid)} (${describeChange(next.change)}) is on a quorum: committed`);
+    logEvent(ctx, 'commit', `${showZxid(zxid)} (${describeChange(next.change)}) is on a quorum: committed`);
     sendToForwarding(ctx, role, { kind: 'commit', zxid });
     applyUpTo(ctx, zxid);
     if (next.change.kind === 'reconfig') onReconfigured(ctx);
@@ -60,7 +60,7 @@ export function onReconfigured(ctx: StepContext): void {
   const { state } = ctx;
   const { voters } = currentVoters(state);
   const quorum = Math.floor(voters.length / 2) + 1;
-  mark(ctx, 'members', `the servers that vote are ${voters.join(', ')}; a quorum is ${quorum}`);
+  logEvent(ctx, 'members', `the servers that vote are ${voters.join(', ')}; a quorum is ${quorum}`);
   if (!isVoter(state, state.self)) ctx.quit = 'it is not in the new configuration';
 }
 

@@ -7,7 +7,7 @@ import type { Answer, ServerBody, Watch } from './api.ts';
 import { appliedZxid, activateConfiguration } from './log.ts';
 import { touchSession } from './sessions.ts';
 import { reply } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { applyChange, type TransactionResult } from './tree.ts';
 import type { ClientConnection, Transaction } from './types.ts';
 
@@ -98,7 +98,7 @@ function endSession(ctx: StepContext, session: string, { touched }: TransactionR
   const { state } = ctx;
   if (state.role.kind === 'leading') {
     const ephemerals = touched.length === 0 ? '' : `; with it go ${touched.join(', ')}`;
-    mark(ctx, 'expire', `session ${session} has expired${ephemerals}`);
+    logEvent(ctx, 'expire', `session ${session} has expired${ephemerals}`);
   }
   for (const connection of keysOf(state.clients)) {
     if (state.clients[connection]?.session === session) closeClient(ctx, connection);

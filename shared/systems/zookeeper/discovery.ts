@@ -15,8 +15,8 @@ import {
 } from './learners.ts';
 import { activateConfiguration, historyFor, lastZxid } from './log.ts';
 import { touchAll } from './sessions.ts';
-import { cancelTimer, save, setTimer } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { cancelTimer, markDirty, setTimer } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { Leading, Learner, LearnerBody, Transaction } from './types.ts';
 import { showZxid } from './zxid.ts';
 
@@ -34,13 +34,13 @@ export function advancePhase(ctx: StepContext, role: Leading): void {
     const known = keysOf(role.learners).map((name) => role.learners[name]?.acceptedEpoch ?? 0);
     role.epoch = state.acceptedEpoch = Math.max(state.acceptedEpoch, ...known) + 1;
     role.phase = 'epoch';
-    save(ctx);
+    markDirty(ctx);
     sendToAllLearners(ctx, role, { kind: 'leader-info', epoch: role.epoch });
   }
   if (role.phase === 'epoch' && haveQuorum(state, role, (learner) => learner.counts)) {
     state.currentEpoch = role.epoch;
     role.phase = 'sync';
-    save(ctx);
+    markDirty(ctx);
     for (const name of keysOf(role.learners)) {
       const learner = role.learners[name];
       if (learner?.phase === 'epoch') synchronise(ctx, role, name, learner);
@@ -76,7 +76,7 @@ function startServing(ctx: StepContext, role: Leading): void {
     extendDeadline(ctx, role, learner);
     if (learner.phase === 'synced') sendToLearner(ctx, name, learner, { kind: 'up-to-date' });
   }
-  mark(ctx, 'leader', `${state.self} leads epoch ${role.epoch}, synced with ${syncedWith(ctx, role)}`);
+  logEvent(ctx, 'leader', `${state.self} leads epoch ${role.epoch}, synced with ${syncedWith(ctx, role)}`);
 }
 
 /** Sends a learner the history that it lacks, followed by the outstanding proposals. */

@@ -3,7 +3,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { currentVoters, isFixed, isQuorum, isVoter, mayLead } from './configuration.ts';
-import { cancelTimer, save, send, setTimer } from '../common/step-context.ts';
+import { cancelTimer, markDirty, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import { lastZxid } from './log.ts';
 import type { Looking, Notification, ReceivedVote, Vote, ZabState } from './types.ts';
@@ -91,7 +91,7 @@ export function onNotification(ctx: StepContext, from: NodeId, message: Notifica
   if (configuration !== undefined && configuration.zxid > currentVoters(state).zxid) {
     // The sender has a newer configuration: adopt it and restart the election (FastLeaderElection.WorkerReceiver).
     state.inForce = configuration;
-    save(ctx);
+    markDirty(ctx);
     startElection(ctx);
     return null;
   }

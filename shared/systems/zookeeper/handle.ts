@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/assert.ts';
-import { below } from '../../base/random.ts';
+import { randomBelow } from '../../base/random.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Answer, ClientBody, ClientRequest, ServerBody } from './api.ts';
 import { receiveFrame, closeFrame, openEndpoint, pingFrame, dataFrame, type Frame } from './connection.ts';
@@ -229,7 +229,7 @@ function onConnectionLost(step: ClientStep): void {
   state.waiting = [];
   endLink(step);
   const hasTriedAll = state.tries % state.servers.length === 0;
-  const pause = below(step.random, PAUSE_MAX) + (hasTriedAll ? SPIN_DELAY : 0);
+  const pause = randomBelow(step.random, PAUSE_MAX) + (hasTriedAll ? SPIN_DELAY : 0);
   state.retrying = true;
   step.outputs.push({ kind: 'set-timer', timer: 'zk-connect', after: pause });
   for (const xid of lost) events.push({ kind: 'lost', xid });

@@ -5,8 +5,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import { finishHandshake, applyUpTo, completeRequest } from './clients.ts';
 import { append, lastZxid, adoptHistory } from './log.ts';
 import { QUORUM_LANE } from './streams.ts';
-import { cancelTimer, close, save, send, setTimer } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { cancelTimer, close, markDirty, send, setTimer } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { Following, LeaderBody, LearnerBody } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
@@ -99,7 +99,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
     case 'up-to-date':
       role.phase = 'serve';
       applyUpTo(ctx, role.history);
-      mark(ctx, 'role', `${state.self} follows ${role.leader} in epoch ${state.currentEpoch}`);
+      logEvent(ctx, 'role', `${state.self} follows ${role.leader} in epoch ${state.currentEpoch}`);
       return;
     case 'proposal':
       append(ctx, body.transaction);
@@ -132,7 +132,7 @@ function onLeaderInfo(ctx: StepContext, role: Following, epoch: number): void {
   const isNew = epoch > state.acceptedEpoch;
   if (isNew) {
     state.acceptedEpoch = epoch;
-    save(ctx);
+    markDirty(ctx);
   }
   role.phase = 'sync';
   sendToLeader(ctx, role, {

@@ -4,7 +4,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { QUORUM_LANE } from './streams.ts';
 import { close, send } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import type { LeaderBody, Leading, Learner, LearnerBody } from './types.ts';
 
 /**
@@ -57,7 +57,8 @@ export function removeLearner(ctx: StepContext, role: Leading, name: NodeId, why
   const learner = lookUp(role.learners, name);
   if (learner === undefined) return;
   delete role.learners[name];
-  if (isSynced(learner)) mark(ctx, 'suspect', `${ctx.state.self} drops its follower ${name}, which ${why}`);
+  if (isSynced(learner))
+    logEvent(ctx, 'suspect', `${ctx.state.self} drops its follower ${name}, which ${why}`);
 }
 
 export function isSynced(learner: Learner): boolean {

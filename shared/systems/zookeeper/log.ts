@@ -2,8 +2,8 @@
 
 import { assert } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
-import { save } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { markDirty } from '../common/step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { applyChange, createTree } from './tree.ts';
 import type { History, Transaction, ZabState } from './types.ts';
 import { describeChange } from './words.ts';
@@ -24,7 +24,7 @@ export function append(ctx: StepContext, transaction: Transaction): void {
   assert(transaction.zxid > lastZxid(state), `${state.self} logs ${showZxid(transaction.zxid)} in order`);
   state.log.push(freeze(transaction));
   noteConfiguration(state, transaction);
-  save(ctx);
+  markDirty(ctx);
 }
 
 /**
@@ -45,7 +45,7 @@ export function activateConfiguration(ctx: StepContext, zxid: number): boolean {
   const latest = state.configurations?.findLast((other) => other.zxid <= zxid);
   if (latest === undefined || latest.zxid <= (state.inForce?.zxid ?? 0)) return false;
   state.inForce = latest;
-  save(ctx);
+  markDirty(ctx);
   return true;
 }
 
@@ -78,7 +78,7 @@ export function adoptHistory(ctx: StepContext, { mode, after, transactions }: Hi
       const what = dropped.slice(0, 5).map(({ change }) => describeChange(change));
       const more = dropped.length > 5 ? ' …' : '';
       const text = `${state.self} drops what was never committed (${mode.toUpperCase()}): ${what.join(', ')}${more}`;
-      mark(ctx, 'truncate', text);
+      logEvent(ctx, 'truncate', text);
     }
     const last = lastZxid(state);
     if (state.configurations !== undefined) {
@@ -92,7 +92,7 @@ export function adoptHistory(ctx: StepContext, { mode, after, transactions }: Hi
     state.log.push(freeze(transaction));
     noteConfiguration(state, transaction);
   }
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** Applies the whole log to the tree without replying to clients, when a server starts or begins an election. */

@@ -1,7 +1,7 @@
 // How each client operation maps to a sequence of ZooKeeper requests.
 
-import { impossible } from '../../base/assert.ts';
-import { isMembershipChange, type Operation, type Stored, type Value } from '../../sim/operation.ts';
+import { failInvariant } from '../../base/assert.ts';
+import { isMembershipChange, type Operation, type StoredValue, type Value } from '../../sim/operation.ts';
 import type { Answer, Znode } from './api.ts';
 import { firstLockRequest, onLockAnswer } from './lock.ts';
 import { absolutePath } from './words.ts';
@@ -37,7 +37,7 @@ export function firstRequest(open: OpenOperation, path: string | undefined): Nex
       if (path === undefined) return fail(`You do not own the lock: ${absolutePath(key)}`);
       return { kind: 'ask', request: { kind: 'delete', path, version: -1 } };
     default:
-      return impossible(`the ZooKeeper driver takes no ${kind}`);
+      return failInvariant(`the ZooKeeper driver takes no ${kind}`);
   }
 }
 
@@ -77,7 +77,7 @@ export function onAnswer(open: OpenOperation, answer: Answer): NextStep {
       // Deleting a znode that is already gone counts as success.
       return finish(null, false);
     default:
-      return impossible(`the ZooKeeper driver takes no ${kind}`);
+      return failInvariant(`the ZooKeeper driver takes no ${kind}`);
   }
 }
 
@@ -138,12 +138,12 @@ function get(path: string): NextStep {
   return { kind: 'ask', request: { kind: 'get', path, watch: false } };
 }
 
-function create(path: string, value: Stored, ephemeral: boolean): NextStep {
+function create(path: string, value: StoredValue, ephemeral: boolean): NextStep {
   return { kind: 'ask', request: { kind: 'create', path, value, ephemeral, sequential: false } };
 }
 
 /** Writes conditionally on what was read. Fails with BadVersion, NoNode or NodeExists if that has changed. */
-function store(path: string, value: Stored, found: Znode | null): NextStep {
+function store(path: string, value: StoredValue, found: Znode | null): NextStep {
   if (found === null) return create(path, value, false);
   return { kind: 'ask', request: { kind: 'set', path, value, version: found.version } };
 }
@@ -165,12 +165,12 @@ function znodeOf(answer: Answer): Znode | null {
  * The cart after adding or removing an item. A cart is a set in insertion order; a single value counts as a set of
  * one.
  */
-function changeSet(stored: Stored, kind: 'add' | 'remove', value: Value): readonly Value[] {
+function changeSet(stored: StoredValue, kind: 'add' | 'remove', value: Value): readonly Value[] {
   const items: readonly Value[] = isSet(stored) ? stored : stored === null ? [] : [stored];
   if (kind === 'remove') return items.filter((item) => item !== value);
   return items.includes(value) ? items : [...items, value];
 }
 
-function isSet(stored: Stored): stored is readonly Value[] {
+function isSet(stored: StoredValue): stored is readonly Value[] {
   return Array.isArray(stored);
 }

@@ -26,7 +26,7 @@ import { fastForward, noteConfiguration } from './log.ts';
 import { processQueue, onRequest } from './server.ts';
 import { QUORUM_LANE, zabStreams } from './streams.ts';
 import { dispatchInput, type Handlers } from '../common/step-context.ts';
-import { mark, type StepContext } from './step-context.ts';
+import { logEvent, type StepContext } from './step-context.ts';
 import { createTree } from './tree.ts';
 import type { Vote, Zab, ZabDurable, ZabKnobs, ZabMessage, ZabState, ZabTimer } from './types.ts';
 
@@ -173,7 +173,7 @@ function onTimer(ctx: StepContext, timer: ZabTimer): void {
     case 'read-only':
       if (role.kind !== 'looking') return;
       role.readOnly = true;
-      mark(ctx, 'role', `${ctx.state.self} serves reads alone: it is read-only`);
+      logEvent(ctx, 'role', `${ctx.state.self} serves reads alone: it is read-only`);
       return;
   }
 }
@@ -209,7 +209,7 @@ function enterElectedRole(ctx: StepContext, leader: NodeId | null): void {
 function lookForLeader(ctx: StepContext, reason: string): void {
   const { state } = ctx;
   ctx.quit = null;
-  mark(ctx, 'role', `${state.self} looks for a leader: ${reason}`);
+  logEvent(ctx, 'role', `${state.self} looks for a leader: ${reason}`);
   if (state.role.kind === 'following') leaveLeader(ctx, state.role);
   else if (state.role.kind === 'leading') closeLearners(ctx, state.role);
   closeClients(ctx);

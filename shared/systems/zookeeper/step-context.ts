@@ -1,5 +1,5 @@
 import type { MarkName } from '../../sim/protocol.ts';
-import { mark as markOf, type StepContextOf } from '../common/step-context.ts';
+import { logEvent as markOf, type StepContextOf } from '../common/step-context.ts';
 import type { Zab } from './types.ts';
 
 /** A step that changes an epoch or the log must write to disk. */
@@ -12,6 +12,6 @@ export interface StepContext extends StepContextOf<Zab> {
   quit: string | null;
 }
 
-export function mark(ctx: StepContext, name: MarkName, text: string): void {
+export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   markOf(ctx, name, text, ctx.state.currentEpoch);
 }

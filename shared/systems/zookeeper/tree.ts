@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import type { NodeId, Stored } from '../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { ErrorCode, Znode } from './api.ts';
 
 /**
@@ -23,7 +23,7 @@ export type Change =
       readonly kind: 'create';
       readonly session: string;
       readonly path: string;
-      readonly value: Stored;
+      readonly value: StoredValue;
       readonly ephemeral: boolean;
       /** Append the parent's next sequence number to the path. */
       readonly sequential: boolean;
@@ -32,7 +32,7 @@ export type Change =
       readonly kind: 'set';
       readonly session: string;
       readonly path: string;
-      readonly value: Stored;
+      readonly value: StoredValue;
       readonly version: number;
     }
   | { readonly kind: 'delete'; readonly session: string; readonly path: string; readonly version: number }

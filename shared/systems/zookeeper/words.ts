@@ -1,7 +1,7 @@
 // One-line descriptions of transactions, requests and replies, for traces and screens.
 
 import { unreachable } from '../../base/assert.ts';
-import type { Stored } from '../../sim/operation.ts';
+import type { StoredValue } from '../../sim/operation.ts';
 import type { Answer, ClientBody, ServerBody } from './api.ts';
 import type { Frame } from './connection.ts';
 import type { Change } from './tree.ts';
@@ -119,7 +119,7 @@ function describeCondition(version: number): string {
   return version === -1 ? '' : ` if version ${version}`;
 }
 
-function describeStored(value: Stored): string {
+function describeStored(value: StoredValue): string {
   if (Array.isArray(value)) return `{${value.map((item) => JSON.stringify(item)).join(', ')}}`;
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -4,7 +4,7 @@ import { isDeeper } from '../../base/json.ts';
 import { keysOf } from '../../base/table.ts';
 import { describeIssue } from '../../simulate/explain.ts';
 import { checkSlides } from './check-slides.ts';
-import type { Fact, Which } from '../grading/fact.ts';
+import type { RunPredicate, OperationFilter } from '../grading/fact.ts';
 import { find, runOf, type Runs } from '../grading/facts.ts';
 import { LessonError } from './lesson-error.ts';
 import { placeOfClosingRun } from '../questions/lesson-questions.ts';
@@ -89,7 +89,11 @@ function checkNodes({ script: { nodes, spares = [] } }: Lesson): void {
   }
 }
 
-function choiceError(choices: readonly Fact[], runs: Runs, expected: number | undefined): LessonError {
+function choiceError(
+  choices: readonly RunPredicate[],
+  runs: Runs,
+  expected: number | undefined,
+): LessonError {
   const right = choices.flatMap((fact, i) => (find(fact, runs).is === true ? [i] : []));
   if (right.length === 0)
     return new LessonError('choices', 'none of them comes true when bots play the script');
@@ -107,9 +111,14 @@ function choiceError(choices: readonly Fact[], runs: Runs, expected: number | un
 }
 
 /** Throws LessonError for the first thing that a fact names and its run does not have. */
-function checkNames(fact: Fact | Measure | undefined, place: string, runs: Runs, isScripted = true): void {
+function checkNames(
+  fact: RunPredicate | Measure | undefined,
+  place: string,
+  runs: Runs,
+  isScripted = true,
+): void {
   if (fact === undefined) return;
-  const inner = (one: Fact | Measure, field: string): void =>
+  const inner = (one: RunPredicate | Measure, field: string): void =>
     checkNames(one, `${place}.${field}`, runs, isScripted);
   if ('all' in fact) return fact.all.forEach((one, i) => inner(one, `all[${i}]`));
   if ('any' in fact) return fact.any.forEach((one, i) => inner(one, `any[${i}]`));
@@ -140,7 +149,7 @@ function checkNames(fact: Fact | Measure | undefined, place: string, runs: Runs,
   const keys = [...operations.map(({ key }) => key), ...keysOf(held)];
   if ('held' in fact) oneOf('held', 'key', fact.held, keys);
   for (const field of ['ops', 'share', 'took', 'got'] as const) {
-    const which = (fact as Partial<Record<typeof field, Which>>)[field];
+    const which = (fact as Partial<Record<typeof field, OperationFilter>>)[field];
     if (which === undefined) continue;
     oneOf(`${field}.at`, 'group or node with a request', which.at, [
       ...keysOf(groups),

@@ -4,7 +4,7 @@ import { LESSON_BYTES_MAX } from './lesson-bytes.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Lesson } from '../lesson.ts';
 import { limitError } from './limit-error.ts';
-import { MAIN, placeOfRun, runNames, scriptOf } from '../planning/scripts.ts';
+import { MAIN_RUN, placeOfRun, runNames, scriptOf } from '../planning/scripts.ts';
 
 /** The limits on a lesson file. docs/reference/lesson-files.md lists them. */
 export const LESSON_LIMITS = {
@@ -51,7 +51,7 @@ export function checkLimits(lesson: Lesson, nodesMax = Infinity): void {
   for (const name of names) {
     const [script, place] = [scriptOf(lesson, name), placeOfRun(name)];
     const nodes = typeof script.nodes === 'number' ? script.nodes : script.nodes.length;
-    if (name !== MAIN) limit(`${place}.nodes`, nodes, LESSON_LIMITS.nodes, 'nodes');
+    if (name !== MAIN_RUN) limit(`${place}.nodes`, nodes, LESSON_LIMITS.nodes, 'nodes');
     else if (nodes > nodesMax) {
       throw new LessonError(
         `${place}.nodes`,

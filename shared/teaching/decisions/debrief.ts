@@ -1,4 +1,4 @@
-import { traceDamage, type Finding } from '../../analysis/trace-damage.ts';
+import { traceDamage, type AttributedDamage } from '../../analysis/trace-damage.ts';
 import { keysOf } from '../../base/table.ts';
 import type { Entry } from '../../engine/command.ts';
 import type { Simulation } from '../../engine/api.ts';
@@ -6,7 +6,7 @@ import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
 import { sceneOf, type Scene, type SceneOptions } from '../../scene/scene.ts';
 import { Trace } from '../../scene/story/trace.ts';
-import { DECISION_WINDOW, type Move } from '../../sim/decision.ts';
+import { DECISION_WINDOW, type AppliedDecision } from '../../sim/decision.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
 import type {
   MappedSeat,
@@ -24,7 +24,7 @@ import type { SlideContent } from '../slide.ts';
 import { defaultWords } from '../words.ts';
 
 /** A cluster's recording, or a script that bots play. */
-export type Played = { readonly header: Header; readonly entries: readonly Entry[] };
+export type PlayedRun = { readonly header: Header; readonly entries: readonly Entry[] };
 
 /** What one cluster did in one round. */
 export type Debrief = {
@@ -52,7 +52,7 @@ export function scoreLabelsOf({ lesson }: LessonPlan): ScoreLabels {
 }
 
 /** Replays a run for the debrief at `index`. */
-export function debriefOf(plan: LessonPlan, index: number, played: Played): Debrief {
+export function debriefOf(plan: LessonPlan, index: number, played: PlayedRun): Debrief {
   const slide = plan.slides[index];
   if (slide?.spec.kind !== 'debrief') throw new RangeError(`slide ${index} is not a debrief`);
   const { spec, until, picture } = slide;
@@ -70,7 +70,7 @@ export function debriefOf(plan: LessonPlan, index: number, played: Played): Debr
     picture.since,
   );
   const counted = found.filter(({ kind }) => spec.damage?.includes(kind) ?? true);
-  const rankOf = ({ kind }: Finding): number => spec.damage?.indexOf(kind) ?? 0;
+  const rankOf = ({ kind }: AttributedDamage): number => spec.damage?.indexOf(kind) ?? 0;
   const damage = counted.sort(
     (a, b) =>
       rankOf(a) - rankOf(b) ||
@@ -89,7 +89,7 @@ export function debriefOf(plan: LessonPlan, index: number, played: Played): Debr
 }
 
 /** The picture of a run just before the commands at a time. */
-export function pictureAt(played: Played, at: number, options: SceneOptions): Scene {
+export function pictureAt(played: PlayedRun, at: number, options: SceneOptions): Scene {
   const simulation = createSimulation(played.header);
   const trace = Trace.attach(simulation);
   return sceneOf(playTo(played, at, simulation), options, trace);
@@ -97,7 +97,7 @@ export function pictureAt(played: Played, at: number, options: SceneOptions): Sc
 
 /** Plays a run up to just before the commands at a time. */
 export function playTo(
-  { header, entries }: Played,
+  { header, entries }: PlayedRun,
   until: number,
   simulation = createSimulation(header),
 ): Simulation {
@@ -107,14 +107,14 @@ export function playTo(
 }
 
 /** A sale of a seat that the node knew to be taken says nothing about the network. */
-export function isCareless(move: Pick<Move, 'facts'> | null): boolean {
+export function isCareless(move: Pick<AppliedDecision, 'facts'> | null): boolean {
   return (move?.facts['soldTo'] ?? null) !== null;
 }
 
 /** A picture that follows the messages about one seat takes the seat that the debrief names. A chart has a lane for each of its sellers. */
 function followDoubleSale(
   picture: SceneOptions,
-  damage: Finding | undefined,
+  damage: AttributedDamage | undefined,
   requests: readonly OperationRecord[],
 ): SceneOptions {
   const { view } = picture;
@@ -127,26 +127,27 @@ function followDoubleSale(
   };
 }
 
-function seenDamage({ kind, key, amount }: Finding): SeenDamage {
+function seenDamage({ kind, key, amount }: AttributedDamage): SeenDamage {
   return { kind, key, amount };
 }
 
-export function seenMove({ node, kind, options, facts, option, by }: Move): SeenMove {
+export function seenMove({ node, kind, options, facts, option, by }: AppliedDecision): SeenMove {
   return { node, kind, options, facts, option, by: by === 'hand' ? 'student' : 'rule' };
 }
 
-function isAbout({ facts }: Move, key: string): boolean {
+function isAbout({ facts }: AppliedDecision, key: string): boolean {
   return keysOf(facts).some((name) => facts[name] === key);
 }
 
 function consequences(
-  move: Move,
-  damage: readonly Finding[],
+  move: AppliedDecision,
+  damage: readonly AttributedDamage[],
 ): { caused: SeenDamage[]; nearby: SeenDamage[] } {
   // The trace has replayed the run by itself, so its moves are other objects.
-  const isCause = ({ move: cause }: Finding): boolean =>
+  const isCause = ({ move: cause }: AttributedDamage): boolean =>
     cause?.node === move.node && cause.id === move.id && cause.at === move.at;
-  const those = (isIn: (one: Finding) => boolean): SeenDamage[] => damage.filter(isIn).map(seenDamage);
+  const those = (isIn: (one: AttributedDamage) => boolean): SeenDamage[] =>
+    damage.filter(isIn).map(seenDamage);
   return {
     caused: those(isCause),
     nearby: those((one) => !isCause(one) && one.key !== null && isAbout(move, one.key)),
@@ -156,9 +157,9 @@ function consequences(
 /** `slides`: from the debrief on. Null unless a moment follows it before the next one. */
 function momentOf(
   [debrief, ...later]: readonly PlannedSlide[],
-  played: Played,
-  moves: readonly Move[],
-  damage: readonly Finding[],
+  played: PlayedRun,
+  moves: readonly AppliedDecision[],
+  damage: readonly AttributedDamage[],
   requests: readonly OperationRecord[],
 ): Debrief['moment'] {
   const { spec } = later.find((slide) => slide.spec.kind === 'moment' || slide.spec.kind === 'debrief') ?? {};

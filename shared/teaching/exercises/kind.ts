@@ -26,7 +26,7 @@ export type Earlier = ReadonlyMap<string, readonly Entry[]>;
 /** An exercise after it has closed. The same object is passed for every student, so results can be cached by it. */
 export type Round = { readonly entries: readonly Entry[]; readonly earlier: Earlier };
 
-export type Rehearsed = {
+export type RehearsedLesson = {
   readonly lesson: Lesson;
   readonly words: SlideWords;
   readonly engine: number;
@@ -42,7 +42,7 @@ export type ExerciseKind<Spec, Prepared, Task, Outcome, Results> = {
   /** `options`: the slide's `words.options`. */
   form(spec: Spec, options: Readonly<Record<string, string>>, lesson: Lesson): Form;
   /** The expensive part, done once in the rehearsal. Throws LessonError, with a place inside the spec. */
-  prepare(spec: Spec, rehearsed: Rehearsed, form: Form): Prepared;
+  prepare(spec: Spec, rehearsed: RehearsedLesson, form: Form): Prepared;
   /** What a student, or with null the wall, is shown while answers are taken. */
   task(prepared: Prepared, student: Omit<Entry, 'answer'> | null, earlier: Earlier): Task;
   /** What a student is shown afterwards. */

@@ -6,13 +6,13 @@ export const POSSIBLE = 0;
 export const IMPOSSIBLE = 1;
 
 /** Includes both ends. */
-export type Span = { readonly from: number; readonly until: number };
+export type ClosedInterval = { readonly from: number; readonly until: number };
 
 /** The slot of each request's moment. No two are equal. */
 export type Placement = readonly number[];
 
 /** Turns times into slots, with room for overlapping requests to take effect in any order. */
-export function onGrid<Request extends Span>(requests: readonly Request[]): Request[] {
+export function onGrid<Request extends ClosedInterval>(requests: readonly Request[]): Request[] {
   // Starts come first and the sort is stable: as for the checker, a request that starts when another ends overlaps it.
   const edges = (['from', 'until'] as const)
     .flatMap((edge) => requests.map((request, index) => ({ index, edge, at: request[edge] })))
@@ -33,7 +33,7 @@ export function onGrid<Request extends Span>(requests: readonly Request[]): Requ
 
 /** Moves a moment as near to `target` as its span allows. It jumps over other moments if there is room behind them. */
 export function moveMoment(
-  spans: readonly Span[],
+  spans: readonly ClosedInterval[],
   placement: Placement,
   index: number,
   target: number,
@@ -65,7 +65,7 @@ export function answerOf(placement: Placement): Answer {
 }
 
 /** Null if the answer places nothing. */
-export function placementOf(spans: readonly Span[], answer: Answer | null): Placement | null {
+export function placementOf(spans: readonly ClosedInterval[], answer: Answer | null): Placement | null {
   const slots = spans.map((_, i) => (answer?.[i + 1] ?? 0) - 1);
   return answer?.[0] === POSSIBLE && slots.some((slot) => slot >= 0) ? slots : null;
 }

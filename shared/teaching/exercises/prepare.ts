@@ -1,12 +1,12 @@
 import { LessonError } from '../checks/lesson-error.ts';
 import type { Exercise } from './exercise.ts';
-import type { Rehearsed } from './kind.ts';
+import type { RehearsedLesson } from './kind.ts';
 import { kindOf } from './kinds.ts';
 
 /** Undefined if the rehearsal has left out one of the exercise's runs. Throws LessonError. */
 export function prepareExercise(
   { slide, task, words }: Exercise,
-  rehearsed: Omit<Rehearsed, 'words'>,
+  rehearsed: Omit<RehearsedLesson, 'words'>,
 ): unknown {
   const kind = kindOf(task);
   if (!kind.runs(task).every((run) => run in rehearsed.runs)) return undefined;

@@ -1,13 +1,13 @@
 import { checkParts } from '../../checker/check.ts';
 import { partsOf } from '../../checker/parts.ts';
 import { valuesRead } from '../../scene/anomalies.ts';
-import type { OperationRecord, Stored } from '../../sim/operation.ts';
+import type { OperationRecord, StoredValue } from '../../sim/operation.ts';
 
 /** A successful read or write of a single key. */
 export type RegisterRequest = {
   readonly isWrite: boolean;
   /** What it wrote or returned. */
-  readonly value: Stored;
+  readonly value: StoredValue;
   readonly from: number;
   readonly until: number;
 };

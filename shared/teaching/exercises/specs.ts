@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { View } from '../../scene/view.ts';
 import { Name } from '../../sim/operation.ts';
-import { Fact } from '../grading/fact.ts';
+import { RunPredicate } from '../grading/fact.ts';
 import { CHOICES_MAX } from '../questions/question.ts';
 
 const CASES_MAX = 4;
@@ -32,7 +32,7 @@ const TRIAL = {
     v.array(
       v.strictObject({
         id: Name,
-        when: Fact,
+        when: RunPredicate,
         from: v.optional(Time),
         until: v.optional(Time),
         view: v.optional(View),

@@ -3,7 +3,7 @@ import type { Scene } from '../../scene/scene.ts';
 import { find, runOf } from '../grading/facts.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import { cachedBy } from './cache.ts';
-import type { ExerciseKind, Form, Rehearsed, Round } from './kind.ts';
+import type { ExerciseKind, Form, RehearsedLesson, Round } from './kind.ts';
 import type { SpecOf } from './specs.ts';
 
 type Spec = SpecOf<'trial' | 'team-trial'>;
@@ -42,7 +42,7 @@ type Trial = ExerciseKind<
 
 function tryOptions(
   { options, cases }: Spec,
-  { runs, words, sceneOf }: Rehearsed,
+  { runs, words, sceneOf }: RehearsedLesson,
   form: Form,
 ): TriedOption[] {
   return options.map((option, i) => {

@@ -4,8 +4,8 @@ import { Name, OPERATION_KINDS, Value, type OperationKind } from '../../sim/oper
 
 const Least = v.optional(v.pipe(v.number(), v.minValue(0)));
 /** A span of numbers; an end that is left out is open. */
-const Span = v.strictObject({ min: Least, max: Least });
-export type Span = v.InferOutput<typeof Span>;
+const NumberRange = v.strictObject({ min: Least, max: Least });
+export type NumberRange = v.InferOutput<typeof NumberRange>;
 
 const CLASSES = ['ok', 'fail', 'info'] as const;
 const oneOrMore = <T>(schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T | T[]> =>
@@ -33,31 +33,31 @@ const BECAME = {
   /** Concurrent values that came back. */
   values: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   /** Virtual milliseconds until the answer. */
-  took: v.optional(Span),
+  took: v.optional(NumberRange),
   stale: v.optional(v.boolean()),
   lost: v.optional(v.boolean()),
 };
 
-const Became = v.strictObject(BECAME);
-export const Which = v.strictObject({ ...REQUEST_FILTER, ...BECAME });
-export type RequestFilter = Omit<Which, keyof Became>;
-export type Became = v.InferOutput<typeof Became>;
-export type Which = v.InferOutput<typeof Which>;
+const OutcomeFilter = v.strictObject(BECAME);
+export const OperationFilter = v.strictObject({ ...REQUEST_FILTER, ...BECAME });
+export type RequestFilter = Omit<OperationFilter, keyof OutcomeFilter>;
+export type OutcomeFilter = v.InferOutput<typeof OutcomeFilter>;
+export type OperationFilter = v.InferOutput<typeof OperationFilter>;
 
 /** The run that a fact is about; else the one that the class has lived through. */
 export const OF = { run: v.optional(Name) };
 export type Of = { readonly run?: string | undefined };
-type Share = Of & { readonly share: Which };
+type Share = Of & { readonly share: OperationFilter };
 
 /** A statement about one run. */
 export type SimpleFact = Of &
   /** Operations: how many there are (some, where nothing is said); that all of them, or the last one, became something. */
   (
-    | { readonly ops: Which; readonly count?: number | Span | undefined }
-    | { readonly ops: Which; readonly are: Became }
-    | { readonly ops: Which; readonly last: Became }
+    | { readonly ops: OperationFilter; readonly count?: number | NumberRange | undefined }
+    | { readonly ops: OperationFilter; readonly are: OutcomeFilter }
+    | { readonly ops: OperationFilter; readonly last: OutcomeFilter }
     /** The share of operations that ended ok, from 0 to 1. */
-    | ({ readonly share: Which } & Span)
+    | ({ readonly share: OperationFilter } & NumberRange)
     /** What replicas hold of a key: this value and no other, or so many different ones. */
     | { readonly held: string; readonly is: Value | readonly Value[] }
     | { readonly held: string; readonly distinct: number }
@@ -65,7 +65,7 @@ export type SimpleFact = Of &
     /** Something by the name that the judge has for it: "lost acknowledged write". */
     | { readonly mishap: string }
     /** For how long replicas differed at most, virtual milliseconds. */
-    | { readonly divergence: Span }
+    | { readonly divergence: NumberRange }
     /** Whether more than one side could write. */
     | { readonly split: boolean }
   );
@@ -74,29 +74,29 @@ export type SimpleFact = Of &
  * A statement about runs, as data: a program finds it true, false, or not tested. It names no system, so that the same
  * statement can be made of any run.
  */
-export type Fact =
+export type RunPredicate =
   | SimpleFact
   /** The first share is larger than the second. */
   | { readonly greater: readonly [Share, Share] }
-  | { readonly all: readonly Fact[] }
-  | { readonly any: readonly Fact[] }
-  | { readonly not: Fact }
+  | { readonly all: readonly RunPredicate[] }
+  | { readonly any: readonly RunPredicate[] }
+  | { readonly not: RunPredicate }
   /** True of no run at all, be it the class's own or one beside it. */
-  | { readonly none: Fact };
+  | { readonly none: RunPredicate };
 
 const DEPTH_MAX = 8;
 
-const ShareOf = v.strictObject({ ...OF, share: Which });
-const Inner: v.GenericSchema<unknown, Fact> = v.lazy(() => AnyFact);
+const ShareOf = v.strictObject({ ...OF, share: OperationFilter });
+const Inner: v.GenericSchema<unknown, RunPredicate> = v.lazy(() => AnyFact);
 const Count = v.union(
-  [v.pipe(v.number(), v.minValue(0)), Span],
+  [v.pipe(v.number(), v.minValue(0)), NumberRange],
   'must be a number, or an object with min or max',
 );
-const AnyFact = byField<Fact>([
-  ['are', v.strictObject({ ...OF, ops: Which, are: Became })],
-  ['last', v.strictObject({ ...OF, ops: Which, last: Became })],
-  ['ops', v.strictObject({ ...OF, ops: Which, count: v.optional(Count) })],
-  ['share', v.strictObject({ ...OF, share: Which, ...Span.entries })],
+const AnyFact = byField<RunPredicate>([
+  ['are', v.strictObject({ ...OF, ops: OperationFilter, are: OutcomeFilter })],
+  ['last', v.strictObject({ ...OF, ops: OperationFilter, last: OutcomeFilter })],
+  ['ops', v.strictObject({ ...OF, ops: OperationFilter, count: v.optional(Count) })],
+  ['share', v.strictObject({ ...OF, share: OperationFilter, ...NumberRange.entries })],
   [
     'distinct',
     v.strictObject({ ...OF, held: Name, distinct: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }),
@@ -111,7 +111,7 @@ const AnyFact = byField<Fact>([
     }),
   ],
   ['mishap', v.strictObject({ ...OF, mishap: v.string() })],
-  ['divergence', v.strictObject({ ...OF, divergence: Span })],
+  ['divergence', v.strictObject({ ...OF, divergence: NumberRange })],
   ['split', v.strictObject({ ...OF, split: v.boolean() })],
   ['greater', v.strictObject({ greater: v.tuple([ShareOf, ShareOf]) })],
   ['all', v.strictObject({ all: v.pipe(v.array(Inner), v.minLength(1)) })],
@@ -133,7 +133,7 @@ export function byField<T>(
 }
 
 /** A fact as somebody has written it. */
-export const Fact: v.GenericSchema<unknown, Fact> = v.pipe(
+export const RunPredicate: v.GenericSchema<unknown, RunPredicate> = v.pipe(
   v.unknown(),
   v.check((given) => depthOf(given) <= DEPTH_MAX, `a fact may be nested ${DEPTH_MAX} deep`),
   AnyFact,

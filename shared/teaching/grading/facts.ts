@@ -1,11 +1,18 @@
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
-import { spend } from '../../base/work-budget.ts';
+import { chargeBudget } from '../../base/work-budget.ts';
 import type { Consistency } from '../../checker/check.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
-import type { RequestFilter, Became, Fact, SimpleFact, Span, Which } from './fact.ts';
-import type { Examination, Verdict } from '../../analysis/judge.ts';
+import type {
+  RequestFilter,
+  OutcomeFilter,
+  RunPredicate,
+  SimpleFact,
+  NumberRange,
+  OperationFilter,
+} from './fact.ts';
+import type { Examination, ConsistencyVerdict } from '../../analysis/judge.ts';
 
 /** True, false, or null: nobody has tried it. */
 export type Truth = boolean | null;
@@ -20,17 +27,17 @@ export interface Evidence {
   readonly held: Readonly<Table<readonly unknown[]>>;
   /** Worked out when a fact asks for it: that can take a while. */
   readonly judgement: Examination['counted'];
-  readonly verdictOn: (model: Consistency) => Verdict;
+  readonly verdictOn: (model: Consistency) => ConsistencyVerdict;
 }
 
 /** What was found, and the operations that decided it, the latest last. */
-export type Finding = { readonly is: Truth; readonly by: readonly OperationRecord[] };
+export type PredicateResult = { readonly is: Truth; readonly by: readonly OperationRecord[] };
 
 /** The run that the class has lived through, and those beside it by their names. */
 export type Runs = { readonly main: Evidence; readonly [name: string]: Evidence };
 
 /** Whether a fact depends on the cluster's states over time, which only an observer of the run knows. */
-export function needsIntervals(fact: Fact): boolean {
+export function needsIntervals(fact: RunPredicate): boolean {
   if ('all' in fact) return fact.all.some(needsIntervals);
   if ('any' in fact) return fact.any.some(needsIntervals);
   if ('not' in fact) return needsIntervals(fact.not);
@@ -39,8 +46,8 @@ export function needsIntervals(fact: Fact): boolean {
 }
 
 /** Finds a fact true, or false, or not tested. */
-export function find(fact: Fact, runs: Runs): Finding {
-  spend(1 + runs.main.operations.length / 8);
+export function find(fact: RunPredicate, runs: Runs): PredicateResult {
+  chargeBudget(1 + runs.main.operations.length / 8);
   if ('all' in fact)
     return join(
       fact.all.map((one) => find(one, runs)),
@@ -54,7 +61,7 @@ export function find(fact: Fact, runs: Runs): Finding {
   if ('not' in fact) return negate(find(fact.not, runs));
   if ('none' in fact) {
     const names = keysOf(runs);
-    spend(names.length ** 2 / 4);
+    chargeBudget(names.length ** 2 / 4);
     const all = names.map((name) => find(fact.none, { ...runs, main: runs[name] ?? runs.main }));
     return negate(join(all, true));
   }
@@ -74,7 +81,7 @@ export function runOf(runs: Runs, name = 'main'): Evidence | null {
   return lookUp(runs, name) ?? null;
 }
 
-function findIn(fact: SimpleFact, run: Evidence | null): Finding {
+function findIn(fact: SimpleFact, run: Evidence | null): PredicateResult {
   if (run === null) return { is: null, by: [] };
   if ('ops' in fact) return findOperations(fact, run);
   if ('share' in fact) {
@@ -99,18 +106,18 @@ function shownBy(fact: AnalysedFact, { judgement: { anomalies }, verdictOn }: Ev
 }
 
 /** The share of operations that ended ok; null where nobody has asked any. */
-export function shareOf(which: Which, run: Evidence | null): number | null {
+export function shareOf(which: OperationFilter, run: Evidence | null): number | null {
   const asked = run === null ? [] : select(run, which);
   const ok = asked.filter((operation) => operation.returned !== null && operation.class === 'ok');
   return asked.length === 0 ? null : ok.length / asked.length;
 }
 
-function negate({ is, by }: Finding): Finding {
+function negate({ is, by }: PredicateResult): PredicateResult {
   return { is: is === null ? null : !is, by };
 }
 
 type AnalysedFact = Extract<
-  Fact,
+  RunPredicate,
   { verdict: unknown } | { mishap: unknown } | { divergence: unknown } | { split: unknown }
 >;
 
@@ -128,7 +135,7 @@ function findAnalysed(
   return unreachable(fact);
 }
 
-function findOperations(fact: Extract<SimpleFact, { ops: Which }>, run: Evidence): Finding {
+function findOperations(fact: Extract<SimpleFact, { ops: OperationFilter }>, run: Evidence): PredicateResult {
   const asked = select(run, fact.ops);
   // "No write in A ended ok" says nothing where nobody in A has written.
   if (asked.length === 0) return { is: null, by: [] };
@@ -147,11 +154,11 @@ function findOperations(fact: Extract<SimpleFact, { ops: Which }>, run: Evidence
 }
 
 /** Puts findings together: one that is `decisive` decides; where none does, one that was not tested leaves it open. */
-function join(findings: readonly Finding[], decisive: boolean): Finding {
+function join(findings: readonly PredicateResult[], decisive: boolean): PredicateResult {
   const deciding = findings.find(({ is }) => is === decisive);
   if (deciding !== undefined) return deciding;
   // This also bounds memory: one huge array could end the process instead of only its thread.
-  spend(4 * findings.reduce((sum, { by }) => sum + by.length, 0));
+  chargeBudget(4 * findings.reduce((sum, { by }) => sum + by.length, 0));
   const isOpen = findings.some(({ is }) => is === null);
   return { is: isOpen ? null : !decisive, by: findings.flatMap(({ by }) => by) };
 }
@@ -160,7 +167,7 @@ function join(findings: readonly Finding[], decisive: boolean): Finding {
 export function select({ operations, groups, faults }: Evidence, asked: RequestFilter): OperationRecord[] {
   const { at, phase, kind, key, value } = asked;
   const nodes = at === undefined ? null : [at].flat().flatMap((name) => lookUp(groups, name) ?? [name]);
-  spend((operations.length * (value === undefined ? 1 : 4)) / 8);
+  chargeBudget((operations.length * (value === undefined ? 1 : 4)) / 8);
   const kinds = kind === undefined ? null : [kind].flat();
   const from = phase === 'during' ? faults.from : phase === 'after' ? faults.until : -Infinity;
   const until =
@@ -177,7 +184,11 @@ export function select({ operations, groups, faults }: Evidence, asked: RequestF
 }
 
 /** Whether this became of an operation. One without an answer has become nothing yet. */
-export function fits(operation: OperationRecord, became: Became, run: Pick<Evidence, 'judgement'>): boolean {
+export function fits(
+  operation: OperationRecord,
+  became: OutcomeFilter,
+  run: Pick<Evidence, 'judgement'>,
+): boolean {
   const { id, invoked, returned, result, error } = operation;
   const { class: classes, got, has, lacks, values, took, stale, lost } = became;
   const back = returned !== null && operation.class === 'ok' ? (result?.value ?? null) : undefined;
@@ -185,7 +196,7 @@ export function fits(operation: OperationRecord, became: Became, run: Pick<Evide
   const compared = (has?.length ?? 0) + (lacks?.length ?? 0) + (got === undefined ? 0 : 20);
   const listed =
     stale === undefined && lost === undefined ? 0 : run.judgement.stale.length + run.judgement.lost.length;
-  spend((10 + compared * (items?.length ?? 1) + listed / 4) / 100);
+  chargeBudget((10 + compared * (items?.length ?? 1) + listed / 4) / 100);
   const outcome = returned === null ? 'info' : operation.class;
   return (
     (classes === undefined || [classes].flat().includes(outcome)) &&
@@ -200,7 +211,7 @@ export function fits(operation: OperationRecord, became: Became, run: Pick<Evide
   );
 }
 
-function isWithin(value: number, { min = -Infinity, max = Infinity }: Span): boolean {
+function isWithin(value: number, { min = -Infinity, max = Infinity }: NumberRange): boolean {
   return value >= min && value <= max;
 }
 

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import { Name } from '../../sim/operation.ts';
-import { byField, OF, Which, type Of } from './fact.ts';
+import { byField, OF, OperationFilter, type Of } from './fact.ts';
 
 /** A number that a run gives by itself, as data. */
 export type Measure = Of &
   (
-    | { readonly ops: Which }
+    | { readonly ops: OperationFilter }
     /** The share of operations that ended ok, in per cent. */
-    | { readonly share: Which }
+    | { readonly share: OperationFilter }
     /** Until the slowest of these operations had its answer, in seconds. */
-    | { readonly took: Which }
+    | { readonly took: OperationFilter }
     /** The number that the last of these operations brought back. */
-    | { readonly got: Which }
+    | { readonly got: OperationFilter }
     /** The number that every node holds under this key. */
     | { readonly held: string }
     /** For how long nodes differed at most, in seconds. */
@@ -19,10 +19,10 @@ export type Measure = Of &
   );
 
 export const Measure = byField<Measure>([
-  ['ops', v.strictObject({ ...OF, ops: Which })],
-  ['share', v.strictObject({ ...OF, share: Which })],
-  ['took', v.strictObject({ ...OF, took: Which })],
-  ['got', v.strictObject({ ...OF, got: Which })],
+  ['ops', v.strictObject({ ...OF, ops: OperationFilter })],
+  ['share', v.strictObject({ ...OF, share: OperationFilter })],
+  ['took', v.strictObject({ ...OF, took: OperationFilter })],
+  ['got', v.strictObject({ ...OF, got: OperationFilter })],
   ['held', v.strictObject({ ...OF, held: Name })],
   ['divergence', v.strictObject({ ...OF, divergence: v.literal(true) })],
 ]);

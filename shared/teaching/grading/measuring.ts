@@ -4,12 +4,12 @@ import { fits, runOf, select, shareOf, type Runs } from './facts.ts';
 import type { Measure } from './measure.ts';
 
 /** A number that a run has given, and the operations that it comes from, the latest last; null where nobody has tried. */
-export type Measured = { readonly is: number | null; readonly by: readonly OperationRecord[] };
+export type RunMeasurement = { readonly is: number | null; readonly by: readonly OperationRecord[] };
 
-const NOTHING: Measured = { is: null, by: [] };
+const NOTHING: RunMeasurement = { is: null, by: [] };
 
 /** Reads a number off a run. */
-export function measure(wanted: Measure, runs: Runs): Measured {
+export function measure(wanted: Measure, runs: Runs): RunMeasurement {
   const run = runOf(runs, wanted.run);
   if (run === null) return NOTHING;
   if ('divergence' in wanted) return { is: seconds(run.judgement.scorecard.longestDivergence), by: [] };

@@ -1,6 +1,6 @@
 import { isConfirmed, writesIn } from '../../analysis/narrative/data.ts';
 import type { Partition, PartitionSide } from '../../analysis/narrative/model.ts';
-import type { Situation } from '../../analysis/situation.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
 import {
@@ -81,7 +81,7 @@ export function readCommands(sides: readonly Pick<PartitionSide, 'nodes'>[], key
 /** Whether a write of unknown outcome may yet be retransmitted, and change the value that the copies have agreed on. */
 export function mayStillArrive(
   simulation: Simulation,
-  late: Situation['late'],
+  late: ClusterStatus['late'],
   { from, until }: Partition,
 ): boolean {
   if (late === null || simulation.now - (until ?? Infinity) > RETRANSMISSION_MS) return false;

@@ -1,4 +1,4 @@
-import type { Outcome, Reason } from '../../canvas/prediction.ts';
+import type { PredictedOutcome, Reason } from '../../canvas/prediction.ts';
 import type { Statement } from '../../canvas/rule-statements.ts';
 
 // The English that a canvas prediction is stored with, for exports and released pages. Current pages word its facts
@@ -24,7 +24,7 @@ const noMajority =
 
 export const QUESTION_TEXT = 'During the cut, both sides paint the same cell. What happens?';
 
-export const CHOICE_TEXTS: Readonly<Record<Outcome, string>> = {
+export const CHOICE_TEXTS: Readonly<Record<PredictedOutcome, string>> = {
   taken: 'One is told “taken” at once',
   unavailable: 'Somebody waits or gets an error',
   lost: 'Both get it, then one loses it',

@@ -1,6 +1,6 @@
 import { assess } from '../../analysis/situation.ts';
 import { latestPicture } from '../../canvas/picture.ts';
-import { OUTCOMES, type Outcome, type Premise, type Reason } from '../../canvas/prediction.ts';
+import { OUTCOMES, type PredictedOutcome, type Premise, type Reason } from '../../canvas/prediction.ts';
 import { catchUpOf, resultOf, type JudgedStroke } from '../../canvas/results.ts';
 import { impliedOutcome } from '../../canvas/rule-statements.ts';
 import { wasCutBetweenGroups } from '../../canvas/sides.ts';
@@ -16,7 +16,7 @@ import { votersOf } from './layout.ts';
 type Strokes = readonly JudgedStroke[];
 
 /** What a round showed. `outcome` is null if none of the choices describes it. */
-type Observation = { readonly outcome: Outcome | null; readonly reason: Reason };
+type Observation = { readonly outcome: PredictedOutcome | null; readonly reason: Reason };
 
 const MINORITY_REASONS: Partial<
   Record<Premise['rule']['needs']['kind'], Extract<Reason, { side: string }>['kind']>

@@ -4,7 +4,7 @@ import type { Fate } from '../../analysis/fates/model.ts';
 import { isConfirmed, isSame, valuesAt } from '../../analysis/narrative/data.ts';
 import { assess, isRunning } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isWrite, type OperationRecord, type Stored } from '../../sim/operation.ts';
+import { isWrite, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { evidenceOf, grade } from '../grading/grading.ts';
 import type { Question } from '../questions/question.ts';
 import { mayChangeFaults } from '../rehearsal/replay-to.ts';
@@ -27,7 +27,7 @@ const HANDOFF_MAX_MS = 330_000;
 type SideAtHeal = {
   readonly name: string;
   readonly confirmed: readonly OperationRecord[];
-  readonly copies: readonly (readonly Stored[])[];
+  readonly copies: readonly (readonly StoredValue[])[];
 };
 type Finding = { readonly outcome: HealOutcome | null; readonly why: string };
 

@@ -1,6 +1,6 @@
 import { namedSides } from '../../analysis/narrative/partition.ts';
 import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
-import { isRunning, type Situation } from '../../analysis/situation.ts';
+import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -12,7 +12,7 @@ import { layoutWords as words } from './words.ts';
 export type Sides = readonly [NamedGroup, NamedGroup];
 
 /** The sides of the current partition, or else the groups that **Cut** will separate. Null unless there are two. */
-export function twoSides(simulation: Simulation, situation: Situation): Sides | null {
+export function twoSides(simulation: Simulation, situation: ClusterStatus): Sides | null {
   const { world } = simulation;
   const isCut = world.wholeSince === null;
   const running = world.nodes.filter((node) => isRunning(world, node));

@@ -1,6 +1,6 @@
 import { isConfirmed, isSame, itemsOf, valuesAt } from '../../analysis/narrative/data.ts';
 import type { Narrative, Partition } from '../../analysis/narrative/model.ts';
-import type { Situation } from '../../analysis/situation.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
 import {
@@ -48,7 +48,7 @@ const QUIET_MS = 5000;
 export function nextMove(
   narrative: Narrative,
   simulation: Simulation,
-  situation: Situation,
+  situation: ClusterStatus,
 ): NextMove | null {
   const { partition } = narrative;
   if (partition?.until === null) return duringPartition(simulation, partition);
@@ -176,7 +176,7 @@ function writeCommands(
 }
 
 /** Null once waiting any longer would show nothing new. */
-function afterHeal(simulation: Simulation, { late }: Situation, partition: Partition): NextMove | null {
+function afterHeal(simulation: Simulation, { late }: ClusterStatus, partition: Partition): NextMove | null {
   const { now, world } = simulation;
   const { key, sides, convergedAt } = partition;
   if (convergedAt !== null && !mayStillArrive(simulation, late, partition)) return null;

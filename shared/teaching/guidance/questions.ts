@@ -1,6 +1,6 @@
 import { isConfirmed } from '../../analysis/narrative/data.ts';
 import type { Narrative } from '../../analysis/narrative/model.ts';
-import type { Situation } from '../../analysis/situation.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { TEXT_MAX, type Question } from '../questions/question.ts';
 import { attemptsIn, focusKey, writeOffer } from './attempts.ts';
@@ -13,7 +13,7 @@ import { questionWords as words } from './words.ts';
 export function suggestQuestion(
   { partition }: Narrative,
   simulation: Simulation,
-  situation: Situation,
+  situation: ClusterStatus,
 ): Question | null {
   const rules = rulesOf(simulation.plan);
   const sides = twoSides(simulation, situation);

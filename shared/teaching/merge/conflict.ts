@@ -4,14 +4,20 @@ import { canonical } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { requestLabel } from '../../describe/request-words.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isWrite, type NodeId, type OperationRecord, type Stored, type Value } from '../../sim/operation.ts';
+import {
+  isWrite,
+  type NodeId,
+  type OperationRecord,
+  type StoredValue,
+  type Value,
+} from '../../sim/operation.ts';
 import { systemFor } from '../../systems/system.ts';
 import { areSets, candidatesOf } from './request.ts';
 import type { MergeRound, Stake } from './round.ts';
 
 type Conflict = Pick<MergeRound, 'phase' | 'versions' | 'stakes' | 'latest'>;
 
-function versionsAt({ world }: Simulation, node: NodeId, key: string): readonly Stored[] {
+function versionsAt({ world }: Simulation, node: NodeId, key: string): readonly StoredValue[] {
   return lookUp(world.view(node).data, key)?.values ?? [];
 }
 
@@ -26,7 +32,7 @@ export function nodesByVersions(simulation: Simulation, key: string): NodeId[] {
 }
 
 /** The versions of a key at the running node that holds the most. */
-export function storedVersions(simulation: Simulation, key: string): readonly Stored[] {
+export function storedVersions(simulation: Simulation, key: string): readonly StoredValue[] {
   const [node] = nodesByVersions(simulation, key);
   return node === undefined ? [] : versionsAt(simulation, node, key);
 }
@@ -90,7 +96,7 @@ function confirmedWrites({ world }: Simulation, key: string): OperationRecord[] 
   return world.operations.filter((one) => one.key === key && isWrite(one) && isConfirmed(one));
 }
 
-function writtenBy({ result, value }: OperationRecord): Stored {
+function writtenBy({ result, value }: OperationRecord): StoredValue {
   return result?.value ?? value;
 }
 
@@ -98,7 +104,7 @@ function writtenBy({ result, value }: OperationRecord): Stored {
 function stakesIn(
   simulation: Simulation,
   writes: readonly OperationRecord[],
-  versions: readonly Stored[],
+  versions: readonly StoredValue[],
 ): Stake[] {
   const fates = fatesOf(simulation);
   const standing = writes.filter(({ id, kind }) => {

@@ -1,22 +1,22 @@
 import { canonical } from '../../base/json.ts';
-import { MERGE_ITEMS_MAX, type OperationRequest, type Stored, type Value } from '../../sim/operation.ts';
+import { MERGE_ITEMS_MAX, type OperationRequest, type StoredValue, type Value } from '../../sim/operation.ts';
 
 /** The items of all versions, or the versions themselves if they are single values. Each once, in a fixed order. */
-export function candidatesOf(versions: readonly Stored[]): Value[] {
+export function candidatesOf(versions: readonly StoredValue[]): Value[] {
   return [...new Set(versions.flat())]
     .sort((a, b) => (canonical(a) < canonical(b) ? -1 : 1))
     .slice(0, MERGE_ITEMS_MAX);
 }
 
 /** Sets are merged item by item. Of other values, only one can stay. */
-export function areSets(versions: readonly Stored[]): boolean {
+export function areSets(versions: readonly StoredValue[]): boolean {
   return versions.some((version) => Array.isArray(version));
 }
 
 /** The request that replaces conflicting versions with the candidates in `keep`. */
 export function mergeRequest(
   key: string,
-  versions: readonly Stored[],
+  versions: readonly StoredValue[],
   keep: readonly Value[],
 ): OperationRequest {
   if (!areSets(versions)) return { kind: 'merge', key, value: keep[0] ?? null };

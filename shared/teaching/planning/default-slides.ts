@@ -4,25 +4,25 @@ import { faultsAfter } from '../grading/grading.ts';
 import type { Staging } from './lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
 import type { SlideSpec, SlideWords } from '../slide-spec.ts';
-import type { Step } from './steps.ts';
+import type { LessonStep } from './steps.ts';
 import { defaultWords, stepCaption } from '../words.ts';
 
 /** Longer stretches of a script get several steps per slide. */
 const SCENES_PER_PHASE = 8;
 
 /** When a lesson without `slides` asks its question. */
-export function defaultQuestionTime({ asks }: Lesson, steps: readonly Step[]): number {
+export function defaultQuestionTime({ asks }: Lesson, steps: readonly LessonStep[]): number {
   const { from } = faultsAfter(steps, 0);
   return asks ?? (from === Infinity ? 0 : from);
 }
 
 /** When the last fault ends, or the script if some fault never does. */
-export function recoveryTime({ script }: Lesson, steps: readonly Step[], askedAt: number): number {
+export function recoveryTime({ script }: Lesson, steps: readonly LessonStep[], askedAt: number): number {
   return Math.max(askedAt, Math.min(faultsAfter(steps, 0).until, script.until));
 }
 
 /** Slides for a lesson that has none: a scene per step, the question, the other runs and the result. */
-export function defaultStaging(lesson: Lesson, steps: readonly Step[], askedAt: number): Staging {
+export function defaultStaging(lesson: Lesson, steps: readonly LessonStep[], askedAt: number): Staging {
   const recoveredAt = recoveryTime(lesson, steps, askedAt);
   const words: Table<SlideWords> = { ...lesson.words.slides };
   let count = 0;
@@ -49,7 +49,7 @@ export function defaultStaging(lesson: Lesson, steps: readonly Step[], askedAt: 
 }
 
 /** The steps of each scene, without the load. A phase with nothing but load is one scene. */
-function chunksOf(phase: readonly Step[]): Step[][] {
+function chunksOf(phase: readonly LessonStep[]): LessonStep[][] {
   const shown = phase.filter(({ kind }) => kind !== 'load');
   if (shown.length === 0) return phase.length === 0 ? [] : [[]];
   const times = [...new Set(shown.map(({ at }) => at))];
@@ -60,7 +60,7 @@ function chunksOf(phase: readonly Step[]): Step[][] {
   });
 }
 
-function captionOf(chunk: readonly Step[]): string {
+function captionOf(chunk: readonly LessonStep[]): string {
   if (chunk.length === 0) return defaultWords.load;
   const told = chunk.length === 2 ? chunk : chunk.slice(0, 1);
   const rest = chunk.length - told.length;

@@ -3,7 +3,7 @@ import type { NodeId, OperationRequest } from '../../sim/operation.ts';
 import type { Lesson } from '../lesson.ts';
 import type { PlannedSpec, SlideSpec, SlideWords } from '../slide-spec.ts';
 import type { Section } from '../slide.ts';
-import type { Step } from './steps.ts';
+import type { LessonStep } from './steps.ts';
 
 /** A lesson's own slides, or those derived from its script. */
 export type Staging = {
@@ -44,7 +44,7 @@ export type PlannedSlide = {
 export type LessonPlan = {
   readonly lesson: Lesson;
   /** The steps of the class's own run. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly LessonStep[];
   readonly cards: ReadonlyMap<number, Card>;
   /** Students make their nodes' decisions. */
   readonly isByHand: boolean;

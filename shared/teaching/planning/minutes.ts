@@ -1,4 +1,4 @@
-import type { LessonFacts } from '../lesson.ts';
+import type { LessonDefinition } from '../lesson.ts';
 import { isByHand } from './scripts.ts';
 import type { SlideSpec } from '../slide-spec.ts';
 import { isOwnScene } from '../slides/builder.ts';
@@ -11,7 +11,7 @@ const MINUTES = { slide: 0.5, vote: 1.5, round: 2, discussion: 2, secondVote: 1 
  * prediction with a second vote.
  */
 export function minutesOf(
-  lesson: Pick<LessonFacts, 'script' | 'apply'>,
+  lesson: Pick<LessonDefinition, 'script' | 'apply'>,
   staged: readonly SlideSpec[],
 ): number {
   const slides = allSlides(lesson, staged);

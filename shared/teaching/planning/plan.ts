@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { defaultQuestionTime, defaultStaging, recoveryTime } from './default-slides.ts';
 import type { LessonPlan, Staging } from './lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
-import { compileRun, isByHand, MAIN } from './scripts.ts';
+import { compileRun, isByHand, MAIN_RUN } from './scripts.ts';
 import type { Excerpt, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene, SlideBuilder, type Timing } from '../slides/builder.ts';
 import { allSlides, slideKind } from '../slides/kinds.ts';
@@ -36,7 +36,7 @@ export function recapPlan(plan: LessonPlan, excerpt: Excerpt): LessonPlan {
 }
 
 function createPlan(lesson: Lesson): LessonPlan {
-  const all = stepsOf(compileRun(lesson, MAIN));
+  const all = stepsOf(compileRun(lesson, MAIN_RUN));
   const askedAt =
     lesson.slides === undefined ? defaultQuestionTime(lesson, all) : questionTime(lesson.slides);
   // Students find their own way to a goal. The script's later requests only prove that there is one.

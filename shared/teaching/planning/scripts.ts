@@ -1,21 +1,21 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { markPlace } from '../../base/work-budget.ts';
-import { compileScript, type Compiled } from '../../simulate/compile.ts';
+import { compileScript, type CompiledScript } from '../../simulate/compile.ts';
 import type { ProblemCode } from '../../simulate/problem-code.ts';
 import { ScriptError, type Script } from '../../simulate/script.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import type { Lesson } from '../lesson.ts';
 
 /** The name of the run that the class plays. */
-export const MAIN = 'main';
+export const MAIN_RUN = 'main';
 
 export function runNames({ runs = {} }: Pick<Lesson, 'runs'>): string[] {
-  return [MAIN, ...keysOf(runs).filter((name) => name !== MAIN)];
+  return [MAIN_RUN, ...keysOf(runs).filter((name) => name !== MAIN_RUN)];
 }
 
 /** A comparison run is the lesson's script with some fields replaced. */
 export function scriptOf({ script, runs = {} }: Pick<Lesson, 'script' | 'runs'>, run: string): Script {
-  return run === MAIN ? script : { ...script, ...lookUp(runs, run) };
+  return run === MAIN_RUN ? script : { ...script, ...lookUp(runs, run) };
 }
 
 /** Whether a script leaves decisions to people. */
@@ -25,15 +25,15 @@ export function isByHand({ knobs = {} }: { readonly knobs?: Readonly<Table<unkno
 
 /** Where a run is defined in the lesson file. */
 export function placeOfRun(run: string): string {
-  return run === MAIN ? 'script' : `runs.${run}`;
+  return run === MAIN_RUN ? 'script' : `runs.${run}`;
 }
 
 /** Compiling a script with `decide` steps plays it, so each run is compiled once. */
-const compiledRuns = new WeakMap<object, Map<string, Compiled>>();
+const compiledRuns = new WeakMap<object, Map<string, CompiledScript>>();
 
 /** Throws LessonError. */
-export function compileRun(lesson: Pick<Lesson, 'script' | 'runs'>, run: string): Compiled {
-  const known = compiledRuns.get(lesson) ?? new Map<string, Compiled>();
+export function compileRun(lesson: Pick<Lesson, 'script' | 'runs'>, run: string): CompiledScript {
+  const known = compiledRuns.get(lesson) ?? new Map<string, CompiledScript>();
   compiledRuns.set(lesson, known);
   markPlace(placeOfRun(run));
   try {

@@ -2,12 +2,12 @@ import { damageOf } from '../../analysis/find-damage.ts';
 import { keysOf } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { createSimulation } from '../../engine/engines.ts';
-import type { Move } from '../../sim/decision.ts';
+import type { AppliedDecision } from '../../sim/decision.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { compileScript, type Compiled } from '../../simulate/compile.ts';
+import { compileScript, type CompiledScript } from '../../simulate/compile.ts';
 import { advanceMetered } from '../../simulate/metered.ts';
-import type { Script, Step } from '../../simulate/script.ts';
-import { known } from '../../systems/decisions.ts';
+import type { Script, ScriptStep } from '../../simulate/script.ts';
+import { asKnownDecision } from '../../systems/decisions.ts';
 import type { Lesson } from '../lesson.ts';
 
 /** A lesson with decisions by hand, prepared for one person. */
@@ -19,7 +19,7 @@ export type Casting = {
 };
 
 /** A decision taken against the protocol's rule. */
-type Gamble = { readonly move: Move; readonly option: string };
+type Gamble = { readonly move: AppliedDecision; readonly option: string };
 
 /**
  * Finds the node at which one person has the most at stake: the first that can do damage while it hears only silence.
@@ -35,7 +35,7 @@ export function castPlayer(lesson: Lesson): Casting {
   const inevitable = new Set(damageOf(byRule).map(({ id }) => id));
   const doesDamage = (gambles: readonly Gamble[]): boolean =>
     damageOf(play(compiled, script.until, gambles)).some(({ id }) => !inevitable.has(id));
-  const isRisky = (move: Move): boolean => gamblesOf(move).some((gamble) => doesDamage([gamble]));
+  const isRisky = (move: AppliedDecision): boolean => gamblesOf(move).some((gamble) => doesDamage([gamble]));
 
   const blind = moves.filter(isBlind);
   const node = (blind.find(isRisky) ?? moves.find(isRisky) ?? moves[0])?.node ?? null;
@@ -59,13 +59,13 @@ export function castPlayer(lesson: Lesson): Casting {
 }
 
 /** Whether the node lacks an answer that could have settled the decision. */
-function isBlind(move: Move): boolean {
-  const { kind, facts } = known(move);
+function isBlind(move: AppliedDecision): boolean {
+  const { kind, facts } = asKnownDecision(move);
   return kind === 'doubt' || ('silent' in facts && facts.silent.length > 0 && facts.no.length === 0);
 }
 
 /** Whether two nodes face the same choice about the same key. */
-function isSameChoice(a: Move, b: Move, keys: ReadonlySet<unknown>): boolean {
+function isSameChoice(a: AppliedDecision, b: AppliedDecision, keys: ReadonlySet<unknown>): boolean {
   return (
     a.kind === b.kind &&
     a.rule === b.rule &&
@@ -74,13 +74,13 @@ function isSameChoice(a: Move, b: Move, keys: ReadonlySet<unknown>): boolean {
   );
 }
 
-function gamblesOf(move: Move): Gamble[] {
+function gamblesOf(move: AppliedDecision): Gamble[] {
   if (move.by === 'hand') return [];
   return move.options.filter((option) => option !== move.rule).map((option) => ({ move, option }));
 }
 
 function withGambles(script: Script, gambles: readonly Gamble[]): Script {
-  const steps = gambles.map(({ move: { node, id, opened }, option }): Step => ({
+  const steps = gambles.map(({ move: { node, id, opened }, option }): ScriptStep => ({
     at: opened,
     do: 'decide',
     node,
@@ -91,7 +91,7 @@ function withGambles(script: Script, gambles: readonly Gamble[]): Script {
 }
 
 /** Plays a script to its end. A command that the gambles have made impossible is left out, as it is in a class. */
-function play({ header, entries }: Compiled, until: number, gambles: readonly Gamble[]): Simulation {
+function play({ header, entries }: CompiledScript, until: number, gambles: readonly Gamble[]): Simulation {
   const choices = gambles.map(({ move: { node, id, opened }, option }) => ({
     at: opened,
     command: { kind: 'decide', node, decision: id, option } as const,

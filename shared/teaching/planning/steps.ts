@@ -1,10 +1,10 @@
 import type { Command } from '../../engine/command.ts';
 import { isAdministration } from '../../sim/operation.ts';
-import type { Compiled } from '../../simulate/compile.ts';
+import type { CompiledScript } from '../../simulate/compile.ts';
 import { isByHand } from './scripts.ts';
 
 /** One command of a script. A student sends a `card`; the server sends `load` and everything `automatic`. */
-export type Step = {
+export type LessonStep = {
   /** Virtual time in the script. */
   readonly at: number;
   readonly command: Command;
@@ -15,8 +15,8 @@ export type Step = {
  * The steps of a script in order. Distances are left out: they hold from the start. Where students make their nodes'
  * decisions, requests come from customers and are no cards.
  */
-export function stepsOf({ header, entries, places }: Compiled): Step[] {
-  return entries.flatMap(({ at, command }, i): Step[] => {
+export function stepsOf({ header, entries, places }: CompiledScript): LessonStep[] {
+  return entries.flatMap(({ at, command }, i): LessonStep[] => {
     if (places[i] === 'distances') return [];
     if (places[i] === 'load') return [{ at, command, kind: 'load' }];
     const isCard = command.kind === 'operate' && !isAdministration(command.operation.kind);
@@ -25,6 +25,6 @@ export function stepsOf({ header, entries, places }: Compiled): Step[] {
 }
 
 /** The commands that a cluster begins with. */
-export function distancesOf({ entries, places }: Compiled): Command[] {
+export function distancesOf({ entries, places }: CompiledScript): Command[] {
   return entries.flatMap(({ command }, i) => (places[i] === 'distances' ? [command] : []));
 }

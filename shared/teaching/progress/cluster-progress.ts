@@ -1,7 +1,7 @@
 import { canonical } from '../../base/json.ts';
 import { instructorRef } from '../../classroom/requesters.ts';
 import { ClassCommand, type Entry } from '../../engine/command.ts';
-import type { Step } from '../planning/steps.ts';
+import type { LessonStep } from '../planning/steps.ts';
 
 const LESSON_REF = new RegExp(`^(?:${instructorRef('')})?lesson-(\\d+|pace)-(\\d+)$`);
 const CLASS_COMMANDS: ReadonlySet<string> = new Set(
@@ -23,7 +23,7 @@ export type ClusterProgress = {
 };
 
 /** The script as one cluster plays it. `offset`: how far its virtual time is ahead of the script's. */
-export type Track = { readonly act: number; readonly steps: readonly Step[]; readonly offset: number };
+export type Track = { readonly act: number; readonly steps: readonly LessonStep[]; readonly offset: number };
 
 export function initialProgress(step: number, isExact: boolean): ClusterProgress {
   return { next: step, ahead: [], isDisturbed: false, isExact, pace: 1000 };
@@ -50,7 +50,7 @@ export function isLessonRef(ref: string | null): boolean {
 }
 
 /** The steps that are due next: one, or the cards of different nodes that share its time. */
-export function dueSteps(steps: readonly Step[], { next, ahead }: ClusterProgress): number[] {
+export function dueSteps(steps: readonly LessonStep[], { next, ahead }: ClusterProgress): number[] {
   const first = steps[next];
   if (first === undefined) return [];
   const due = [next];
@@ -64,7 +64,7 @@ export function dueSteps(steps: readonly Step[], { next, ahead }: ClusterProgres
   return due;
 }
 
-export function nodeOfCard(step: Step | undefined): string | null {
+export function nodeOfCard(step: LessonStep | undefined): string | null {
   return step?.kind === 'card' && step.command.kind === 'operate' ? step.command.node : null;
 }
 

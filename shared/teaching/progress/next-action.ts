@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { dueSteps, nodeOfCard, type ClusterProgress, type Track } from './cluster-progress.ts';
 import type { PlannedSlide } from '../planning/plan.ts';
-import type { Step } from '../planning/steps.ts';
+import type { LessonStep } from '../planning/steps.ts';
 
 /** How long a student has for a card before a bot plays it, in real milliseconds. */
 export const CARD_TIMEOUT_MS = 30_000;
@@ -53,7 +53,7 @@ export function nextAction(
 
 /** The virtual time between the steps that people see before and after this point. Load does not slow a scene down. */
 function intervalAround(
-  steps: readonly Step[],
+  steps: readonly LessonStep[],
   next: number,
   slide: Pick<PlannedSlide, 'until' | 'stepsEnd'>,
 ): number {

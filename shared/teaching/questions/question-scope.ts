@@ -1,7 +1,7 @@
 import type { StableInterval } from '../../checker/scorecard.ts';
 import type { Entry } from '../../engine/command.ts';
 import type { ClusterMoment } from './asked-question.ts';
-import type { Fact, RequestFilter } from '../grading/fact.ts';
+import type { RunPredicate, RequestFilter } from '../grading/fact.ts';
 import { select, type Evidence } from '../grading/facts.ts';
 import { faultsAfter, isFault, since } from '../grading/grading.ts';
 import type { Measure } from '../grading/measure.ts';
@@ -40,7 +40,7 @@ function subjectsOf({ choices = [], number, needs }: Question): Subject[] {
   return parts.flatMap((part) => (part === undefined ? [] : subjectsIn(part)));
 }
 
-function subjectsIn(part: Fact | Measure): Subject[] {
+function subjectsIn(part: RunPredicate | Measure): Subject[] {
   if ('all' in part) return part.all.flatMap(subjectsIn);
   if ('any' in part) return part.any.flatMap(subjectsIn);
   if ('not' in part) return subjectsIn(part.not);

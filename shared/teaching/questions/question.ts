@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { Premise } from '../../canvas/prediction.ts';
 import { VOTE_SUBJECTS } from '../../canvas/votes.ts';
 import { Name } from '../../sim/operation.ts';
-import { Fact } from '../grading/fact.ts';
+import { RunPredicate } from '../grading/fact.ts';
 import { Measure } from '../grading/measure.ts';
 
 export const TEXT_MAX = 300;
@@ -69,16 +69,16 @@ export const Question = v.pipe(
     text: words(TEXT_MAX),
     choices: v.optional(
       v.pipe(
-        v.array(v.strictObject({ text: words(CHOICE_MAX), when: v.optional(Fact) })),
+        v.array(v.strictObject({ text: words(CHOICE_MAX), when: v.optional(RunPredicate) })),
         v.minLength(2),
         v.maxLength(CHOICES_MAX),
       ),
     ),
     number: v.optional(AskedNumber),
     /** What the class is to make happen. */
-    goal: v.optional(Fact),
+    goal: v.optional(RunPredicate),
     /** Has to be true before anybody is graded: what the class must have tried. */
-    needs: v.optional(Fact),
+    needs: v.optional(RunPredicate),
     /** Why it comes out as expected. Nobody is told where it came out otherwise. */
     explains: v.optional(words(EXPLAINS_MAX)),
     /** The answer that is expected to be right: the place of a choice from 0, or a number. */

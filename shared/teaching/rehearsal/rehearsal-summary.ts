@@ -3,7 +3,7 @@ import { keysOf } from '../../base/table.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
 import { describeOperation, type DecidingRequest } from '../questions/deciding-request.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 
 /** An answer that rests on this many requests is a statistic, and quotes none. */
 const STATISTIC_MIN = 13;
@@ -25,7 +25,7 @@ export type RehearsalSummary = Pick<Rehearsal, 'answer' | 'stills'> & {
 
 export function summarizeRehearsal({ answer, stills, runs, evidence }: Rehearsal): RehearsalSummary {
   const operationsOf = (run: string): readonly OperationRecord[] => runs[run]?.operations ?? [];
-  const last = evidence.findLast(({ run }) => run === MAIN)?.operation;
+  const last = evidence.findLast(({ run }) => run === MAIN_RUN)?.operation;
   const unique = new Map(evidence.map(({ run, operation }) => [operation, run]));
   return {
     answer,

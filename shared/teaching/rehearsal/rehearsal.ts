@@ -2,7 +2,7 @@ import { Observation } from '../../analysis/observation.ts';
 import { assess } from '../../analysis/situation.ts';
 import { assert } from '../../base/assert.ts';
 import { keysOf, type Table } from '../../base/table.ts';
-import { markPlace, spend } from '../../base/work-budget.ts';
+import { markPlace, chargeBudget } from '../../base/work-budget.ts';
 import { currentEngine, createSimulation } from '../../engine/engines.ts';
 import { sampleTimes } from '../../recording/sample-times.ts';
 import { sceneOf, type Scene } from '../../scene/scene.ts';
@@ -16,7 +16,7 @@ import { evidenceOf, faultsAfter, grade } from '../grading/grading.ts';
 import type { Lesson } from '../lesson.ts';
 import { placeOfClosingRun, predictionOf } from '../questions/lesson-questions.ts';
 import { planOf, recapPlan, type LessonPlan, type PlannedSlide } from '../planning/plan.ts';
-import { compileRun, errorInRun, MAIN, placeOfRun, runNames, scriptOf } from '../planning/scripts.ts';
+import { compileRun, errorInRun, MAIN_RUN, placeOfRun, runNames, scriptOf } from '../planning/scripts.ts';
 import type { Excerpt } from '../slide-spec.ts';
 import { runsInRow } from '../slides/compare.ts';
 import { slideKind } from '../slides/kinds.ts';
@@ -90,7 +90,7 @@ export function rehearse(
   return {
     runs,
     answer: right,
-    evidence: by.map((operation) => ({ run: runOf.get(operation) ?? MAIN, operation })),
+    evidence: by.map((operation) => ({ run: runOf.get(operation) ?? MAIN_RUN, operation })),
     stills,
   };
 }
@@ -114,7 +114,7 @@ function prepareExercises(plan: LessonPlan, runs: Runs, engine: number, stills: 
 
 /** The picture that a recap after the lesson's last slide would have. */
 function playExcerpt(lesson: Lesson, excerpt: Excerpt, engine: number): Scene {
-  const { run = MAIN } = excerpt;
+  const { run = MAIN_RUN } = excerpt;
   const until = Math.min(excerpt.until ?? Infinity, scriptOf(lesson, run).until);
   const plan = recapPlan(planOf(lesson), { ...excerpt, until });
   const still: Draft = { scenes: new Map(), holds: false, checks: new Map() };
@@ -131,8 +131,8 @@ function overall(results: readonly Truth[]): Truth {
 
 /** The period that facts call `during`: from the first fault after the question, or else from the first of all. */
 export function faultPeriod(plan: LessonPlan, run: string): Evidence['faults'] {
-  const steps = run === MAIN ? plan.steps : stepsOf(compileRun(plan.lesson, run));
-  const later = faultsAfter(steps, run === MAIN ? plan.askedAt : 0);
+  const steps = run === MAIN_RUN ? plan.steps : stepsOf(compileRun(plan.lesson, run));
+  const later = faultsAfter(steps, run === MAIN_RUN ? plan.askedAt : 0);
   return later.from === Infinity ? faultsAfter(steps, 0) : later;
 }
 
@@ -179,7 +179,7 @@ export function playRun(plan: LessonPlan, run: string, engine: number, stills: D
       simulation.apply(entry);
     }
     if (!looks.has(now)) continue;
-    spend(header.nodes.length * UNITS_PER_LOOK);
+    chargeBudget(header.nodes.length * UNITS_PER_LOOK);
     observation.look(now, assess(simulation));
   }
   capture(end);

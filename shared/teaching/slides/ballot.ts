@@ -3,7 +3,7 @@ import { planOf } from '../../engine/engines.ts';
 import { refuseOptions } from '../../systems/options.ts';
 import { ballotAt, ballotRef } from '../questions/ballots.ts';
 import { LessonError } from '../checks/lesson-error.ts';
-import { compileRun, MAIN } from '../planning/scripts.ts';
+import { compileRun, MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkByHand, playedUntil } from './checks.ts';
 import { closeQuestion } from './events.ts';
@@ -20,7 +20,7 @@ export const ballot: SlideKind<SlideOf<'ballot'>> = {
     if (round?.kind !== 'scene' || round.hidden !== true)
       throw new LessonError(place, 'must be followed by the hidden scene that it applies to');
     const from = playedUntil(before);
-    const { header, entries } = compileRun(lesson, MAIN);
+    const { header, entries } = compileRun(lesson, MAIN_RUN);
     const { system } = planOf(header);
     const requests = entries.flatMap(({ at, command }) =>
       command.kind === 'operate' && at >= from && at < round.until ? [command.operation] : [],

@@ -4,10 +4,10 @@ import type { SceneOptions } from '../../scene/scene.ts';
 import type { View } from '../../scene/view.ts';
 import type { Card, LessonPlan, PlannedSlide, Staging } from '../planning/lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
-import { compileRun, MAIN, scriptOf } from '../planning/scripts.ts';
+import { compileRun, MAIN_RUN, scriptOf } from '../planning/scripts.ts';
 import { slideId, type Excerpt, type PlannedSpec, type SlideOf, type SlideWords } from '../slide-spec.ts';
 import type { Section } from '../slide.ts';
-import { stepsOf, type Step } from '../planning/steps.ts';
+import { stepsOf, type LessonStep } from '../planning/steps.ts';
 import { focusOf } from './focus.ts';
 
 /** Requests and faults that the picture of a question announces, unless the lesson chooses them. */
@@ -17,7 +17,7 @@ type QuestionPicture = Omit<SlideOf<'question'>, 'kind'>;
 export type Timing = Pick<LessonPlan, 'steps' | 'askedAt' | 'recoveredAt'>;
 
 export function isOwnScene(spec: PlannedSpec): spec is SlideOf<'scene'> {
-  return spec.kind === 'scene' && (spec.run ?? MAIN) === MAIN;
+  return spec.kind === 'scene' && (spec.run ?? MAIN_RUN) === MAIN_RUN;
 }
 
 /** Tracks how far each run has been shown while the slide kinds plan their slides in order. */
@@ -25,7 +25,7 @@ export class SlideBuilder {
   readonly lesson: Lesson;
   readonly slides: PlannedSlide[] = [];
   readonly cards = new Map<number, Card>();
-  readonly #steps: readonly Step[];
+  readonly #steps: readonly LessonStep[];
   readonly #askedAt: number;
   readonly #recoveredAt: number;
   readonly #staging: Staging;
@@ -75,7 +75,7 @@ export class SlideBuilder {
     const slide = this.slide(spec, excerpt?.run);
     if (excerpt === undefined) return slide;
     const { until = scriptOf(this.lesson, slide.run).until } = excerpt;
-    const { from = slide.run === MAIN && this.#askedAt < until ? this.#askedAt : 0 } = excerpt;
+    const { from = slide.run === MAIN_RUN && this.#askedAt < until ? this.#askedAt : 0 } = excerpt;
     const shown = stepsOf(compileRun(this.lesson, slide.run)).filter(({ at }) => at >= from && at <= until);
     const picture = { ...this.#pictureOf(slide, excerpt, shown), since: from };
     return { ...slide, isPictured: true, isExcerpt: true, pictureAt: until, picture };
@@ -85,10 +85,10 @@ export class SlideBuilder {
   #pictureOf(
     { run, words, picture }: PlannedSlide,
     { view, focus = [] }: Pick<Excerpt, 'view' | 'focus'>,
-    steps: readonly Step[],
+    steps: readonly LessonStep[],
   ): SceneOptions {
     const named = steps
-      .flatMap((step, index) => (run === MAIN ? [] : cardOf(step, index, words)))
+      .flatMap((step, index) => (run === MAIN_RUN ? [] : cardOf(step, index, words)))
       .filter(({ node }) => lookUp(words.cards ?? {}, node) !== undefined)
       .map(({ node, request, button }) => ({ node, request, label: button }));
     this.#requests.set(run, [...(this.#requests.get(run) ?? []), ...named]);
@@ -102,25 +102,25 @@ export class SlideBuilder {
 
   /** Moves a run to the end of a scene, and deals the cards on the way. */
   play(spec: SlideOf<'scene'>): PlannedSlide {
-    const run = spec.run ?? MAIN;
+    const run = spec.run ?? MAIN_RUN;
     const end = scriptOf(this.lesson, run).until;
     const isLast = this.#section === 'run' && spec === this.#staging.slides.findLast(isOwnScene);
     const since = this.#shownUntil.get(run) ?? 0;
     const until = isLast ? end : Math.min(spec.until, end);
     const includesEnd = isLast || spec.until > end;
     this.#shownUntil.set(run, until);
-    const steps = run === MAIN ? this.#steps : stepsOf(compileRun(this.lesson, run));
-    const first = run === MAIN ? this.#stepsEnd : steps.filter(({ at }) => at < since).length;
+    const steps = run === MAIN_RUN ? this.#steps : stepsOf(compileRun(this.lesson, run));
+    const first = run === MAIN_RUN ? this.#stepsEnd : steps.filter(({ at }) => at < since).length;
     const stepsEnd = steps.filter(({ at }) => includesEnd || at < until).length;
     const own = steps.slice(first, stepsEnd);
     const cards = own.flatMap((step, i) => cardOf(step, first + i, this.#wordsOf(spec)));
     // A watched run borrows the words of the class's own cards for the requests that it does not name itself.
     const named = cards.filter(
-      ({ node }) => run === MAIN || lookUp(this.#wordsOf(spec).cards ?? {}, node) !== undefined,
+      ({ node }) => run === MAIN_RUN || lookUp(this.#wordsOf(spec).cards ?? {}, node) !== undefined,
     );
     const labelled = named.map(({ node, request, button }) => ({ node, request, label: button }));
     this.#requests.set(run, [...(this.#requests.get(run) ?? []), ...labelled]);
-    if (run === MAIN) {
+    if (run === MAIN_RUN) {
       for (const card of cards) this.cards.set(card.step, card);
       this.#stepsEnd = stepsEnd;
       this.#until = this.#isFree() ? Math.max(this.#until, own.at(-1)?.at ?? 0) : until;
@@ -144,10 +144,10 @@ export class SlideBuilder {
   }
 
   /** A slide without a picture, which leaves the runs where they are. */
-  slide(spec: PlannedSpec, run = MAIN): PlannedSlide {
+  slide(spec: PlannedSpec, run = MAIN_RUN): PlannedSlide {
     const requests = (): SceneOptions['requests'] => [
       ...(this.#requests.get(run) ?? []),
-      ...(run === MAIN ? [] : this.#allRequests()),
+      ...(run === MAIN_RUN ? [] : this.#allRequests()),
     ];
     const staged = spec as Partial<Pick<Excerpt, 'view' | 'focus'>>;
     return {
@@ -168,7 +168,7 @@ export class SlideBuilder {
         labels: this.lesson.words.labels ?? {},
         requests: spec.kind === 'question' ? this.#allRequests() : requests(),
         planned: [],
-        steps: run === MAIN ? this.#steps : stepsOf(compileRun(this.lesson, run)),
+        steps: run === MAIN_RUN ? this.#steps : stepsOf(compileRun(this.lesson, run)),
       },
     };
   }
@@ -191,7 +191,7 @@ export class SlideBuilder {
     return lookUp(this.#staging.words, slideId(spec)) ?? {};
   }
 
-  #preview({ preview: times, about }: QuestionPicture): Step[] {
+  #preview({ preview: times, about }: QuestionPicture): LessonStep[] {
     const later =
       about === undefined
         ? this.#steps.slice(this.#stepsEnd)
@@ -208,7 +208,7 @@ function withPlaces(view: SceneOptions['view'], { places }: Partial<View> = {}):
   return view === null || places === undefined ? view : { places, ...view };
 }
 
-function cardOf({ command, kind }: Step, step: number, words: SlideWords): Card[] {
+function cardOf({ command, kind }: LessonStep, step: number, words: SlideWords): Card[] {
   if (kind !== 'card' || command.kind !== 'operate') return [];
   const { node, operation: request } = command;
   const { button = requestLabel(request), prompt = null } = lookUp(words.cards ?? {}, node) ?? {};

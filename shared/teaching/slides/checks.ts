@@ -1,6 +1,6 @@
 import { LessonError } from '../checks/lesson-error.ts';
 import type { Lesson } from '../lesson.ts';
-import { isByHand, MAIN, runNames, scriptOf } from '../planning/scripts.ts';
+import { isByHand, MAIN_RUN, runNames, scriptOf } from '../planning/scripts.ts';
 import type { Excerpt, SlideSpec } from '../slide-spec.ts';
 import type { SlidePlace } from './kind.ts';
 
@@ -13,7 +13,11 @@ export function checkKnown(lesson: Lesson, runs: readonly string[], place: strin
     throw new LessonError(place, `there is no run ${unknown}, only ${known.join(', ')}`);
 }
 
-export function checkExcerpt(lesson: Lesson, { run = MAIN, from = 0, until }: Excerpt, place: string): void {
+export function checkExcerpt(
+  lesson: Lesson,
+  { run = MAIN_RUN, from = 0, until }: Excerpt,
+  place: string,
+): void {
   checkKnown(lesson, [run], `${place}.run`);
   const end = scriptOf(lesson, run).until;
   checkAtMost(until ?? end, end, `${place}.until`);
@@ -21,7 +25,7 @@ export function checkExcerpt(lesson: Lesson, { run = MAIN, from = 0, until }: Ex
 }
 
 export function checkAbout(lesson: Lesson, { run, at }: { run: string; at: number }, place: string): void {
-  if (run === MAIN || !runNames(lesson).includes(run))
+  if (run === MAIN_RUN || !runNames(lesson).includes(run))
     throw new LessonError(`${place}.about.run`, `must be one of the lesson's \`runs\`, not ${run}`);
   checkAtMost(at, scriptOf(lesson, run).until, `${place}.about.at`);
 }
@@ -52,7 +56,7 @@ export function isAfterResult({ before }: SlidePlace): boolean {
 }
 
 /** The script time up to which the scenes among these slides play a run. */
-export function playedUntil(slides: readonly SlideSpec[], run = MAIN): number {
+export function playedUntil(slides: readonly SlideSpec[], run = MAIN_RUN): number {
   const scenes = slides.filter((slide) => slide.kind === 'scene');
-  return scenes.findLast((scene) => (scene.run ?? MAIN) === run)?.until ?? 0;
+  return scenes.findLast((scene) => (scene.run ?? MAIN_RUN) === run)?.until ?? 0;
 }

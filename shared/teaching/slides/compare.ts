@@ -1,7 +1,7 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { SLIDE_WORDS_MAX } from '../checks/legibility.ts';
 import { LessonError } from '../checks/lesson-error.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkKnown } from './checks.ts';
 import type { CreatableSlideKind } from './kind.ts';
@@ -37,7 +37,7 @@ export const compare: CreatableSlideKind<SlideOf<'compare'>> = {
   },
   fields: (spec) => [{ field: 'outcome', of: spec }],
   print: (spec, { comparison }) => ({ content: comparison(spec) }),
-  create: (id, { run = MAIN }) => ({ kind: 'compare', id, runs: [MAIN, run], checks: [] }),
+  create: (id, { run = MAIN_RUN }) => ({ kind: 'compare', id, runs: [MAIN_RUN, run], checks: [] }),
   withoutRun(spec, run) {
     const others = (names: readonly string[] = []): string[] => names.filter((name) => name !== run);
     const runs = others(spec.runs);

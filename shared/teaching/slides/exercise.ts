@@ -1,7 +1,7 @@
 import { exerciseAround, openExercise } from '../exercises/exercise.ts';
 import { kindOf } from '../exercises/kinds.ts';
 import { LessonError } from '../checks/lesson-error.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkKnown, checkOutsideGoal } from './checks.ts';
 import { closeQuestion } from './events.ts';
@@ -24,7 +24,7 @@ export const exercise: SlideKind<SlideOf<'exercise'>> = {
       throw new LessonError(`${place}.task.design`, 'must be the ID of an earlier quorum-design exercise');
     checkKnown(lesson, kindOf(task).runs(task), `${place}.task`);
   },
-  runs: ({ about, task }) => [about?.run ?? MAIN, ...kindOf(task).runs(task)],
+  runs: ({ about, task }) => [about?.run ?? MAIN_RUN, ...kindOf(task).runs(task)],
   plan(spec, builder) {
     const slide = builder.slide(spec, spec.about?.run);
     return spec.about === undefined ? slide : builder.withQuestionPicture(slide, spec);

@@ -2,7 +2,7 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { branchOf, forkAround } from '../planning/forks.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import type { Lesson } from '../lesson.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
 import { checkOutsideGoal } from './checks.ts';
@@ -20,7 +20,7 @@ export const fork: SlideKind<SlideOf<'fork'>> = {
     checkOptions(at.lesson, spec, branches.slice(0, branches.indexOf(undefined)), `${at.place}.branches`);
     checkOutsideGoal(at);
   },
-  runs: ({ about }) => [about?.run ?? MAIN],
+  runs: ({ about }) => [about?.run ?? MAIN_RUN],
   plan: (spec, builder) => builder.withQuestionPicture(builder.slide(spec, spec.about?.run), spec),
   onEnter(entry) {
     const { plan, act, index: slide } = entry;

@@ -1,6 +1,6 @@
 import { BESIDE_PICTURE_WORDS_MAX } from '../checks/legibility.ts';
 import { predictionOf } from '../questions/lesson-questions.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { askQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
@@ -11,7 +11,7 @@ export const question: SlideKind<SlideOf<'question'>> = {
   takesVotes: true,
   allowsSecondVote: true,
   announces: () => 'question',
-  runs: ({ about }) => [about?.run ?? MAIN],
+  runs: ({ about }) => [about?.run ?? MAIN_RUN],
   plan(spec, builder) {
     builder.finishSetup();
     return { ...builder.withQuestionPicture(builder.slide(spec, spec.about?.run), spec), section: 'predict' };

@@ -1,5 +1,5 @@
 import { LessonError } from '../checks/lesson-error.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { checkExcerpt, isAfterResult, playedUntil } from './checks.ts';
 import type { SlideKind } from './kind.ts';
@@ -11,15 +11,15 @@ export const recap: SlideKind<SlideOf<'recap'>> = {
   check(spec, at) {
     const { lesson, place, before } = at;
     checkExcerpt(lesson, spec, place);
-    const { run = MAIN, until = lesson.script.until } = spec;
+    const { run = MAIN_RUN, until = lesson.script.until } = spec;
     const played = playedUntil(before);
-    if (run === MAIN && until > played && !isAfterResult(at))
+    if (run === MAIN_RUN && until > played && !isAfterResult(at))
       throw new LessonError(`${place}.until`, `must be at most ${played}: the class has played no further`, {
         code: 'not-played-yet',
         played,
       });
   },
-  runs: ({ run = MAIN }) => [run],
+  runs: ({ run = MAIN_RUN }) => [run],
   plan: (spec, builder) => ({
     ...builder.slideWithExcerpt(spec, spec),
     section: builder.followUpSection,

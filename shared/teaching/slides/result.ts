@@ -1,6 +1,6 @@
 import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
 import { predictionOf } from '../questions/lesson-questions.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { gradeQuestion } from './events.ts';
 import type { SlideKind } from './kind.ts';
@@ -9,7 +9,7 @@ import { withoutPicture } from './without-run.ts';
 
 export const result: SlideKind<SlideOf<'result'>> = {
   announces: () => 'result',
-  runs: ({ picture }) => [picture?.run ?? MAIN],
+  runs: ({ picture }) => [picture?.run ?? MAIN_RUN],
   plan(spec, builder) {
     builder.finishRun();
     if (spec.picture !== undefined)

@@ -1,6 +1,6 @@
 import { ballotAt } from '../questions/ballots.ts';
 import { LessonError } from '../checks/lesson-error.ts';
-import { MAIN, scriptOf } from '../planning/scripts.ts';
+import { MAIN_RUN, scriptOf } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
 import { checkByHand, checkKnown, isAfterResult, playedUntil } from './checks.ts';
@@ -11,13 +11,13 @@ import { unlessShowing } from './without-run.ts';
 
 export const scene: CreatableSlideKind<SlideOf<'scene'>> = {
   announces: ({ hidden }) => (hidden === true ? 'round' : 'scene'),
-  check({ run = MAIN, hidden, until }, at) {
+  check({ run = MAIN_RUN, hidden, until }, at) {
     const { lesson, place, before } = at;
     checkKnown(lesson, [run], `${place}.run`);
     if (hidden === true) checkByHand(at);
-    if (hidden === true && run !== MAIN)
+    if (hidden === true && run !== MAIN_RUN)
       throw new LessonError(`${place}.hidden`, "only a scene of the class's own run can be hidden");
-    if (run === MAIN && isAfterResult(at))
+    if (run === MAIN_RUN && isAfterResult(at))
       throw new LessonError(place, "the class's own run must end before the result");
     const [from, end] = [playedUntil(before, run), scriptOf(lesson, run).until];
     if (until <= from || until > end)
@@ -28,7 +28,7 @@ export const scene: CreatableSlideKind<SlideOf<'scene'>> = {
         max: end,
       });
   },
-  runs: ({ run = MAIN }) => [run],
+  runs: ({ run = MAIN_RUN }) => [run],
   plan: (spec, builder) => builder.play(spec),
   onEnter: (entry) => [
     ...closeQuestion(entry, 'prediction'),
@@ -52,7 +52,7 @@ export const scene: CreatableSlideKind<SlideOf<'scene'>> = {
   create: (id, { run, until }, lesson) => ({
     kind: 'scene',
     id,
-    until: until ?? scriptOf(lesson, run ?? MAIN).until,
+    until: until ?? scriptOf(lesson, run ?? MAIN_RUN).until,
     run,
   }),
   // A new scene takes over the first half of its time.

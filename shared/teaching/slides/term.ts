@@ -1,6 +1,6 @@
 import { BESIDE_PICTURE_WORDS_MAX, SLIDE_WORDS_MAX } from '../checks/legibility.ts';
 import { LessonError } from '../checks/lesson-error.ts';
-import { MAIN } from '../planning/scripts.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isAfterResult } from './checks.ts';
 import type { CreatableSlideKind } from './kind.ts';
@@ -13,7 +13,7 @@ export const term: CreatableSlideKind<SlideOf<'term'>> = {
     if (at.lesson.words.term === undefined)
       throw new LessonError('words.term', 'is missing: a slide of kind term shows it');
   },
-  runs: ({ picture }) => [picture?.run ?? MAIN],
+  runs: ({ picture }) => [picture?.run ?? MAIN_RUN],
   plan(spec, builder) {
     const previous = builder.slides.at(-1)?.spec.kind;
     const section = previous === 'reveal' || previous === 'result' ? 'result' : builder.followUpSection;

@@ -2,9 +2,9 @@ import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { patch } from '../../../shared/base/delta.ts';
-import { draw } from '../../../shared/base/random.ts';
+import { randomAt } from '../../../shared/base/random.ts';
 import { cellNumbers } from '../../../shared/canvas/picture.ts';
-import type { Activity } from '../../../shared/teaching/slide.ts';
+import type { StudentLessonView } from '../../../shared/teaching/slide.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientToServer, ServerPayload, ServerToClient } from '../../../shared/wire/events.ts';
 import { monotonicMs } from '../measure.ts';
@@ -165,10 +165,11 @@ const ORDERS = {
     const strokes = phones.flatMap(({ client, group, painting }, i) => {
       if (painting === null) throw new Error('a phone has no canvas');
       const { picture, budget } = painting;
-      const free = freeCells.get(group) ?? cellNumbers(picture.size).sort((a, b) => draw(i, a) - draw(i, b));
+      const free =
+        freeCells.get(group) ?? cellNumbers(picture.size).sort((a, b) => randomAt(i, a) - randomAt(i, b));
       freeCells.set(group, free);
       return free.splice(0, budget).map(async (cell) => {
-        await sleep(draw(cell, i) % withinMs);
+        await sleep(randomAt(cell, i) % withinMs);
         const sentAt = Date.now();
         const answer = await client.emitWithAck('paint', { picture: picture.number, cell });
         if (!answer.ok) throw new Error(`a stroke was refused: ${answer.message}`);
@@ -182,11 +183,11 @@ const ORDERS = {
   async chooseVersions(withinMs: number): Promise<void> {
     await Promise.all(
       phones.map(async (phone, i) => {
-        await sleep(draw(1, i) % withinMs);
+        await sleep(randomAt(1, i) % withinMs);
         const { client, painting } = phone;
         if (painting === null || painting.merge === null) return;
         const { cell, versions } = painting.merge;
-        const keep = versions[draw(2, i) % versions.length] ?? '';
+        const keep = versions[randomAt(2, i) % versions.length] ?? '';
         const answer = await client.emitWithAck('merge-cell', {
           picture: painting.picture.number,
           cell,
@@ -281,7 +282,7 @@ async function joinStudent(url: string, code: string, frames: Frames): Promise<v
 
 /** Taps each card as soon as it is dealt. */
 function followLesson(client: Client): void {
-  let last: Activity | null = null;
+  let last: StudentLessonView | null = null;
   client.on('activity', ({ activity }) => {
     if (activity?.task !== last?.task || activity?.caption !== last?.caption) see('step', client);
     if (typeof activity?.result?.isRight === 'boolean') see('grade', client);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { below, draw } from '../../../shared/base/random.ts';
+import { randomBelow, randomAt } from '../../../shared/base/random.ts';
 import { painterOf } from '../../../shared/canvas/merge/disputes.ts';
 import type { Dispute } from '../../../shared/canvas/merge/model.ts';
 import { pairRivals } from '../../../shared/canvas/merge/pairing.ts';
@@ -34,8 +34,8 @@ describe('pairing', () => {
   test('finds as many pairs as an exhaustive search, and gives nobody two cells', () => {
     for (let seed = 0; seed < 200; seed++) {
       const cells = Array.from({ length: 11 }, (_, i) => [
-        `A${below(draw(seed, 2 * i), 5)}`,
-        `B${below(draw(seed, 2 * i + 1), 7)}`,
+        `A${randomBelow(randomAt(seed, 2 * i), 5)}`,
+        `B${randomBelow(randomAt(seed, 2 * i + 1), 7)}`,
       ]);
       const pairs = pairsAmong(cells);
       expect([pairs.length, new Set(pairs.flat()).size], `seed ${seed}`).toEqual([

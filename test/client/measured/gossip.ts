@@ -1,6 +1,6 @@
-import { draw } from '../../../shared/base/random.ts';
+import { randomAt } from '../../../shared/base/random.ts';
 import type { Driver } from '../../../shared/sim/driver.ts';
-import type { Input, Output, Protocol, Shape } from '../../../shared/sim/protocol.ts';
+import type { Input, Output, Protocol, ProtocolTypes } from '../../../shared/sim/protocol.ts';
 
 /** How often each node speaks, in milliseconds. */
 const SPEAKS_EVERY = 750;
@@ -27,14 +27,14 @@ export const gossip: Protocol = {
   describeState: () => 'talking',
 };
 
-function talk(state: State, input: Input<Shape>['kind'], random: number): Output<Shape>[] {
+function talk(state: State, input: Input<ProtocolTypes>['kind'], random: number): Output<ProtocolTypes>[] {
   if (input === 'message') state.heard++;
   if (input === 'start') return [{ kind: 'set-timer', timer: 'speak', after: random % SPEAKS_EVERY }];
   if (input !== 'timer') return [];
-  const to = state.nodes[draw(random, 1) % state.nodes.length] ?? state.self;
+  const to = state.nodes[randomAt(random, 1) % state.nodes.length] ?? state.self;
   const again = { kind: 'set-timer', timer: 'speak', after: SPEAKS_EVERY } as const;
   if (to === state.self) return [again];
-  const kind = ['heartbeat', 'vote', 'put', 'put-ok'][draw(random, 2) % 4] ?? 'put';
+  const kind = ['heartbeat', 'vote', 'put', 'put-ok'][randomAt(random, 2) % 4] ?? 'put';
   return [again, { kind: 'send', to, message: { kind } }];
 }
 

@@ -2,7 +2,7 @@ import { check } from '../../../shared/checker/check.ts';
 import { MODELS, type HistoryLine, type Model } from '../../../shared/checker/history.ts';
 import { checkLinearizable } from '../../../shared/checker/linearizable.ts';
 import { prepare } from '../../../shared/checker/prepare.ts';
-import type { Weaker } from '../../../shared/checker/weak/contradiction.ts';
+import type { WeakModel } from '../../../shared/checker/weak/contradiction.ts';
 import { createChance } from '../runs.ts';
 import { isLinearizableByForce } from './brute-force.ts';
 import { collectionHistory, collectionSatisfies } from './collections-by-force.ts';
@@ -69,7 +69,7 @@ export const oneOrder: Questions = (seed) => {
   return [{ name: model, lines, verdict, isKept: () => hasOrderByForce(model, lines) }];
 };
 
-export const WEAKER: readonly Weaker[] = [
+export const WEAKER: readonly WeakModel[] = [
   'sequential',
   'causal',
   'causal-convergence',
@@ -100,7 +100,7 @@ export const weakerLocks: Questions = (seed) =>
   weaker('lock', lockHistory(createChance(seed)), WEAKER, tokensSatisfy);
 
 /** Models of which counters and banks tell by themselves whether they are kept. */
-export const OF_SUMS: readonly Weaker[] = [
+export const OF_SUMS: readonly WeakModel[] = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',
@@ -123,8 +123,8 @@ export const weakerSums: Questions = (seed) => {
 function weaker(
   model: Model,
   lines: readonly HistoryLine[],
-  consistencies: readonly Weaker[],
-  satisfies: (consistency: Weaker, lines: readonly HistoryLine[]) => boolean,
+  consistencies: readonly WeakModel[],
+  satisfies: (consistency: WeakModel, lines: readonly HistoryLine[]) => boolean,
 ): Question[] {
   return consistencies.map((consistency) => {
     const { verdict } = check(prepareLines(model, lines), consistency, { bound: BOUND });

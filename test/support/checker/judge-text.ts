@@ -1,12 +1,12 @@
 import { checkParts, type Consistency } from '../../../shared/checker/check.ts';
 import { partsOf } from '../../../shared/checker/parts.ts';
-import { countedBy, readHistory } from '../../../shared/checker/read-history.ts';
+import { withPositionUnit, readHistory } from '../../../shared/checker/read-history.ts';
 
 /** What `check` says of a file. */
 export function judged(text: string, consistency: Consistency = 'linearizable') {
   const { lines, unit } = readHistory(text);
   return checkParts(
-    countedBy(unit, () => partsOf(lines)),
+    withPositionUnit(unit, () => partsOf(lines)),
     consistency,
   );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { placement } from '../../../shared/systems/common/ring.ts';
-import type { Flight } from '../../../shared/sim/timeline.ts';
+import type { InFlightMessage } from '../../../shared/sim/timeline.ts';
 import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
 import { RingCluster, summary } from '../../support/ring-cluster.ts';
@@ -512,6 +512,6 @@ function isolated(knobs: object) {
   return { cluster };
 }
 
-function isProposal(flight: Flight): boolean {
+function isProposal(flight: InFlightMessage): boolean {
   return flight.body.kind === 'message' && (flight.body.message as { kind: string }).kind === 'propose';
 }

@@ -7,7 +7,7 @@ import {
   dataOperations,
   type NodeId,
   type OperationRecord,
-  type Stored,
+  type StoredValue,
 } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
@@ -191,7 +191,7 @@ export function checkRealTime(operations: readonly OperationRecord[]): void {
 /** Every read, stale or not, returns its key's value at the revision that it reports. */
 function checkReads(operations: readonly OperationRecord[], committed: readonly Entry[]): void {
   const store = createStore();
-  const history = new Map<string, { revision: number; value: Stored }[]>();
+  const history = new Map<string, { revision: number; value: StoredValue }[]>();
   for (const { proposal } of committed) {
     if (proposal === null) continue;
     if (isMemberChange(proposal.command)) continue;

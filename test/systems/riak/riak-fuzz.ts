@@ -1,13 +1,18 @@
 import { canonical } from '../../../shared/base/json.ts';
 import { keysOf, lookUp } from '../../../shared/base/table.ts';
-import { covers, type Event, type VectorClock } from '../../../shared/data/vector-clock.ts';
+import { covers, type ClockDot, type VectorClock } from '../../../shared/data/vector-clock.ts';
 import { valueOf } from '../../../shared/systems/riak/data-types.ts';
 import type { RiakDriverState } from '../../../shared/systems/riak/driver.ts';
 import { EMPTY, type Entry } from '../../../shared/systems/riak/entry.ts';
 import { isSpare, ownersOf } from '../../../shared/systems/riak/membership.ts';
 import { primariesOf } from '../../../shared/systems/riak/ring.ts';
 import type { Durable, RiakKnobs, RiakState } from '../../../shared/systems/riak/types.ts';
-import type { NodeId, OperationRecord, OperationRequest, Stored } from '../../../shared/sim/operation.ts';
+import type {
+  NodeId,
+  OperationRecord,
+  OperationRequest,
+  StoredValue,
+} from '../../../shared/sim/operation.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { riak } from '../../../shared/systems/riak/riak.ts';
@@ -98,7 +103,7 @@ class RiakInvariants implements Invariants {
   readonly #losses: Losses;
   /** The value of every dot (event) that any vnode has held, by key and dot; and the dots of every value. */
   readonly #written = new Map<string, string>();
-  readonly #events = new Map<string, Event[]>();
+  readonly #events = new Map<string, ClockDot[]>();
   readonly #values = new Set<string>();
   readonly #checked = new WeakSet<object>();
   /** Each client's current context for the title, and the contexts of all writes to it. */
@@ -229,7 +234,7 @@ class RiakInvariants implements Invariants {
     }
   }
 
-  #typeOf(key: string, type: string): Stored | null {
+  #typeOf(key: string, type: string): StoredValue | null {
     const held = lookUp(this.#copiesOf(key)[0]?.types ?? {}, type);
     return held === undefined ? null : valueOf(held);
   }

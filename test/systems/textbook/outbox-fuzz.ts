@@ -1,6 +1,6 @@
 import type { OutboxState } from '../../../shared/systems/textbook/outbox/replica.ts';
 import { valueOf } from '../../../shared/systems/common/store.ts';
-import type { NodeId, OperationRequest, Stored } from '../../../shared/sim/operation.ts';
+import type { NodeId, OperationRequest, StoredValue } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { outbox } from '../../../shared/systems/textbook/outbox/outbox.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
@@ -46,6 +46,6 @@ function checkEffects(world: World): void {
   if (new Set([...counts, ...orders]).size > 2) throw new Violation('convergence', orders.join(' and '));
 }
 
-function heldAt(world: World, node: NodeId, key: string): Stored {
+function heldAt(world: World, node: NodeId, key: string): StoredValue {
   return valueOf((world.node(node).replica as OutboxState).disk.data[key]);
 }

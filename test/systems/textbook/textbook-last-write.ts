@@ -1,10 +1,10 @@
 import { mergeLww, type LwwRegister } from '../../../shared/data/crdt/lww-register.ts';
 import type { AvailableState } from '../../../shared/systems/textbook/available-replica.ts';
-import type { NodeId, Stored } from '../../../shared/sim/operation.ts';
+import type { NodeId, StoredValue } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
-type Register = LwwRegister<Stored>;
+type Register = LwwRegister<StoredValue>;
 
 /**
  * Last write wins: all replicas converge on the write with the latest timestamp. Reports writes that are lost

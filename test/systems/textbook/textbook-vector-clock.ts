@@ -2,11 +2,11 @@ import { canonical } from '../../../shared/base/json.ts';
 import type { MvRegister, MvVersion } from '../../../shared/data/crdt/mv-register.ts';
 import { compareClocks, descends } from '../../../shared/data/vector-clock.ts';
 import type { AvailableState } from '../../../shared/systems/textbook/available-replica.ts';
-import type { NodeId, Stored } from '../../../shared/sim/operation.ts';
+import type { NodeId, StoredValue } from '../../../shared/sim/operation.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
-type Register = MvRegister<Stored>;
+type Register = MvRegister<StoredValue>;
 
 /**
  * Vector clocks: siblings are concurrent, replicas converge, and every write is present or superseded.
@@ -14,7 +14,7 @@ type Register = MvRegister<Stored>;
  */
 export class VectorClockInvariants implements Invariants {
   readonly #report: (anomaly: string) => void;
-  readonly #written = new Map<string, { readonly key: string; readonly version: MvVersion<Stored> }>();
+  readonly #written = new Map<string, { readonly key: string; readonly version: MvVersion<StoredValue> }>();
 
   constructor(tell: (anomaly: string) => void) {
     this.#report = tell;
@@ -48,5 +48,5 @@ export class VectorClockInvariants implements Invariants {
 }
 
 function dataOf(world: World, node: NodeId): Readonly<Record<string, Register>> {
-  return (world.node(node).replica as AvailableState<Register & MvVersion<Stored>[]>).disk.data;
+  return (world.node(node).replica as AvailableState<Register & MvVersion<StoredValue>[]>).disk.data;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { draw } from '../../../shared/base/random.ts';
+import { randomAt } from '../../../shared/base/random.ts';
 import { CRASH_POINTS, type CrashPoint } from '../../../shared/systems/textbook/two-phase-commit/types.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
 import { World } from '../../../shared/sim/world.ts';
@@ -331,7 +331,7 @@ describe('the bank', () => {
   test('[2P4] the total is conserved while bots transfer through partitions and crashes', () => {
     const cluster = new Bank();
     for (let i = 0; i < 120; i++) {
-      const random = draw(5, i);
+      const random = randomAt(5, i);
       const node = `n${1 + (random % 5)}`;
       if (cluster.world.node(node).up) cluster.start(node, drawRequest(bank, random));
       if (i % 20 === 5) cluster.cut(['n1', 'n2'], ['n3', 'n4', 'n5']);

@@ -4,7 +4,12 @@ import { compareClocks, descends, type VectorClock } from '../../../shared/data/
 import { placement } from '../../../shared/systems/common/ring.ts';
 import { itemsOf } from '../../../shared/systems/voldemort/versions.ts';
 import type { Durable, Versioned, VoldemortState } from '../../../shared/systems/voldemort/types.ts';
-import type { NodeId, OperationRecord, OperationRequest, Stored } from '../../../shared/sim/operation.ts';
+import type {
+  NodeId,
+  OperationRecord,
+  OperationRequest,
+  StoredValue,
+} from '../../../shared/sim/operation.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { resolveKnobs } from '../../../shared/systems/system.ts';
@@ -115,7 +120,7 @@ class VoldemortInvariants implements Invariants {
     this.#lookForLosses();
   }
 
-  #isAsked(key: string): (item: Stored) => boolean {
+  #isAsked(key: string): (item: StoredValue) => boolean {
     return (item) => this.#world.operations.some((asked) => asked.key === key && asked.value === item);
   }
 
@@ -170,7 +175,7 @@ class VoldemortInvariants implements Invariants {
 export function checkVersions(
   where: string,
   versions: readonly Versioned[],
-  isAsked: (item: Stored) => boolean,
+  isAsked: (item: StoredValue) => boolean,
 ): void {
   for (const [i, { clock, value }] of versions.entries()) {
     for (const other of versions.slice(i + 1)) {

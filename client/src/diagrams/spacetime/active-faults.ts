@@ -1,12 +1,12 @@
 import type { World } from '../../../../shared/engine/api.ts';
 import { faultText } from '../../text/faults.ts';
 import { describeNetworkFault } from '../../moments/faults.ts';
-import type { Span, SpanWhat } from './chunk.ts';
+import type { TimelineSpan, SpanWhat } from './chunk.ts';
 
 /** Tracks a world's faults, the nodes that are down or paused, and which nodes can reach each other. */
 export class ActiveFaults {
   #open = new Map<string, { readonly from: number; readonly what: SpanWhat }>();
-  #spans: Span[] = [];
+  #spans: TimelineSpan[] = [];
 
   /** Begins anew with what stands now. */
   reset(world: World, at: number): void {
@@ -23,7 +23,7 @@ export class ActiveFaults {
   }
 
   /** All that stood up to this time. Spans that still stand go on from here. */
-  take(at: number): Span[] {
+  take(at: number): TimelineSpan[] {
     for (const [key, { what }] of [...this.#open]) {
       this.#close(key, at);
       this.#open.set(key, { from: at, what });

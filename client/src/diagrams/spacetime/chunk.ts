@@ -1,5 +1,5 @@
 import type { ClusterCommand } from '../../../../shared/sim/command.ts';
-import type { Body } from '../../../../shared/sim/node.ts';
+import type { MessageBody } from '../../../../shared/sim/node.ts';
 import type { Mark } from '../../../../shared/sim/protocol.ts';
 import type { LossCause } from '../../../../shared/sim/timeline.ts';
 import type { MessageStyle } from './message-style.ts';
@@ -25,7 +25,7 @@ export type Message = {
   /** When it arrived or was lost; while it is under way, when it is due; while it waits, when it is sent again. */
   at: number;
   waits: boolean;
-  readonly body: Body;
+  readonly body: MessageBody;
   readonly style: MessageStyle;
   /** Where its sending and its end stand among all events; the end is Infinity while it is under way. */
   readonly sentPlace: number;
@@ -45,7 +45,7 @@ export type Sign = {
 };
 
 /** Something that lasts. In a chunk it is cut off at the chunk's ends. */
-export type Span = { readonly from: number; readonly until: number } & SpanWhat;
+export type TimelineSpan = { readonly from: number; readonly until: number } & SpanWhat;
 
 export type SpanWhat =
   | { readonly kind: 'fault'; readonly id: number; readonly cuts: boolean; readonly text: string }
@@ -62,7 +62,7 @@ export type Chunk = {
   /** Those under way at the chunk's end. */
   readonly underWay: readonly Message[];
   readonly signs: readonly Sign[];
-  readonly spans: readonly Span[];
+  readonly spans: readonly TimelineSpan[];
   /** The cost of keeping it. */
   readonly events: number;
 };

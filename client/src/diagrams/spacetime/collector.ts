@@ -1,7 +1,7 @@
-import { impossible, unreachable } from '../../../../shared/base/assert.ts';
+import { failInvariant, unreachable } from '../../../../shared/base/assert.ts';
 import type { NodeInput } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { Flight, TimelineEvent } from '../../../../shared/sim/timeline.ts';
+import type { InFlightMessage, TimelineEvent } from '../../../../shared/sim/timeline.ts';
 import type { World } from '../../../../shared/engine/api.ts';
 import { styleOf } from './message-style.ts';
 import { PLACES_PER_MS, type Chunk, type Message, type Sign } from './chunk.ts';
@@ -108,11 +108,11 @@ export class Collector {
     }
   }
 
-  #add(flight: Flight, sentPlace: number, operation: string | null): void {
+  #add(flight: InFlightMessage, sentPlace: number, operation: string | null): void {
     const message: Message = {
       kind: 'message',
-      from: this.#indexOf(flight.from) ?? impossible(`nobody sends from ${flight.from}`),
-      to: this.#indexOf(flight.to) ?? impossible(`nobody is at ${flight.to}`),
+      from: this.#indexOf(flight.from) ?? failInvariant(`nobody sends from ${flight.from}`),
+      to: this.#indexOf(flight.to) ?? failInvariant(`nobody is at ${flight.to}`),
       number: flight.number,
       sentAt: flight.sentAt,
       leftAt: flight.sentAt,
@@ -131,7 +131,7 @@ export class Collector {
     else copies.push(message);
   }
 
-  #end(flight: Flight, delivery: Exclude<Message['delivery'], 'under way'>, place: number): void {
+  #end(flight: InFlightMessage, delivery: Exclude<Message['delivery'], 'under way'>, place: number): void {
     const message = this.#find(flight);
     const key = keyOf(flight);
     const others = (this.#underWay.get(key) ?? []).filter((copy) => copy !== message);
@@ -145,13 +145,13 @@ export class Collector {
   }
 
   /** The copy of a message that is due at the flight's time. One that waits has no other. */
-  #find(flight: Flight): Message {
+  #find(flight: InFlightMessage): Message {
     const key = keyOf(flight);
     const copies = this.#underWay.get(key) ?? [];
     return (
       copies.find(({ at }) => at === flight.at) ??
       copies[0] ??
-      impossible(`a message ended that was never sent: ${key}`)
+      failInvariant(`a message ended that was never sent: ${key}`)
     );
   }
 
@@ -179,6 +179,6 @@ export class Collector {
   }
 }
 
-function keyOf({ from, to, number, sentAt }: Flight): string {
+function keyOf({ from, to, number, sentAt }: InFlightMessage): string {
   return `${from} ${to} ${number} ${sentAt}`;
 }

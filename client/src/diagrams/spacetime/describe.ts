@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { Body } from '../../../../shared/sim/node.ts';
+import type { MessageBody } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import { describeCommand } from '../../text/commands.ts';
 import { nameCells } from '../../text/canvas-names.ts';
@@ -14,7 +14,7 @@ import type { DiagramEvent } from './events.ts';
 export class Teller {
   readonly #plan: Simulation['plan'];
   readonly #nodes: readonly NodeId[];
-  readonly #texts = new WeakMap<Body, string>();
+  readonly #texts = new WeakMap<MessageBody, string>();
 
   constructor({ plan, header }: Pick<Simulation, 'plan' | 'header'>) {
     this.#plan = plan;
@@ -26,7 +26,7 @@ export class Teller {
   }
 
   /** A message in the words of its protocol or its client. */
-  body(body: Body): string {
+  body(body: MessageBody): string {
     const known = this.#texts.get(body);
     if (known !== undefined) return known;
     const text = nameCells(this.#plan.describe(body));

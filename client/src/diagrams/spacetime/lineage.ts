@@ -1,6 +1,6 @@
 import type { NodeInput } from '../../../../shared/sim/node.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { Flight } from '../../../../shared/sim/timeline.ts';
+import type { InFlightMessage } from '../../../../shared/sim/timeline.ts';
 
 /** Requests remembered until their replies come; those never answered are forgotten, oldest first. */
 const REQUESTS_MAX = 5000;
@@ -43,7 +43,7 @@ export class Lineage {
   }
 
   /** For which operation a message is sent now; null when for none. */
-  sent({ from, to, body }: Flight): string | null {
+  sent({ from, to, body }: InFlightMessage): string | null {
     if (body.kind === 'reply') return this.#requests.get(`${to} ${from} ${body.id}`) ?? this.#current;
     if (body.kind === 'request' && this.#current !== null) {
       this.#requests.set(`${from} ${to} ${body.id}`, this.#current);
@@ -57,7 +57,7 @@ export class Lineage {
     return this.#current;
   }
 
-  delivered({ from, to, number }: Flight, operation: string | null): void {
+  delivered({ from, to, number }: InFlightMessage, operation: string | null): void {
     if (operation !== null) this.#delivered.set(`${to} ${from} ${number}`, operation);
   }
 }

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../../shared/base/assert.ts';
-import type { Body } from '../../../../shared/sim/node.ts';
+import type { MessageBody } from '../../../../shared/sim/node.ts';
 
 /**
  * How a message is drawn, by what it is for. Few kinds, so that the last row can tell them apart:
@@ -11,7 +11,7 @@ export const MESSAGE_STYLES: readonly MessageStyle[] = ['beat', 'vote', 'data', 
 const BEATS = new Set(['heartbeat', 'heartbeat-reply', 'ping', 'pong', 'tree', 'leaves']);
 const ANSWERS = new Set(['got', 'taken', 'outcome']);
 
-export function styleOf(body: Body): MessageStyle {
+export function styleOf(body: MessageBody): MessageStyle {
   switch (body.kind) {
     case 'message':
       return styleOfMessage('kind' in body.message ? String(body.message.kind) : '');

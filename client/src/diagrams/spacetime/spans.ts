@@ -1,8 +1,8 @@
-import type { Chunk, Span } from './chunk.ts';
+import type { Chunk, TimelineSpan } from './chunk.ts';
 import type { View } from './view.ts';
 
 /** A lasting state, put together again over the chunks of a window. */
-export type Merged = Span & { readonly key: string };
+export type Merged = TimelineSpan & { readonly key: string };
 
 /** The spans that touch a view: what goes on from chunk to chunk is one. In the order in which they begin. */
 export function mergeSpans(chunks: readonly Chunk[], view: View): Merged[] {
@@ -25,7 +25,7 @@ export function mergeSpans(chunks: readonly Chunk[], view: View): Merged[] {
   return merged.sort((a, b) => a.from - b.from);
 }
 
-function keyOf(span: Span): string {
+function keyOf(span: TimelineSpan): string {
   switch (span.kind) {
     case 'fault':
       return `fault ${span.id} ${span.text}`;

@@ -7,7 +7,7 @@
   import PowerOff from '@lucide/svelte/icons/power-off';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import Split from '@lucide/svelte/icons/split';
-  import type { Headline, SideReport, Situation } from '../../../../shared/analysis/situation.ts';
+  import type { Headline, SideReport, ClusterStatus } from '../../../../shared/analysis/situation.ts';
   import KeyServices from './KeyServices.svelte';
   import { headlineTones as tones } from './tones.ts';
   import { sideStateText, situationText } from './situation-text.ts';
@@ -18,7 +18,7 @@
   import { currentLanguage } from '../../text/catalogue.ts';
 
   /** The cluster's status in the wall's wording: a headline, a sentence, and the state of each side. */
-  let { situation }: { readonly situation: Situation } = $props();
+  let { situation }: { readonly situation: ClusterStatus } = $props();
 
   /** With more sides than this, they are counted instead of listed. */
   const SIDES_MAX = 6;

@@ -1,12 +1,15 @@
 <script lang="ts">
-  import type { Finding } from '../../../../shared/analysis/trace-damage.ts';
-  import type { Move } from '../../../../shared/sim/decision.ts';
+  import type { AttributedDamage } from '../../../../shared/analysis/trace-damage.ts';
+  import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
   import { describeDamage } from '../../../../shared/analysis/damage.ts';
   import Button from '../../ui/Button.svelte';
   import { judgeWords as words } from './words.ts';
 
   /** The damage of decisions by hand, each piece with the move behind it. */
-  type Props = { readonly findings: readonly Finding[]; readonly onreplay: (move: Move) => void };
+  type Props = {
+    readonly findings: readonly AttributedDamage[];
+    readonly onreplay: (move: AppliedDecision) => void;
+  };
   const { findings, onreplay }: Props = $props();
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { timeOf, type Interval, type Scorecard } from '../../../../shared/checker/scorecard.ts';
+  import { totalDuration, type Interval, type Scorecard } from '../../../../shared/checker/scorecard.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
 
@@ -42,11 +42,11 @@
   <dl>
     <div class="split">
       <dt class="text-soft">{words.splitBrain}</dt>
-      <dd>{words.times(timeOf(scorecard.splitBrain), scorecard.splitBrain.length)}</dd>
+      <dd>{words.times(totalDuration(scorecard.splitBrain), scorecard.splitBrain.length)}</dd>
     </div>
     <div class="without">
       <dt class="text-soft">{words.withoutQuorum}</dt>
-      <dd>{words.times(timeOf(scorecard.withoutQuorum), scorecard.withoutQuorum.length)}</dd>
+      <dd>{words.times(totalDuration(scorecard.withoutQuorum), scorecard.withoutQuorum.length)}</dd>
     </div>
     <div>
       <dt class="text-soft">{words.longestDivergence}</dt>

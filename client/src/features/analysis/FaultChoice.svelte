@@ -1,6 +1,6 @@
 <script lang="ts">
   import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
-  import type { Move } from '../../../../shared/sim/decision.ts';
+  import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
   import type { Entry } from '../../../../shared/engine/command.ts';
   import type { Change } from '../../../../shared/recording/what-if.ts';
   import { judgeWords as words } from './words.ts';
@@ -9,7 +9,7 @@
   /** The faults of a recording: each can be left out, or come at another time; one that stands already can end. */
   type Props = {
     readonly entries: readonly Entry[];
-    readonly moves?: readonly Move[];
+    readonly moves?: readonly AppliedDecision[];
     readonly end: number;
     change: Change;
   };

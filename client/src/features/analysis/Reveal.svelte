@@ -1,7 +1,7 @@
 <script lang="ts">
   import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
   import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-  import type { Revealed } from './reveal.ts';
+  import type { RevealedOperation } from './reveal.ts';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
@@ -10,13 +10,13 @@
   /** Each operation of a node: the answer it was given, beside the truth. */
   type Props = {
     readonly node: string;
-    readonly revealed: readonly Revealed[];
+    readonly revealed: readonly RevealedOperation[];
     readonly name: CanvasNamer;
     readonly onseek: (at: number) => void;
   };
   let { node, revealed, name, onseek }: Props = $props();
 
-  function styleOf(truth: Revealed['truth']): { mark: string; word: string } {
+  function styleOf(truth: RevealedOperation['truth']): { mark: string; word: string } {
     if (truth === 'lost' || truth === 'stale') return { mark: truth, word: words.anomalies[truth] };
     return {
       mark: OUTCOME_MARKS[truth],

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { timeOf } from '../../../../shared/checker/scorecard.ts';
+  import { totalDuration } from '../../../../shared/checker/scorecard.ts';
   import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
   import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
   import type { OtherRun } from './other-runs.ts';
@@ -35,8 +35,8 @@
       [columns.p99, words.latency(tally.p99)],
       [columns.stale, words.staleCount(tally.stale, gap)],
       [columns.lost, String(tally.lost)],
-      [words.withoutQuorum, words.times(timeOf(withoutQuorum), withoutQuorum.length)],
-      [words.splitBrain, words.times(timeOf(splitBrain), splitBrain.length)],
+      [words.withoutQuorum, words.times(totalDuration(withoutQuorum), withoutQuorum.length)],
+      [words.splitBrain, words.times(totalDuration(splitBrain), splitBrain.length)],
       [words.longestDivergence, duration(scorecard.longestDivergence)],
       [words.conflicts, words.conflictsText(conflicts.opened, conflicts.merged)],
       ...(original.findings === undefined

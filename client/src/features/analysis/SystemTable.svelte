@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { timeOf } from '../../../../shared/checker/scorecard.ts';
+  import { totalDuration } from '../../../../shared/checker/scorecard.ts';
   import type { SystemRow } from './other-runs.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';
@@ -54,8 +54,8 @@
             <td>{words.latency(tally.median)}</td>
             <td class={{ bad: tally.stale > 0 }}>{words.staleCount(tally.stale, row.gap)}</td>
             <td class={{ bad: tally.lost > 0 }}>{tally.lost}</td>
-            <td>{words.times(timeOf(splitBrain), splitBrain.length)}</td>
-            <td>{words.times(timeOf(withoutQuorum), withoutQuorum.length)}</td>
+            <td>{words.times(totalDuration(splitBrain), splitBrain.length)}</td>
+            <td>{words.times(totalDuration(withoutQuorum), withoutQuorum.length)}</td>
             <td>{row.skipped}</td>
           {/if}
         </tr>

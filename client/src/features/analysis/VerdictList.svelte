@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../../../shared/analysis/judge.ts';
+  import type { ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';
@@ -9,7 +9,7 @@
 
   /** The verdict of each model on the run, the strictest first, with the operations that broke it, and when. */
   type Props = {
-    readonly verdicts: readonly Verdict[];
+    readonly verdicts: readonly ConsistencyVerdict[];
     readonly name: CanvasNamer;
     readonly drawWitness: DrawWitness;
     /** The moment looked at: a model that breaks later holds so far. */
@@ -22,7 +22,7 @@
   const untested = $derived(verdicts.filter(({ verdict }) => verdict === 'vacuous'));
   const open = $derived(verdicts.filter(({ verdict }) => verdict === 'unknown'));
 
-  function isComing({ at: brokenAt }: Verdict): boolean {
+  function isComing({ at: brokenAt }: ConsistencyVerdict): boolean {
     return brokenAt !== null && at < brokenAt;
   }
 </script>
@@ -67,7 +67,11 @@
   {#if untested.length > 0}{@render folded('vacuous', words.notTestedModels(untested.length), untested)}{/if}
 </ul>
 
-{#snippet folded(verdict: Verdict['verdict'], title: string, models: readonly Verdict[])}
+{#snippet folded(
+  verdict: ConsistencyVerdict['verdict'],
+  title: string,
+  models: readonly ConsistencyVerdict[],
+)}
   <li class={verdict}>
     <details>
       <summary>

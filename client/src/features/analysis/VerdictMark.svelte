@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Verdict } from '../../../../shared/analysis/judge.ts';
+  import type { ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
 
   /** A verdict as a shape: circle, octagon, diamond; an empty ring where nothing was tested. */
-  let { verdict }: { readonly verdict: Verdict['verdict'] } = $props();
+  let { verdict }: { readonly verdict: ConsistencyVerdict['verdict'] } = $props();
   const outcomes = { ok: 'ok', violated: 'fail', unknown: 'info' } as const;
 </script>
 

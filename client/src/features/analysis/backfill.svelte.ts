@@ -2,14 +2,14 @@ import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
 import { fetchRecordingText } from '../../net/recordings.ts';
 import { openWorker, type Bench } from './analysis.svelte.ts';
-import type { Recalled } from './orders.ts';
+import type { RecalledRun } from './orders.ts';
 
 /**
  * Loads the part of a class that this page missed by joining late or being offline. The recording so far is fetched,
  * parsed and replayed from the start in a worker.
  */
 export class Backfill {
-  recalled: Recalled | null = $state.raw(null);
+  recalled: RecalledRun | null = $state.raw(null);
   /** How much is worked out, 0 to 1; null while nothing is done. */
   share: number | null = $state(null);
   readonly #open: () => Bench;

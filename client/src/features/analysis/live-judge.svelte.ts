@@ -1,7 +1,7 @@
 import { fatesOf } from '../../../../shared/analysis/fates/fates.ts';
 import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
 import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
-import type { Situation } from '../../../../shared/analysis/situation.ts';
+import type { ClusterStatus } from '../../../../shared/analysis/situation.ts';
 import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { Analysis, type Bench } from './analysis.svelte.ts';
@@ -38,7 +38,7 @@ export class LiveJudge {
   }
 
   /** Takes note of how the cluster stands; not of what a page that catches up hurries through. */
-  observe(simulation: Simulation, situation: Situation, isCatchingUp = false): void {
+  observe(simulation: Simulation, situation: ClusterStatus, isCatchingUp = false): void {
     this.analysis ??= new Analysis(targetsOf(simulation.class.promised), this.#open);
     if (isCatchingUp) this.#isBehind = true;
     if (isCatchingUp || simulation.now < this.#last) return;

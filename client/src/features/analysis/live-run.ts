@@ -14,7 +14,7 @@ import {
   type Findings,
   type AnalysedRun,
   type RunJudgement,
-  type Verdict,
+  type ConsistencyVerdict,
 } from '../../../../shared/analysis/judge.ts';
 import { verdictReasons } from './verdict-words.ts';
 
@@ -42,7 +42,7 @@ export class LiveRun {
   #history: LiveHistory | null = null;
   readonly #operations: OperationRecord[] = [];
   /** The verdicts of all models when they were last checked, and up to what time. */
-  #full: { readonly verdicts: readonly Verdict[]; readonly asOf: number } | null = null;
+  #full: { readonly verdicts: readonly ConsistencyVerdict[]; readonly asOf: number } | null = null;
   #found: { readonly findings: Findings; readonly by: ServiceTargets } | null = null;
   /** How much came since that was found, and whether something came last time. */
   #updates = 0;
@@ -91,7 +91,7 @@ export class LiveRun {
   }
 
   /** The verdict that a replay would give, while the history is short enough to be checked again and again. */
-  #checkWhole(run: AnalysedRun, targets: ServiceTargets): Verdict | null {
+  #checkWhole(run: AnalysedRun, targets: ServiceTargets): ConsistencyVerdict | null {
     return this.#operations.length > CHECKED_WHOLE_MAX
       ? null
       : examine(run, targets, { findsEarliest: true }).verdictOn('linearizable');
@@ -111,7 +111,7 @@ export class LiveRun {
     return findings;
   }
 
-  #verdict({ intervals }: AnalysedRun): Verdict {
+  #verdict({ intervals }: AnalysedRun): ConsistencyVerdict {
     const finding = this.#history?.finding ?? { kind: 'vacuous' };
     const base = { consistency: 'linearizable', at: null, story: null, witness: [] } as const;
     switch (finding.kind) {

@@ -33,7 +33,7 @@ export type Order =
   | { readonly kind: 'compare'; readonly script: Script; readonly targets: ServiceTargets }
   | { readonly kind: 'recollect' | 'review'; readonly text: string };
 
-export type Recalled = {
+export type RecalledRun = {
   /** Virtual milliseconds. */
   readonly until: number;
   readonly entries: readonly Entry[];
@@ -48,7 +48,7 @@ export type Report =
   | { readonly kind: 'other'; readonly other: OtherRun }
   | { readonly kind: 'row'; readonly row: SystemRow }
   | { readonly kind: 'compared' }
-  | { readonly kind: 'recollected'; readonly recalled: Recalled }
+  | { readonly kind: 'recollected'; readonly recalled: RecalledRun }
   | { readonly kind: 'reviewed'; readonly review: RunReview }
   | { readonly kind: 'failed'; readonly message: string };
 
@@ -108,7 +108,7 @@ function judgeLive({ update, inFull, targets }: Order & { kind: 'live' }, live: 
   return { judgement, operations: [...run.operations], intervals: run.intervals, asOf: live.asOf };
 }
 
-function backfill(text: string, progress: (share: number) => void): Recalled {
+function backfill(text: string, progress: (share: number) => void): RecalledRun {
   const { recording, damage } = readRecording(text);
   if (recording === null) throw new Error(damage?.message ?? 'there is no recording');
   let narrative = NO_NARRATIVE;

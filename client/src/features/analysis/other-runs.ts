@@ -1,7 +1,7 @@
 import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
 import type { ServiceTargets, Scorecard, StableInterval } from '../../../../shared/checker/scorecard.ts';
 import { firstFault, withBots } from '../../../../shared/analysis/asking-bots.ts';
-import { judge, type RunJudgement, type Verdict } from '../../../../shared/analysis/judge.ts';
+import { judge, type RunJudgement, type ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
 import { Observation, observe } from '../../../../shared/analysis/observation.ts';
 import { assess } from '../../../../shared/analysis/situation.ts';
 import type { Entry } from '../../../../shared/engine/command.ts';
@@ -39,7 +39,7 @@ export type SystemRow = { readonly id: string; readonly title: string } & (
   | {
       readonly scorecard: Scorecard;
       readonly gap: CoverageGap | null;
-      readonly linearizable: Verdict;
+      readonly linearizable: ConsistencyVerdict;
       readonly skipped: number;
       /** How many of the operations were asked by bots; null in a run without a fault. */
       readonly bots: number | null;
@@ -194,7 +194,7 @@ function weigh(judgement: RunJudgement, operations: readonly OperationRecord[], 
       ),
   );
   if (reads.length >= READS_MIN) return judgement;
-  const verdicts = judgement.verdicts.map((verdict): Verdict => {
+  const verdicts = judgement.verdicts.map((verdict): ConsistencyVerdict => {
     return verdict.verdict === 'ok'
       ? { ...verdict, verdict: 'vacuous', reason: verdictReasons.tooFewReads }
       : verdict;

@@ -12,7 +12,7 @@ import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
 type Truth = OutcomeKind | 'lost' | 'stale';
 
 /** An operation as its student saw it, beside what became of it and why. */
-export type Revealed = {
+export type RevealedOperation = {
   readonly operation: OperationRecord;
   readonly truth: Truth;
   readonly why: string | null;
@@ -24,7 +24,7 @@ export function revealFor(
   operations: readonly OperationRecord[],
   judgement: RunJudgement,
   system: System,
-): Revealed[] {
+): RevealedOperation[] {
   const stories = new Map<string, string>();
   for (const { kind, operations: involved, story } of judgement.anomalies) {
     const last = involved.at(-1);

@@ -1,11 +1,11 @@
 import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
 import type { Consistency } from '../../../../shared/checker/check.ts';
 import type { TargetResult } from '../../../../shared/checker/scorecard.ts';
-import { ANSWER_MAX, type Served } from '../../../../shared/checker/served.ts';
-import type { RunAnomaly, Verdict } from '../../../../shared/analysis/judge.ts';
-import type { Finding } from '../../../../shared/analysis/trace-damage.ts';
+import { ANSWER_MAX, type ServiceOutcome } from '../../../../shared/checker/served.ts';
+import type { RunAnomaly, ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
+import type { AttributedDamage } from '../../../../shared/analysis/trace-damage.ts';
 import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
-import type { Move } from '../../../../shared/sim/decision.ts';
+import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
 import { moveText } from '../../text/decisions.ts';
 import { clockTime, counted, duration } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
@@ -26,7 +26,7 @@ const CONSISTENCY_NAMES: Readonly<Record<Consistency, string>> = {
   eventual: 'Eventual',
 };
 
-function modelsOf(verdicts: readonly Verdict[]): string {
+function modelsOf(verdicts: readonly ConsistencyVerdict[]): string {
   return formatList(
     verdicts.map(({ consistency }) => CONSISTENCY_NAMES[consistency]),
     'commas',
@@ -53,15 +53,15 @@ export const judgeWords = {
     violated: 'violated',
     unknown: 'undecided',
     vacuous: 'not tested',
-  } satisfies Record<Verdict['verdict'], string>,
+  } satisfies Record<ConsistencyVerdict['verdict'], string>,
   brokenAt: (at: number): string => `since ${clockTime(at)}`,
   holdsSoFar: 'holds so far',
   brokenLater: (at: number): string => `(violated at ${clockTime(at)})`,
   notTestedModels: (count: number): string =>
     `${counted(count, { one: 'model', other: 'models' })} that this run didn’t test`,
   /** All models that are undecided, in a line. */
-  notDecided: (open: readonly Verdict[]): string => `Undecided: ${modelsOf(open)}`,
-  openFor: (reason: string, open: readonly Verdict[]): string =>
+  notDecided: (open: readonly ConsistencyVerdict[]): string => `Undecided: ${modelsOf(open)}`,
+  openFor: (reason: string, open: readonly ConsistencyVerdict[]): string =>
     `${modelsOf(open.filter((verdict) => verdict.reason === reason))}: ${reason}.`,
   consistencies: CONSISTENCY_NAMES,
   meanings: {
@@ -109,9 +109,9 @@ export const judgeWords = {
 
   damage: 'Decisions by hand',
   noDamage: 'No decision did any damage.',
-  cause: ({ move }: Finding): string =>
+  cause: ({ move }: AttributedDamage): string =>
     move === null ? 'It would also have happened if every node had followed the rule.' : moveText(move),
-  replayMove: ({ node, opened }: Move): string => `See what ${node} saw at ${clockTime(opened)}`,
+  replayMove: ({ node, opened }: AppliedDecision): string => `See what ${node} saw at ${clockTime(opened)}`,
 
   scorecard: 'Scorecard',
   bySide: 'By side',
@@ -139,7 +139,7 @@ export const judgeWords = {
     late: `no response in ${ANSWER_MAX / 1000} s`,
     open: outcomeClassWords.open.long,
     down: 'node down',
-  } satisfies Record<Served, string>,
+  } satisfies Record<ServiceOutcome, string>,
   available: `Available: the share of requests to running nodes that succeeded within ${ANSWER_MAX / 1000} s. Requests that have been waiting for less than that are not counted yet.`,
   countsAs: {
     ok: 'yes',
@@ -148,7 +148,7 @@ export const judgeWords = {
     late: `no: no response in ${ANSWER_MAX / 1000} s`,
     open: 'not counted: pending',
     down: 'not counted: node down',
-  } satisfies Record<Served, string>,
+  } satisfies Record<ServiceOutcome, string>,
   notTested: 'not tested',
   share: (share: number | null): string =>
     share === null ? 'not tested' : `${Math.floor(share * 1000) / 10} %`,
@@ -202,7 +202,7 @@ export const judgeWords = {
   asRecorded: (title: string): string => `${title}, as recorded`,
   knobs: 'Settings',
   faults: 'Leave out',
-  choiceAt: (move: Move): string => `${clockTime(move.opened)} ${moveText(move)}`,
+  choiceAt: (move: AppliedDecision): string => `${clockTime(move.opened)} ${moveText(move)}`,
   faultTime: (text: string): string => `${text}: time in seconds`,
   run: 'Run it again',
   original: 'Original',

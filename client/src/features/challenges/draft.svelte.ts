@@ -1,4 +1,4 @@
-import { VERDICTS, type Verdict } from '../../../../shared/challenges/report.ts';
+import { VERDICTS, type ChallengeVerdict } from '../../../../shared/challenges/report.ts';
 import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
 import { TASKS } from '../../../../shared/challenges/tasks.ts';
 import { readStorage, writeStorage } from '../../ui/storage.ts';
@@ -32,11 +32,11 @@ export class Draft {
   }
 
   /** Null unless the latest test was of the program as it is now. */
-  get verdict(): Verdict | null {
+  get verdict(): ChallengeVerdict | null {
     return VERDICTS.find((verdict) => this.#tested === `${verdict} ${this.#source}`) ?? null;
   }
 
-  recordTest(source: string, verdict: Verdict): void {
+  recordTest(source: string, verdict: ChallengeVerdict): void {
     this.#tested = `${verdict} ${source}`;
     writeStorage(this.#name('tested'), this.#tested);
     if (verdict !== 'passes') return;

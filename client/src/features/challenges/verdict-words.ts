@@ -1,6 +1,6 @@
-import type { Verdict } from '../../../../shared/challenges/report.ts';
+import type { ChallengeVerdict } from '../../../../shared/challenges/report.ts';
 
-export const verdictWords: Readonly<Record<Verdict, string>> = {
+export const verdictWords: Readonly<Record<ChallengeVerdict, string>> = {
   passes: 'Passes',
   inconsistent: 'Inconsistent',
   unavailable: 'Unavailable',

@@ -1,6 +1,6 @@
 import { compileScript } from '../../../../shared/simulate/compile.ts';
 import type { Script } from '../../../../shared/simulate/script.ts';
-import type { Which } from '../../../../shared/teaching/grading/fact.ts';
+import type { OperationFilter } from '../../../../shared/teaching/grading/fact.ts';
 import { faultsAfter } from '../../../../shared/teaching/grading/grading.ts';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { firstSentence } from '../cluster-setup/families.ts';
@@ -17,7 +17,7 @@ export function lessonFromScript(script: Script): Lesson {
   const { title = script.system, summary = '' } = systemOf(script) ?? {};
   const { from, until } = faultsAfter(compileScript(script).entries, 0);
   const isDuring = script.steps.some((step) => 'key' in step && step.at >= from && step.at < until);
-  const ops: Which = isDuring ? { phase: 'during' } : {};
+  const ops: OperationFilter = isDuring ? { phase: 'during' } : {};
   return {
     id: 'my-lesson',
     minutes: 8,

@@ -2,7 +2,7 @@ import type { Entry } from '../../../../shared/engine/command.ts';
 import { DEFAULT_NETWORK, type Header } from '../../../../shared/engine/header.ts';
 import { LEADER, type Side } from '../../../../shared/sim/command.ts';
 import { isAboutNode } from '../../../../shared/sim/operation.ts';
-import type { Script, Selector, Step } from '../../../../shared/simulate/script.ts';
+import type { Script, Selector, ScriptStep } from '../../../../shared/simulate/script.ts';
 import { isFault } from '../../../../shared/teaching/grading/grading.ts';
 import { systemOf } from './system-of.ts';
 
@@ -74,12 +74,12 @@ function regroup(groups: Groups, command: Command): Groups {
   return { ...left, [command.group]: [...(left[command.group] ?? []), command.node] };
 }
 
-type Taken = { readonly step: Step; readonly isByBot: boolean };
+type Taken = { readonly step: ScriptStep; readonly isByBot: boolean };
 
 function stepsOf({ header, entries }: Run, named: Groups): Taken[] {
   let groups: Groups = header.groups;
   /** For each network fault, in the order of their IDs, the steps that take it back. */
-  const repairs: Step[][] = [];
+  const repairs: ScriptStep[][] = [];
   // A script cannot regroup its nodes, so a group whose members have changed is spelt out.
   const select = (side: Side): Selector => {
     if ('nodes' in side) return side.nodes;
@@ -95,7 +95,7 @@ function stepsOf({ header, entries }: Run, named: Groups): Taken[] {
   });
 }
 
-function translate(command: Command, select: (side: Side) => Selector): Step[] {
+function translate(command: Command, select: (side: Side) => Selector): ScriptStep[] {
   const at = 0;
   const links = ({ from, to, oneWay }: { from: Side; to: Side; oneWay: boolean }) =>
     oneWay ? { from: select(from), to: select(to) } : { between: [select(from), select(to)] };
@@ -114,7 +114,7 @@ function translate(command: Command, select: (side: Side) => Selector): Step[] {
       const share = (perMillion: number | undefined) =>
         perMillion === undefined ? undefined : perMillion / MILLION;
       const [from, to] = [select(command.from), select(command.to)];
-      const there: Step = {
+      const there: ScriptStep = {
         at,
         do: 'link',
         from,
@@ -139,14 +139,14 @@ function translate(command: Command, select: (side: Side) => Selector): Step[] {
     case 'jump': {
       // These steps have the fields of their commands.
       const { kind, ...fields } = command;
-      return [{ at, do: kind, ...fields } as Step];
+      return [{ at, do: kind, ...fields } as ScriptStep];
     }
     default:
       return [];
   }
 }
 
-function repairOf(fault: Step, nodes: readonly string[]): Step {
+function repairOf(fault: ScriptStep, nodes: readonly string[]): ScriptStep {
   const { at } = fault;
   if (fault.do === 'cut') return { at, do: 'heal', between: fault.between, from: fault.from, to: fault.to };
   if (fault.do === 'link') return { ...fault, ...DEFAULT_NETWORK, loss: 0, duplicate: 0 };
@@ -175,7 +175,7 @@ function sample<T>(items: readonly T[], most: number): readonly T[] {
   return items.filter((_, i) => indexes.has(i));
 }
 
-function shortenPauses(taken: readonly Taken[]): Step[] {
+function shortenPauses(taken: readonly Taken[]): ScriptStep[] {
   let [previous, saved] = [0, 0];
   return taken.map(({ step }) => {
     saved += Math.max(0, step.at - previous - PAUSE_MAX);

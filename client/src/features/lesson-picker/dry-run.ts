@@ -11,7 +11,7 @@ import { DEFAULT_MAX_NODES, LESSON_LIMITS } from '../../../../shared/teaching/ch
 import { planOf, type LessonPlan, type PlannedSlide } from '../../../../shared/teaching/planning/plan.ts';
 import { summarizeRehearsal } from '../../../../shared/teaching/rehearsal/rehearsal-summary.ts';
 import type { Rehearsal } from '../../../../shared/teaching/rehearsal/rehearsal.ts';
-import { compileRun, MAIN } from '../../../../shared/teaching/planning/scripts.ts';
+import { compileRun, MAIN_RUN } from '../../../../shared/teaching/planning/scripts.ts';
 
 /** Why a server would refuse a lesson. `place`: a path in the file such as `script.steps[2].node`; empty for the whole. */
 export type Problem = { readonly place: string; readonly text: string; readonly detail?: ProblemCode };
@@ -27,7 +27,7 @@ export type PlayedSlide = Pick<PlannedSlide, 'words' | 'section'> & {
 };
 
 /** What came of a lesson when bots played it. */
-export type Played = {
+export type DryRunResult = {
   /** The right choice or number; 0 for a goal that was reached; null where the run does not decide. */
   readonly answer: number | null;
   readonly choices: readonly Truth[];
@@ -38,14 +38,14 @@ export type Played = {
 };
 
 /** A lesson can have been played and still have a problem, such as a wrong `expected`. */
-export type DryRun = { readonly problem: Problem | null; readonly played: Played | null };
+export type DryRun = { readonly problem: Problem | null; readonly played: DryRunResult | null };
 
 /** What the worker reports: each place in the file that it comes to, and then the result. */
 export type DryRunEvent = { readonly place: string } | { readonly result: DryRun };
 
 /** Checks and plays the JSON text of a lesson exactly as a server does. */
 export function dryRun(json: string): DryRun {
-  let played: Played | null = null;
+  let played: DryRunResult | null = null;
   try {
     checkSize(json);
     const lesson = validateLesson(JSON.parse(json), DEFAULT_MAX_NODES);
@@ -67,7 +67,7 @@ function problemOf(error: unknown): Problem {
     : { place: '', text: String(error) };
 }
 
-function summarise(lesson: Lesson, rehearsal: Rehearsal): Played {
+function summarise(lesson: Lesson, rehearsal: Rehearsal): DryRunResult {
   const { answer, runs, stills } = rehearsal;
   return {
     answer,
@@ -91,8 +91,8 @@ function optionText(plan: LessonPlan, index: number): string | null {
   return fork?.question.choices?.[optionOf(fork, index)]?.text ?? null;
 }
 
-function requestsOf(lesson: Lesson, operations: readonly OperationRecord[]): Played['requests'] {
-  const { entries, places } = compileRun(lesson, MAIN);
+function requestsOf(lesson: Lesson, operations: readonly OperationRecord[]): DryRunResult['requests'] {
+  const { entries, places } = compileRun(lesson, MAIN_RUN);
   const byId = new Map(operations.map((operation) => [operation.id, operation]));
   const counts = new Map<string, number>();
   const requests = new Map<number, OperationRecord>();

@@ -1,4 +1,4 @@
-import type { RequestStep, Script, Selector, Step } from '../../../../shared/simulate/script.ts';
+import type { RequestStep, Script, Selector, ScriptStep } from '../../../../shared/simulate/script.ts';
 
 /** The set-up of a lesson in outline, from its script alone. It shows what is asked, never how it turns out. */
 export type Sketch = {
@@ -16,8 +16,8 @@ type SketchNode = {
 
 const NODES_MAX = 6;
 const LABEL_MAX = 9;
-const PARTITIONS: readonly Step['do'][] = ['cut', 'cause', 'isolate', 'shape', 'sever'];
-const NODE_FAULTS: readonly Step['do'][] = ['crash', 'restart', 'pause', 'skew', 'jump'];
+const PARTITIONS: readonly ScriptStep['do'][] = ['cut', 'cause', 'isolate', 'shape', 'sever'];
+const NODE_FAULTS: readonly ScriptStep['do'][] = ['crash', 'restart', 'pause', 'skew', 'jump'];
 
 export function sketchOf({ nodes, groups = {}, steps }: Script): Sketch {
   const all = typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => `n${i + 1}`) : nodes;

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { valueText } from '../../../../shared/describe/values.ts';
   import { shorten } from '../../../../shared/scene/values.ts';
-  import type { Stored } from '../../../../shared/sim/operation.ts';
+  import type { StoredValue } from '../../../../shared/sim/operation.ts';
   import { areSets, candidatesOf } from '../../../../shared/teaching/merge/request.ts';
   import { fillOf } from './fill.ts';
   import { t } from './messages.ts';
 
   /** Versions side by side, in the phones' colours. An item has the same row in every cart, so gaps show the differences. */
-  const { versions }: { readonly versions: readonly Stored[] } = $props();
+  const { versions }: { readonly versions: readonly StoredValue[] } = $props();
 
   const COLUMNS_MAX = 6;
   const rows = $derived(areSets(versions) ? candidatesOf(versions) : []);

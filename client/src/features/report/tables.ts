@@ -1,7 +1,7 @@
 import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
 import {
   countOf,
-  timeOf,
+  totalDuration,
   type GroupTally,
   type Scorecard,
   type Tally,
@@ -57,8 +57,8 @@ export function scoreTables(
     ...(sides.length > 1 ? sides.filter(({ tally }) => countOf(tally) > 0) : groups).map(line),
   ];
   const facts = [
-    [words.withoutQuorum, words.times(timeOf(card.withoutQuorum), card.withoutQuorum.length)],
-    [words.splitBrain, words.times(timeOf(card.splitBrain), card.splitBrain.length)],
+    [words.withoutQuorum, words.times(totalDuration(card.withoutQuorum), card.withoutQuorum.length)],
+    [words.splitBrain, words.times(totalDuration(card.splitBrain), card.splitBrain.length)],
     [words.longestDivergence, duration(card.longestDivergence)],
     [words.conflicts, words.conflictsText(card.conflicts.opened, card.conflicts.merged)],
   ];

@@ -6,11 +6,11 @@
   import RoundFigure from './figures/RoundFigure.svelte';
   import VotesFigure from './figures/VotesFigure.svelte';
   import Notes from './Notes.svelte';
-  import type { Step } from './step.ts';
+  import type { StoryStep } from './step.ts';
 
   /** One step of a story. Its parent sets `--picture-size`, `--scene-height` and `--scene-text`. */
   type Props = {
-    readonly step: Step;
+    readonly step: StoryStep;
     /** In a document: nothing moves, and the heading is one level lower. */
     readonly isStill?: boolean;
     /** The figure stands beside the text. */

@@ -10,7 +10,7 @@ import { statusText, verdictOn } from '../canvas/own-result/result-text.ts';
 import { t } from './messages.ts';
 import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, sidesOf, strokesOf } from './round-pictures.ts';
-import { plain, type Note, type Question, type Section, type Step } from './step.ts';
+import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
 
 /** A round: the painting during the cut, the result, how the prediction fared, and any merge or switching off. */
 export function roundSteps(
@@ -43,7 +43,12 @@ export function roundSteps(
   };
 }
 
-function cutStep(chapter: RoundChapter, round: Round, own: OwnPart | null, rule: readonly string[]): Step {
+function cutStep(
+  chapter: RoundChapter,
+  round: Round,
+  own: OwnPart | null,
+  rule: readonly string[],
+): StoryStep {
   const { cut, paintedAt } = round;
   const sides = sidesOf(round);
   const strokes = strokesOf(round);
@@ -97,7 +102,7 @@ function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] 
 }
 
 /** What became of the strokes, and why. */
-function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): Step {
+function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): StoryStep {
   const headline = headlineText(round.verdict);
   const strokes = own?.strokes ?? [];
   const verdict = strokes.length === 0 ? headline : verdictOn(strokes);
@@ -142,7 +147,7 @@ function takeawayNotes({ verdict }: Round): Note[] {
 }
 
 /** The prediction with its votes and its answer. A student whose answer was marked has just read the reason. */
-function answerStep(question: Question): Step {
+function answerStep(question: Question): StoryStep {
   const { text, rule, lang, isRight, why } = question;
   return {
     key: 'answer',
@@ -160,7 +165,7 @@ function dropOutSteps(
   { dropOut }: RoundChapter,
   own: OwnPart | null,
   questions: readonly Question[],
-): Step[] {
+): StoryStep[] {
   if (dropOut === undefined) return [];
   const { total, needed, fewestOn, switchedOff } = dropOut;
   const ownNotes: Note[] =
@@ -179,7 +184,7 @@ function dropOutSteps(
   ];
 }
 
-function mergeSteps(round: Round, own: OwnPart | null, questions: readonly Question[]): Step[] {
+function mergeSteps(round: Round, own: OwnPart | null, questions: readonly Question[]): StoryStep[] {
   if (round.merge === null) return [];
   const { at, cellsLeft: cells, brokenPromises: promises, pairs, ruling } = round.merge;
   const cost = own?.merge;

@@ -2,7 +2,7 @@ import type { FreePlayChapter, LessonChapter, Moment, OwnPart } from '../../../.
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
-import { plain, type Note, type Question, type Section, type Step } from './step.ts';
+import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
 import { guaranteeLines } from './trade-off-text.ts';
 
 type Steps = Pick<Section, 'steps' | 'outcome'>;
@@ -20,7 +20,7 @@ export function lessonSteps(
     takeaway,
     term === null || definition === null ? term : t.parts('lesson.term', { term, definition }),
   ];
-  const result: Step = {
+  const result: StoryStep = {
     key: 'result',
     entrance: 'result',
     heading: learned?.answer ?? t('lesson.unfinished'),
@@ -34,7 +34,7 @@ export function lessonSteps(
     at: moments.at(-1)?.at,
   };
   const others = prediction === undefined ? [] : questions.filter((question) => question !== prediction);
-  const more: Step = {
+  const more: StoryStep = {
     key: 'questions',
     entrance: 'step',
     heading: t('lesson.questions'),
@@ -52,7 +52,7 @@ export function lessonSteps(
   };
 }
 
-function predictionStep(question: Question): Step {
+function predictionStep(question: Question): StoryStep {
   return {
     key: 'question',
     entrance: 'question',
@@ -76,7 +76,7 @@ export function freePlaySteps(
     return { kind: 'takeaway', text: parts };
   });
   const outcome = [...guarantees, ...(totals === null ? [] : [plain(totalsText(totals))])];
-  const result: Step = {
+  const result: StoryStep = {
     key: 'result',
     entrance: 'result',
     heading: t('freePlay.result'),
@@ -88,8 +88,8 @@ export function freePlaySteps(
   return { steps: [...momentSteps(moments, own), ...(isEmpty ? [] : [result])], outcome };
 }
 
-function momentSteps(moments: readonly Moment[], own: OwnPart | null): Step[] {
-  return moments.map((moment, i): Step => {
+function momentSteps(moments: readonly Moment[], own: OwnPart | null): StoryStep[] {
+  return moments.map((moment, i): StoryStep => {
     const seat: Note[] =
       i === 0 && own !== null ? [{ kind: 'own', text: t.parts('seat', { node: own.node }) }] : [];
     const common = {

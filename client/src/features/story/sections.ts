@@ -7,7 +7,7 @@ import { t } from './messages.ts';
 import { questionsOf, scoreOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
 import { freePlaySteps, lessonSteps } from './run-steps.ts';
-import { plain, type Note, type Question, type Section, type Step } from './step.ts';
+import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
 import type { LoadedStory } from './story-loader.svelte.ts';
 
 /** A story as one reader sees it. Of several clusters, a student gets their own. */
@@ -94,14 +94,14 @@ function comparisonSteps(
   const conclusion = comparisonText(
     comparison.runs.every((run) => sacrificeOf(run) !== null) ? 'theorem' : 'inconclusive',
   );
-  const step: Step = {
+  const step: StoryStep = {
     key: 'comparison',
     entrance: 'step',
     heading: t((own?.outcomes?.length ?? 0) > 0 ? 'comparison.heading' : 'comparison.classHeading'),
     figure: { kind: 'comparison', chapter, own },
     notes: [{ kind: 'takeaway', text: conclusion }],
   };
-  const votes = questions.flatMap((question): Step[] => {
+  const votes = questions.flatMap((question): StoryStep[] => {
     const use = choices.find((choice) => choice.use === question.about)?.use;
     if (use === undefined) return [];
     const notes: Note[] = [{ kind: 'takeaway', text: comparisonText(`takeaway.${use}`) }];
@@ -127,7 +127,7 @@ function endingOf({ story, own }: LoadedStory): Section {
     { kind: 'takeaway', text: t('cap.theorem') },
     ...(['c', 'a', 'p'] as const).map((letter) => plain(t.parts(`cap.${letter}`))),
   ];
-  const step: Step = {
+  const step: StoryStep = {
     key: 'ending',
     entrance: 'step',
     heading: t(isKnown ? 'cap.heading' : 'soFar'),

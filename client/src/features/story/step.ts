@@ -7,7 +7,7 @@ import type { MessagePart } from '../../text/message-types.ts';
 export type Lang = 'en' | undefined;
 
 /** One screen of a story, in words and pictures. The player shows one at a time, and a saved file all of them. */
-export type Step = {
+export type StoryStep = {
   /** Unique in its chapter. */
   readonly key: string;
   /** What the button that leads here says. */
@@ -60,7 +60,7 @@ export type Section = {
   readonly questions: readonly Question[];
   /** The chapter in a line or two, for summaries. */
   readonly outcome: readonly Note[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly StoryStep[];
 };
 
 export function plain(text: Note['text']): Note {

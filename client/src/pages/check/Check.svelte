@@ -6,10 +6,10 @@
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import Page from '../../ui/Page.svelte';
   import { announce } from '../../ui/announce.svelte.ts';
-  import { runChecks, verdictOf, type Finding } from './checks.ts';
+  import { runChecks, verdictOf, type ConnectionCheckResult } from './checks.ts';
 
   /** A test of whether this device can take part from this network, in plain words and before the class begins. */
-  let findings = $state.raw<readonly Finding[]>([]);
+  let findings = $state.raw<readonly ConnectionCheckResult[]>([]);
   let running = $state(true);
   const verdict = $derived(running ? null : verdictOf(findings));
 

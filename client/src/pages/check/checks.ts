@@ -4,7 +4,7 @@ import { measureDelay, probeTransport } from '../../net/probe.ts';
 import { readStorage, writeStorage } from '../../ui/storage.ts';
 
 /** The result of one test. `info`: it works in another way, or will be less comfortable. */
-export type Finding = {
+export type ConnectionCheckResult = {
   readonly name: keyof typeof t.names;
   readonly class: 'ok' | 'fail' | 'info' | 'open';
   readonly text: string;
@@ -14,9 +14,14 @@ export type Finding = {
 const SLOW_MS = 400;
 
 /** Runs the tests one after the other and tells what is known after each. */
-export async function runChecks(onFindings: (findings: readonly Finding[]) => void): Promise<void> {
-  const findings: Finding[] = [];
-  const run = async (name: Finding['name'], test: () => Promise<Omit<Finding, 'name'>>): Promise<void> => {
+export async function runChecks(
+  onFindings: (findings: readonly ConnectionCheckResult[]) => void,
+): Promise<void> {
+  const findings: ConnectionCheckResult[] = [];
+  const run = async (
+    name: ConnectionCheckResult['name'],
+    test: () => Promise<Omit<ConnectionCheckResult, 'name'>>,
+  ): Promise<void> => {
     onFindings([...findings, { name, class: 'open', text: t.running }]);
     findings.push({ name, ...(await test()) });
     onFindings([...findings]);
@@ -42,24 +47,24 @@ export async function runChecks(onFindings: (findings: readonly Finding[]) => vo
 }
 
 /** One word over all: a single failure is enough to be kept out. */
-export function verdictOf(findings: readonly Finding[]): 'good' | 'fair' | 'bad' {
+export function verdictOf(findings: readonly ConnectionCheckResult[]): 'good' | 'fair' | 'bad' {
   if (findings.some((finding) => finding.class === 'fail')) return 'bad';
   return findings.every((finding) => finding.class === 'ok') ? 'good' : 'fair';
 }
 
-function describeDelay(delay: number | null): Omit<Finding, 'name'> {
+function describeDelay(delay: number | null): Omit<ConnectionCheckResult, 'name'> {
   if (delay === null) return { class: 'fail', text: t.results.no };
   return { class: delay > SLOW_MS ? 'info' : 'ok', text: t.results.delay(duration(delay)) };
 }
 
-function checkStorage(): Omit<Finding, 'name'> {
+function checkStorage(): Omit<ConnectionCheckResult, 'name'> {
   writeStorage('check', 'yes');
   const stored = readStorage('check') === 'yes';
   writeStorage('check', null);
   return stored ? { class: 'ok', text: t.results.yes } : { class: 'info', text: t.results.storageNo };
 }
 
-function checkAwake(): Omit<Finding, 'name'> {
+function checkAwake(): Omit<ConnectionCheckResult, 'name'> {
   return 'wakeLock' in navigator
     ? { class: 'ok', text: t.results.yes }
     : { class: 'info', text: t.results.awakeNo };

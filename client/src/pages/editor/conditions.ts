@@ -1,26 +1,31 @@
 import { equal } from '../../../../shared/base/json.ts';
 import { lookUp } from '../../../../shared/base/table.ts';
 import { valueText } from '../../../../shared/describe/values.ts';
-import type { Became, Fact, Span, Which } from '../../../../shared/teaching/grading/fact.ts';
-import { MAIN } from '../../../../shared/teaching/planning/scripts.ts';
+import type {
+  OutcomeFilter,
+  RunPredicate,
+  NumberRange,
+  OperationFilter,
+} from '../../../../shared/teaching/grading/fact.ts';
+import { MAIN_RUN } from '../../../../shared/teaching/planning/scripts.ts';
 import { judgeWords } from '../../features/analysis/words.ts';
 import { conditionWords as t } from './words.ts';
 
 /* A lesson's facts in the terms of the forms: as options to pick, and as sentences. */
 
 export type ConditionKind = keyof typeof t.kinds;
-export type Quantity = 'every' | 'last' | 'some' | 'none' | 'exactly' | Span;
+export type Quantity = 'every' | 'last' | 'some' | 'none' | 'exactly' | NumberRange;
 export type OutcomeKind = keyof typeof t.outcomes;
 
-type RequestFact = Extract<Fact, { ops: Which }>;
+type RequestFact = Extract<RunPredicate, { ops: OperationFilter }>;
 
 /** A fact about requests: how many of which requests end how. */
 export type RequestForm = {
   readonly quantity: Quantity;
   /** For `exactly`. */
   readonly count: number;
-  readonly which: Which;
-  readonly outcome: Became;
+  readonly which: OperationFilter;
+  readonly outcome: OutcomeFilter;
   readonly run: string | undefined;
 };
 
@@ -32,17 +37,17 @@ export const OUTCOMES = {
   stale: { stale: true },
   lost: { lost: true },
   sent: {},
-} satisfies Partial<Record<OutcomeKind, Became>>;
+} satisfies Partial<Record<OutcomeKind, OutcomeFilter>>;
 
 /** Null for a fact that the forms can only describe. */
-export function kindOf(fact: Fact): ConditionKind | null {
+export function kindOf(fact: RunPredicate): ConditionKind | null {
   if ('ops' in fact) return 'requests';
   const kinds = ['distinct', 'held', 'mishap', 'verdict', 'split', 'all', 'any', 'not'] as const;
   return kinds.find((kind) => kind in fact) ?? null;
 }
 
 /** The condition that replaces `fact` when another kind is picked. A combination takes it in. */
-export function conditionOfKind(kind: ConditionKind, fact: Fact, key: string): Fact {
+export function conditionOfKind(kind: ConditionKind, fact: RunPredicate, key: string): RunPredicate {
   const parts = 'all' in fact ? fact.all : 'any' in fact ? fact.any : [fact];
   switch (kind) {
     case 'requests':
@@ -66,7 +71,7 @@ export function conditionOfKind(kind: ConditionKind, fact: Fact, key: string): F
   }
 }
 
-export function requestCondition(quantity: Quantity): Fact {
+export function requestCondition(quantity: Quantity): RunPredicate {
   return factOf({ quantity, count: 1, which: {}, outcome: OUTCOMES.succeeds, run: undefined });
 }
 
@@ -81,7 +86,7 @@ export function formOf(fact: RequestFact): RequestForm {
     : { ...parts, quantity: 'exactly', count: fact.count };
 }
 
-export function factOf({ quantity, count, which, outcome, run }: RequestForm): Fact {
+export function factOf({ quantity, count, which, outcome, run }: RequestForm): RunPredicate {
   if (quantity === 'every') return { ops: which, are: outcome, run };
   if (quantity === 'last') return { ops: which, last: outcome, run };
   const counts = { some: undefined, none: 0, exactly: count };
@@ -100,12 +105,12 @@ export function splitWhich({
   key,
   value,
   ...outcome
-}: Which): Pick<RequestForm, 'which' | 'outcome'> {
+}: OperationFilter): Pick<RequestForm, 'which' | 'outcome'> {
   return { which: { at, phase, kind, key, value }, outcome };
 }
 
 /** Null for an outcome that the forms can only describe. */
-export function outcomeKindOf(outcome: Became): OutcomeKind | null {
+export function outcomeKindOf(outcome: OutcomeFilter): OutcomeKind | null {
   if (Object.keys(outcome).join() === 'got') return Array.isArray(outcome.got) ? 'items' : 'returns';
   const kinds = Object.keys(OUTCOMES) as (keyof typeof OUTCOMES)[];
   return kinds.find((kind) => equal(OUTCOMES[kind], outcome)) ?? null;
@@ -115,7 +120,7 @@ export function outcomeKindOf(outcome: Became): OutcomeKind | null {
 type RunTitles = Readonly<Record<string, string>>;
 
 /** A fact as the rest of a sentence, or as a list if it combines several. */
-export function outlineOf(given: Fact, runs: RunTitles = {}): { text: string; items: string[] } {
+export function outlineOf(given: RunPredicate, runs: RunTitles = {}): { text: string; items: string[] } {
   const fact = withoutNegation(given);
   const parts = 'all' in fact ? fact.all : 'any' in fact ? fact.any : [];
   if (parts.length < 2) return { text: `${describeFact(fact, runs)}.`, items: [] };
@@ -123,11 +128,11 @@ export function outlineOf(given: Fact, runs: RunTitles = {}): { text: string; it
 }
 
 /** A fact as a clause: "every read at n1 during the fault returns red". */
-export function describeFact(given: Fact, runs: RunTitles = {}, isNested = false): string {
+export function describeFact(given: RunPredicate, runs: RunTitles = {}, isNested = false): string {
   const fact = withoutNegation(given);
   const inRun = (clause: string, run: string | undefined): string =>
-    run === undefined || run === MAIN ? clause : t.inRun(clause, lookUp(runs, run) ?? run);
-  const list = (parts: readonly Fact[], word: string): string => {
+    run === undefined || run === MAIN_RUN ? clause : t.inRun(clause, lookUp(runs, run) ?? run);
+  const list = (parts: readonly RunPredicate[], word: string): string => {
     const text = parts.map((part) => describeFact(part, runs, parts.length > 1)).join(word);
     return isNested && parts.length > 1 ? `(${text})` : text;
   };
@@ -149,7 +154,7 @@ export function describeFact(given: Fact, runs: RunTitles = {}, isNested = false
 }
 
 /** The same fact without an outer `not`, where it has a direct opposite. */
-function withoutNegation(fact: Fact): Fact {
+function withoutNegation(fact: RunPredicate): RunPredicate {
   if (!('not' in fact)) return fact;
   const inner = fact.not;
   if ('not' in inner) return withoutNegation(inner.not);
@@ -165,7 +170,7 @@ function withoutNegation(fact: Fact): Fact {
 
 function describeSimple(
   fact: Exclude<
-    Fact,
+    RunPredicate,
     { all: unknown } | { any: unknown } | { not: unknown } | { none: unknown } | { greater: unknown }
   >,
 ): string {
@@ -187,11 +192,11 @@ export function describeQuantity(quantity: Quantity): string {
   return typeof quantity === 'string' ? t.quantities[quantity] : describeSpan(quantity);
 }
 
-function describeSpan({ min, max }: Span): string {
+function describeSpan({ min, max }: NumberRange): string {
   return t.span(min, max);
 }
 
-function describeWhich(given: Which): string {
+function describeWhich(given: OperationFilter): string {
   const {
     which: { kind = t.request, value, key, at, phase },
     outcome,
@@ -208,7 +213,7 @@ function describeWhich(given: Which): string {
     .join(' ');
 }
 
-export function describeOutcome(outcome: Became): string {
+export function describeOutcome(outcome: OutcomeFilter): string {
   const kind = outcomeKindOf(outcome);
   if (kind !== null && outcome.got === undefined) return t.outcomes[kind];
   const { class: classes = [], got, has = [], lacks = [], values, took, error, stale, lost } = outcome;

@@ -6,7 +6,7 @@ import type { Excerpt, SlideSpec, SlideWords } from '../../../../shared/teaching
 import { isOwnScene } from '../../../../shared/teaching/slides/builder.ts';
 import type { CreatableKind } from '../../../../shared/teaching/slides/kind.ts';
 import { createSlide, slideKind } from '../../../../shared/teaching/slides/kinds.ts';
-import type { Step } from '../../../../shared/simulate/script.ts';
+import type { ScriptStep } from '../../../../shared/simulate/script.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { withAnswersMarked } from './answers.ts';
 import { orphanedExercises } from './exercises.ts';
@@ -90,7 +90,7 @@ export function endAfterSteps({ steps }: Lesson['script'], until: number): numbe
   return last > until ? last + TIME_TO_FINISH : until;
 }
 
-export function replaceStep(lesson: Lesson, index: number, step: Step): SideEffect {
+export function replaceStep(lesson: Lesson, index: number, step: ScriptStep): SideEffect {
   const { script } = lesson;
   const old = script.steps[index];
   script.steps[index] = step;

@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import type { Lesson } from '../../../../shared/teaching/lesson.ts';
 import { BotPlayer } from '../../features/lesson-picker/bot-player.svelte.ts';
-import type { Played } from '../../features/lesson-picker/dry-run.ts';
+import type { DryRunResult } from '../../features/lesson-picker/dry-run.ts';
 import { withAnswersMarked } from './answers.ts';
 import type { Draft } from './drafts/draft.svelte.ts';
 import { endAfterSteps } from './edits.ts';
@@ -30,7 +30,7 @@ export class EditorSession {
     return this.draft.lesson;
   }
 
-  get played(): Played | null {
+  get played(): DryRunResult | null {
     return this.bots.result?.played ?? null;
   }
 

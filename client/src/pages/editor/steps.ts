@@ -1,7 +1,7 @@
 import { requestWords } from '../../../../shared/describe/request-words.ts';
 import { currentEngine } from '../../../../shared/engine/engines.ts';
 import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '../../../../shared/sim/operation.ts';
-import type { Script, Step } from '../../../../shared/simulate/script.ts';
+import type { Script, ScriptStep } from '../../../../shared/simulate/script.ts';
 import { kindsOf, offerOf, type Workload } from '../../../../shared/workloads/workload.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { nodesOf } from './edits.ts';
@@ -47,7 +47,7 @@ export function placesOf(script: Script): string[] {
 }
 
 /** A step of a kind, with as much of the `old` one as fits. */
-export function stepOfKind(kind: EditableKind, at: number, script: Script, old?: Step): Step {
+export function stepOfKind(kind: EditableKind, at: number, script: Script, old?: ScriptStep): ScriptStep {
   const node = old !== undefined && 'node' in old ? old.node : 'n1';
   const [from = 'n1', to = 'n2'] = Object.keys(script.groups ?? {}).length > 1 ? placesOf(script) : [];
   switch (kind) {
@@ -72,7 +72,7 @@ export function stepOfKind(kind: EditableKind, at: number, script: Script, old?:
   }
 }
 
-function requestFields(kind: OperationKind, script: Script, old: Step | undefined) {
+function requestFields(kind: OperationKind, script: Script, old: ScriptStep | undefined) {
   const workload = workloadOf(script);
   const offer = workload === undefined ? undefined : offerOf(workload, kind);
   const candidates = [...(old !== undefined && 'key' in old ? [old.key] : []), ...keysOf(script)];

@@ -1,5 +1,5 @@
 import { assess } from '../../../../shared/analysis/situation.ts';
-import { draw } from '../../../../shared/base/random.ts';
+import { randomAt } from '../../../../shared/base/random.ts';
 import { canvasHeadline, type CanvasHeadline } from '../../../../shared/canvas/headline.ts';
 import { panelsOf, type Panels } from '../../../../shared/canvas/panels.ts';
 import { cellKey, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
@@ -102,7 +102,7 @@ function strokesOf(group: keyof typeof GROUPS, seed: number): Step[] {
           key: cellKey(PICTURE, cell),
           value: strokeValue(group, node),
         } as const;
-        const delay = draw(draw(seed, group.charCodeAt(0)), cell) % PAINTING.length;
+        const delay = randomAt(randomAt(seed, group.charCodeAt(0)), cell) % PAINTING.length;
         return { at: PAINTING.from + delay, command: { kind: 'operate', node, operation } };
       }),
   );

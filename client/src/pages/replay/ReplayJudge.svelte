@@ -13,7 +13,7 @@
   import { onDestroy, onMount } from 'svelte';
   import { planOf } from '../../../../shared/engine/engines.ts';
   import MakeLesson from '../../features/lesson-from-run/MakeLesson.svelte';
-  import type { Move } from '../../../../shared/sim/decision.ts';
+  import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
   import { revealFor } from '../../features/analysis/reveal.ts';
   import { Analysis } from '../../features/analysis/analysis.svelte.ts';
   import { promisedIn } from '../../../../shared/analysis/targets.ts';
@@ -53,7 +53,7 @@
     return () => (run.comparison = null);
   });
 
-  function replay({ node, opened }: Move): void {
+  function replay({ node, opened }: AppliedDecision): void {
     run.playing = false;
     run.seenBy = node;
     run.seek(opened);

@@ -16,13 +16,13 @@
   import Logo from '../../ui/Logo.svelte';
   import DropFile from './DropFile.svelte';
   import { takeHandedOver } from './handed.ts';
-  import { openFile, openStored, type Opened } from './open.ts';
+  import { openFile, openStored, type OpenedRecording } from './open.ts';
   import Player from './Player.svelte';
 
   /** The player and the judge, for a recording of this server or, without an ID, for a file. */
   let { id }: { readonly id: string | null } = $props();
 
-  let opened = $state.raw<Opened | null>(null);
+  let opened = $state.raw<OpenedRecording | null>(null);
   /** Null for a recording without a class. */
   let loaded = $state.raw<LoadedStory | null>(null);
   let loading = $state(false);
@@ -35,14 +35,14 @@
     else if (file !== null) untrack(() => onfile(file));
   });
 
-  async function load(opening: Promise<Opened>): Promise<void> {
+  async function load(opening: Promise<OpenedRecording>): Promise<void> {
     loading = true;
     opened = await opening;
     loading = false;
   }
 
   /** The story says which pictures are hidden, so nothing is drawn before it has come. */
-  async function openWithStory(recording: string): Promise<Opened> {
+  async function openWithStory(recording: string): Promise<OpenedRecording> {
     const result = await openStored(recording);
     const story = result.run === null ? 'none' : await loadForBrowser(classroomOf(recording));
     if (story === 'unreachable') return { run: null, errorMessage: words.unreachable };

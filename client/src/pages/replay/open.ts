@@ -11,7 +11,7 @@ import { replayWords as words } from './words.ts';
 import { ReplayRun } from './replay-run.svelte.ts';
 
 /** An opened recording: the part of it that can be played, its damage in words, and what an editor did to it. */
-export type Opened = {
+export type OpenedRecording = {
   readonly run: ReplayRun | null;
   readonly errorMessage: string | null;
   readonly note?: string;
@@ -20,7 +20,7 @@ export type Opened = {
 };
 
 /** Opens what somebody dropped or chose. */
-export async function openFile(file: File): Promise<Opened> {
+export async function openFile(file: File): Promise<OpenedRecording> {
   try {
     const { text, isClean } = await readRecordingFile(file);
     return await openText(text, isClean);
@@ -31,7 +31,7 @@ export async function openFile(file: File): Promise<Opened> {
 }
 
 /** Opens a recording's text, whatever it holds: files come from anywhere. `isClean`: all of it was UTF-8. */
-export async function openText(text: string, isClean = true): Promise<Opened> {
+export async function openText(text: string, isClean = true): Promise<OpenedRecording> {
   const { recording, damage, repairs } = readImported({ text, isClean });
   if (recording === null)
     return { run: null, errorMessage: `${describeDamage(damage)} ${words.unplayable}`.trim() };
@@ -51,7 +51,7 @@ export async function openText(text: string, isClean = true): Promise<Opened> {
 }
 
 /** Fetches a recording from this server. */
-export async function openStored(id: string): Promise<Opened> {
+export async function openStored(id: string): Promise<OpenedRecording> {
   try {
     // With its damage, which the replay tells of.
     const response = await fetchClassResource(id, `/api/recordings/${encodeURIComponent(id)}?whole`, true);

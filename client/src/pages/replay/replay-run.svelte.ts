@@ -1,6 +1,6 @@
 import { chaptersOf, type Chapter } from '../../../../shared/analysis/narrative/chapters.ts';
 import type { Line } from '../../../../shared/analysis/narrative/model.ts';
-import { assess, type Situation } from '../../../../shared/analysis/situation.ts';
+import { assess, type ClusterStatus } from '../../../../shared/analysis/situation.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Recording } from '../../../../shared/recording/recording.ts';
 import { Replay, ReplayError, type Disagreement } from '../../../../shared/recording/replay.ts';
@@ -51,7 +51,7 @@ export class ReplayRun {
   playing = $state(false);
   pace = $state(1);
   networkView: NetworkView | null = $state.raw(null);
-  situation: Situation | null = $state.raw(null);
+  situation: ClusterStatus | null = $state.raw(null);
   operations: readonly OperationRecord[] = $state.raw([]);
   moments: readonly KeyMoment[] = $state.raw([]);
   /** Every operation of the run with what became of it, in the order of invocation; null until that is worked out. */

@@ -6,7 +6,7 @@ import {
   type SplitBrainFact,
 } from '../../../../shared/analysis/narrative/facts.ts';
 import type { Phase } from '../../../../shared/analysis/narrative/model.ts';
-import type { Verdict } from '../../../../shared/analysis/narrative/verdict.ts';
+import type { FaultSummary } from '../../../../shared/analysis/narrative/verdict.ts';
 import { quotedRequest, quotedValue } from '../../../../shared/describe/quotes.ts';
 import { t } from './messages.ts';
 import { sidesLabel } from './sides-label.ts';
@@ -19,7 +19,7 @@ export function phaseTitle(phase: Phase): string {
 }
 
 /** Short enough for the wall's headline. */
-export function verdictText(verdict: Verdict): string {
+export function verdictText(verdict: FaultSummary): string {
   if ('count' in verdict) return t(`verdict.${verdict.kind}`, verdict);
   return verdict.kind === 'overwritten' ? t('verdict.overwritten', verdict) : t(`verdict.${verdict.kind}`);
 }

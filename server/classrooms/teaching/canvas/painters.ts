@@ -1,5 +1,5 @@
 import { isRunning } from '../../../../shared/analysis/situation.ts';
-import { below, draw, streamSeed } from '../../../../shared/base/random.ts';
+import { randomBelow, randomAt, streamSeed } from '../../../../shared/base/random.ts';
 import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
 import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import { targetCells } from '../../../../shared/canvas/stencils.ts';
@@ -137,7 +137,7 @@ export class Painters {
 
   #pick<T>(items: readonly T[], stream: string): T | undefined {
     const { header, now } = this.#cluster.sequencer.simulation;
-    return items[below(draw(streamSeed(header.seed, stream), now), items.length)];
+    return items[randomBelow(randomAt(streamSeed(header.seed, stream), now), items.length)];
   }
 
   /** Bots wait for the fastest student. Otherwise students would always paint last, and so never lose a cell. */

@@ -12,12 +12,12 @@ import type {
 import { indexRound, type RoundSource } from '../../../../shared/story/round.ts';
 import { freePlayChapter, type RunSource } from '../../../../shared/story/run-chapters.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
-import type { Place } from '../../state/classroom-state.ts';
+import type { NodeAddress } from '../../state/classroom-state.ts';
 import { pastQuestions } from '../past-questions.ts';
 import { roundsIn, type StorySources } from './sources.ts';
 
 /** Looks up a student's strokes in one chapter. */
-type StrokeIndex = (person: PersonId, node: Place['node']) => Partial<OwnPart>;
+type StrokeIndex = (person: PersonId, node: NodeAddress['node']) => Partial<OwnPart>;
 
 /** `runs`: what is known about each of their `replayedPlaces`, by recording. */
 type Reader = {
@@ -38,7 +38,7 @@ export class OwnStories {
   }
 
   /** Of a student's places, the last one in each lesson or free play that the story tells. */
-  replayedPlaces(places: readonly Place[]): Place[] {
+  replayedPlaces(places: readonly NodeAddress[]): NodeAddress[] {
     const acts = new Set(this.#story.chapters.filter(isReplayed).map(({ act }) => act));
     return [...acts].flatMap((act) => placesIn(places, act).at(-1) ?? []);
   }
@@ -121,15 +121,15 @@ function isReplayed(chapter: Chapter): chapter is LessonChapter | FreePlayChapte
   return chapter.kind === 'lesson' || chapter.kind === 'free-play';
 }
 
-function placesIn(places: readonly Place[], act: number): Place[] {
+function placesIn(places: readonly NodeAddress[], act: number): NodeAddress[] {
   return places.filter(({ cluster }) => locationOf(cluster).act === act);
 }
 
-function seatIn({ id }: Chapter, { cluster, node }: Place): OwnPart {
+function seatIn({ id }: Chapter, { cluster, node }: NodeAddress): OwnPart {
   return { chapter: id, recording: cluster, node };
 }
 
-function replayedPart(chapter: LessonChapter | FreePlayChapter, place: Place, run: RunSource): OwnPart {
+function replayedPart(chapter: LessonChapter | FreePlayChapter, place: NodeAddress, run: RunSource): OwnPart {
   const { state, system, workload, moments, tradeOff } = freePlayChapter(run, null);
   const requests = run.review?.requests.filter(({ operation }) => operation.node === place.node) ?? [];
   return {

@@ -1,8 +1,8 @@
 import { freeze } from '../../../base/json.ts';
-import { below } from '../../../base/random.ts';
+import { randomBelow } from '../../../base/random.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { Config, HubView } from '../../../sim/protocol.ts';
-import { mark, send, setTimer } from '../step-context.ts';
+import { logEvent, send, setTimer } from '../step-context.ts';
 import { homeIndex, hubsOf, type HubKnobs } from './layout.ts';
 import type { HubContext, HubStatus, Offer } from './messages.ts';
 
@@ -59,7 +59,7 @@ export function describeAttachment(attachment: Attachment): string {
 
 export function startAttachment(ctx: HubContext, { hub }: Attachment, cursorAt: CursorAt): void {
   send(ctx, hub, { kind: 'subscribe', after: cursorAt(hub) });
-  setTimer(ctx, 'tick', 1 + below(ctx.random, TICK_MS));
+  setTimer(ctx, 'tick', 1 + randomBelow(ctx.random, TICK_MS));
 }
 
 export function onAttachmentTimer(
@@ -74,7 +74,7 @@ export function onAttachmentTimer(
 
 /** Records a sign of life from the current hub. */
 export function hearHub(ctx: HubContext, attachment: Attachment, { leader }: HubStatus): void {
-  if (!isAnswering(attachment)) mark(ctx, 'trust', `${attachment.self} is attached to ${attachment.hub}`);
+  if (!isAnswering(attachment)) logEvent(ctx, 'trust', `${attachment.self} is attached to ${attachment.hub}`);
   attachment.quietTicks = 0;
   if (leader !== undefined) attachment.leader = leader;
   if (leader !== null) attachment.leaderlessTicks = 0;
@@ -100,7 +100,7 @@ export function onOffer(
 export function loseHub(ctx: HubContext, attachment: Attachment): void {
   if (!isAnswering(attachment)) return;
   attachment.quietTicks = SILENT_TICKS;
-  mark(ctx, 'suspect', `${attachment.self} gets no answer from ${attachment.hub}`);
+  logEvent(ctx, 'suspect', `${attachment.self} gets no answer from ${attachment.hub}`);
   search(ctx, attachment);
 }
 

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../base/assert.ts';
 import { freeze } from '../../../base/json.ts';
-import { below } from '../../../base/random.ts';
+import { randomBelow } from '../../../base/random.ts';
 import { keysOf, lookUp, unorderedKeysOf, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { send, setTimer } from '../step-context.ts';
@@ -41,7 +41,7 @@ export function createFeed(): Feed {
 }
 
 export function startFeed(ctx: HubContext): void {
-  setTimer(ctx, FEED_TIMER, 1 + below(ctx.random >>> 4, BATCH_MS));
+  setTimer(ctx, FEED_TIMER, 1 + randomBelow(ctx.random >>> 4, BATCH_MS));
 }
 
 /** A new subscriber waits for the next tick, so that all that join at one position share a batch. */

@@ -1,7 +1,7 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { Shape } from '../../../sim/protocol.ts';
+import type { ProtocolTypes } from '../../../sim/protocol.ts';
 import type { StepContextOf } from '../step-context.ts';
 
 /** A key, and the fields of its new version in an order that the system defines. */
@@ -31,7 +31,7 @@ export type Offer = HubStatus & { readonly kind: 'offer' };
 
 export type HubMessage = FeedMessage | Batch | Offer;
 
-export type HubContext = StepContextOf<Shape>;
+export type HubContext = StepContextOf<ProtocolTypes>;
 
 const KINDS: readonly string[] = ['batch', 'subscribe', 'resubscribe', 'unsubscribe', 'probe', 'offer'];
 

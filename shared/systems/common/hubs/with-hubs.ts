@@ -2,12 +2,12 @@
 // attaches to one of them. Start here. layout.ts assigns nodes to hubs, feed.ts is the hub's side of the
 // link, attachment.ts the node's side, and shared-table.ts lets nodes with equal data share memory.
 
-import type { Config, Protocol, Shape } from '../../../sim/protocol.ts';
+import type { Config, Protocol, ProtocolTypes } from '../../../sim/protocol.ts';
 import { hubsOf, type HubKnobs } from './layout.ts';
 import { describeHubMessage, isHubMessage } from './messages.ts';
 
 /** The protocol functions for one kind of node. */
-export type NodeRole<P extends Shape = Shape> = Pick<
+export type NodeRole<P extends ProtocolTypes = ProtocolTypes> = Pick<
   Protocol<P>,
   'init' | 'step' | 'mayDecide' | 'durable' | 'freeze' | 'view' | 'describeState'
 >;

@@ -1,6 +1,6 @@
 import { freeze } from '../../../base/json.ts';
-import type { NodeId, Stored } from '../../../sim/operation.ts';
-import type { ReplicaView, Shape } from '../../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../../sim/operation.ts';
+import type { ReplicaView, ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   createAttachment,
   describeAttachment,
@@ -28,7 +28,7 @@ import type { NodeRole } from '../../common/hubs/with-hubs.ts';
 import {
   dispatchInput,
   reply,
-  save,
+  markDirty,
   send,
   type Handlers,
   type StepContextOf,
@@ -41,7 +41,7 @@ import { NO_LEADER } from '../server.ts';
 import { FIRST_REVISION, type StoreEvent } from '../store.ts';
 import type { Answer, Forward } from './messages.ts';
 
-interface CacheShape extends Shape {
+interface CacheShape extends ProtocolTypes {
   readonly knobs: HubKnobs;
   readonly state: CacheState;
   readonly durable: CacheDisk;
@@ -50,7 +50,7 @@ interface CacheShape extends Shape {
   readonly reply: Reply;
 }
 
-type CachedKey = { readonly value: Stored; readonly modified: number };
+type CachedKey = { readonly value: StoredValue; readonly modified: number };
 
 /** The store as it was at `revision`. */
 type CacheDisk = { revision: number; keys: SharedTable<CachedKey> };
@@ -143,7 +143,7 @@ function onBatch(ctx: Context, from: NodeId, batch: Batch): void {
   if (!continuesFrom(ctx, disk.revision, from, batch)) return;
   disk.keys = applyEvents(disk.keys, batch);
   disk.revision = batch.through;
-  save(ctx);
+  markDirty(ctx);
 }
 
 function onRequest(ctx: Context, id: number, { until, ...request }: TimedRequest): void {

@@ -1,6 +1,6 @@
 import { lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { Input, Output, Shape } from '../../../sim/protocol.ts';
+import type { Input, Output, ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   announceStatus,
   countAttached,
@@ -23,7 +23,7 @@ import { raft } from '../replica.ts';
 import type { Raft, RaftDurable, RaftKnobs, RaftState, RaftTimer } from '../types.ts';
 import type { Answer, Forward } from './messages.ts';
 
-interface MemberShape extends Shape {
+interface MemberShape extends ProtocolTypes {
   readonly knobs: RaftKnobs;
   readonly state: MemberState;
   readonly durable: RaftDurable;

@@ -2,7 +2,7 @@
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import { choose, mark, save, send, setTimer } from '../../common/step-context.ts';
+import { choose, logEvent, markDirty, send, setTimer } from '../../common/step-context.ts';
 import { describeStored } from '../../common/store-words.ts';
 import type { FactsOf, SaleFacts } from '../../decisions.ts';
 import { discard, ownerOf, publish, releaseHold, store } from './replication.ts';
@@ -41,7 +41,7 @@ function noteReport(ctx: StepContext, from: NodeId, seat: string, sale: Version)
   disputes[seat] = dispute;
   if (keysOf(dispute.reports).length === 0) scheduleReview(ctx);
   dispute.reports[from] = sale;
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** Fires on a whole second, so that all nodes choose at the same time. */
@@ -66,7 +66,7 @@ function review(ctx: StepContext, seat: string, dispute: Dispute, mine: Version)
     .flatMap((node) => lookUp(reports, node) ?? [])
     .filter(({ generation, order }) => generation === mine.generation && order !== mine.order)
     .sort((a, b) => Number(isEarlier(b, a)) - Number(isEarlier(a, b)));
-  save(ctx);
+  markDirty(ctx);
   if (theirs === undefined) {
     delete disk.disputes[seat];
     return;
@@ -110,7 +110,7 @@ function resolveSales(
   const [kept, lost] = (option === 'mine' ? [mine, theirs] : [theirs, mine]).map((sale) =>
     describeStored(ownerOf(sale)),
   );
-  mark(ctx, 'conflict', `${ctx.state.self} finds ${seat} sold twice: ${kept} keeps it, ${lost} loses it`);
+  logEvent(ctx, 'conflict', `${ctx.state.self} finds ${seat} sold twice: ${kept} keeps it, ${lost} loses it`);
   return option;
 }
 

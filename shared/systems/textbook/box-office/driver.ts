@@ -1,6 +1,6 @@
 import { unreachable } from '../../../base/assert.ts';
 import { lookUp, type Table } from '../../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../../sim/operation.ts';
 import { takeUnanswered } from '../../common/own-server.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
@@ -14,7 +14,7 @@ import {
   type Reservation,
 } from './types.ts';
 
-export interface BoxOfficeDriverShape extends DriverShape {
+export interface BoxOfficeDriverShape extends DriverTypes {
   readonly knobs: BoxOfficeKnobs;
   readonly state: { readonly self: NodeId; readonly open: Table<Operation>; requests: number };
   readonly timer: never;

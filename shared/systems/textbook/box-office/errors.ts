@@ -1,4 +1,4 @@
-import type { Stored } from '../../../sim/operation.ts';
+import type { StoredValue } from '../../../sim/operation.ts';
 import { describeStored } from '../../common/store-words.ts';
 
 export const ERRORS = {
@@ -6,6 +6,6 @@ export const ERRORS = {
   unconfirmed: 'refused: the seat could not be confirmed',
 } as const;
 
-export function takenBy(owner: Stored): string {
+export function takenBy(owner: StoredValue): string {
   return `taken by ${describeStored(owner)}`;
 }

@@ -1,15 +1,15 @@
 // Stores versions locally, and replicates them to the other nodes through an outbox.
 
 import { lookUp } from '../../../base/table.ts';
-import type { NodeId, Stored } from '../../../sim/operation.ts';
+import type { NodeId, StoredValue } from '../../../sim/operation.ts';
 import { valueOf } from '../../common/store.ts';
-import { save, send, setTimer } from '../../common/step-context.ts';
+import { markDirty, send, setTimer } from '../../common/step-context.ts';
 import type { StepContext, Update, Version } from './types.ts';
 
 const RETRY_MS = 1000;
 
 /** The value of a key, which for a seat is its customer. Null if there is none. */
-export function ownerOf(version: Version | undefined): Stored {
+export function ownerOf(version: Version | undefined): StoredValue {
   return valueOf(version?.entry ?? undefined);
 }
 
@@ -20,14 +20,14 @@ export function store(ctx: StepContext, key: string, version: Version): void {
   if (old?.generation === version.generation) discard(ctx, key, old);
   else delete discarded[key];
   data[key] = version;
-  save(ctx);
+  markDirty(ctx);
 }
 
 export function releaseHold(ctx: StepContext, seat: string, order: string): void {
   const { holds } = ctx.state.disk;
   if (lookUp(holds, seat) !== order) return;
   delete holds[seat];
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** Sends an update to every other node, and retries until each acknowledges it. */
@@ -39,7 +39,7 @@ export function publish(ctx: StepContext, key: string, version: Version | null, 
   if (order === null)
     disk.outbox = disk.outbox.filter(({ update: old }) => old.order !== null || old.key !== key);
   if (waiting.length > 0) disk.outbox.push({ update, waiting });
-  save(ctx);
+  markDirty(ctx);
   for (const node of waiting) send(ctx, node, update);
   scheduleRetry(ctx);
 }
@@ -64,7 +64,7 @@ export function onAck(ctx: StepContext, from: NodeId, number: number): void {
   if (sent === undefined) return;
   sent.waiting = sent.waiting.filter((node) => node !== from);
   if (sent.waiting.length === 0) disk.outbox = disk.outbox.filter((each) => each !== sent);
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** Remembers a sale that lost, so that a retry of its update does not raise the conflict again. */
@@ -72,5 +72,5 @@ export function discard(ctx: StepContext, key: string, { order }: Version): void
   if (order === null) return;
   const { discarded } = ctx.state.disk;
   discarded[key] = [...(lookUp(discarded, key) ?? []), order];
-  save(ctx);
+  markDirty(ctx);
 }

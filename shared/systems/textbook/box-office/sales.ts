@@ -2,7 +2,7 @@
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId, Value } from '../../../sim/operation.ts';
-import { cancelTimer, choose, reply, save, send, setTimer } from '../../common/step-context.ts';
+import { cancelTimer, choose, reply, markDirty, send, setTimer } from '../../common/step-context.ts';
 import type { FactsOf, OptionOf, SaleRule } from '../../decisions.ts';
 import { ERRORS, takenBy } from './errors.ts';
 import { ownerOf, publish, releaseHold, store } from './replication.ts';
@@ -30,7 +30,7 @@ export function openOrder(ctx: StepContext, id: number, { key, value, rule, merg
     waits: 0,
     due: null,
   };
-  save(ctx);
+  markDirty(ctx);
   requestHolds(ctx, name);
 }
 
@@ -45,7 +45,7 @@ export function requestHolds(ctx: StepContext, name: string): void {
     else send(ctx, node, { kind: 'hold', seat, order: name, customer });
   }
   order.due = ctx.now + ANSWER_MS;
-  save(ctx);
+  markDirty(ctx);
   setTimer(ctx, `decide ${name}`, ANSWER_MS);
 }
 
@@ -58,7 +58,7 @@ export function hold(ctx: StepContext, seat: string, order: string, customer: Va
   const isHeld = soldTo === null && (lookUp(holds, seat) ?? order) === order;
   if (isHeld) {
     holds[seat] = order;
-    save(ctx);
+    markDirty(ctx);
   }
   return { kind: 'answer', seat, order, isHeld, soldTo, generation: generationOfSale(version) };
 }
@@ -70,7 +70,7 @@ export function onAnswer(ctx: StepContext, from: NodeId, answer: HoldAnswer): vo
   (answer.isHeld ? order.yes : order.no).push(from);
   order.soldTo ??= answer.soldTo;
   order.generation = Math.max(order.generation, answer.generation);
-  save(ctx);
+  markDirty(ctx);
 }
 
 /**
@@ -111,7 +111,7 @@ function decideOrder(ctx: StepContext, name: string, order: Order): void {
   if (option === 'wait') {
     order.waits++;
     order.due = null;
-    save(ctx);
+    markDirty(ctx);
     setTimer(ctx, `ask ${name}`, WAIT_MS - ANSWER_MS);
   } else if (option === 'sell') sell(ctx, name, order);
   else {

@@ -1,6 +1,6 @@
 import type { Table } from '../../../base/table.ts';
-import type { NodeId, Stored, Value } from '../../../sim/operation.ts';
-import type { Shape } from '../../../sim/protocol.ts';
+import type { NodeId, StoredValue, Value } from '../../../sim/operation.ts';
+import type { ProtocolTypes } from '../../../sim/protocol.ts';
 import type { Command, Effect, Entry } from '../../common/store.ts';
 import type { StepContextOf } from '../../common/step-context.ts';
 import type { SaleRule } from '../../decisions.ts';
@@ -53,7 +53,7 @@ export type Order = {
   readonly yes: NodeId[];
   readonly no: NodeId[];
   /** The seat's owner, if a response named one. */
-  soldTo: Stored;
+  soldTo: StoredValue;
   /** The generation that a sale would have. */
   generation: number;
   waits: number;
@@ -77,7 +77,7 @@ export type HoldAnswer = {
   readonly seat: string;
   readonly order: string;
   readonly isHeld: boolean;
-  readonly soldTo: Stored;
+  readonly soldTo: StoredValue;
   readonly generation: number;
 };
 
@@ -111,7 +111,7 @@ export type BoxOfficeRequest = Command | Reservation;
 export type BoxOfficeReply =
   Effect | { readonly kind: 'sold' } | { readonly kind: 'refused'; readonly error: string };
 
-export interface BoxOfficeShape extends Shape {
+export interface BoxOfficeShape extends ProtocolTypes {
   readonly knobs: BoxOfficeKnobs;
   readonly state: BoxOfficeState;
   readonly durable: Disk;

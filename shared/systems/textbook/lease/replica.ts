@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/operation.ts';
 import type { StepEnvironment, Config, DataView, Input, Effects, Protocol } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf } from '../../common/store.ts';
 import { describeStored } from '../../common/store-words.ts';
-import { mark, reply, save, dispatchInput, type StepContextOf } from '../../common/step-context.ts';
+import { logEvent, reply, markDirty, dispatchInput, type StepContextOf } from '../../common/step-context.ts';
 import type { Lease, LeaseKnobs, LeaseReply, LeaseRequest, LeaseShape, LeaseState } from './types.ts';
 
 type StepContext = StepContextOf<LeaseShape>;
@@ -95,11 +95,11 @@ function acquire(ctx: StepContext, lock: string, holder: string): LeaseReply {
   const lease = lookUp(disk.leases, lock);
   if (lease?.holder === holder) return { kind: 'granted', token: lease.token };
   if (lease !== undefined && lease.until > now) return { kind: 'held' };
-  if (lease !== undefined) mark(ctx, 'expire', `the lease of ${lease.holder} on ${lock} has run out`);
+  if (lease !== undefined) logEvent(ctx, 'expire', `the lease of ${lease.holder} on ${lock} has run out`);
   const token = ++disk.tokens;
   disk.leases[lock] = { holder, token, until: now + knobs.leaseMs };
-  save(ctx);
-  mark(ctx, 'lease', `${holder} has ${lock} with token ${token}`);
+  markDirty(ctx);
+  logEvent(ctx, 'lease', `${holder} has ${lock} with token ${token}`);
   return { kind: 'granted', token };
 }
 
@@ -114,7 +114,7 @@ function releaseOrRenew(
   if (lease?.token !== token) return { kind: 'expired' };
   if (kind === 'release') delete disk.leases[lock];
   else disk.leases[lock] = { ...lease, until: now + knobs.leaseMs };
-  save(ctx);
+  markDirty(ctx);
   return kind === 'release' ? { kind: 'released' } : { kind: 'granted', token };
 }
 
@@ -122,10 +122,10 @@ function accessResource(ctx: StepContext, { command, token }: LeaseRequest & { k
   const { disk, knobs, resource } = ctx.state;
   if (isWrite(command) && token !== null && token < disk.seen) {
     if (knobs.checkTokens) {
-      mark(ctx, 'abort', `${resource} refuses token ${token}: it has seen ${disk.seen}`);
+      logEvent(ctx, 'abort', `${resource} refuses token ${token}: it has seen ${disk.seen}`);
       return { kind: 'stale', token, seen: disk.seen };
     }
-    mark(
+    logEvent(
       ctx,
       'conflict',
       `${resource} takes token ${token} after ${disk.seen}: its holder has lost the lock`,
@@ -139,7 +139,7 @@ function accessResource(ctx: StepContext, { command, token }: LeaseRequest & { k
     else disk.data[command.key] = entry;
     if (token !== null) disk.writers[command.key] = token;
     disk.seen = Math.max(disk.seen, token ?? 0);
-    save(ctx);
+    markDirty(ctx);
   }
   return { kind: 'used', value, applied };
 }

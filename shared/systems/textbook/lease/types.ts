@@ -1,10 +1,10 @@
 import type { Table } from '../../../base/table.ts';
-import type { NodeId, Operation, Stored } from '../../../sim/operation.ts';
-import type { DriverShape } from '../../../sim/driver.ts';
-import type { Shape } from '../../../sim/protocol.ts';
+import type { NodeId, Operation, StoredValue } from '../../../sim/operation.ts';
+import type { DriverTypes } from '../../../sim/driver.ts';
+import type { ProtocolTypes } from '../../../sim/protocol.ts';
 import type { Command, Effect, Entry } from '../../common/store.ts';
 
-export interface LeaseShape extends Shape {
+export interface LeaseShape extends ProtocolTypes {
   readonly knobs: LeaseKnobs;
   readonly state: LeaseState;
   readonly durable: LeaseDisk;
@@ -54,11 +54,11 @@ export type LeaseReply =
   | { readonly kind: 'held' }
   /** `expired` answers a release or renewal of a lease that the client no longer holds. */
   | { readonly kind: 'released' | 'expired' }
-  | { readonly kind: 'used'; readonly value: Stored; readonly applied: boolean }
+  | { readonly kind: 'used'; readonly value: StoredValue; readonly applied: boolean }
   | { readonly kind: 'error'; readonly reason: (Effect & { kind: 'error' })['reason'] }
   | { readonly kind: 'stale'; readonly token: number; readonly seen: number };
 
-export interface LeaseDriverShape extends DriverShape {
+export interface LeaseDriverShape extends DriverTypes {
   readonly knobs: LeaseKnobs;
   readonly state: LeaseDriverState;
   readonly timer: `ask-${string}` | `renew-${string}`;

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../base/assert.ts';
 import { lookUp, type Table } from '../../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../../sim/operation.ts';
 import { takeUnanswered } from '../../common/own-server.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
@@ -8,7 +8,7 @@ import type { Command, Effect } from '../../common/store.ts';
 import { describeCommand, describeStored, STORE_ERRORS } from '../../common/store-words.ts';
 import type { OutboxKnobs } from './replica.ts';
 
-export interface OutboxDriverShape extends DriverShape {
+export interface OutboxDriverShape extends DriverTypes {
   readonly knobs: OutboxKnobs;
   readonly state: OutboxDriverState;
   readonly timer: never;

@@ -8,14 +8,14 @@ import type {
   Input,
   Effects,
   Protocol,
-  Shape,
+  ProtocolTypes,
 } from '../../../sim/protocol.ts';
 import { execute, isWrite, valueOf, type Command, type Effect, type Entry } from '../../common/store.ts';
 import { describeCommand, describeStored } from '../../common/store-words.ts';
 import {
-  mark,
+  logEvent,
   reply,
-  save,
+  markDirty,
   send,
   setTimer,
   dispatchInput,
@@ -23,7 +23,7 @@ import {
   type StepContextOf,
 } from '../../common/step-context.ts';
 
-export interface OutboxShape extends Shape {
+export interface OutboxShape extends ProtocolTypes {
   readonly knobs: OutboxKnobs;
   readonly state: OutboxState;
   readonly durable: OutboxDisk;
@@ -127,7 +127,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, command: Command)
   if (isWrite(command) && effect.kind === 'done') {
     const event: OutboxEvent = { writer: disk.writer, number: ++disk.events, command };
     if (knobs.outbox) for (const peer of others) disk.outbox[peer] = [...(disk.outbox[peer] ?? []), event];
-    save(ctx);
+    markDirty(ctx);
     for (const peer of others) send(ctx, peer, { kind: 'event', event });
     scheduleRelay(ctx);
   }
@@ -144,9 +144,9 @@ function onEvent(ctx: StepContext, from: NodeId, event: OutboxEvent): void {
   const isNew = takeOnce(disk.inbox, event.writer, event.number);
   if (isNew || !knobs.deduplicate) {
     applyCommand(disk, event.command);
-    if (!isNew) mark(ctx, 'conflict', `${self} carries out ${describeEvent(event)} again`);
-    save(ctx);
-  } else mark(ctx, 'repair', `${self} knows ${describeEvent(event)} already`);
+    if (!isNew) logEvent(ctx, 'conflict', `${self} carries out ${describeEvent(event)} again`);
+    markDirty(ctx);
+  } else logEvent(ctx, 'repair', `${self} knows ${describeEvent(event)} already`);
   send(ctx, from, { kind: 'confirm', number: event.number });
 }
 
@@ -157,7 +157,7 @@ function onConfirm(ctx: StepContext, from: NodeId, number: number): void {
   if (waiting === undefined || remaining.length === waiting.length) return;
   if (remaining.length > 0) outbox[from] = remaining;
   else delete outbox[from];
-  save(ctx);
+  markDirty(ctx);
 }
 
 function onRelayTimer(ctx: StepContext, timer: OutboxShape['timer']): void {

@@ -1,13 +1,13 @@
 import { unreachable } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../../sim/driver.ts';
 import type { NodeId, Operation, Outcome } from '../../../sim/operation.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
 import { isWrite, type Command } from '../../common/store.ts';
 import { describeReply, describeRequest } from './describe.ts';
 import type { Reply, Request } from './types.ts';
 
-export interface PrimaryDriverShape extends DriverShape {
+export interface PrimaryDriverShape extends DriverTypes {
   readonly knobs: object;
   readonly state: PrimaryDriverState;
   readonly timer: `wait-${string}`;

@@ -14,8 +14,8 @@ import {
   onFailoverTimer,
   resetFailoverTimer,
 } from './roles.ts';
-import { save, send, dispatchInput, type Handlers } from '../../common/step-context.ts';
-import { isPrimary, mark, applyChange, sameTerm, type StepContext } from './step-context.ts';
+import { markDirty, send, dispatchInput, type Handlers } from '../../common/step-context.ts';
+import { isPrimary, logNodeEvent, applyChange, sameTerm, type StepContext } from './step-context.ts';
 import type { Durable, Message, PrimaryKnobs, PrimaryShape, PrimaryState, Timer } from './types.ts';
 import { onPrepare, onPrepared, onPrepareTimeout, onRequest } from './writes.ts';
 
@@ -111,7 +111,7 @@ function start(ctx: StepContext): void {
     return;
   }
   for (const node of state.holders) if (node !== state.self) state.replicas[node] = now;
-  if (state.holders.length > 1) mark(ctx, 'leader', 'is the primary');
+  if (state.holders.length > 1) logNodeEvent(ctx, 'leader', 'is the primary');
   sendHeartbeat(ctx);
 }
 
@@ -176,7 +176,7 @@ function onPrimaryMessage(
       return;
     case 'abort':
       delete durable.prepared[String(message.id)];
-      save(ctx);
+      markDirty(ctx);
       return;
     case 'commit':
       if (lags(state, message.term, message.changes - 1)) send(ctx, from, { kind: 'catch-up' });
@@ -199,6 +199,6 @@ function dropAbortedWrites(ctx: StepContext, pending: readonly number[]): void {
   for (const id of keysOf(prepared)) {
     if (pending.includes(Number(id))) continue;
     delete prepared[id];
-    save(ctx);
+    markDirty(ctx);
   }
 }

@@ -4,11 +4,11 @@ import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, type Entry } from '../../common/store.ts';
-import { close, save, send, setTimer } from '../../common/step-context.ts';
+import { close, markDirty, send, setTimer } from '../../common/step-context.ts';
 import {
   isLater,
   isPrimary,
-  mark,
+  logNodeEvent,
   applyChange,
   sameTerm,
   sendAll,
@@ -32,10 +32,10 @@ export function adoptTerm(ctx: StepContext, term: Term): void {
   // Abort under the old term: in the new one, the same IDs may belong to the new primary's writes.
   if (wasPrimary) abortAllWrites(ctx);
   durable.term = term;
-  save(ctx);
+  markDirty(ctx);
   state.votes = null;
   state.heardAt = ctx.now;
-  if (wasPrimary) mark(ctx, 'role', `is replaced as primary by ${term.primary}`);
+  if (wasPrimary) logNodeEvent(ctx, 'role', `is replaced as primary by ${term.primary}`);
   resetFailoverTimer(ctx);
 }
 
@@ -47,9 +47,9 @@ export function onFailoverTimer(ctx: StepContext): void {
   if (now - state.heardAt < state.knobs.failoverAfter) return;
   const epoch = Math.max(state.durable.term.epoch, state.durable.votedEpoch) + 1;
   state.durable.votedEpoch = epoch;
-  save(ctx);
+  markDirty(ctx);
   state.votes = { [state.self]: true };
-  mark(ctx, 'suspect', `no longer hears ${state.durable.term.primary}`);
+  logNodeEvent(ctx, 'suspect', `no longer hears ${state.durable.term.primary}`);
   if (state.knobs.majority) {
     sendAll(ctx, { kind: 'stand', epoch, history: state.durable.history, reached: lastWriteId(state) });
   }
@@ -76,7 +76,7 @@ export function onVoteRequest(
   if (isBehind) return;
   durable.votedEpoch = epoch;
   durable.term = { epoch, primary: from };
-  save(ctx);
+  markDirty(ctx);
   send(ctx, from, { kind: 'vote', epoch });
 }
 
@@ -110,7 +110,8 @@ export function onSnapshot(ctx: StepContext, from: NodeId, snapshot: Message & {
       (key) =>
         lookUp(durable.data, key) !== undefined && textAt(durable.data, key) !== textAt(snapshot.data, key),
     );
-    if (lost.length > 0) mark(ctx, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
+    if (lost.length > 0)
+      logNodeEvent(ctx, 'rollback', `drops its own ${lost.join(', ')} for the data of ${from}`);
   }
   durable.history = snapshot.term;
   durable.changes = snapshot.changes;
@@ -123,7 +124,7 @@ export function onSnapshot(ctx: StepContext, from: NodeId, snapshot: Message & {
     durable.prepared[id] = command;
     send(ctx, from, { kind: 'prepared', term: snapshot.term, id: Number(id) });
   }
-  save(ctx);
+  markDirty(ctx);
 }
 
 export function resetFailoverTimer(ctx: StepContext): void {
@@ -152,8 +153,8 @@ function promoteIfElected(ctx: StepContext): void {
     applyChange(ctx, command.key, effect.entry);
   }
   for (const node of holders) if (node !== state.self && node !== old) state.replicas[node] = now;
-  save(ctx);
-  mark(ctx, 'leader', `takes over as primary from ${old}`);
+  markDirty(ctx);
+  logNodeEvent(ctx, 'leader', `takes over as primary from ${old}`);
   sendHeartbeat(ctx);
 }
 

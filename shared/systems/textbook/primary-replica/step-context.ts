@@ -1,6 +1,6 @@
 import type { MarkName } from '../../../sim/protocol.ts';
 import type { Entry } from '../../common/store.ts';
-import { mark as markOf, save, send, type StepContextOf } from '../../common/step-context.ts';
+import { logEvent as markOf, markDirty, send, type StepContextOf } from '../../common/step-context.ts';
 import type { Message, PrimaryShape, PrimaryState, Term } from './types.ts';
 
 export type StepContext = StepContextOf<PrimaryShape>;
@@ -9,7 +9,7 @@ export function sendAll(ctx: StepContext, message: Message): void {
   for (const node of ctx.state.holders) if (node !== ctx.state.self) send(ctx, node, message);
 }
 
-export function mark(ctx: StepContext, name: MarkName, text: string): void {
+export function logNodeEvent(ctx: StepContext, name: MarkName, text: string): void {
   const { self, durable } = ctx.state;
   markOf(ctx, name, `${self} ${text}`, durable.term.epoch);
 }
@@ -34,5 +34,5 @@ export function applyChange(ctx: StepContext, key: string, entry: Entry | null):
   if (entry === null) delete durable.data[key];
   else durable.data[key] = entry;
   durable.changes++;
-  save(ctx);
+  markDirty(ctx);
 }

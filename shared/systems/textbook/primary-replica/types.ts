@@ -1,9 +1,9 @@
 import type { Table } from '../../../base/table.ts';
-import type { NodeId, Stored } from '../../../sim/operation.ts';
-import type { Shape } from '../../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../../sim/operation.ts';
+import type { ProtocolTypes } from '../../../sim/protocol.ts';
 import type { Command, Entry } from '../../common/store.ts';
 
-export interface PrimaryShape extends Shape {
+export interface PrimaryShape extends ProtocolTypes {
   readonly knobs: PrimaryKnobs;
   readonly state: PrimaryState;
   readonly durable: Durable;
@@ -111,6 +111,6 @@ export type Message =
 export type Request = { readonly command: Command; readonly anyCopy: boolean };
 
 export type Reply =
-  | { readonly kind: 'done'; readonly value: Stored; readonly applied: boolean }
+  | { readonly kind: 'done'; readonly value: StoredValue; readonly applied: boolean }
   | { readonly kind: 'redirect'; readonly to: NodeId }
   | { readonly kind: 'error'; readonly class: 'fail' | 'info'; readonly error: string };

@@ -4,7 +4,7 @@ import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, isWrite, type Command } from '../../common/store.ts';
 import { STORE_ERRORS } from '../../common/store-words.ts';
-import { reply, save, send, setTimer } from '../../common/step-context.ts';
+import { reply, markDirty, send, setTimer } from '../../common/step-context.ts';
 import { isPrimary, applyChange, sendAll, type StepContext } from './step-context.ts';
 import type { Message, PendingWrite, PrimaryState, Reply, Request } from './types.ts';
 
@@ -39,7 +39,7 @@ export function onRequest(
   }
   // Persisted, so that IDs are not reused after a restart.
   const id = ++state.durable.begun;
-  save(ctx);
+  markDirty(ctx);
   state.pending[String(id)] = { to, request, command, acks: {} };
   sendAll(ctx, { kind: 'prepare', term: state.durable.term, id, command });
   setTimer(ctx, `prepare-${id}`, state.knobs.prepareTimeout);
@@ -54,7 +54,7 @@ export function onPrepare(
   const { durable } = ctx.state;
   durable.prepared[String(id)] = command;
   durable.latest = Math.max(durable.latest, id);
-  save(ctx);
+  markDirty(ctx);
   send(ctx, from, { kind: 'prepared', term, id });
 }
 
@@ -136,7 +136,7 @@ function commit(ctx: StepContext, command: Command, id: number): Reply {
   const effect = execute(durable.data, command);
   if (id > 0) {
     durable.latest = Math.max(durable.latest, id);
-    save(ctx);
+    markDirty(ctx);
   }
   if (effect.kind === 'done' && effect.entry !== undefined) {
     applyChange(ctx, command.key, effect.entry);

@@ -2,7 +2,7 @@ import { digest } from '../../../base/digest.ts';
 import { freeze, type Json } from '../../../base/json.ts';
 import { lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { ReplicaView, Shape } from '../../../sim/protocol.ts';
+import type { ReplicaView, ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   continuesFrom,
   countAttached,
@@ -22,9 +22,9 @@ import { EMPTY_TABLE, entriesIn, valueAt, type SharedTable } from '../../common/
 import type { NodeRole } from '../../common/hubs/with-hubs.ts';
 import {
   dispatchInput,
-  mark,
+  logEvent,
   reply,
-  save,
+  markDirty,
   send,
   type Handlers,
   type StepContextOf,
@@ -47,7 +47,7 @@ import { mergeRows, rowOf, type Upload } from './rows.ts';
  */
 const POSITIONS_PER_INCARNATION = 1_000_000_000;
 
-interface RelayShape<Held extends Json> extends Shape {
+interface RelayShape<Held extends Json> extends ProtocolTypes {
   readonly knobs: AvailableKnobs;
   readonly state: RelayState<Held>;
   readonly durable: RelayDisk<Held>;
@@ -171,7 +171,7 @@ function onBatch<Held extends Json>(
   if (!continuesFrom(ctx, lookUp(cursors, from) ?? 0, from, batch)) return;
   merge(rules, ctx, batch.rows ?? []);
   cursors[from] = batch.through;
-  save(ctx);
+  markDirty(ctx);
 }
 
 function merge<Held extends Json>(
@@ -183,9 +183,9 @@ function merge<Held extends Json>(
   disk.copy = mergeRows(rules, disk.copy, rows, (key, before, arrived, after) => {
     if (after === before) return;
     disk.changes.push(key);
-    save(ctx);
+    markDirty(ctx);
     const conflict = before === undefined ? null : rules.conflictIn(before, arrived, after);
-    if (conflict !== null) mark(ctx, 'conflict', `${self}: ${key}: ${conflict}`);
+    if (conflict !== null) logEvent(ctx, 'conflict', `${self}: ${key}: ${conflict}`);
   });
 }
 

@@ -1,10 +1,10 @@
 import { digest } from '../../../base/digest.ts';
 import { freeze, type Json } from '../../../base/json.ts';
 import { memoizeLast } from '../../../base/memoize.ts';
-import { below } from '../../../base/random.ts';
+import { randomBelow } from '../../../base/random.ts';
 import { copyOf, keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import type { ReplicaView, Shape } from '../../../sim/protocol.ts';
+import type { ReplicaView, ProtocolTypes } from '../../../sim/protocol.ts';
 import {
   createAttachment,
   describeAttachment,
@@ -31,7 +31,7 @@ import type { NodeRole } from '../../common/hubs/with-hubs.ts';
 import {
   dispatchInput,
   reply,
-  save,
+  markDirty,
   send,
   type Handlers,
   type StepContextOf,
@@ -52,7 +52,7 @@ import { mergeRows, rowOf, type Upload } from './rows.ts';
 /** Many nodes may have data that their relay lacks, so on average only one in this many uploads it per heartbeat. */
 const REPAIR_ODDS = 4;
 
-interface RelayedShape<Held extends Json> extends Shape {
+interface RelayedShape<Held extends Json> extends ProtocolTypes {
   readonly knobs: AvailableKnobs;
   readonly state: RelayedState<Held>;
   readonly durable: RelayedDisk<Held>;
@@ -101,10 +101,10 @@ export function relayedRole<Held extends Json & object>(
       disk.copy = mergeBatch(disk.copy, batch);
       disk.cursors[from] = batch.through;
       dropConfirmed(rules, disk);
-      save(ctx);
+      markDirty(ctx);
     } else if (batch.through === cursor && batch.digest !== undefined && batch.digest !== digest(disk.copy)) {
       // The node has data that this relay lacks: an earlier relay crashed or was partitioned before forwarding it.
-      if (below(ctx.random, REPAIR_ODDS) === 0) send(ctx, from, uploadOf(disk.copy));
+      if (randomBelow(ctx.random, REPAIR_ODDS) === 0) send(ctx, from, uploadOf(disk.copy));
     }
   }
 
@@ -126,7 +126,7 @@ export function relayedRole<Held extends Json & object>(
         const held = applyLocalEdit(rules, heldAt(rules, disk, key), request.edit, disk.writer, clock);
         disk.unconfirmed = freeze({ ...disk.unconfirmed, [key]: held });
         dropConfirmed(rules, disk);
-        save(ctx);
+        markDirty(ctx);
         upload(rules, ctx, [key]);
       }
       reply(ctx, from, id, replyFor(rules, heldAt(rules, disk, key)));

@@ -2,13 +2,13 @@
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/step-context.ts';
+import { cancelTimer, choose, logEvent, reply, markDirty, setTimer } from '../../common/step-context.ts';
 import { ERRORS, notAnAmount } from './errors.ts';
 import { ownerOf, participantsOf } from './shards.ts';
 import { sendMessage, type StepContext } from './step-context.ts';
 import type {
   CrashPoint,
-  Knowledge,
+  KnownOutcome,
   OpenTransaction,
   Request,
   TransactionId,
@@ -98,11 +98,11 @@ export function onAck(ctx: StepContext, participant: NodeId, transaction: Transa
     delete decided[transaction];
     cancelTimer(ctx, `tell-${transaction}`);
   }
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** The coordinator's answer to a decision request. Presumed abort: no record means aborted, or fully acknowledged. */
-export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: TransactionId): Knowledge {
+export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: TransactionId): KnownOutcome {
   if (lookUp(durable.decided, transaction) !== undefined) return 'committed';
   return lookUp(open, transaction) === undefined ? 'aborted' : 'unknown';
 }
@@ -131,8 +131,8 @@ function commit(ctx: StepContext, transaction: TransactionId, open: OpenTransact
   const { participants, crash } = open;
   closeVoting(ctx, transaction);
   state.durable.decided[transaction] = participants;
-  save(ctx);
-  mark(ctx, 'commit', `${state.self} decides to commit ${transaction}`);
+  markDirty(ctx);
+  logEvent(ctx, 'commit', `${state.self} decides to commit ${transaction}`);
   if (crashesAt(ctx, crash, 'after-deciding')) return;
   if (crash === 'after-telling-one') {
     sendMessage(ctx, participants[0] ?? state.self, { kind: 'commit', transaction });
@@ -146,7 +146,7 @@ function commit(ctx: StepContext, transaction: TransactionId, open: OpenTransact
 /** Presumed abort writes no record. A participant that asks later is told that the transaction aborted. */
 function abort(ctx: StepContext, transaction: TransactionId, open: OpenTransaction, reason: string): void {
   closeVoting(ctx, transaction);
-  mark(ctx, 'abort', `${ctx.state.self} aborts ${transaction}: ${reason}`);
+  logEvent(ctx, 'abort', `${ctx.state.self} aborts ${transaction}: ${reason}`);
   for (const participant of open.participants) sendMessage(ctx, participant, { kind: 'abort', transaction });
   reply(ctx, open.to, open.request, { kind: 'error', error: reason });
 }

@@ -6,7 +6,7 @@ import { keysOf, lookUp, selectKeys, type Table } from '../../../base/table.ts';
 import type { DataView, ReplicaView, TransactionView } from '../../../sim/protocol.ts';
 import { valueOf } from '../../common/store.ts';
 import { lockHolder } from './locks.ts';
-import type { Branch, Knowledge, Message, BalanceChange, Reply, Request, TwoPhaseState } from './types.ts';
+import type { Branch, KnownOutcome, Message, BalanceChange, Reply, Request, TwoPhaseState } from './types.ts';
 
 /** A key's lock status is shown in place of a version. */
 export function view(state: TwoPhaseState, onlyKey?: string): ReplicaView {
@@ -105,7 +105,7 @@ export function describeReply(reply: Reply): string {
   return reply.applied ? canonical(reply.value) : `not applied, found ${canonical(reply.value)}`;
 }
 
-const KNOWLEDGE: Readonly<Record<Knowledge, string>> = {
+const KNOWLEDGE: Readonly<Record<KnownOutcome, string>> = {
   committed: 'committed',
   aborted: 'aborted',
   unknown: 'I do not know',

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
-import type { Driver, DriverInput, DriverOutput, DriverShape } from '../../../sim/driver.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../../sim/driver.ts';
 import type { NodeId, Operation, Outcome, Result } from '../../../sim/operation.ts';
 import { commandOf, resultOf } from '../../common/store-client.ts';
 import { integerOf, isWrite } from '../../common/store.ts';
@@ -9,7 +9,7 @@ import { ERRORS } from './errors.ts';
 import { ownerOf } from './shards.ts';
 import { CRASH_POINTS, type Reply, type Request, type TwoPhaseKnobs } from './types.ts';
 
-export interface TwoPhaseDriverShape extends DriverShape {
+export interface TwoPhaseDriverShape extends DriverTypes {
   readonly knobs: TwoPhaseKnobs;
   readonly state: TwoPhaseDriverState;
   readonly timer: `wait-${number}`;

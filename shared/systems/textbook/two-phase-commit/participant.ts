@@ -4,7 +4,7 @@ import { assert } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import { execute, integerOf } from '../../common/store.ts';
-import { cancelTimer, choose, mark, reply, save, setTimer } from '../../common/step-context.ts';
+import { cancelTimer, choose, logEvent, reply, markDirty, setTimer } from '../../common/step-context.ts';
 import type { AccountFacts } from '../../decisions.ts';
 import { ERRORS, insufficientFunds } from './errors.ts';
 import { areKeysUnlocked, stopWaiting, takeUnblocked, waitForLocks, lockWaitOf } from './locks.ts';
@@ -63,7 +63,7 @@ export function onAbort(ctx: StepContext, transaction: TransactionId): void {
   if (branch !== undefined) abortBranch(ctx, transaction, branch);
   if (lookUp(outcomes, transaction) === undefined) return;
   delete outcomes[transaction];
-  save(ctx);
+  markDirty(ctx);
 }
 
 /** Applies the prepared changes and releases the locks. */
@@ -102,9 +102,9 @@ export function onHeuristic(ctx: StepContext, transaction: TransactionId): void 
   }
   if (guess === 'commit') apply(ctx.state, branch);
   durable.prepared[transaction] = { ...branch, heuristic: guess };
-  save(ctx);
+  markDirty(ctx);
   const verb = guess === 'commit' ? 'commits' : 'aborts';
-  mark(ctx, guess, `${self} ${verb} ${transaction} without knowing what was decided`);
+  logEvent(ctx, guess, `${self} ${verb} ${transaction} without knowing what was decided`);
   runUnblockedWork(ctx);
 }
 
@@ -129,7 +129,7 @@ function runWork(ctx: StepContext, work: Work): void {
   const { key } = work.command;
   if (effect.entry === null) delete durable.data[key];
   else if (effect.entry !== undefined) durable.data[key] = effect.entry;
-  if (effect.entry !== undefined) save(ctx);
+  if (effect.entry !== undefined) markDirty(ctx);
   reply(ctx, work.to, work.request, { kind: 'done', value: effect.value, applied: effect.applied });
 }
 
@@ -161,8 +161,8 @@ function vote(ctx: StepContext, coordinator: NodeId, message: Message & { kind: 
   const balances: Table<number> = {};
   for (const { key, balance, by } of accounts) balances[key] = balance + by;
   ctx.state.durable.prepared[transaction] = { coordinator, participants, balances, heuristic: null };
-  save(ctx);
-  mark(ctx, 'prepare', `${ctx.state.self} is prepared for ${transaction}`);
+  markDirty(ctx);
+  logEvent(ctx, 'prepare', `${ctx.state.self} is prepared for ${transaction}`);
   setTimer(ctx, `doubt-${transaction}`, ctx.state.knobs.retryAfter);
   setHeuristicTimer(ctx, transaction);
   sendMessage(ctx, coordinator, { kind: 'vote-yes', transaction });
@@ -194,7 +194,7 @@ function apply({ durable }: TwoPhaseState, { balances }: Branch): void {
 
 function endBranch(ctx: StepContext, transaction: TransactionId): void {
   delete ctx.state.durable.prepared[transaction];
-  save(ctx);
+  markDirty(ctx);
   cancelTimer(ctx, `doubt-${transaction}`);
   cancelTimer(ctx, `heuristic-${transaction}`);
   runUnblockedWork(ctx);
@@ -210,5 +210,5 @@ function reportHeuristicDamage(
   own: string,
   real: string,
 ): void {
-  mark(ctx, 'conflict', `${ctx.state.self} ${own} ${transaction} for itself; the others ${real} it`);
+  logEvent(ctx, 'conflict', `${ctx.state.self} ${own} ${transaction} for itself; the others ${real} it`);
 }

@@ -1,11 +1,11 @@
 import { lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import { mark, save, setTimer } from '../../common/step-context.ts';
+import { logEvent, markDirty, setTimer } from '../../common/step-context.ts';
 import { knowledgeOf } from './coordinator.ts';
 import { stopWaiting, lockWaitOf } from './locks.ts';
 import { abortBranch, commitBranch } from './participant.ts';
 import { sendMessage, type StepContext } from './step-context.ts';
-import type { Knowledge, Message, TransactionId } from './types.ts';
+import type { KnownOutcome, Message, TransactionId } from './types.ts';
 
 /**
  * The termination protocol. A prepared participant that does not know the decision is in doubt, and keeps its
@@ -43,17 +43,17 @@ export function onDecisionResponse(
   const branch = lookUp(durable.prepared, transaction);
   if (branch === undefined || knowledge === 'unknown') return;
   if (knowledge === 'committed') {
-    mark(ctx, 'commit', `${self} learns from ${from} that ${transaction} is committed`);
+    logEvent(ctx, 'commit', `${self} learns from ${from} that ${transaction} is committed`);
     commitBranch(ctx, transaction, branch);
     sendMessage(ctx, branch.coordinator, { kind: 'ack', transaction });
   } else {
-    mark(ctx, 'abort', `${self} learns from ${from} that ${transaction} is aborted`);
+    logEvent(ctx, 'abort', `${self} learns from ${from} that ${transaction} is aborted`);
     abortBranch(ctx, transaction, branch);
   }
 }
 
 /** A participant that has not voted commits itself to voting no, so the asker can safely abort. */
-function knowledgeOfPeer(ctx: StepContext, transaction: TransactionId): Knowledge {
+function knowledgeOfPeer(ctx: StepContext, transaction: TransactionId): KnownOutcome {
   const { durable } = ctx.state;
   const outcome = lookUp(durable.outcomes, transaction);
   if (outcome !== undefined) return outcome;
@@ -61,6 +61,6 @@ function knowledgeOfPeer(ctx: StepContext, transaction: TransactionId): Knowledg
   const wait = lockWaitOf(ctx.state, transaction);
   if (wait !== null) stopWaiting(ctx, wait);
   durable.outcomes[transaction] = 'aborted';
-  save(ctx);
+  markDirty(ctx);
   return 'not-voted';
 }

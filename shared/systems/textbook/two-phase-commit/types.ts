@@ -1,9 +1,9 @@
 import type { Table } from '../../../base/table.ts';
-import type { NodeId, Stored } from '../../../sim/operation.ts';
-import type { Shape } from '../../../sim/protocol.ts';
+import type { NodeId, StoredValue } from '../../../sim/operation.ts';
+import type { ProtocolTypes } from '../../../sim/protocol.ts';
 import type { Command, Entry } from '../../common/store.ts';
 
-export interface TwoPhaseShape extends Shape {
+export interface TwoPhaseShape extends ProtocolTypes {
   readonly knobs: TwoPhaseKnobs;
   readonly state: TwoPhaseState;
   readonly durable: Durable;
@@ -117,7 +117,7 @@ export type TwoPhaseState = {
 };
 
 /** An answer to a decision request. `unknown`: the node knows no decision. `not-voted`: it will never vote yes. */
-export type Knowledge = 'committed' | 'aborted' | 'unknown' | 'not-voted';
+export type KnownOutcome = 'committed' | 'aborted' | 'unknown' | 'not-voted';
 
 export type Message =
   | {
@@ -139,7 +139,7 @@ export type Message =
   | {
       readonly kind: 'decision-response';
       readonly transaction: TransactionId;
-      readonly knowledge: Knowledge;
+      readonly knowledge: KnownOutcome;
     };
 
 export type Request =
@@ -153,6 +153,6 @@ export type Request =
     };
 
 export type Reply =
-  | { readonly kind: 'done'; readonly value: Stored; readonly applied: boolean }
+  | { readonly kind: 'done'; readonly value: StoredValue; readonly applied: boolean }
   /** The request definitely had no effect. */
   | { readonly kind: 'error'; readonly error: string };

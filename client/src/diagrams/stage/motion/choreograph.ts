@@ -7,7 +7,7 @@ const HOP_MIN_MS = 40;
 export const IN_FLIGHT_SHARE = 0.55;
 
 /** `origin`: the share of its way from which a message starts. */
-export type Span = {
+export type MotionSpan = {
   readonly start: number;
   readonly end: number;
   readonly origin: number;
@@ -17,7 +17,7 @@ export type Span = {
 /** When things happen on screen, in milliseconds. */
 export type Schedule = {
   /** By step. */
-  readonly spans: ReadonlyMap<string, Span>;
+  readonly spans: ReadonlyMap<string, MotionSpan>;
   /** When each beat is reached. */
   readonly beats: readonly number[];
   readonly end: number;
@@ -37,7 +37,7 @@ export function choreograph(
   budgetMs: number,
   previous: Schedule,
 ): Schedule {
-  const knownSpan = (step: StoryStep): Span | undefined => {
+  const knownSpan = (step: StoryStep): MotionSpan | undefined => {
     const span = previous.spans.get(step.id);
     return span?.isInFlight === isInFlight(step) ? span : undefined;
   };
@@ -56,7 +56,7 @@ export function choreograph(
   );
   const movingBeats = new Set(added.map(({ end }) => end)).size;
   const hop = Math.max(HOP_MIN_MS, Math.min(HOP_MS, (now + budgetMs - busyUntil) / movingBeats));
-  const spans = new Map<string, Span>();
+  const spans = new Map<string, MotionSpan>();
   const beats: number[] = [];
   const departure = (beat: number): number => Math.max(now, beats[beat] ?? now);
   for (const beat of times.keys()) {

@@ -6,10 +6,10 @@ import { formatList } from '../../../text/lists.ts';
 import type { MessagePart } from '../../../text/message-types.ts';
 import { t } from './messages.ts';
 
-export type Verdict = { readonly text: string; readonly tone: 'ok' | 'fail' | 'plain' };
+export type StrokeSummary = { readonly text: string; readonly tone: 'ok' | 'fail' | 'plain' };
 
 /** The worst thing that happened to a student's strokes. */
-export function verdictOn(strokes: readonly OwnStroke[]): Verdict {
+export function verdictOn(strokes: readonly OwnStroke[]): StrokeSummary {
   const countOf = (status: Status): number => strokes.filter((stroke) => statusOf(stroke) === status).length;
   const total = strokes.length;
   const promised = strokes.filter(({ answer }) => answer === 'yours').length;

@@ -2,7 +2,7 @@ import {
   describeAction,
   describeRequest,
   type Schedule,
-  type Step,
+  type ScheduledAction,
 } from '../../../../../shared/challenges/schedule.ts';
 import type { SceneNode } from '../../../../../shared/scene/model.ts';
 import type { Recording } from '../../../../../shared/recording/recording.ts';
@@ -28,7 +28,7 @@ export type PlayedRun = {
 /** A request to show one step, or with null to play them all. It takes effect whenever `ref` changes. */
 export type Seek = { readonly step: number | null; readonly ref: string };
 
-type Group = [Step, ...Step[]];
+type Group = [ScheduledAction, ...ScheduledAction[]];
 
 /** Replays a program's recording, and draws it step by step. Throws ReplayError. */
 export function playRun(schedule: Schedule, recording: Recording): PlayedRun {
@@ -76,7 +76,7 @@ function withoutValues({ story, ...scene }: Scene): Scene {
     : { ...still, story: { ...story, keyframes: story.keyframes.map(clear) } };
 }
 
-function groupSteps(steps: readonly Step[]): Group[] {
+function groupSteps(steps: readonly ScheduledAction[]): Group[] {
   const groups: Group[] = [];
   for (const step of steps) {
     const group = groups.at(-1);
@@ -90,7 +90,7 @@ function groupSteps(steps: readonly Step[]): Group[] {
   return groups;
 }
 
-function isRead(step: Step): boolean {
+function isRead(step: ScheduledAction): boolean {
   return step.kind === 'request' && step.operation.kind === 'read';
 }
 

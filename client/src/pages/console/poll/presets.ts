@@ -1,4 +1,4 @@
-import type { Fact } from '../../../../../shared/teaching/grading/fact.ts';
+import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
 import type { Measure } from '../../../../../shared/teaching/grading/measure.ts';
 
 /** Goals that the teacher can set with any system and workload. */
@@ -8,7 +8,7 @@ export const GOALS = {
   several: { mishap: 'concurrent values' },
   refused: { ops: { class: 'fail' } },
   open: { ops: { class: 'info' } },
-} as const satisfies Record<string, Fact>;
+} as const satisfies Record<string, RunPredicate>;
 export type GoalName = keyof typeof GOALS;
 
 /** Measures that every run provides. */

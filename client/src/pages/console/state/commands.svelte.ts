@@ -6,7 +6,7 @@ import { newRequestId } from '../../../net/request-id.ts';
 import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
-import { ControlStatuses, type Outcome } from './control-statuses.svelte.ts';
+import { ControlStatuses, type ControlOutcome } from './control-statuses.svelte.ts';
 import { partialFailureText } from './refusal-text.ts';
 
 const CLOSED_RESULT = { ok: false, code: 'offline' } as const;
@@ -112,7 +112,7 @@ export class Commands extends ControlStatuses {
     event: 'command' | 'everywhere',
   ): Promise<boolean> {
     return this.track(control, async () => {
-      let outcome: Outcome = { ok: true };
+      let outcome: ControlOutcome = { ok: true };
       for (const command of commands) {
         const reply = await this.#record(event, command);
         if (!reply.ok) return reply;

@@ -7,7 +7,7 @@ const RECONNECTED_NOTICE_MS = 10_000;
 
 export type Refused = Extract<RequestResult<ClientEventName>, { ok: false }>;
 /** `note`: a warning for the instructor about a request that succeeded. */
-export type Outcome = { readonly ok: true; readonly note?: string } | Refused;
+export type ControlOutcome = { readonly ok: true; readonly note?: string } | Refused;
 
 /** The status of a control's latest request: pending, or finished with a message. */
 type ControlStatus =
@@ -47,7 +47,7 @@ export class ControlStatuses {
     this.#set(control, null);
   }
 
-  protected async track(control: string, send: () => Promise<Outcome>): Promise<boolean> {
+  protected async track(control: string, send: () => Promise<ControlOutcome>): Promise<boolean> {
     const number = ++this.#count;
     this.#set(control, { kind: 'asked', number });
     const reply = await send();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Fact } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
   import Button from '../../../ui/Button.svelte';
   import { conditionOfKind, describeFact, kindOf, requestCondition } from '../conditions.ts';
   import RemoveButton from '../fields/RemoveButton.svelte';
@@ -12,14 +12,16 @@
   import SimpleCondition from './SimpleCondition.svelte';
 
   /** Edits a fact, and the facts that it combines. */
-  let { fact: root, onchange: replace }: { readonly fact: Fact; readonly onchange: (fact: Fact) => void } =
-    $props();
+  let {
+    fact: root,
+    onchange: replace,
+  }: { readonly fact: RunPredicate; readonly onchange: (fact: RunPredicate) => void } = $props();
 
   const session = getSession();
   const key = $derived(keysOf(session.lesson.script)[0] ?? '');
 </script>
 
-{#snippet parts(facts: readonly Fact[], onchange: (facts: readonly Fact[]) => void)}
+{#snippet parts(facts: readonly RunPredicate[], onchange: (facts: readonly RunPredicate[]) => void)}
   {#each facts as part, i (i)}
     {@render condition(
       part,
@@ -30,7 +32,11 @@
   <Row><Button size="s" onclick={() => onchange([...facts, requestCondition('every')])}>{t.add}</Button></Row>
 {/snippet}
 
-{#snippet condition(fact: Fact, onchange: (fact: Fact) => void, onremove: (() => void) | null)}
+{#snippet condition(
+  fact: RunPredicate,
+  onchange: (fact: RunPredicate) => void,
+  onremove: (() => void) | null,
+)}
   <div class="condition v-stack contained">
     <Row>
       <Select

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Selector, Step } from '../../../../../shared/simulate/script.ts';
+  import type { Selector, ScriptStep } from '../../../../../shared/simulate/script.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import Select from '../fields/Select.svelte';
   import { getSession } from '../session.svelte.ts';
@@ -8,7 +8,8 @@
   import { formWords as t } from '../words.ts';
 
   /** The fields of a fault or a repair, other than its node. */
-  let { step, onchange }: { readonly step: Step; readonly onchange: (step: Step) => void } = $props();
+  let { step, onchange }: { readonly step: ScriptStep; readonly onchange: (step: ScriptStep) => void } =
+    $props();
 
   const session = getSession();
   const places = $derived(plainOptions(placesOf(session.lesson.script)));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Which } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { OperationFilter } from '../../../../../shared/teaching/grading/fact.ts';
   import type { Measure } from '../../../../../shared/teaching/grading/measure.ts';
   import { splitWhich } from '../conditions.ts';
   import NumberInput from '../fields/NumberInput.svelte';
@@ -24,12 +24,12 @@
   const kind = $derived(options.find(([one]) => measure !== undefined && one in measure)?.[0]);
   const requests = $derived(measure === undefined ? null : requestsOf(measure));
 
-  function requestsOf(of: Measure): Which | null {
+  function requestsOf(of: Measure): OperationFilter | null {
     if ('held' in of || 'divergence' in of) return null;
     return 'ops' in of ? of.ops : 'share' in of ? of.share : 'took' in of ? of.took : of.got;
   }
 
-  function set(picked: MeasureKind, which: Which, key = keysOf(lesson.script)[0] ?? ''): void {
+  function set(picked: MeasureKind, which: OperationFilter, key = keysOf(lesson.script)[0] ?? ''): void {
     const measures: Record<MeasureKind, Measure> = {
       ops: { ops: which },
       share: { share: which },

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Became } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { OutcomeFilter } from '../../../../../shared/teaching/grading/fact.ts';
   import { describeOutcome, outcomeKindOf, OUTCOMES, type OutcomeKind } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';
   import Select from '../fields/Select.svelte';
@@ -8,8 +8,10 @@
   import { conditionWords as t } from '../words.ts';
 
   /** Picks how the requests of a rule end. */
-  let { outcome, onchange }: { readonly outcome: Became; readonly onchange: (outcome: Became) => void } =
-    $props();
+  let {
+    outcome,
+    onchange,
+  }: { readonly outcome: OutcomeFilter; readonly onchange: (outcome: OutcomeFilter) => void } = $props();
 
   const kind = $derived(outcomeKindOf(outcome));
 

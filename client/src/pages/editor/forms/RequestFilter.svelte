@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Which } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { OperationFilter } from '../../../../../shared/teaching/grading/fact.ts';
   import Select from '../fields/Select.svelte';
   import ValueInput from '../fields/ValueInput.svelte';
   import { getSession } from '../session.svelte.ts';
@@ -8,7 +8,10 @@
   import { conditionWords as t } from '../words.ts';
 
   /** Picks the requests that a rule is about. */
-  let { which, onchange }: { readonly which: Which; readonly onchange: (which: Which) => void } = $props();
+  let {
+    which,
+    onchange,
+  }: { readonly which: OperationFilter; readonly onchange: (which: OperationFilter) => void } = $props();
 
   const session = getSession();
   const { script } = $derived(session.lesson);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
-  import type { Fact } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
   import { outlineOf } from '../conditions.ts';
   import { getSession } from '../session.svelte.ts';
   import { conditionWords as t } from '../words.ts';
@@ -9,10 +9,10 @@
   /** A fact in plain words, which opens into its form. `lead`: the first words. */
   type Props = {
     readonly lead: string;
-    readonly fact: Fact;
+    readonly fact: RunPredicate;
     /** If not, the words are shown only together with the form. */
     readonly isNeeded?: boolean;
-    readonly onchange: (fact: Fact) => void;
+    readonly onchange: (fact: RunPredicate) => void;
   };
   let { lead, fact, isNeeded = true, onchange }: Props = $props();
 

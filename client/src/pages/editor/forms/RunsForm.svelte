@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LESSON_LIMITS } from '../../../../../shared/teaching/checks/limits.ts';
-  import { MAIN } from '../../../../../shared/teaching/planning/scripts.ts';
+  import { MAIN_RUN } from '../../../../../shared/teaching/planning/scripts.ts';
   import Button from '../../../ui/Button.svelte';
   import { addRun, removeRun, setRunSystem } from '../edits.ts';
   import Item from '../fields/Item.svelte';
@@ -43,7 +43,11 @@
   <Place at="runs">
     <LongList at="runs." isLong={runs.length > SHOWN_MAX} label={t.showRuns(runs.length)}>
       {#if runs.length > 0}
-        <TextInput label={t.mainName} value={words.runs?.[MAIN]} onchange={(text) => rename(MAIN, text)} />
+        <TextInput
+          label={t.mainName}
+          value={words.runs?.[MAIN_RUN]}
+          onchange={(text) => rename(MAIN_RUN, text)}
+        />
       {/if}
       {#each runs as [name, run] (name)}
         {@const label = problemWords.run(words.runs?.[name] ?? name)}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { RUN_ANOMALY_KINDS } from '../../../../../shared/analysis/judge.ts';
-  import type { Fact, SimpleFact } from '../../../../../shared/teaching/grading/fact.ts';
-  import { MAIN } from '../../../../../shared/teaching/planning/scripts.ts';
+  import type { RunPredicate, SimpleFact } from '../../../../../shared/teaching/grading/fact.ts';
+  import { MAIN_RUN } from '../../../../../shared/teaching/planning/scripts.ts';
   import { judgeWords } from '../../../features/analysis/words.ts';
   import { describeQuantity, factOf, formOf } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';
@@ -17,7 +17,8 @@
   import RequestFilter from './RequestFilter.svelte';
 
   /** The fields of a condition about one run. */
-  let { fact, onchange }: { readonly fact: SimpleFact; readonly onchange: (fact: Fact) => void } = $props();
+  let { fact, onchange }: { readonly fact: SimpleFact; readonly onchange: (fact: RunPredicate) => void } =
+    $props();
 
   const session = getSession();
   const { script, runs = {}, words } = $derived(session.lesson);
@@ -106,7 +107,7 @@
       label={t.labels.run}
       width={10}
       options={runOptions}
-      value={fact.run === MAIN ? undefined : fact.run}
+      value={fact.run === MAIN_RUN ? undefined : fact.run}
       onchange={(run) => onchange({ ...fact, run })}
     />
   {/if}

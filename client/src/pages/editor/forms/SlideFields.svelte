@@ -1,6 +1,6 @@
 <script lang="ts">
   import { requestLabel } from '../../../../../shared/describe/request-words.ts';
-  import type { Fact } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
   import { slideId, type SlideSpec, type SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
   import { isOwnScene } from '../../../../../shared/teaching/slides/builder.ts';
   import { playedUntil } from '../../../../../shared/teaching/slides/checks.ts';
@@ -47,7 +47,7 @@
     edit().cards = isEmpty ? Object.fromEntries(others) : { ...words.cards, [node]: { button, prompt } };
   }
 
-  function addOutcome(target: { when?: Fact | undefined }): void {
+  function addOutcome(target: { when?: RunPredicate | undefined }): void {
     target.when = requestCondition('every');
     edit().outcome = defaults.outcome;
   }

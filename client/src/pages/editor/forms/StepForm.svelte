@@ -1,7 +1,7 @@
 <script lang="ts">
   import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
   import { LEADER } from '../../../../../shared/sim/command.ts';
-  import type { Step } from '../../../../../shared/simulate/script.ts';
+  import type { ScriptStep } from '../../../../../shared/simulate/script.ts';
   import { answerText } from '../../../text/operations.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import { nodesOf, replaceStep } from '../edits.ts';
@@ -18,7 +18,7 @@
   import FaultFields from './FaultFields.svelte';
   import RequestFields from './RequestFields.svelte';
 
-  let { step, index }: { readonly step: Step; readonly index: number } = $props();
+  let { step, index }: { readonly step: ScriptStep; readonly index: number } = $props();
 
   /** The fields that have a control, besides time, action and node. */
   const EDITED: Readonly<Record<string, readonly string[] | undefined>> = {
@@ -39,7 +39,8 @@
     ...(step.do === 'isolate' ? [[LEADER, t.leader] as const] : []),
   ]);
   const operation = $derived(session.played?.requests.get(index));
-  const onchange = (changed: Step): void => session.draft.report(replaceStep(session.lesson, index, changed));
+  const onchange = (changed: ScriptStep): void =>
+    session.draft.report(replaceStep(session.lesson, index, changed));
 </script>
 
 <Item at="script.steps[{index}]" {label}>

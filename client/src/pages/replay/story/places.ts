@@ -1,10 +1,10 @@
 import { t } from '../../../features/story/messages.ts';
-import type { Section, Step } from '../../../features/story/step.ts';
+import type { Section, StoryStep } from '../../../features/story/step.ts';
 
 /** One step among all steps of a story. `address` names it in a link, such as `2-1-3/result`. */
-export type Place = { readonly address: string; readonly section: Section; readonly step: Step };
+export type StoryPosition = { readonly address: string; readonly section: Section; readonly step: StoryStep };
 
-export function placesOf(sections: readonly Section[]): Place[] {
+export function placesOf(sections: readonly Section[]): StoryPosition[] {
   return sections.flatMap((section) =>
     section.steps.map((step) => ({ address: `${section.id}/${step.key}`, section, step })),
   );
@@ -14,7 +14,7 @@ export function placesOf(sections: readonly Section[]): Place[] {
  * The index of a step, or else of its chapter's first, or else of the first from its act on. A chapter's ID and steps
  * change when its replay arrives.
  */
-export function findPlace(places: readonly Place[], address: string): number {
+export function findPlace(places: readonly StoryPosition[], address: string): number {
   const [chapter = ''] = address.split('/');
   const act = parseInt(chapter);
   const candidates = [
@@ -26,12 +26,12 @@ export function findPlace(places: readonly Place[], address: string): number {
 }
 
 /** Where the tools open: at the step's own moment, or else at its chapter's first. */
-export function momentOf({ section, step }: Place): number | undefined {
+export function momentOf({ section, step }: StoryPosition): number | undefined {
   return step.at ?? section.steps.find(({ at }) => at !== undefined)?.at;
 }
 
 /** What the large button says. */
-export function nextLabel(current: Place, next: Place | undefined): string {
+export function nextLabel(current: StoryPosition, next: StoryPosition | undefined): string {
   if (next === undefined) return t('restart');
   if (next.section === current.section) return t(`next.${next.step.entrance}`);
   const kind = next.section.chapter?.kind;

@@ -1,4 +1,4 @@
-import type { Situation } from '../../../../../shared/analysis/situation.ts';
+import type { ClusterStatus } from '../../../../../shared/analysis/situation.ts';
 import { nextSetupAfter, type ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
 import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
 import { strokesIn, type Stroke } from '../../../../../shared/canvas/strokes.ts';
@@ -45,7 +45,7 @@ export type GuideStep = { readonly prompt: Prompt; readonly action: Action | nul
 export type GuideFacts = {
   readonly canvas: CanvasView;
   readonly simulation: Simulation;
-  readonly situation: Situation;
+  readonly situation: ClusterStatus;
   /** The player's node. */
   readonly node: NodeId;
   readonly hasPredicted: boolean;

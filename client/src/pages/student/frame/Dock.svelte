@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t } from '../messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
-  import type { Seat } from '../state/seat.svelte.ts';
+  import type { LocalNode } from '../state/seat.svelte.ts';
   import RequestOutcome from '../node/RequestOutcome.svelte';
   import OperationForm from '../requests/OperationForm.svelte';
   import Sending from '../requests/Sending.svelte';
@@ -9,7 +9,7 @@
   import { eye } from '../../../ui/icons.ts';
 
   /** The bottom of the screen, in the reach of a thumb: what came of the last thing, and the next one to do. */
-  type Props = { readonly seat: Seat; readonly nodeView: OwnNodeView; readonly enabled: boolean };
+  type Props = { readonly seat: LocalNode; readonly nodeView: OwnNodeView; readonly enabled: boolean };
   let { seat, nodeView, enabled }: Props = $props();
 
   const asked = $derived(seat.pendingRequests.list.at(-1));

@@ -3,13 +3,13 @@
   import { myClass } from '../node/cards.ts';
   import { t } from '../messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
-  import type { Seat } from '../state/seat.svelte.ts';
+  import type { LocalNode } from '../state/seat.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { eye, pause, powerOff } from '../../../ui/icons.ts';
 
   /** Events of the exercise that concern the class or this node: cards in the page, never a banner. */
   type Props = {
-    readonly seat: Seat;
+    readonly seat: LocalNode;
     readonly nodeView: OwnNodeView;
     readonly code: string;
     readonly ended: boolean;

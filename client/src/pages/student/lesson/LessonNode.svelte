@@ -1,6 +1,6 @@
 <script lang="ts">
   import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
-  import type { Activity } from '../../../../../shared/teaching/slide.ts';
+  import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
   import { sentence } from '../../../text/format.ts';
   import { keyValuesOf } from '../node/copy/key-values.ts';
   import NodeCopy from '../node/copy/NodeCopy.svelte';
@@ -16,7 +16,7 @@
   type Props = {
     readonly lesson: LessonActivity;
     readonly nodeView: OwnNodeView;
-    readonly keys: Activity['keys'];
+    readonly keys: StudentLessonView['keys'];
     readonly showsRequest: boolean;
   };
   const { lesson, nodeView, keys, showsRequest }: Props = $props();

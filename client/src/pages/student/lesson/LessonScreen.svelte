@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Activity } from '../../../../../shared/teaching/slide.ts';
+  import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import Dock from '../frame/Dock.svelte';
@@ -20,7 +20,7 @@
   type Props = {
     readonly student: StudentState;
     readonly nodeView: OwnNodeView;
-    readonly activity: Activity;
+    readonly activity: StudentLessonView;
     readonly focus: Focus;
     readonly onnode: () => void;
     readonly onclass: () => void;

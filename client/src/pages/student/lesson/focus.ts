@@ -1,11 +1,11 @@
 import { takesVotes, type Foreground } from '../../../../../shared/teaching/foreground.ts';
-import type { Activity, ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
+import type { StudentLessonView, ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import { t as voteText } from '../question/messages.ts';
 import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';
 import { lessonWords } from './words.ts';
 
-export type LessonCard = NonNullable<Activity['card']>;
+export type LessonCard = NonNullable<StudentLessonView['card']>;
 
 /** The one thing that a phone shows. A new `id` interrupts whatever the student is looking at; null never does. */
 export type Focus = { readonly id: string | null } & (
@@ -19,7 +19,7 @@ export type Focus = { readonly id: string | null } & (
 
 /** Null in free play without a question. */
 export function focusOf(
-  activity: Activity | null,
+  activity: StudentLessonView | null,
   question: QuestionView | null,
   foreground: Foreground,
 ): Focus | null {

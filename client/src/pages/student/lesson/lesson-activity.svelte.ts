@@ -3,7 +3,7 @@ import {
   type OperationRecord,
   type OperationRequest,
 } from '../../../../../shared/sim/operation.ts';
-import type { Activity } from '../../../../../shared/teaching/slide.ts';
+import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
@@ -11,7 +11,7 @@ import { operationText } from '../../../text/operations.ts';
 import { isUpkeep } from '../node/message-log.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';
 import type { SeenOperation } from '../node/reasons.ts';
-import type { Seat } from '../state/seat.svelte.ts';
+import type { LocalNode } from '../state/seat.svelte.ts';
 import type { LessonCard } from './focus.ts';
 
 type Tap = {
@@ -37,17 +37,17 @@ const NO_STEP: StepStart = { at: 0, message: 0, operation: null };
 
 /** What the lesson asks of this student, and the card that they have tapped. */
 export class LessonActivity {
-  #activity: Activity | null = $state.raw(null);
+  #activity: StudentLessonView | null = $state.raw(null);
   #lastCard: LessonCard | null = $state.raw(null);
   #tap: Tap | null = $state.raw(null);
   #stepStart: StepStart = $state.raw(NO_STEP);
   #act: number | null = null;
   readonly #sync: SyncState;
   readonly #connection: Connection;
-  readonly #seat: Pick<Seat, 'nodeView'>;
+  readonly #seat: Pick<LocalNode, 'nodeView'>;
   readonly #stops: readonly (() => void)[];
 
-  constructor(connection: Connection, seat: Pick<Seat, 'nodeView'>) {
+  constructor(connection: Connection, seat: Pick<LocalNode, 'nodeView'>) {
     this.#connection = connection;
     this.#seat = seat;
     this.#sync = new SyncState(connection, 'activity');
@@ -64,7 +64,7 @@ export class LessonActivity {
   }
 
   /** Null without a lesson. */
-  get activity(): Activity | null {
+  get activity(): StudentLessonView | null {
     return this.#activity;
   }
 
@@ -113,7 +113,7 @@ export class LessonActivity {
     this.#tap = null;
   }
 
-  #onActivity(activity: Activity | null): void {
+  #onActivity(activity: StudentLessonView | null): void {
     const wasOffered = this.progress !== null;
     const { nodeView } = this.#seat;
     if (nodeView !== null && this.#activity !== null && stepOf(activity) !== stepOf(this.#activity)) {
@@ -148,7 +148,7 @@ export class LessonActivity {
 }
 
 /** A phone is not told the slide's number, but each step has its own task or caption. */
-function stepOf(activity: Activity | null): string {
+function stepOf(activity: StudentLessonView | null): string {
   return `${activity?.task} ${activity?.caption}`;
 }
 

@@ -3,7 +3,7 @@
   import type { Value } from '../../../../../shared/sim/operation.ts';
   import { valueFrom } from '../../../features/request-form/request-draft.ts';
   import { t } from '../messages.ts';
-  import type { Seat } from '../state/seat.svelte.ts';
+  import type { LocalNode } from '../state/seat.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
@@ -11,7 +11,7 @@
   import { areSets, candidatesOf, mergeRequest } from '../../../../../shared/teaching/merge/request.ts';
 
   /** Concurrent values become one: choose a value, keep all of them, or write another. */
-  type Props = { open: boolean; readonly seat: Seat; readonly keyValues: KeyValues };
+  type Props = { open: boolean; readonly seat: LocalNode; readonly keyValues: KeyValues };
   let { open = $bindable(), seat, keyValues }: Props = $props();
 
   // The choices stay as they were when the dialog opened: they must not change under the finger.

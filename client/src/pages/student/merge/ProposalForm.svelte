@@ -3,7 +3,7 @@
   import { lookUp } from '../../../../../shared/base/table.ts';
   import { requestLabel } from '../../../../../shared/describe/request-words.ts';
   import { valueText } from '../../../../../shared/describe/values.ts';
-  import type { Stored, Value } from '../../../../../shared/sim/operation.ts';
+  import type { StoredValue, Value } from '../../../../../shared/sim/operation.ts';
   import { areSets, candidatesOf } from '../../../../../shared/teaching/merge/request.ts';
   import Button from '../../../ui/Button.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
@@ -15,7 +15,7 @@
   let { student, merge }: { readonly student: StudentState; readonly merge: OpenMerge } = $props();
 
   /** Only a read changes these, so that no row moves under a finger. */
-  let versions = $state.raw<readonly Stored[]>([]);
+  let versions = $state.raw<readonly StoredValue[]>([]);
   /** What the student has changed since their last proposal. */
   let draft = $state.raw<Value[] | null>(null);
   let status = $state<'idle' | 'sending' | 'refused'>('idle');

@@ -1,9 +1,9 @@
 import { valuesOf } from '../../../../../shared/describe/values.ts';
-import type { Stored } from '../../../../../shared/sim/operation.ts';
-import type { Seat } from '../state/seat.svelte.ts';
+import type { StoredValue } from '../../../../../shared/sim/operation.ts';
+import type { LocalNode } from '../state/seat.svelte.ts';
 
 /** Reads every version of a key through the student's node. CouchDB only names its losing revisions, so each takes another read. */
-export async function readVersions(seat: Pick<Seat, 'perform'>, key: string): Promise<Stored[]> {
+export async function readVersions(seat: Pick<LocalNode, 'perform'>, key: string): Promise<StoredValue[]> {
   const first = await seat.perform({ kind: 'read', key });
   const losers = await Promise.all(
     (first?.result?.conflicts ?? []).map((rev) => seat.perform({ kind: 'read', key, options: { rev } })),

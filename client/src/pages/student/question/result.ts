@@ -1,11 +1,11 @@
-import type { Activity } from '../../../../../shared/teaching/slide.ts';
+import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
 import { answerText, happenedIn, type QuestionView, decidingRequestText } from '../../../text/questions.ts';
 import { t } from './messages.ts';
 
-export type QuestionResult = NonNullable<Activity['result']>;
-export type Verdict = 'right' | 'wrong' | 'neutral';
+export type QuestionResult = NonNullable<StudentLessonView['result']>;
+export type AnswerVerdict = 'right' | 'wrong' | 'neutral';
 
-export function verdictOf({ isRight }: Pick<QuestionResult, 'isRight'>): Verdict {
+export function verdictOf({ isRight }: Pick<QuestionResult, 'isRight'>): AnswerVerdict {
   if (isRight === null) return 'neutral';
   return isRight ? 'right' : 'wrong';
 }

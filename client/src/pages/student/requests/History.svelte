@@ -1,12 +1,12 @@
 <script lang="ts">
   import { t } from '../messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
-  import type { Seat } from '../state/seat.svelte.ts';
+  import type { LocalNode } from '../state/seat.svelte.ts';
   import RequestOutcome from '../node/RequestOutcome.svelte';
   import Sending from './Sending.svelte';
 
   /** Everything asked at this node, newest first, each with how it ended. */
-  let { seat, nodeView }: { readonly seat: Seat; readonly nodeView: OwnNodeView } = $props();
+  let { seat, nodeView }: { readonly seat: LocalNode; readonly nodeView: OwnNodeView } = $props();
 
   const SHOWN = 5;
   const earlier = $derived(nodeView.operations.slice(SHOWN));

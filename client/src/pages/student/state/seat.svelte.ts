@@ -37,7 +37,7 @@ type Arriving = {
  * A student's place: runs the browser's own node from the inputs that the server sends, and from nothing
  * else. Everything on the screen about the cluster comes out of this mirror.
  */
-export class Seat {
+export class LocalNode {
   readonly clock = new VirtualClock();
   readonly pendingRequests: PendingRequests;
   /** What became of the node's writes, oldest first. */

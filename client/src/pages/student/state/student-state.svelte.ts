@@ -11,7 +11,7 @@ import { Painting } from '../canvas/painting.svelte.ts';
 import { Turns } from '../decision/turns.svelte.ts';
 import { LessonActivity } from '../lesson/lesson-activity.svelte.ts';
 import { Voting } from '../question/voting.svelte.ts';
-import { Seat } from './seat.svelte.ts';
+import { LocalNode } from './seat.svelte.ts';
 import { PastNodeView } from './past-node-view.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
 import type { SeatToken } from './token.ts';
@@ -35,7 +35,7 @@ const PASSING: ReadonlySet<string> = new Set(['offline', 'no-answer', 'too-fast'
 export class StudentState {
   readonly code: string;
   readonly connection: ConnectionState;
-  readonly seat: Seat;
+  readonly seat: LocalNode;
   readonly pastView: PastNodeView;
   readonly voting: Voting;
   readonly lesson: LessonActivity;
@@ -83,7 +83,7 @@ export class StudentState {
       };
     });
     this.connection = new ConnectionState(this.#connection);
-    this.seat = new Seat(this.#connection);
+    this.seat = new LocalNode(this.#connection);
     this.pastView = new PastNodeView(this.#connection);
     this.voting = new Voting(this.#connection);
     this.lesson = new LessonActivity(this.#connection, this.seat);

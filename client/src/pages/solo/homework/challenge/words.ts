@@ -1,9 +1,9 @@
-import type { Verdict } from '../../../../../../shared/challenges/report.ts';
+import type { ChallengeVerdict } from '../../../../../../shared/challenges/report.ts';
 import { verdictWords } from '../../../../features/challenges/verdict-words.ts';
 
 export const programWords = {
   how: 'Your program is saved in this browser. When you are done, hand it in.',
-  tested: (verdict: Verdict | null) =>
+  tested: (verdict: ChallengeVerdict | null) =>
     verdict === null
       ? 'You haven’t tested this version of your program. It will be listed as not tested.'
       : `Your program’s test result: ${verdictWords[verdict]}.`,
@@ -15,7 +15,8 @@ export const programWords = {
     'Each result is what the student’s browser reported. This page never runs a program. To grade them, save the programs and test them with “quorum-call challenge”.',
   challenge: 'Challenge',
   verdict: 'Reported result',
-  verdictText: (verdict: Verdict | null) => (verdict === null ? 'Not tested' : verdictWords[verdict]),
+  verdictText: (verdict: ChallengeVerdict | null) =>
+    verdict === null ? 'Not tested' : verdictWords[verdict],
   file: 'File',
   savePrograms: 'Save programs as ZIP',
   saveCsv: 'Save list as CSV',

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { known } from '../../../../../../shared/systems/decisions.ts';
+  import { asKnownDecision } from '../../../../../../shared/systems/decisions.ts';
   import { roundWords } from '../../../../features/slides/by-hand/words.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';
@@ -16,7 +16,7 @@
     const open = turns.turn?.open ?? null;
     if (seat.nodeView === null || open === null) return seat.nodeView;
     // The node asks only once before it decides, which alone would not make a peer count as silent.
-    const { facts } = known({ ...open, about: '', rule: '' });
+    const { facts } = asKnownDecision({ ...open, about: '', rule: '' });
     const { work } = seat.nodeView;
     const silent = new Set([...work.silent, ...('silent' in facts ? facts.silent : [])]);
     const heard = new Set([...work.heard].filter((node) => !silent.has(node)));

@@ -5,7 +5,7 @@
   import { t } from './messages.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
   import { ownValueText } from '../../requests/request-text.ts';
-  import type { Seat } from '../../state/seat.svelte.ts';
+  import type { LocalNode } from '../../state/seat.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import { isStoredElsewhere, keyValuesOf, type KeyValues } from './key-values.ts';
   import type MergeDialog from '../../merge/MergeDialog.svelte';
@@ -16,7 +16,7 @@
 
   /** All of the node's data, with its versions. Concurrent values stand side by side until somebody merges them. */
   type Props = {
-    readonly seat: Seat;
+    readonly seat: LocalNode;
     readonly nodeView: OwnNodeView;
     readonly canMerge: boolean;
     /** The student may only look: nothing offers or suggests a request. */

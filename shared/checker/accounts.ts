@@ -4,8 +4,8 @@ import type { Transfer } from './models/bank.ts';
 
 /**
  * Projects a bank history onto one counter history per account: a withdrawal becomes a `take`, a deposit an
- * `increment`. If one account is not linearizable then neither is the bank, and one account is much faster to
- * check. Covers only banks with an `open` operation, and only accounts that were read.
+ * `increment`. If one account is not linearizable then neither is the bank, and one account is much faster to check.
+ * Covers only banks with an `open` operation, and only accounts that were read.
  */
 export function accountsOf(operations: readonly Operation[]): Operation[][] {
   if (!operations.some(({ kind }) => kind === 'open')) return [];

@@ -1,10 +1,9 @@
 import type { Operation } from './history.ts';
 
 /**
- * The calls and returns that the search has not linearized yet, in time order, as a doubly linked list in
- * typed arrays. Removing operations and restoring them in reverse order takes a few assignments (Knuth's
- * dancing links). At equal times calls come first: intervals are closed, so operations that touch are
- * concurrent.
+ * The calls and returns that the search has not linearized yet, in time order, as a doubly linked list in typed arrays.
+ * Removing operations and restoring them in reverse order takes a few assignments (Knuth's dancing links). At equal
+ * times calls come first: intervals are closed, so operations that touch are concurrent.
  */
 export class PendingEvents {
   /** Entry i < count is the call of operation i, entry count + i its return, and the last entry the list head. */
@@ -12,6 +11,7 @@ export class PendingEvents {
   readonly head: number;
   readonly #previous: Int32Array;
   readonly #count: number;
+  /** 1 for an operation that returned. One with an unknown outcome has no return entry in the list. */
   readonly #certain: Uint8Array;
 
   /** The operations must be sorted by call time. */

@@ -11,7 +11,7 @@ export function countAnomalies(part: readonly Operation[], ending: FinalReplicaS
   return [...oversoldStock(part), ...negativeStock(part), ...lostUpdates(part, ending), ...wrongCounts(part)];
 }
 
-/** Finds the first acknowledged sale that takes total sales above the stock. Skips restocked counters. */
+/** Finds the first acknowledged sale that takes total sales above the stock written. Skips counters with increments. */
 function oversoldStock(part: readonly Operation[]): Anomaly[] {
   const stockWrites = part.filter(({ kind }) => kind === 'write');
   if (stockWrites.length === 0) return [];
@@ -66,7 +66,7 @@ export function sameCounts(part: readonly Operation[]): [first: Operation, other
   );
 }
 
-/** The acknowledged amount that is missing once the replicas have converged; 0 if that is unknown. */
+/** The acknowledged amount that the converged count lacks. Zero or less if it lacks nothing, or if that is unknown. */
 function missingAmount(part: readonly Operation[], { held, since }: FinalReplicaState): number {
   const changes = part.filter((each) => isChange(each) && hasReturned(each));
   const last = changes.reduce((time, { ret }) => Math.max(time, ret), since);
@@ -78,7 +78,7 @@ function missingAmount(part: readonly Operation[], { held, since }: FinalReplica
   return acknowledged - Math.max(...counts.map((count) => directionOf(part) * (count - initialCount(part))));
 }
 
-/** Finds reads that reflect less than was acknowledged before them, or more than was ever requested. */
+/** Finds reads of a one-way counter that reflect less than was acknowledged before them, or more than was requested. */
 function wrongCounts(part: readonly Operation[]): Anomaly[] {
   const direction = directionOf(part);
   const isKnown = direction === 1 || part.some(({ kind }) => kind === 'write');
@@ -138,7 +138,6 @@ function isChange({ kind }: Operation): boolean {
   return kind === 'increment' || kind === 'take';
 }
 
-/** The initial count. */
 function initialCount(part: readonly Operation[]): number {
   return part.reduce((sum, { kind, value }) => (kind === 'write' ? sum + (value as number) : sum), 0);
 }

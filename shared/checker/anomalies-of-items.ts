@@ -23,7 +23,7 @@ export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
   });
 }
 
-/** The updates of each item. */
+/** The updates and `contains` queries of each item. */
 type Changes = ReadonlyMap<string, readonly Operation[]>;
 
 function countItems(out: Json): Map<string, number> {

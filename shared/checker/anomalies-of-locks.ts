@@ -2,7 +2,7 @@ import type { Anomaly } from './anomaly.ts';
 import { byClient, hasReturned, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds } from './story.ts';
 
-/** Finds pairs of clients that definitely held the lock at the same time. */
+/** Finds clients that definitely held a lock at the same time. `part` is the operations on that lock. */
 export function twoHolders(part: readonly Operation[]): Anomaly[] {
   const holds = [...byClient(part).values()].flatMap((own) => {
     const releases = own.filter(({ kind, out }) => kind === 'release' && out !== false);

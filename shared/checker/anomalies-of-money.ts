@@ -5,8 +5,8 @@ import type { Transfer } from './models/bank.ts';
 import { pastTense } from './story.ts';
 
 /**
- * Finds money created or destroyed: with no transfer in progress, reads that together cover every account do
- * not add up to the opening total. Reports nothing if an account was opened twice, or none was opened.
+ * Finds money created or destroyed: with no transfer in progress, reads that together cover every account do not add up
+ * to the opening total. Reports nothing if an account was opened twice, or none was opened.
  */
 export function moneyMadeOrLost(part: readonly Operation[]): Anomaly[] {
   const openings = part.filter(({ kind }) => kind === 'open');
@@ -51,7 +51,6 @@ function accountsMoved({ kind, value }: Operation): string[] {
   return [String(from), String(to)];
 }
 
-/** True if the two operations are concurrent. */
 function overlaps(a: Operation, b: Operation): boolean {
   return a.call <= b.ret && b.call <= a.ret;
 }

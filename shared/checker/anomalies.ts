@@ -96,7 +96,7 @@ function staleRead(
   return [{ kind, operations: byCall([...sources, newer, read]), story }];
 }
 
-/** Finds acknowledged writes that were never read, although the final read returned an older value. */
+/** Finds acknowledged writes that are lost: the final read returned an older value, and no read saw them in between. */
 function lostWrites(
   writes: readonly Operation[],
   reads: readonly Operation[],
@@ -122,7 +122,7 @@ function lostWrites(
   });
 }
 
-/** Finds two successful compare-and-sets that replaced the same write. */
+/** Finds two successful compare-and-sets that replaced the same value, which had been written only once. */
 function lostUpdates(part: readonly Operation[]): Anomaly[] {
   const replaced = new Map<string, Operation>();
   const writeCounts = new Map<string, number>();
@@ -186,7 +186,7 @@ function dirtyRead(
   return [{ kind: 'dirty read', operations: byCall([source, read]), story }];
 }
 
-/** Finds two reads that disagree although both began after the last write. */
+/** Finds two reads that disagree although both began after every write had returned. */
 function divergedReplicas(part: readonly Operation[]): Anomaly[] {
   const writes = part.filter((each) => !isReadOnly(each));
   const last = writes.reduce(

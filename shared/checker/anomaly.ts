@@ -2,7 +2,6 @@ import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import type { Operation } from './history.ts';
 
-/** The anomalies that the checker reports by name. */
 export const ANOMALY_KINDS = [
   'stale read',
   'lost acknowledged write',

@@ -3,8 +3,9 @@ import { valueSeenBy, valueWritten } from './models/register.ts';
 import type { Precedence } from './zones.ts';
 
 /**
- * Evidence that a register history is not linearizable, as reads-from edges and real-time precedence edges.
- * With only reads and writes of unique values, it names at most four operations plus two writes.
+ * Evidence that a register history is not linearizable, as real-time edges (`precedes`) and edges from a reader to the
+ * write that it saw (`readsFrom`; a null source is the initial value). With only reads and writes of unique values, it
+ * names at most four operations plus two writes.
  */
 export type Certificate = {
   /**
@@ -84,7 +85,6 @@ function contradicts(
   }
 }
 
-/** The writes of a history, indexed by value. */
 class WriteIndex {
   readonly #writes: readonly Operation[];
   readonly #byValue: ReadonlyMap<string, readonly Operation[]>;

@@ -20,7 +20,7 @@ import { judgeWeaker, undecidedAcrossKeys } from './weak/judge.ts';
 import { GUARANTEES } from './weak/sessions.ts';
 import { explain, upTo } from './witness.ts';
 
-/** The consistency models that can be checked, strongest first. */
+/** The consistency models that can be checked, roughly from strongest to weakest. */
 export const CONSISTENCIES = [
   'linearizable',
   'sequential',
@@ -32,7 +32,6 @@ export const CONSISTENCIES = [
 ] as const;
 export type Consistency = (typeof CONSISTENCIES)[number];
 
-/** Checks a history against a consistency model. */
 export function check(history: History, consistency: Consistency, options: CheckOptions = {}): Judgement {
   const size = { operations: history.size, keys: byKey(history.operations).size };
   const relevant = consistency === 'eventual' ? withoutEarlyReads(history, options.cuts ?? []) : history;
@@ -45,7 +44,9 @@ export function check(history: History, consistency: Consistency, options: Check
   return { ...judgement, ...size };
 }
 
-/** Checks a history that was split by object type (parts.ts), and combines the verdicts. */
+/**
+ * Checks a history that was split by data type (parts.ts). The earliest of the parts' violations wins, then `unknown`.
+ */
 export function checkParts(
   parts: readonly HistoryPart[],
   consistency: Consistency,
@@ -99,7 +100,7 @@ function checkAcrossParts(
   return implied?.verdict === 'ok' ? null : (implied ?? acrossParts);
 }
 
-/** A read that returns siblings violates only the models that require one total order. */
+/** Also treats a read of several concurrent values as violating linearizability or sequential consistency. */
 function checkPart(
   { history, plural }: HistoryPart,
   consistency: Consistency,
@@ -120,7 +121,7 @@ function checkPart(
   };
 }
 
-/** Each round finds an earlier violation among the remaining keys, so 1,000 keys need about ten rounds. */
+/** A limit for `checkEarliest`. Each round rules out about half of the keys, so 1,000 keys need about ten rounds. */
 const EARLIER_ROUNDS_MAX = 40;
 
 /** `check` stops at the first violation that it finds, so this rechecks the history before that violation. */
@@ -142,7 +143,7 @@ function checkEarliest(history: History, consistency: Consistency, options: Chec
   return { ...earliest, operations: whole.operations, keys: whole.keys };
 }
 
-/** Drops the reads up to `DEFAULT_BOUND` after the last partition healed: replicas need time to converge. */
+/** Drops the reads that began before the last partition had been healed for `DEFAULT_BOUND`: converging takes time. */
 function withoutEarlyReads(history: History, cuts: readonly Cut[]): History {
   const whole = cuts.reduce((time, { until }) => Math.max(time, (until ?? Infinity) + DEFAULT_BOUND), 0);
   if (whole === 0) return history;

@@ -9,11 +9,11 @@ const HEADER_WORDS = 2;
 const NONE = -1;
 
 /**
- * The configurations that a search has visited. Each is a row of 32-bit words, stored in one flat array with
- * a hash index. Rows are compared in full, so hash collisions are harmless.
+ * The configurations (operations placed, and the resulting state) that a search has visited. Each is a row of 32-bit
+ * words, stored in one flat array with a hash index. Rows are compared in full, so hash collisions are harmless.
  *
- * A row may end in a bitset of the optional operations used so far. Having used fewer leaves more choices, so
- * a row counts as visited if a stored row has the same prefix and a subset of its bitset.
+ * A row is a prefix followed by a bitset, possibly empty, of the unknown-outcome operations used so far. Having used
+ * fewer leaves more choices, so a row counts as visited if a stored row has the same prefix and a subset of its bitset.
  */
 export class Configurations {
   /** The length of the trailing bitset, in words. */
@@ -28,7 +28,6 @@ export class Configurations {
     this.#bitsetWords = used;
   }
 
-  /** True once the memory limit is reached. */
   get isFull(): boolean {
     return this.#end >= MAX_WORDS;
   }
@@ -51,7 +50,6 @@ export class Configurations {
     return true;
   }
 
-  /** True if the stored row at `start` has the same prefix as `row`. */
   #hasSamePrefix(start: number, row: Int32Array, length: number): boolean {
     const words = this.#words;
     if (words[start + 1] !== length) return false;

@@ -9,9 +9,9 @@ import { pastTense, nameOf, seconds, show, type Cut } from './story.ts';
 type Description = { readonly sentence: string; readonly operations: readonly Operation[] };
 
 /**
- * Describes a witness in one sentence that names clients and times (given in milliseconds). Given the run's
- * partitions, it says when the clients were on opposite sides. Every operation is mentioned, except the write
- * that a stale read's value came from.
+ * Describes a witness (a few operations that show a violation) in one sentence with clients and times. Given the run's
+ * partitions, it says whether the clients were on opposite sides. Every operation is mentioned, except the write that a
+ * stale read's value came from. The operations' times must be in milliseconds.
  */
 export function describeWitness(
   model: Model,
@@ -69,6 +69,7 @@ function staleRead(witness: readonly Operation[]): Description | null {
   return null;
 }
 
+/** Describes a witness that is a single read, whose result no update explains. */
 function thinAirRead(model: Model, witness: readonly Operation[]): Description | null {
   const [read, ...more] = witness;
   if (read?.kind !== 'read' || more.length > 0) return null;

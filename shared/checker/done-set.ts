@@ -6,11 +6,15 @@ import { hasReturned, type Operation } from './history.ts';
  * Operations with an unknown outcome have a bitset of their own.
  */
 export class DoneSet {
+  /**
+   * The buffer that `describe` fills: the state, `#first`, `#last`, the words between them, the unknown-outcome bits.
+   */
   readonly row: Int32Array;
   readonly #certain: Int32Array;
   readonly #unknown: Int32Array;
   /** Each operation's bit index among the completed operations, or -1 - its index among the unknown ones. */
   readonly #bitIndex: Int32Array;
+  /** The number of bits set in each word of `#certain`. */
   readonly #counts: Int32Array;
   /** Words before `#first` are full, and words after `#last` are empty. */
   #first = 0;
@@ -43,7 +47,7 @@ export class DoneSet {
     if (word !== -1 && word < this.#first) this.#first = word;
   }
 
-  /** Writes the configuration into `row` and returns its length. */
+  /** Writes the search's configuration (this set and the model's `state`) into `row`, and returns its length. */
   describe(state: number): number {
     const { row } = this;
     const certain = this.#certain;

@@ -11,7 +11,6 @@ export class Frames {
   #candidates = new Int32Array(1 << 8);
   #depth = 0;
 
-  /** `maxDepth` is the maximum number of frames. */
   constructor(maxDepth: number) {
     this.#states = new Int32Array(maxDepth + 1);
     this.#taken = new Int32Array(maxDepth + 1);
@@ -27,11 +26,12 @@ export class Frames {
     return this.#states[this.#depth] as number;
   }
 
-  /** The number of operations that had been linearized before this frame. */
+  /** The number of linearized operations to backtrack to when this frame is left. */
   get taken(): number {
     return this.#taken[this.#depth] as number;
   }
 
+  /** Pushes a frame without candidates. Leaving it must undo all but the first `taken` linearized operations. */
   enter(state: number, taken: number): void {
     const end = this.#ends[this.#depth] as number;
     this.#depth++;

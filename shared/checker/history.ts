@@ -13,12 +13,14 @@ export type Label = string | number | null;
 export type HistoryLine = {
   readonly client: Label;
   readonly op: string;
+  /** The operation's argument. `out` is its result, and `call` and `ret` are the times of its request and response. */
   readonly key: Label;
   readonly value: Json;
   readonly out: Json;
   readonly call: number;
   /** Null if the outcome is unknown. */
   readonly ret: number | null;
+  /** `fail`: it definitely had no effect. `info` (Jepsen's term): its outcome is unknown. */
   readonly status: 'ok' | 'fail' | 'info';
   /** The store's own position for the operation, such as a revision. It is a hint that is verified, never trusted. */
   readonly order?: number;
@@ -28,7 +30,7 @@ export type HistoryLine = {
   readonly siblings?: true;
   /** No model applies to this key, so the line is exported but not checked. */
   readonly judged?: false;
-  /** For another tool's history: the reply that `out` was inferred from, where Maelstrom's checker infers nothing. */
+  /** In an imported history: the reply from which we inferred `out`, although Maelstrom's checker infers nothing. */
   readonly inferredFrom?: 'key-does-not-exist' | 'precondition-failed' | 'nil';
 };
 
@@ -81,7 +83,7 @@ export type History = {
   readonly size: number;
 };
 
-/** What positions in a file count: lines, or items if a line holds several. */
+/** What a position in a file counts: lines, or items if some line holds several operations. */
 export type Unit = 'line' | 'item';
 
 /** An invalid history. `at` is the offending line or item, from 1, or null for the whole file. */
@@ -123,7 +125,7 @@ function isNoOp([from, to]: readonly [Json, Json]): boolean {
 
 const REJECTABLE_KINDS: readonly OperationKind[] = ['acquire', 'release', 'transfer', 'remove'];
 
-/** Sorts operations by call time, the order that every checker expects. */
+/** Sorts operations by call time, the order that every check expects. */
 export function byCall(operations: readonly Operation[]): Operation[] {
   return [...operations].sort((a, b) => a.call - b.call || compare(a.ret, b.ret) || a.at - b.at);
 }
@@ -133,7 +135,6 @@ export function byKey(operations: readonly Operation[]): Map<string, Operation[]
   return groupBy(operations, ({ key }) => key);
 }
 
-/** Groups operations by client, preserving their order. */
 export function byClient(operations: readonly Operation[]): Map<string, Operation[]> {
   return groupBy(operations, ({ client }) => client);
 }
@@ -148,7 +149,6 @@ function compare(a: number, b: number): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
-/** Groups are in the order in which they first appear. */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {

@@ -3,8 +3,8 @@ import { valueSeenBy, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 
 /**
- * Makes repeated register values unique where that is sound, so that the checker knows which write each read
- * saw. It tags values with the store's versions, and rewrites some claims as compare-and-sets.
+ * Makes repeated register values unique where that is sound, so that the checker knows which write each read saw. It
+ * tags values with the store's versions, and rewrites some claims ("set if empty or equal") as compare-and-sets.
  */
 export function disambiguate(operations: readonly Operation[]): Operation[] {
   return [...groupBy(operations, ({ key }) => key).values()].flatMap((part) =>
@@ -12,7 +12,7 @@ export function disambiguate(operations: readonly Operation[]): Operation[] {
   );
 }
 
-/** The only claim of a value must have found the key empty, so it is a compare-and-set from null. */
+/** If a claim is the only writer of its value, it must have found the key empty: a compare-and-set from null. */
 function claimsAsCas(part: readonly Operation[]): readonly Operation[] {
   if (!part.some(({ kind }) => kind === 'claim')) return part;
   const writers = groupBy(part.filter(isWrite), (write) => canonicalText(valueWritten(write)));

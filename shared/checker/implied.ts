@@ -16,12 +16,12 @@ const IMPLIED_BY_SEQUENTIAL: readonly WeakModel[] = [
   ...GUARANTEES,
 ];
 
-/** The step budget for each check while a witness is shrunk. */
+/** The step budget for each check while a witness (the operations that show a violation) is minimised. */
 const SHRINK_STEPS = 5000;
 
 /**
- * Derives the verdict on a weak model from a stronger one: linearizability or sequential consistency.
- * `histories` are the parts of one history. Returns null if the stronger models do not decide it.
+ * Decides a weak model by way of a stronger one that implies it: linearizability or sequential consistency. `histories`
+ * are the parts of one history, one per data type. Returns null if the stronger models do not decide it.
  */
 export function impliedBy(
   histories: readonly History[],
@@ -41,7 +41,7 @@ export function impliedBy(
 
 const IMPLIED: PartJudgement = { verdict: 'ok', reason: 'implied by linearizability' };
 
-/** Skips the search for a sequentially consistent order if the history is linearizable. */
+/** For sequential consistency only: `ok` if the history is linearizable and no client overlaps its own operations. */
 export function sequentialShortcut(
   history: History,
   model: WeakModel,
@@ -58,7 +58,6 @@ const linearizabilityCache = new WeakMap<
   { readonly steps: number; readonly finding: LinearizabilityResult }
 >();
 
-/** Checks linearizability, with the result cached per history. */
 export function linearizability(history: History, steps: number = DEFAULT_STEPS): LinearizabilityResult {
   const known = linearizabilityCache.get(history);
   if (known !== undefined && known.steps === steps) return known.finding;
@@ -103,7 +102,7 @@ function hasOrderCached(histories: readonly History[], steps: number): boolean |
   return order;
 }
 
-/** A minimal set of operations that has no sequentially consistent order. */
+/** Shrinks a history that has no sequentially consistent order to a few operations that still have none. */
 function witnessOf(histories: readonly History[]): Operation[] {
   const operations = byCall(histories.flatMap((history) => history.operations));
   return shrinkWitness(operations, operations, (kept) => {

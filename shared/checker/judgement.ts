@@ -2,17 +2,20 @@ import type { Operation } from './history.ts';
 import type { Cut } from './story.ts';
 
 /**
- * The result of a check. `vacuous`: nothing in the history tested the model. `unknown`: undecided, for the
- * given reason. A violation has a witness and, for linearizability, the time at which it occurred.
+ * The result of a check. `vacuous`: nothing in the history tested the model. `unknown`: undecided, for the given
+ * reason. `operations` and `keys` give the size of the history, and the optional fields describe a violation.
  */
 export type Judgement = {
   readonly verdict: 'ok' | 'violated' | 'unknown' | 'vacuous';
   readonly reason: string;
   readonly operations: number;
   readonly keys: number;
+  /** A few operations that show the violation. With `isMinimal`, none of them can be spared. */
   readonly witness?: readonly Operation[];
+  /** When the violation occurred, in milliseconds. Only some checks know this; see `timeOf`. */
   readonly brokenAt?: number;
   readonly isMinimal?: boolean;
+  /** The violation in one sentence. */
   readonly story?: string;
 };
 
@@ -33,7 +36,7 @@ export const DEFAULT_BOUND = 5000;
 /** A judgement without its counts. */
 export type PartJudgement = Omit<Judgement, 'operations' | 'keys'>;
 
-/** The earliest time at which a violation was detectable, in milliseconds. */
+/** When a violation occurred, in milliseconds: `brokenAt`, or else the last event of its witness. */
 export function timeOf({ brokenAt, witness = [] }: PartJudgement): number {
   const known = (time: number, { call, ret }: Operation) => Math.max(time, ret === Infinity ? call : ret);
   return brokenAt ?? witness.reduce(known, 0);

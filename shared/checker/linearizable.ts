@@ -21,10 +21,7 @@ import { singleKeysOf, type SingleKey } from './single-keys.ts';
 import { orderTransactions } from './transaction-order.ts';
 import { decideText } from './text-blocks.ts';
 
-/**
- * The result of a linearizability check. `vacuous`: no operation could have violated it. `unknown`:
- * undecided, and `reason` says why.
- */
+/** `vacuous`: no operation could have violated linearizability. `unknown`: undecided, and `reason` says why. */
 export type LinearizabilityResult =
   | { readonly verdict: 'ok' | 'vacuous' | 'unknown'; readonly reason: string }
   | { readonly verdict: 'violated'; readonly reason: string; readonly violation: Violation };
@@ -36,8 +33,9 @@ export type Violation = {
   /** All operations on the object. */
   readonly part: readonly Operation[];
   readonly suspects: readonly Operation[];
-  /** For a bank or transactions: the violation in a single account or key, or null if it takes several. */
+  /** For a bank or transactions: a violation that one account or key shows by itself. Otherwise null. */
   readonly single: Violation | null;
+  /** A proof that can be verified independently. Only the polynomial algorithm for registers produces one. */
   readonly certificate: Certificate | null;
 };
 
@@ -178,6 +176,7 @@ class KeyCheck {
     return search.steps - before;
   }
 
+  /** Tries the polynomial algorithms and the single-key checks. True if they gave a verdict, so no search is needed. */
   #decide(model: Model): boolean {
     if (model === 'bank') {
       return this.#decideParts(

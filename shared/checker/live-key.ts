@@ -1,8 +1,8 @@
 import { canonicalText, type Operation } from './history.ts';
 
 /**
- * The verdict on one key so far. `undecided`: a read could not be matched with one write, or that write was
- * evicted, so only the full check can decide.
+ * The verdict on one key so far. `undecided`: an operation was neither a read nor a write, or a read could not be
+ * matched with one retained write, so only the full check (linearizable.ts) can decide.
  */
 export type LiveVerdict =
   | { readonly kind: 'ok' | 'undecided' }
@@ -11,7 +11,7 @@ export type LiveVerdict =
 /** The maximum number of writes kept per key. A read of an older value is left to the full check. */
 const MAX_WRITES = 1024;
 
-/** A write and its reads. `ended` is the one that returned first, and `began` the one called last. */
+/** A write (null: the initial value) and its reads. Of these, `ended` returned first and `began` was called last. */
 type Zone = {
   readonly write: Operation | null;
   /** When the write itself returned; Infinity until then. */
@@ -25,7 +25,7 @@ const firstReturn = ({ ended, write }: Zone): number =>
   write === null ? -Infinity : (ended?.ret ?? Infinity);
 const lastCall = ({ began }: Zone): number => began?.call ?? -Infinity;
 
-/** The incremental linearizability check of one register. `LiveCheck` describes how to feed it. */
+/** The incremental linearizability check of one register, by Gibbons and Korach's zones. live.ts calls it. */
 export class LiveKey {
   verdict: LiveVerdict;
   readonly #initial: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
@@ -108,7 +108,7 @@ export class LiveKey {
     return zones.find((zone) => zone.write?.at === write.at) ?? null;
   }
 
-  /** The zone that a read belongs to. If there is none or it is ambiguous, sets the verdict and returns null. */
+  /** The zone that a read belongs to. If there is none, or no safe guess, sets the verdict and returns null. */
   #zoneSeenBy(read: Operation): Zone | null {
     const zones = this.#zones.get(canonicalText(read.out)) ?? [];
     const latest = this.#latestAt.get(read.at) ?? null;

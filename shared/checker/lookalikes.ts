@@ -19,7 +19,7 @@ export function hasLookalikes(values: readonly (Json | Label)[]): boolean {
   );
 }
 
-/** Like `Array.some`, but descends into nested arrays. */
+/** Like `Array.some`, but descends into nested arrays. Objects are skipped. */
 function someNested(
   values: readonly Json[],
   predicate: (value: string | number | boolean | null) => boolean,

@@ -3,7 +3,7 @@ import { inferModel, prepare, type NumberedLine } from './prepare.ts';
 
 /** The part of a history whose keys share one data type. */
 export type HistoryPart = {
-  /** Excludes reads that returned siblings, because the single-value models do not cover them. */
+  /** Excludes reads that returned siblings (several concurrent values), which the single-value models do not cover. */
   readonly history: History;
   /** The reads that returned siblings, sorted by return time. */
   readonly plural: readonly Operation[];

@@ -47,7 +47,6 @@ const KINDS: Readonly<Table<OperationKind>> = {
   txn: 'transact',
 };
 
-/** The operations that each model supports. */
 const SUPPORTED_KINDS: Readonly<Record<Model, readonly OperationKind[]>> = {
   register: ['read', 'write', 'cas', 'claim'],
   kv: ['read', 'write', 'cas', 'claim', 'append'],
@@ -60,8 +59,8 @@ const SUPPORTED_KINDS: Readonly<Record<Model, readonly OperationKind[]>> = {
 };
 
 /**
- * Builds a `History`: normalises names, sorts by call time, and drops reads without a result. Throws
- * HistoryError for an operation that the model does not support or whose value is malformed.
+ * Builds a `History`: normalises names, sets failed operations aside, sorts by call time, and drops reads without a
+ * result. Throws HistoryError for an operation that the model does not support or whose value is malformed.
  */
 export function prepare(lines: readonly NumberedLine[], model: Model | null = null): History {
   const named = lines.map((numbered) => ({ numbered, kind: kindOf(numbered) }));

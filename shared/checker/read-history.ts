@@ -13,6 +13,7 @@ export type ReadHistory = {
   readonly lines: readonly NumberedLine[];
   /** What each operation's `at` counts. */
   readonly unit: Unit;
+  /** A warning if the file's times are incomplete or contradict its indexes. */
   readonly doubt: TimeDoubt | null;
 };
 

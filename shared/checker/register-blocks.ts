@@ -9,7 +9,10 @@ import { findConflict, type Block, type Conflict, type Member, type Precedence }
 export type RegisterVerdict =
   { readonly kind: 'ok' | 'undecided' } | { readonly kind: 'violated'; readonly certificate: Certificate };
 
-/** Checks one register in O(n log n), provided that each read can be matched with a single write. */
+/**
+ * Checks one register in O(n log n), provided that each read can be matched with a single write. It groups each write
+ * with its readers into a block, which must be contiguous in any linearization, and tries to order the blocks.
+ */
 export function decideRegister(operations: readonly Operation[]): RegisterVerdict {
   // A claim may have found either an empty key or its own value.
   if (operations.some(({ kind }) => kind === 'claim')) return { kind: 'undecided' };
@@ -35,7 +38,7 @@ function violated(certificate: Certificate): RegisterVerdict {
   return { kind: 'violated', certificate };
 }
 
-/** True for a failed compare-and-set that constrains the order: the register held its expected value at some time. */
+/** True for a failed compare-and-set that constrains the order: the register may once have held its expected value. */
 function isConstrainingFailure({ kind, value, out }: Operation, all: readonly Operation[]): boolean {
   if (kind !== 'cas' || out !== false) return false;
   const expected = canonicalText((value as [Json, Json])[0]);
@@ -67,6 +70,7 @@ function certificateOf({ kind, precedes }: Conflict, chains: Chains): Certificat
   return { kind, precedes, ...chains.arrowsOf(named) };
 }
 
+/** `root` is the write that starts a chain (null: the initial value), and `level` orders the chain's operations. */
 type ChainPosition = { readonly root: Operation | null; readonly level: number };
 
 /** The reads-from chains: a write, its readers, the compare-and-set that replaced it, its readers, and so on. */

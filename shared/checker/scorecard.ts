@@ -15,7 +15,9 @@ export type ScoredOperation = {
   readonly isLost: boolean;
 };
 
-/** A set of nodes that could reach each other, and whether their clients could write. */
+/**
+ * One side of a network partition, or the whole cluster: nodes that could reach each other, and their groups' names.
+ */
 export type ScoredSide = {
   readonly nodes: readonly string[];
   readonly groups: readonly string[];
@@ -42,11 +44,12 @@ export type ScoredRun = {
 
 /** Statistics for the operations of a set of nodes. Each operation is counted under one outcome. */
 export type Tally = Readonly<Record<ServiceOutcome, number>> & {
-  /** The share that succeeded in time, from 0 to 1, not counting `open` and `down`. Null without any requests. */
+  /** The share that succeeded in time, from 0 to 1, of all that are not pending (`open`) or `down`. Null if none. */
   readonly availability: number | null;
   /** Latency of successful operations (nearest rank), in virtual milliseconds. Null if none succeeded. */
   readonly median: number | null;
   readonly p99: number | null;
+  /** The numbers of stale reads and of lost acknowledged writes, which are also counted under an outcome. */
   readonly stale: number;
   readonly lost: number;
 };
@@ -69,10 +72,10 @@ export type Scorecard = {
   readonly longestDivergence: number;
   /** The number of diverged keys, at each time that it changed. */
   readonly divergence: readonly { readonly at: number; readonly keys: number }[];
+  /** How often the number of keys with concurrent values rose and fell by one. */
   readonly conflicts: { readonly opened: number; readonly merged: number };
 };
 
-/** Computes the scorecard of a run. */
 export function score({ operations, intervals, groups }: ScoredRun): Scorecard {
   const diverged = intervalsOf(intervals, (interval) => interval.diverged > 0);
   return {
@@ -94,7 +97,7 @@ export function score({ operations, intervals, groups }: ScoredRun): Scorecard {
 export type ServiceTargets = {
   /** The minimum share of successful operations, from 0 to 1. */
   readonly availability: number | null;
-  /** How stale a read may be, virtual milliseconds. */
+  /** How stale a read may be, in virtual milliseconds. */
   readonly window: number | null;
 };
 
@@ -107,12 +110,10 @@ export function availabilityResult({ availability }: Tally, promised: number): T
   return availability >= promised ? 'kept' : 'broken';
 }
 
-/** The total number of operations, whatever their outcome. */
 export function countOf({ ok, fail, info, late, open, down }: Tally): number {
   return ok + fail + info + late + open + down;
 }
 
-/** The total duration of the intervals. */
 export function totalDuration(intervals: readonly Interval[]): number {
   return intervals.reduce((sum, { from, until }) => sum + until - from, 0);
 }

@@ -7,16 +7,16 @@ import { Frames } from './frames.ts';
 import { classesOf, REFUSED, type SequentialModel } from './models/machine.ts';
 
 /**
- * The general linearizability search: Wing and Gong's backtracking (1993) with Lowe's cache of visited
- * configurations (2017), in typed arrays. It adds the reductions below. Each rests on an exchange argument:
- * if a valid order uses a skipped step, another valid order does not.
+ * The general linearizability search: Wing and Gong's backtracking (1993) with Lowe's cache of visited configurations
+ * (2017), in typed arrays. An operation is eligible if no unplaced operation returned before its call. The reductions
+ * below lose no solution: if a valid order uses a skipped step, another valid order does not.
  *
- * - R1: An eligible read-only operation is linearized at once, as is one that affects no remaining result.
+ * - R1: An eligible read whose result fits the state is placed at once, as is an update that affects no other result.
  * - R2: Operations with an unknown outcome are optional. The search succeeds once all others are placed.
  * - R3: Of several equivalent eligible operations, only the one that returned first is tried.
  * - R4: A write with an unknown outcome is never followed directly by an overwrite.
  * - R5: A state in which a remaining result has become impossible is pruned (`Lookahead`).
- * - R6: A state already reached with fewer unknown-outcome operations is pruned (`Configurations`).
+ * - R6: A configuration already reached with a subset of its unknown-outcome operations is pruned (`Configurations`).
  */
 export class Search {
   readonly #machine: SequentialModel;
@@ -61,7 +61,6 @@ export class Search {
     else this.#pushFrame(-1, machine.start);
   }
 
-  /** The number of steps taken so far. */
   get steps(): number {
     return this.#steps;
   }

@@ -1,4 +1,4 @@
-/** An interval in which the same nodes were running. Intervals follow each other without gaps. */
+/** An interval in which the same nodes, those in `sides`, were running. Intervals follow each other without gaps. */
 type ObservedInterval = {
   readonly from: number;
   readonly until: number;
@@ -11,12 +11,13 @@ export type ServedRequest = {
   readonly invoked: number;
   /** Null while there is no response. */
   readonly returned: number | null;
+  /** Jepsen's outcomes: it succeeded, it definitely had no effect, or (`info`) its effect is unknown. */
   readonly class: 'ok' | 'fail' | 'info';
   /** The request blocks by design, as on a lock, so it is never late. */
   readonly isPatient: boolean;
 };
 
-/** How an operation counts for availability. */
+/** How an operation counts for availability. `ok`: it succeeded in time. `fail` and `info` are as in `class`. */
 export type ServiceOutcome =
   | 'ok'
   | 'fail'
@@ -31,7 +32,7 @@ export type ServiceOutcome =
 /** How long a user waits for a response, in virtual milliseconds: the usual limit of attention (Nielsen, 1993). */
 export const ANSWER_MAX = 10_000;
 
-/** How late a page may notice that a node has stopped, in virtual milliseconds. */
+/** How long after a node stops the intervals may first show it, in virtual milliseconds. */
 const MAX_OBSERVATION_LAG = 1000;
 
 /**
@@ -67,7 +68,7 @@ function isServed({ invoked, returned, class: outcome, isPatient }: ServedReques
 /** The latest time at which an outage of the node can begin and still explain the unserved request. */
 function outageDeadline({ invoked, returned, class: outcome }: ServedRequest): number {
   const until = Math.min(returned ?? Infinity, invoked + ANSWER_MAX);
-  // An instant rejection or an unknown outcome coincides with the outage, which may be observed slightly later.
+  // An instant rejection or an unknown outcome may be caused by an outage that is only observed slightly later.
   const isSudden = outcome === 'info' ? returned === until : returned === invoked;
   return isSudden ? until + MAX_OBSERVATION_LAG : until;
 }

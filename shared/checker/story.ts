@@ -13,7 +13,6 @@ export type Cut = {
   readonly sides: readonly (readonly Label[])[];
 };
 
-/** The display name of the operation's client. */
 export function nameOf({ line: { client } }: Operation): string {
   if (client === null) return 'somebody';
   return typeof client === 'string' ? client : `client ${client}`;

@@ -8,10 +8,10 @@ export type TextVerdict =
   | { readonly kind: 'violated'; readonly evidence: readonly Operation[] };
 
 /**
- * Checks an appendable list or string in O(n log n), provided that appended items are unique and every read
- * splits into items unambiguously. A read then reveals the order of its items, so a write, the appends after
- * it and the reads between them form one block (zones.ts). An append that was never read is a block by
- * itself.
+ * Checks an appendable list or string in O(n log n), provided that appended items are unique and every read splits into
+ * items unambiguously. A read then reveals the order of its items, so a write, the appends after it and the reads
+ * between them form a block: they must be contiguous in any linearization (zones.ts). An append that was never read is
+ * a block by itself.
  */
 export function decideText(operations: readonly Operation[]): TextVerdict {
   if (operations.some(({ kind }) => kind === 'cas')) return { kind: 'undecided' };
@@ -147,8 +147,7 @@ class PrefixTree {
   }
 
   /**
-   * Finds or creates the item's node under `parent`. Null if the item has another parent, or the parent
-   * another child.
+   * Finds or creates the item's node under `parent`. Null if the item has another parent or the parent another child.
    */
   #step(parent: PrefixNode | null, { maker, text }: Item, read: Operation): PrefixNode | null {
     const known = this.#nodes.get(maker);

@@ -7,7 +7,7 @@ import type { Access } from './models/transactions.ts';
 /** What one transaction does to one key. `owner` is the transaction's index. */
 export type KeyPart = {
   readonly owner: number;
-  /** The state that it read, in the key's own numbering. Null if it did not read the key. */
+  /** What it read before its own changes: a list's length, or a register value's number. Null if it read nothing. */
   readonly found: number | null;
   /** The values that it wrote or appended, in canonical form. */
   readonly changes: readonly string[];
@@ -29,7 +29,7 @@ export type KeyAnalysis = { readonly key: KeyState; readonly parts: readonly Key
 /** One transaction's accesses to one key, in order. */
 export type Accesses = { readonly owner: number; readonly accesses: readonly Access[] };
 
-/** An internally inconsistent transaction: a read contradicts its own earlier read or write. */
+/** `liar` is the index of a transaction in which a read contradicts its own earlier read or write. */
 export type InternalAnomaly = { readonly liar: number };
 
 /** Analyses the accesses to one key. Returns null if they are too ambiguous for this algorithm. */

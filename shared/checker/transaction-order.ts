@@ -14,11 +14,10 @@ export type TransactionVerdict =
   | { readonly kind: 'violated'; readonly evidence: readonly Operation[] };
 
 /**
- * Builds a serial order that respects real time, greedily. A transaction can go next if its reads match the
- * current state and it overwrites nothing that an unplaced transaction has to read. A list reveals the order
- * of its appends, so each blocked transaction depends on a specific other one, and a dependency cycle proves
- * that no order exists (Adya 1999; Kingsbury and Alvaro 2020). Registers reveal less, and may leave it
- * undecided.
+ * Builds a serial order that respects real time, greedily. A transaction can go next if its reads match the current
+ * state and it overwrites nothing that an unplaced transaction has to read. A list reveals the order of its appends, so
+ * each blocked transaction depends on a specific other one, and a dependency cycle proves that no order exists (Adya
+ * 1999; Kingsbury and Alvaro 2020). Registers reveal less, and may leave the verdict undecided.
  */
 export function orderTransactions(all: readonly Operation[]): TransactionVerdict {
   const operations = withoutUnseen(all);
@@ -91,7 +90,7 @@ class SerialOrder {
     return this.#operations[number] as Operation;
   }
 
-  /** A transaction that must be placed first, or null if this one can go next. */
+  /** A transaction that must be placed first; 'never' if none can unblock this one; null if this one can go next. */
   #obstacle(number: number): Dependency | 'never' | null {
     let found: Dependency | 'never' | null = null;
     for (const [key, part] of this.#needs[number] ?? []) {

@@ -18,7 +18,7 @@ export type Witness = {
   readonly isMinimal: boolean;
 };
 
-/** The base step budget for shrinking. Each successive check gets a smaller fraction of it. */
+/** The base step budget for shrinking a violation to its witness. Each successive check gets a smaller fraction. */
 const EXPLAIN_STEPS = 4_000_000;
 
 /** Finds the time of a violation and a minimal witness for it. */
@@ -73,10 +73,7 @@ class BudgetedChecker {
   }
 }
 
-/**
- * The earliest return time at which the history is not linearizable. Linearizability is prefix-closed, so
- * binary search finds it.
- */
+/** The earliest return time at which the history is not linearizable. Later prefixes are not either, so it bisects. */
 function violationTime(
   part: readonly Operation[],
   suspects: readonly Operation[],
@@ -111,8 +108,8 @@ function relaxed(operation: Operation): Operation[] {
 }
 
 /**
- * Relaxes as many operations as possible, large groups first. An operation that a set needs is also needed by
- * its subsets, so one final check per operation is enough.
+ * Relaxes as many operations as possible, large groups first. An operation that could not be relaxed cannot be later
+ * either, when fewer are kept, so one final check per operation is enough.
  */
 function shrink(
   known: readonly Operation[],

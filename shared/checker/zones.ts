@@ -65,7 +65,7 @@ function conflictWithin({ members }: Block): Conflict | null {
   return null;
 }
 
-/** A block's first return and last call, which are all that matters to other blocks. */
+/** A block's first return (of `ended`) and last call (of `began`), which are all that matters to other blocks. */
 type Zone = {
   readonly firstReturn: number;
   readonly lastCall: number;

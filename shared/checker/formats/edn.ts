@@ -16,7 +16,6 @@ const ESCAPES: Readonly<Record<string, string>> = {
   ...{ '"': '"', '/': '/', '\\': '\\' },
 };
 
-/** A parsed value, and the line on which it begins. */
 export type ParsedValue = { readonly line: number; readonly value: Json };
 
 /**
@@ -55,12 +54,10 @@ export class EdnReader {
     return found;
   }
 
-  /** Reads one value. */
   value(): Json {
     return this.#value(this.#need());
   }
 
-  /** The unread input. */
   rest(): string {
     return this.#text.slice(this.#at).trim();
   }

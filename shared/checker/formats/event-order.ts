@@ -3,10 +3,10 @@ import { groupBy, HistoryError, canonicalText } from '../history.ts';
 import type { HistoryEvent } from './history-event.ts';
 import { parseTimestamp, UNITS_PER_NANOSECOND, type Timestamp } from './timestamps.ts';
 
-/** What decides the order of events that have both. */
+/** Which field decides the order of events that have both an `index` and a `time`. */
 export type OrderBy = 'index' | 'time';
 
-/** Why the times alone did not decide the order, and the first event that shows it. */
+/** A warning about the times: some are missing, or they contradict the indexes. `at` is the first such event. */
 export type TimeDoubt = { readonly kind: 'missing' | 'against-index'; readonly at: number };
 
 export type Timeline = {
@@ -19,10 +19,10 @@ export type Timeline = {
 type Timed = { readonly event: HistoryEvent; readonly time: bigint | null };
 
 const OTHER_TIME_FIELD = /^(?:t|ts|date|clock)$|time(?:[-_]?(?:stamp|[nmu]?s|nanos?|millis))?$/i;
-/** Later times count from 1970, and are shown relative to the first one. */
+/** About 11 days. If the first time is larger, it is taken for a date, and all times are shown relative to it. */
 const UPTIME_MAX = 10n ** 15n * UNITS_PER_NANOSECOND;
 
-/** Orders events by `index`, else by `time`, else as in the file. Throws HistoryError for times that it cannot use. */
+/** Orders events by `index` (if chosen and all have one), else by `time`, else as in the file. Throws HistoryError. */
 export function timelineOf(events: readonly HistoryEvent[], orderBy: OrderBy): Timeline {
   const timed = withTimes(events);
   const untimed = timed.find(({ time }) => time === null);
@@ -70,7 +70,7 @@ function withTimes(events: readonly HistoryEvent[]): Timed[] {
   });
 }
 
-/** Null unless every event has a number or date in that field. */
+/** Sorts the events by a field. Null unless every event has a number or date in it. */
 function sortedBy(field: string, events: readonly Timed[]): Timed[] | null {
   const ranked: { readonly timed: Timed; readonly rank: bigint }[] = [];
   for (const timed of events) {
@@ -81,7 +81,7 @@ function sortedBy(field: string, events: readonly Timed[]): Timed[] | null {
   return ranked.sort((a, b) => compare(a.rank, b.rank)).map(({ timed }) => timed);
 }
 
-/** Times under another name have no known unit, but must not be overruled by the order of the file. */
+/** Throws if a field such as `timestamp` contradicts the file's order. Its unit is unknown, so it cannot be used. */
 function refuseOtherTimeField(events: readonly Timed[]): void {
   for (const field of keysOf(events[0]?.event.fields ?? {}).filter((name) => OTHER_TIME_FIELD.test(name))) {
     const moved = sortedBy(field, events)?.find((timed, position) => timed !== events[position]);
@@ -102,7 +102,7 @@ function firstBackwards(events: readonly Timed[]): HistoryEvent | null {
   return null;
 }
 
-/** In a file that is not in time order, nothing says which of several processes came first at these times. */
+/** The times at which several processes have events. In an unsorted file, nothing says which of those came first. */
 function sharedTimes(events: readonly Timed[]): Set<bigint | null> {
   const groups = [...groupBy(events, ({ time }) => time)];
   const shared = groups.filter(([, group]) => new Set(group.map(({ event }) => event.process)).size > 1);
@@ -110,8 +110,8 @@ function sharedTimes(events: readonly Timed[]): Set<bigint | null> {
 }
 
 /**
- * A call that follows a return gets a later time, even if rounding or the file made them equal, except at the
- * `concurrent` times. In a file without times, an event's place is its time in seconds.
+ * Converts the times to milliseconds. A call that follows a return gets a strictly later time, even if rounding or the
+ * file made them equal, except at the `concurrent` times. Without any times, an event's position counts as seconds.
  */
 function millisecondsOf(
   events: readonly Timed[],

@@ -7,9 +7,9 @@ import type { Fields, HistoryEvent } from './history-event.ts';
 
 /** How a file reports a compare-and-set that found another value. */
 export type Failures =
-  /** With an `error` that says so: anything else that failed did not take place. */
+  /** With an `error` that says so. Any other failed operation had no effect. */
   | 'by error'
-  /** With `fail`, as Porcupine reads the logs of its tests. */
+  /** With the type `fail` alone, as in the logs of Porcupine's tests. */
   | 'by type';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -54,6 +54,7 @@ export function linesOf(
 }
 
 type Pair = { readonly call: HistoryEvent; readonly end: HistoryEvent | null };
+/** The conventions that a file follows, inferred from all its calls. */
 type View = {
   readonly isKeyed: boolean;
   readonly isPorcupine: boolean;
@@ -90,7 +91,7 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
   return events.flatMap((call) => (call.type === 'invoke' ? [{ call, end: ends.get(call) ?? null }] : []));
 }
 
-/** Elle also takes returns without calls. All that is known of such a call is that it follows its process's last return. */
+/** Elle allows returns without calls. Each gets the earliest possible call: just after its process's last return. */
 function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEvent, number>): Pair[] {
   const returned = new Map<string, number>();
   const start = ends.reduce((time, end) => Math.min(time, times.get(end) ?? 0), 0);
@@ -107,7 +108,7 @@ function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEven
 /** In milliseconds. */
 const NANOSECOND = 1e-6;
 
-/** True if every value has its key with it, as those of jepsen.independent do: `["x" 1]`. Throws HistoryError if only some do. */
+/** True if all values are `[key value]` pairs, as in jepsen.independent. Throws HistoryError for an evident mixture. */
 function isKeyed(calls: readonly HistoryEvent[]): boolean {
   const isTuple = ({ f, fields: { value } }: HistoryEvent) =>
     isPair(value) && (f !== 'cas' || isPair(value[1]));
@@ -178,7 +179,7 @@ function lineOf({ call, end }: Pair, times: ReadonlyMap<HistoryEvent, number>, v
   return { ...base, out: null, status };
 }
 
-/** Throws HistoryError for a return that belongs to another operation than its call: judging either one would be a guess. */
+/** Throws HistoryError if a return does not match its call, because checking either version would be a guess. */
 function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   if (end === null || end.type === 'info') return;
   const mismatch = (what: string) =>
@@ -199,7 +200,6 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   if (isEcho && canonicalText(value) !== canonicalText(line.value)) throw mismatch('a different value');
 }
 
-/** Aliases of operations. */
 const NAMES: ReadonlyMap<string, string> = new Map([['broadcast', 'add']]);
 
 function answerOf(op: string, fields: Fields, view: View): Json {
@@ -239,7 +239,7 @@ function labelOf(value: Json | undefined): Label {
   return typeof value === 'string' || typeof value === 'number' ? value : canonicalText(value);
 }
 
-/** A keyword of EDN, or the same word in JSON. */
+/** Strips the colon from an EDN keyword. Empty for anything but a string. */
 function word(value: Json | undefined): string {
   if (typeof value !== 'string') return '';
   return value.startsWith(':') ? value.slice(1) : value;

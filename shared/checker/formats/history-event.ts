@@ -3,7 +3,10 @@ import type { Json } from '../../base/json.ts';
 /** The fields of a call or a return, as they are in the file. */
 export type Fields = { readonly [name: string]: Json | undefined };
 
-/** A call or a return in Jepsen's format. Each `process` has at most one operation in flight. */
+/**
+ * A call or a return in Jepsen's format. `f` names the operation, and the type `info` means that its outcome is
+ * unknown. Each `process` has at most one operation in flight.
+ */
 export type HistoryEvent = {
   /** Its line or item number, from 1. */
   readonly at: number;

@@ -53,7 +53,7 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
     if (process === 'nemesis') continue;
     const { value, error } = contentOf(text.slice(start.length), type, at);
     isInError = error !== null;
-    // The order of the lines is the logger's own index. A clock that never advances adds nothing to it.
+    // Line order serves as the index. If all lines have the same time, that time is of no use.
     const timing = times.size > 1 ? { index: at, time } : {};
     const event = eventOf(
       { type, f, process: /^\d+$/.test(process) ? Number(process) : process, value, error, ...timing },

@@ -1,6 +1,6 @@
 import type { HistoryLine, Label } from '../history.ts';
 
-/** A call or a return to export. `index` is its line's position, and `process` a Jepsen-style process number. */
+/** A call or a return to export. `at` is its time, `index` its line's position, `process` a Jepsen process number. */
 export type ExportedEvent = {
   readonly at: number;
   readonly line: HistoryLine;

@@ -1,12 +1,12 @@
 import type { Json } from '../../base/json.ts';
 
-/** An exact decimal number in units of 10^-24, so that no two times of a file are rounded into one. */
+/** A time as an exact integer, in units of 10^-24 ns, so that no two times of a file are rounded into one. */
 export type Timestamp = { readonly units: bigint; readonly kind: 'number' | 'date' | 'local date' };
 
 const DECIMALS = 24;
 export const UNITS_PER_NANOSECOND = 10n ** BigInt(DECIMALS);
 
-/** The readers append N to a number that is too long for JavaScript. */
+/** The trailing N marks a number that was too long for a double and was kept as a string (numbers.ts). */
 const NUMBER = /^([+-]?)(\d{1,40})(?:\.(\d{0,40}))?(?:e([+-]?\d{1,2}))?N?$/i;
 const DATE =
   /^(\d{4})-(\d\d)-(\d\d)[T ]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)(?:[.,](\d{1,24}))? ?(Z|UTC|[+-]\d\d(?::?\d\d)?)?$/i;

@@ -26,7 +26,7 @@ export function toEdn(lines: readonly HistoryLine[]): string {
     .join('');
 }
 
-/** The register keys for which a read returned no value. */
+/** The register keys for which a read returned no value, indexed by their canonical form. */
 function registersFoundEmpty(lines: readonly HistoryLine[]): Map<string, HistoryLine['key']> {
   const others = new Set(
     lines.filter(({ op }) => !REGISTER_OPS.includes(op)).map(({ key }) => canonicalText(key)),
@@ -76,7 +76,7 @@ function transaction(value: Json): string {
   return `[${steps.map(([name, ...rest]) => `[:${name} ${rest.map((each) => edn(each)).join(' ')}]`).join(' ')}]`;
 }
 
-/** Serialises a JSON value as EDN. */
+/** Serialises a JSON value as EDN. A null at the top level is written as `nothing`. */
 function edn(value: Json, nothing = 'nil'): string {
   if (value === null) return nothing;
   if (typeof value !== 'object') return JSON.stringify(value);

@@ -11,12 +11,13 @@ export interface SequentialModel {
   step(state: number, operation: number): number;
   /** Lets the search prune dead ends early. Null if the model has no such optimisation. */
   readonly lookahead: Lookahead | null;
-  /** For each operation, 1 if it overwrites any state and 0 otherwise. Null if none does. */
+  /** For each operation, 1 if its effect does not depend on the previous state. Null if the model does not say. */
   readonly overwrites: Uint8Array | null;
 }
 
 /** Tracks the remaining operations, so that the search can prune a state in which some result has become impossible. */
 export interface Lookahead {
+  /** Notes that the operation was linearized, so it no longer remains. */
   take(operation: number): void;
   /** Undoes the most recent `take`. */
   giveBack(operation: number): void;

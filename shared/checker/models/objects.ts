@@ -2,8 +2,8 @@ import type { Operation } from '../history.ts';
 import { tabulate, type SequentialModel } from './machine.ts';
 
 /**
- * A counter that starts at 0. An increment or take that returns a number returns the new value, and a take
- * requires the amount to be available. A write sets the counter. A read that returns siblings is never valid.
+ * A counter that starts at 0. A `take` subtracts an amount, which must be available, and a write sets the counter. If
+ * an increment or take returns a number, it is the new value. A read that returns several values is never valid.
  */
 export function counterMachine(operations: readonly Operation[]): SequentialModel {
   return tabulate<number>(operations, {

@@ -11,7 +11,9 @@ const CLAIM = 4;
 /** The value that an operation expects to find and the value that it leaves, as interned numbers. */
 type Effect = { readonly kind: number; readonly from: number; readonly to: number };
 
-/** A register with read, write, compare-and-set and claim. A state is an interned value; 0 is the initial one. */
+/**
+ * A register with read, write, compare-and-set and claim (set if empty or equal). A state numbers a value; 0 is null.
+ */
 export function registerMachine(operations: readonly Operation[]): SequentialModel {
   const values = new Numbering();
   values.of(canonicalText(null));

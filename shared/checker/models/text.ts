@@ -13,7 +13,7 @@ export type TextView = {
   readonly item: (value: Json) => string;
 };
 
-/** Treats the key as a string if all its values and results are strings, and as a list otherwise. */
+/** Treats the key as a string if all its values and results are strings or null, and as a list otherwise. */
 export function textViewOf(operations: readonly Operation[]): TextView {
   const isText = (value: Json) => typeof value === 'string' || value === null;
   const texts = operations.every(({ kind, value, out, ret }) => {

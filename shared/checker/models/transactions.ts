@@ -2,10 +2,7 @@ import type { Json } from '../../base/json.ts';
 import { hasReturned, canonicalText, type Operation } from '../history.ts';
 import { Numbering, tabulate, type SequentialModel } from './machine.ts';
 
-/**
- * One step of a transaction, in Elle's notation: `["r", key, value]`, `["w", key, value]` or `["append", key,
- * item]`.
- */
+/** One step of a transaction. Files use Elle's notation: `[name, key, value]`, where name is "r", "w" or "append". */
 export type Access = {
   readonly kind: 'read' | 'write' | 'append';
   /** The key in canonical form, for comparison. */
@@ -85,7 +82,6 @@ export function transactionMachine(operations: readonly Operation[]): Sequential
   });
 }
 
-/** Interns the values of keys. */
 class ValueNumbering {
   readonly #numbers = new Numbering();
   readonly #texts: string[] = [];

@@ -17,13 +17,14 @@ import {
 import type { AdditiveHistory } from './tallies.ts';
 
 /**
- * Checks a session guarantee (Terry et al.) on a counter or bank. An observation must include:
+ * Checks a session guarantee (Terry et al.) on a counter or bank. A session is one client's operations, and an
+ * observation is a result that reveals a sum of updates. That sum must include:
  * - read your writes: its session's earlier updates;
  * - monotonic reads: everything that its session saw before;
  * - monotonic writes: with each update, the earlier updates of that update's session;
  * - writes follow reads: with each update, everything that the update's session had seen.
  *
- * It never includes its own session's later updates.
+ * It never includes its own session's later updates. A `pool` holds the amounts that it may or may not include.
  */
 export function additiveSessions(tally: AdditiveHistory, guarantee: Guarantee): WeakResult {
   const found: WeakResult[] = accountsOf(tally).map((account) => {

@@ -16,12 +16,11 @@ import { Pool } from './sums.ts';
 import type { AdditiveHistory } from './tallies.ts';
 
 /**
- * Checks a weak model on a counter or bank. An observation reveals the sum of the updates that its replica
- * had applied, but not which ones, so the model holds if some choice of updates satisfies it.
+ * Checks a weak model on a counter or bank. An observation (a result, such as a balance) reveals the sum of the updates
+ * that its replica had applied, but not which ones, so the model holds if some choice of updates satisfies it.
  *
- * The check is exact if all updates of an account have the same amount, or if the model constrains each
- * observation separately. Otherwise it may be `undecided`. Causal and sequential consistency are violated if
- * a session guarantee is, and undecided otherwise.
+ * The result may be `undecided` if an account's updates differ in amount, or if several accounts constrain one choice.
+ * Causal and sequential consistency are violated if a session guarantee is, and undecided otherwise.
  */
 export function additiveContradiction(tally: AdditiveHistory, model: WeakModel, bound: number): WeakResult {
   switch (model) {

@@ -7,10 +7,10 @@ import { programOrderEdges, type Relations } from './relations.ts';
 export type Contradiction = readonly Operation[] | null;
 
 /**
- * Checks causal consistency of registers: no read returns a value that is overwritten in its causal past.
- * That past is the transitive closure of session order and reads-from. `convergent` also requires one order
- * of writes that all sessions agree on, as last-write-wins should give. Detects the bad patterns CyclicCO,
- * WriteCOInitRead, WriteCORead and CyclicCF of Bouajjani et al., POPL 2017, in O(n k) for k sessions.
+ * Checks causal consistency of registers: no read returns a value that is overwritten in its causal past, which is the
+ * transitive closure of each client's program order and of "reads from". `convergent` also requires one order of writes
+ * that all clients agree on, as last-write-wins should give. Detects the bad patterns CyclicCO, WriteCOInitRead,
+ * WriteCORead and CyclicCF of Bouajjani et al., POPL 2017, in O(n k) for k clients (sessions).
  */
 export function causalContradiction(relations: Relations, convergent: boolean): Contradiction {
   const known = cache.get(relations) ?? findCausal(relations);
@@ -58,7 +58,9 @@ function withCausalPaths(
   return [...new Set([...chain, ...path.map((node) => operations[node] as Operation)])];
 }
 
-/** A conflict edge between two writes is labelled with the read that implies it. */
+/**
+ * A conflict edge (one write must be ordered before another) is labelled with the read that implies it; others, null.
+ */
 type CausalGraph = Graph<Operation | null>;
 
 /** The graph of session order and reads-from, over operation indexes. */

@@ -23,9 +23,9 @@ export type Collections = {
   readonly operations: readonly Operation[];
   /** For each look, the puts whose items it returned, in the order returned. */
   readonly shown: ReadonlyMap<Operation, readonly Operation[]>;
-  /** For each look, the puts that it covers but whose items it did not return. */
+  /** For each look, the puts whose items it asked about but did not return. */
   readonly lacking: ReadonlyMap<Operation, readonly Operation[]>;
-  /** Each client's operations. A put that is in no session has no client or timing, and counts only as seen. */
+  /** Each client's operations. While a witness is shrunk, a put may be in no session: it then has no client or time. */
   readonly sessions: readonly (readonly Operation[])[];
   /** True if the key is a list, whose reads reveal the order of the puts. */
   readonly isOrdered: (key: string) => boolean;
@@ -33,6 +33,7 @@ export type Collections = {
   readonly doubt: string | null;
 };
 
+/** `thin-air`: a look returned an item that nobody put, or returned one twice. */
 export type CollectionsResult =
   | Collections
   | { readonly kind: 'undecided'; readonly reason: string }
@@ -122,12 +123,10 @@ function buildRelation(
   };
 }
 
-/** True for a read or a `contains`. */
 export function isLook({ kind }: Operation): boolean {
   return kind === 'read' || kind === 'contains';
 }
 
-/** Deduplicates operations and sorts them by call time. */
 export function uniqueByCall(...operations: readonly Operation[]): Operation[] {
   return byCall([...new Set(operations)]);
 }

@@ -5,7 +5,7 @@ import { sequentialContradiction } from './sequential.ts';
 import { sessionContradiction, type Guarantee } from './sessions.ts';
 import { eventualContradiction, stalenessContradiction } from './staleness.ts';
 
-/** Every consistency model except linearizability, strongest first. */
+/** Every consistency model except linearizability, roughly from strongest to weakest. */
 export type WeakModel =
   'sequential' | 'causal-convergence' | 'causal' | Guarantee | 'bounded-staleness' | 'eventual';
 
@@ -15,10 +15,7 @@ export type WeakResult = { readonly isTested: boolean; readonly contradiction: C
 /** One step of the sequential consistency search costs about this many steps of the linearizability search. */
 export const STEP_COST = 300;
 
-/**
- * Checks a weak model on registers. `bound` is how long a read may be stale or replicas may differ, in
- * milliseconds.
- */
+/** Checks a weak model on registers. `bound`: for how many milliseconds a read may be stale or replicas may differ. */
 export function contradictionOf(
   relations: Relations,
   model: WeakModel,

@@ -7,31 +7,32 @@ import { canComplete, type OrderBuilder } from './layout.ts';
 import { openingsOf } from './tallies.ts';
 
 /**
- * Checks sequential consistency for any data types (Lamport 1979): one total order, regardless of real time,
- * must respect each client's program order and explain every result. Initialisation comes first. The search
- * tries orders close to real time first, and returns null if the step budget runs out.
+ * Checks sequential consistency for any data type (Lamport 1979): one total order, regardless of real time, must
+ * respect each client's program order and explain every result. Opening a bank or setting a counter is placed first if
+ * it returned before the object's other operations began. Returns null if the step budget or the memory runs out.
  */
 export function hasSequentialOrder(histories: readonly History[], steps: number): boolean | null {
   return canComplete(new Interleaving(histories), steps);
 }
 
-/**
- * An operation with its object, its index within that object, its client, and (`before`) the number of that
- * client's earlier completed operations.
- */
+/** An operation, with the numbers of its object (usually a key) and its client, and its index within that object. */
 type Entry = {
   readonly operation: Operation;
   readonly object: number;
   readonly index: number;
   readonly client: number;
+  /** How many completed operations of its client precede it, and so must be placed first. */
   readonly before: number;
   /** Its index among the operations with an unknown outcome, or -1 if it completed. */
   readonly optional: number;
 };
 
-/** A partial interleaving of the clients' operations on several objects. */
+/** A partly built order of all clients' operations, which the backtracking search in layout.ts extends and undoes. */
 class Interleaving implements OrderBuilder {
-  /** Each client's progress, each object's state, and a bitset of the unknown-outcome operations used. */
+  /**
+   * The search's state: a count of placed operations per client, a state per object, then `usedWords` words with a bit
+   * for each unknown-outcome operation that is placed.
+   */
   readonly row: Int32Array;
   readonly usedWords: number;
   readonly #entries: readonly Entry[];
@@ -42,6 +43,7 @@ class Interleaving implements OrderBuilder {
   readonly #order: number[] = [];
   /** For each placed operation, its object's previous state, for undoing. */
   readonly #states: number[] = [];
+  /** The number of completed operations not yet placed. */
   #left: number;
 
   constructor(histories: readonly History[]) {
@@ -51,6 +53,7 @@ class Interleaving implements OrderBuilder {
     this.#machines = parts.map(({ model, part }) => machineFor(model, part));
     const places = new Map<Operation, readonly [object: number, index: number]>();
     const starts = parts.map(({ model, part }, object) => {
+      // The operations that initialise a bank or counter are not searched: they are applied to its start state.
       const openings = new Set(openingsOf(model, part) ?? []);
       const machine = this.#machines[object] as SequentialModel;
       let start = machine.start;
@@ -84,8 +87,8 @@ class Interleaving implements OrderBuilder {
   }
 
   /**
-   * Places every eligible read that leaves the state unchanged. A read of an account with an unknown initial
-   * balance does change the model's state, because it fixes that balance.
+   * Places each client's next operations for as long as they are valid reads that leave the model's state unchanged.
+   * Not every read does: in a bank with unknown initial balances, the first read of an account fixes its balance.
    */
   takeLooks(): void {
     for (let found = true; found;) {
@@ -104,6 +107,7 @@ class Interleaving implements OrderBuilder {
 
   /** The operations that can go next, in call order, with unknown outcomes last. */
   candidates(): number[] {
+    // Charge the work budget in proportion to the two lists scanned below.
     chargeBudget((this.#sessions.length + this.#optional.length / 4) / 4);
     const next = this.#sessions.flatMap((session, client) => session[this.row[client] as number] ?? []);
     const certain = next.filter((entry) => this.#after(entry) !== REFUSED).sort((a, b) => a - b);

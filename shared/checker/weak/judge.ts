@@ -121,7 +121,7 @@ function judgeTokens(history: History, model: WeakModel, options: CheckOptions):
   );
 }
 
-/** Converts a check's result into a judgement. With a `doubt`, finding no contradiction gives `unknown`. */
+/** Converts a check's result into a judgement. `doubt` says why finding no contradiction would only mean `unknown`. */
 function toJudgement(
   { isTested, contradiction }: WeakResult,
   doubt: string | null,

@@ -3,14 +3,15 @@ import { Configurations } from '../configurations.ts';
 
 /** A partly built total order of numbered operations, which `canComplete` extends by backtracking. */
 export type OrderBuilder = {
-  /** Identifies the current configuration. Its last `usedWords` words are a bitset of optional operations used. */
+  /** The search's state, for recognising repeats. Its last `usedWords` words flag the optional operations placed. */
   readonly row: Int32Array;
   readonly usedWords: number;
   /** The number of operations placed so far. */
   readonly taken: number;
   readonly isDone: boolean;
+  /** Appends an operation to the order. */
   take(operation: number): void;
-  /** Places the eligible reads that affect no other operation. This never rules out a valid order. */
+  /** Places every read that can go next without changing the state. This never rules out a valid order. */
   takeLooks(): void;
   /** The operations that can go next, most promising first. */
   candidates(): readonly number[];
@@ -18,10 +19,7 @@ export type OrderBuilder = {
   undoTo(count: number): void;
 };
 
-/**
- * Searches depth first for a complete order, skipping visited configurations. Returns null if the step budget
- * or the memory limit is reached.
- */
+/** Searches depth first for a complete order, skipping visited states. Null if the steps or the memory run out. */
 export function canComplete(order: OrderBuilder, steps: number): boolean | null {
   const seen = new Configurations(order.usedWords);
   order.takeLooks();

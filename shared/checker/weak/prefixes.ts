@@ -3,7 +3,7 @@ import { amountOf, poolOfOthers } from './shares.ts';
 import { Sums } from './sums.ts';
 import type { Observation, AdditiveHistory } from './tallies.ts';
 
-/** The sums that an account can show under monotonic writes, where a reader sees a prefix of each session's updates. */
+/** The sums that an account can show under monotonic writes, where a reader sees a prefix of each client's updates. */
 export class PrefixSumSets {
   readonly #tally: AdditiveHistory;
   readonly #account: string;
@@ -51,7 +51,7 @@ export class PrefixSumSets {
   }
 }
 
-/** True if the initial amount plus one of the sums satisfies the observation. */
+/** True if the initial amount plus one of the sums matches what a result revealed about the balance. */
 export function hasSumOf({ kind, amount }: Observation, start: number, sums: Sums): boolean {
   switch (kind) {
     case 'is':

@@ -14,15 +14,16 @@ import { isText } from '../models/index.ts';
 import { isWrite, UNWRITTEN, type Sources } from '../sources.ts';
 
 /**
- * The session order and reads-from relation of a register history. Reads-from is known if each key's written
- * values are unique, which makes causal consistency and weaker models decidable in polynomial time
- * (Bouajjani, Enea, Guerraoui and Hamza, POPL 2017).
+ * Each client's program order and the reads-from relation of a register history. Reads-from is known if each key's
+ * written values are unique, which makes causal consistency and weaker models decidable in polynomial time (Bouajjani,
+ * Enea, Guerraoui and Hamza, POPL 2017).
  */
 export type Relations = {
   readonly kind: 'known';
   /** All operations that took effect, in call order. `numbers` gives each one's index. */
   readonly operations: readonly Operation[];
   readonly numbers: ReadonlyMap<Operation, number>;
+  /** The write that each reader saw, or null for the initial value. */
   readonly sources: Sources;
   /** Each client's operations in program order. One with an unknown outcome precedes no later operation. */
   readonly sessions: readonly (readonly Operation[])[];
@@ -30,6 +31,7 @@ export type Relations = {
   readonly doubt: string | null;
 };
 
+/** `thin-air`: `reader` saw a value that nobody wrote. */
 export type RelationsResult =
   | Relations
   | { readonly kind: 'undecided'; readonly reason: string }
@@ -39,9 +41,8 @@ export type RelationsResult =
 const cache = new WeakMap<History, RelationsResult>();
 
 /**
- * Computes the relations of a history's registers. It omits failed compare-and-sets and reads of values that
- * were written more than once. A contradiction found without them is still valid, but omitting a read sets
- * `doubt`.
+ * Computes the relations of a history's registers. It omits failed compare-and-sets and reads of values that were
+ * written more than once. A contradiction found without them is still valid, but omitting a read sets `doubt`.
  */
 export function relationsOf(history: History): RelationsResult {
   const known = cache.get(history);

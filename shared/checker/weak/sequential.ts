@@ -104,12 +104,10 @@ class RegisterOrder implements OrderBuilder {
   readonly #inDegree: Int32Array;
   /** For each write, the number of its readers not yet placed. */
   readonly #readers: Int32Array;
+  /** For each operation, the write that it read: -1 for the initial value, -2 if it reads nothing. */
   readonly #sources: Int32Array;
   readonly #keys: readonly string[];
-  /**
-   * For each key, the stack of placed writes. -1 stands for the initial value, here and in `#sources` (-2: no
-   * read).
-   */
+  /** For each key, the stack of placed writes. */
   readonly #values = new Map<string, number[]>();
   readonly #unwrittenReaders = new Map<string, number>();
   readonly #ready = new Set<number>();

@@ -14,11 +14,11 @@ export const GUARANTEES = [
 export type Guarantee = (typeof GUARANTEES)[number];
 
 /**
- * Checks whether each key's writes have a version order under which a guarantee holds in every session. The
- * store may choose that order regardless of real time. Each session constrains it:
+ * Checks whether each key's writes have a version order under which a guarantee holds in every session (one client's
+ * operations). The store may choose that order regardless of real time. Each session constrains it:
  *
- * - read your writes: a version that it wrote precedes one that it reads later;
- * - monotonic reads: a version that it read precedes one that it reads later;
+ * - read your writes: a version that it wrote is no newer than one that it reads later;
+ * - monotonic reads: a version that it read is no newer than one that it reads later;
  * - monotonic writes: its writes are in program order, and every session reads them in that order;
  * - writes follow reads: a version that it read precedes its later writes, and every session reads them so.
  *

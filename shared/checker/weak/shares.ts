@@ -1,4 +1,5 @@
-// Helpers for the weak checks on counters and banks (additive.ts, additive-sessions.ts).
+// Helpers for the weak checks on counters and banks. A counter is a bank with one account. An observation is what a
+// result reveals about a balance, and a session is one client's operations.
 
 import { byCall, type Operation } from '../history.ts';
 import type { WeakResult } from './contradiction.ts';
@@ -10,7 +11,6 @@ export function amountOf({ changes }: AdditiveHistory, operation: Operation, acc
   return changes.get(operation)?.get(account) ?? 0;
 }
 
-/** The distinct accounts of a tally. */
 export function accountsOf({ changes, looks }: AdditiveHistory): string[] {
   const changed = [...changes.values()].flatMap((change) => [...change.keys()]);
   const observed = [...looks.values()].flat().map(({ account }) => account);
@@ -65,10 +65,7 @@ export function countRangeOf({ kind, amount }: Observation, start: number, unit:
   return { least: 0, most: kind === 'at least' ? Math.floor(count) : Math.ceil(count) - 1 };
 }
 
-/**
- * Combines the per-account results. With `areCoupled`, one choice of updates must explain several accounts,
- * so passing each is inconclusive.
- */
+/** Combines per-account results. If they `areCoupled` (one choice of updates must fit all), passing is inconclusive. */
 export function combineResults(found: readonly WeakResult[], areCoupled: boolean): WeakResult {
   const isTested = found.some((each) => each.isTested);
   const contradicted = found.find(
@@ -86,7 +83,6 @@ export function hasJointObservations({ looks }: AdditiveHistory): boolean {
   );
 }
 
-/** An operation's observations of one account. */
 export function observationsOf(
   { looks }: AdditiveHistory,
   operation: Operation,
@@ -95,7 +91,6 @@ export function observationsOf(
   return (looks.get(operation) ?? []).filter((observation) => observation.account === account);
 }
 
-/** The result for operations that violate a model. */
 export function violatedBy(operations: readonly Operation[]): WeakResult {
   return { isTested: true, contradiction: byCall([...new Set(operations)]) };
 }

@@ -5,8 +5,8 @@ import type { Contradiction } from './causal.ts';
 import type { Relations } from './relations.ts';
 
 /**
- * Finds a read that is staler than `bound` milliseconds: another write of the key began after the read's
- * source returned, and itself returned more than `bound` before the read began.
+ * Finds a read that is staler than `bound` milliseconds: another write of the key began after the write that was read
+ * had returned, and itself returned more than `bound` before the read began.
  */
 export function stalenessContradiction({ operations, sources }: Relations, bound: number): Contradiction {
   for (const part of byKey(operations).values()) {

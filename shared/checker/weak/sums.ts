@@ -43,7 +43,7 @@ export class Sums {
     return new Sums(this.#lowest, this.#highest, this.#bits.slice());
   }
 
-  /** Adds an optional amount. */
+  /** Adds an amount that each sum may or may not include. */
   allow(amount: number): void {
     this.join(this.moved(amount));
   }
@@ -99,6 +99,7 @@ export class Pool {
     this.#sums = null;
   }
 
+  /** Removes one occurrence of the amount. */
   take(amount: number): void {
     this.add(amount, -1);
   }

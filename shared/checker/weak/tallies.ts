@@ -21,8 +21,9 @@ export type AdditiveHistory = {
   readonly start: (account: string) => number;
   /** All updates that took effect or may have, in call order. */
   readonly changes: ReadonlyMap<Operation, Change>;
+  /** What each completed operation's result revealed, if anything. */
   readonly looks: ReadonlyMap<Operation, readonly Observation[]>;
-  /** Each client's operations. An update that is in no session has no client or timing. */
+  /** Each client's operations. While a witness is shrunk, an update may be in no session: it has no client or time. */
   readonly sessions: readonly (readonly Operation[])[];
 };
 
@@ -79,7 +80,7 @@ export function openingsOf(model: Model, part: readonly Operation[]): readonly O
 
 /** A counter is treated as a bank with this one account. */
 const COUNTER_ACCOUNT = '';
-/** An amount that no sum equals. It represents a read that returned siblings. */
+/** An amount that no sum equals. It represents a read that returned several concurrent values. */
 const IMPOSSIBLE_AMOUNT = Infinity;
 
 /** Null if the counter was set more than once, or after it came into use. */

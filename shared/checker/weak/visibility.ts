@@ -7,9 +7,9 @@ import { programOrderEdges } from './relations.ts';
 import { visibleSessions } from './visible-sessions.ts';
 
 /**
- * Checks a weak model on sets and lists of unique items (collections.ts defines "put" and "look"). A look
- * reveals exactly which puts its replica had applied, so every model is decided in polynomial time, even
- * sequential consistency.
+ * Checks a weak model on sets and lists of unique items. A "put" is an add or an append, and a "look" is a read or a
+ * `contains`. A look reveals which puts its replica had applied (`shown`) and which not (`lacking`), so every model is
+ * decided in polynomial time, even sequential consistency.
  */
 export function visibilityContradiction(
   collections: Collections,
@@ -54,10 +54,7 @@ type Ordering = {
   readonly add: (from: Operation, to: Operation, why?: Operation | null) => void;
 };
 
-/**
- * Adds the constraints on a total order: each list's item order and, with `isSequential`, each look before
- * the puts that it missed.
- */
+/** The causal graph, plus each list's item order and, if `isSequential`, each look before the puts that it missed. */
 function orderGraph(collections: Collections, isSequential: boolean): Ordering {
   const ordering = causalGraph(collections);
   const { shown, lacking, isOrdered } = collections;

@@ -1,4 +1,4 @@
-// A "put" is an add or an append, and a "look" is a read or a `contains` (collections.ts).
+// A "put" is an add or an append, a "look" is a read or a `contains`, and a "session" is one client's operations.
 
 import { byClient, byKey, hasReturned, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';

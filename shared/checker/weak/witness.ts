@@ -10,7 +10,7 @@ import { visibilityContradiction } from './visibility.ts';
 const SHRINK_STEPS = 200_000;
 
 /**
- * Shrinks a register violation until removing any one operation makes it disappear. A removed read is
+ * Shrinks a register violation to a witness: a few operations that are enough to show it. A removed read is
  * omitted. A removed write remains as a possible source, without its client or timing.
  */
 export function shrinkRegisterWitness(

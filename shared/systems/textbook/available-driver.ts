@@ -70,8 +70,8 @@ function step(state: AvailableDriverState, input: DriverInput<AvailableDriverSha
 }
 
 /**
- * A read returns all siblings, and also `value` if there is at most one. A write returns its version, and a
- * read-modify-write also the new value.
+ * A read returns all concurrent `values`, and also `value` if there is at most one. A write returns its version, and an
+ * edit that depends on the old value also returns the new one.
  */
 function resultOf(operation: Operation, { values, version, ...timestamp }: AvailableReply): Result {
   const versionFields = version === null ? {} : { version, ...timestamp };

@@ -27,15 +27,13 @@ import {
 import { applyEdit, describeEdit, describeStored, type Edit } from './edit.ts';
 
 /**
- * A circuit breaker. With more than `peersMax` silent peers, a node retries `slowdown` times less often, and only with
- * `probes` of them until one answers. Otherwise 300 partitioned nodes would resend 100,000 messages a second.
+ * A circuit breaker. If more than `peersMax` peers have not acknowledged, a node retries `slowdown` times less often,
+ * and only with `probes` of them until one answers. Otherwise 300 partitioned nodes would resend 100,000 messages a
+ * second.
  */
 const BREAKER = { peersMax: 32, probes: 4, slowdown: 3 };
 
-/**
- * How an AP store versions its values and resolves conflicts: by timestamps or by vector clocks. `Held` is
- * the state stored for one key.
- */
+/** How an AP store versions values and resolves conflicts (timestamps or vector clocks). `Held` is one key's state. */
 export type ConflictRules<Held extends Json> = {
   readonly name: string;
   /** The key's state after a local write. A null `value` is a delete. */
@@ -47,7 +45,7 @@ export type ConflictRules<Held extends Json> = {
   /** The version of each of those values. */
   versionsIn(held: Held): readonly VersionView[];
   describe(held: Held): string;
-  /** Serialises the state as the fields of a row, for relays to send. */
+  /** Serialises the state compactly, for replication through relays (relays/). */
   pack(held: Held): readonly Json[];
   unpack(fields: readonly Json[]): Held;
   /** Present only for last-write-wins. */
@@ -92,6 +90,7 @@ export type AvailableDisk<Held extends Json> = {
   readonly owed: Table<NodeId[]>;
 };
 
+/** `confirm` acknowledges a `replicate`. Its `label` is the digest of the state that it acknowledges. */
 export type AvailableMessage<Held extends Json> =
   | { readonly kind: 'replicate'; readonly key: string; readonly held: Held }
   | { readonly kind: 'confirm'; readonly key: string; readonly label: string };
@@ -109,9 +108,8 @@ export type AvailableReply = {
 type StepContext<Held extends Json> = StepContextOf<AvailableShape<Held>>;
 
 /**
- * The AP store from introductions to the CAP theorem. Every node holds all data, acknowledges a write
- * locally, and replicates it asynchronously, retrying until each peer acknowledges. `rules` resolve
- * conflicts.
+ * The AP store from introductions to the CAP theorem. Every node holds all data, acknowledges a write locally, and
+ * replicates it asynchronously, retrying until each peer acknowledges. `rules` resolve conflicts.
  */
 export function availableStore<Held extends Json & object>(
   rules: ConflictRules<Held>,

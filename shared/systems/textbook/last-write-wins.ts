@@ -2,10 +2,7 @@ import { lastWriteWinsStore } from './meetings.ts';
 import { availableSystem } from './available.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/**
- * The twenty-line AP store from introductions to the CAP theorem. available.ts has what it shares with
- * vector-clock.ts, and meetings.ts has its conflict rules.
- */
+/** The twenty-line AP store from introductions to the CAP theorem. Its conflict rules are in meetings.ts. */
 export const lastWriteWins: RunnableSystem = {
   ...availableSystem,
   id: 'last-write-wins',

@@ -11,15 +11,14 @@ import { availableStoreWithRelays } from './relays/protocol.ts';
 const describeStamp = ({ at, writer }: LwwRegister<StoredValue>): string => `${at} by ${writer}`;
 
 /**
- * Last write wins, by the textbook's `time.time()`. Its `max` breaks ties by arrival order, which would let
- * replicas diverge, so ties are broken by writer name here.
+ * Last write wins, by the wall clock as in the textbook's Python code. That code breaks ties by arrival order, which
+ * would let replicas diverge, so ties are broken by writer name here.
  */
 const lastWriteWins: ConflictRules<LwwRegister<StoredValue>> = {
   name: 'textbook last write wins',
   write: (held, value, writer, { now, isHybrid }) => {
     if (held === null) return { value, at: now, writer };
-    // Kulkarni et al., "Logical Physical Clocks" (2014): a write is later than any version of the key that
-    // its node has.
+    // Kulkarni et al., "Logical Physical Clocks" (2014): a write is later than the version that it replaces.
     const at = isHybrid ? Math.max(now, held.at + 1) : now;
     return mergeLww(held, { value, at, writer });
   },
@@ -38,8 +37,8 @@ const lastWriteWins: ConflictRules<LwwRegister<StoredValue>> = {
 };
 
 /**
- * Vector clocks keep concurrent writes as siblings. The context is the node's, not the client's: a write
- * supersedes every version that its node has received, whether or not the client read it.
+ * Vector clocks keep concurrent writes side by side, as siblings. A write supersedes every version that its node has
+ * received, whether or not the client read it.
  */
 const vectorClocks: ConflictRules<MvRegister<StoredValue>> = {
   name: 'textbook vector clocks',

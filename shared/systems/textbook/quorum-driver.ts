@@ -24,7 +24,7 @@ export interface QuorumDriverShape extends DriverTypes {
 
 export type QuorumDriverState = {
   readonly self: NodeId;
-  /** The textbook's `nodes[:replication_factor]`, the same for every key. */
+  /** The nodes that store the data: the first N, for every key. */
   readonly replicas: readonly NodeId[];
   readonly knobs: QuorumStoreKnobs;
   /** Pending operations, by the ID of their current request. */
@@ -51,9 +51,9 @@ type Output = DriverOutput<QuorumDriverShape>;
 export const CANNOT_GUARANTEE = 'Cannot guarantee consistency';
 
 /**
- * The textbook's CP store, followed line by line. A write goes to the first N nodes in turn, with a timeout
- * for each, and succeeds if a majority accepts it. A read does the same and returns the highest version. A
- * write that misses the quorum is not rolled back, so it may be read later although the client got an error.
+ * The client of the textbook's CP store, which runs the whole algorithm. A write goes to the first N nodes in turn,
+ * with a timeout for each, and succeeds if a majority accepts it. A read does the same and returns the highest version.
+ * A write that misses the quorum is not rolled back, so it may be read later although the client got an error.
  */
 export const quorumStoreDriver: Driver<QuorumDriverShape> = {
   init: ({ self, nodes, knobs }) => ({

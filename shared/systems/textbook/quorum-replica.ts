@@ -35,7 +35,7 @@ export type QuorumStoreState = { readonly data: Table<VersionedValue>; readonly 
 
 export type VersionedValue = { readonly value: StoredValue; readonly version: Version };
 
-/** The writer's name breaks ties between equal numbers. */
+/** The writer's name breaks ties between equal numbers. It is empty if the node assigned the version itself. */
 export type Version = { readonly number: number; readonly writer: NodeId };
 
 export type StoreRequest =
@@ -53,9 +53,8 @@ export type StoreReply =
   | { readonly kind: 'written'; readonly version: Version };
 
 /**
- * A replica of the textbook's CP store. It stores a versioned value per key and talks only to clients, which
- * run the algorithm. The textbook has no anti-entropy, so a replica that misses a write is stale until the
- * key is written again.
+ * A replica of the textbook's CP store. It stores a versioned value per key and talks only to clients, which run the
+ * algorithm. Nothing repairs a replica that missed a write, so it is stale until the key is written again.
  */
 export const quorumStore: Protocol<QuorumStoreShape> = {
   name: 'textbook quorum',
@@ -87,7 +86,6 @@ export const quorumStore: Protocol<QuorumStoreShape> = {
       .join('; ') || 'empty',
 };
 
-/** True if `a` is the later version. */
 export function isLater(a: Version, b: Version): boolean {
   return a.number !== b.number ? a.number > b.number : a.writer > b.writer;
 }

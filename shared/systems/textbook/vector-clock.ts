@@ -2,10 +2,7 @@ import { vectorClockStore } from './meetings.ts';
 import { availableSystem } from './available.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/**
- * The same AP store as last-write-wins.ts, with vector clocks instead of timestamps. meetings.ts has its
- * conflict rules.
- */
+/** The AP store of last-write-wins.ts, with vector clocks instead of timestamps. Its rules are in meetings.ts. */
 export const vectorClock: RunnableSystem = {
   ...availableSystem,
   id: 'vector-clock',

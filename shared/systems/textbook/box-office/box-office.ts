@@ -1,6 +1,5 @@
 // A ticket office whose nodes all sell the same seats. Start at replica.ts. sales.ts holds and sells seats,
-// replication.ts sends the results to the other nodes, conflicts.ts resolves double bookings, and driver.ts
-// is the client.
+// replication.ts sends the results to the other nodes, conflicts.ts resolves double bookings, driver.ts is the client.
 
 import { STORE_ERRORS } from '../../common/store-words.ts';
 import type { RunnableSystem } from '../../system.ts';

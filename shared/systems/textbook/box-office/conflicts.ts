@@ -1,4 +1,4 @@
-// Merges replicated updates, and resolves seats that were sold twice.
+// Merges replicated updates, and resolves seats that were sold twice. A version with an `order` is a sale.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -9,7 +9,7 @@ import { discard, ownerOf, publish, releaseHold, store } from './replication.ts'
 import type { Dispute, StepContext, Update, Version } from './types.ts';
 
 const REVIEW_MS = 1000;
-/** After this many attempts the rule decides, so that every dispute terminates. */
+/** After this many attempts to agree, people are no longer asked and the earlier sale wins, so every dispute ends. */
 const ATTEMPTS_MAX = 5;
 
 export function onUpdate(ctx: StepContext, from: NodeId, { number, key, version, order }: Update): void {
@@ -44,7 +44,7 @@ function noteReport(ctx: StepContext, from: NodeId, seat: string, sale: Version)
   markDirty(ctx);
 }
 
-/** Fires on a whole second, so that all nodes choose at the same time. */
+/** Schedules `reviewDisputes` for the next whole second, so that nodes with equal clocks choose at the same time. */
 export function scheduleReview(ctx: StepContext): void {
   if (keysOf(ctx.state.disk.disputes).length > 0) setTimer(ctx, 'review', REVIEW_MS - (ctx.now % REVIEW_MS));
 }
@@ -81,7 +81,7 @@ function review(ctx: StepContext, seat: string, dispute: Dispute, mine: Version)
   publish(ctx, seat, kept, kept.order);
 }
 
-/** Chooses between two sales of one seat. The rule keeps the earlier one. */
+/** Chooses between two sales of one seat. The earlier one wins, unless a person decides by hand. */
 function resolveSales(
   ctx: StepContext,
   seat: string,

@@ -30,7 +30,9 @@ export function releaseHold(ctx: StepContext, seat: string, order: string): void
   markDirty(ctx);
 }
 
-/** Sends an update to every other node, and retries until each acknowledges it. */
+/**
+ * Sends every other node a key's new `version`, the end of a seat's `order`, or both. Retries until each acknowledges.
+ */
 export function publish(ctx: StepContext, key: string, version: Version | null, order: string | null): void {
   const { self, nodes, disk } = ctx.state;
   const update: Update = { kind: 'update', number: ++disk.updates, key, version, order };

@@ -1,4 +1,4 @@
-// Selling a seat: an order collects holds from all nodes, and is then sold, refused or retried.
+// Selling a seat. An order (one customer's request) asks every node to hold the seat, then sells, refuses or retries.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId, Value } from '../../../sim/operation.ts';
@@ -8,7 +8,7 @@ import { ERRORS, takenBy } from './errors.ts';
 import { ownerOf, publish, releaseHold, store } from './replication.ts';
 import type { BoxOfficeKnobs, HoldAnswer, Order, Reservation, StepContext, Version } from './types.ts';
 
-/** How long a node collects responses before deciding, and how long a waiting customer waits for the next attempt. */
+/** How long a node collects answers before deciding, and the time between attempts for a customer who is waiting. */
 const ANSWER_MS = 500;
 const WAIT_MS = 3000;
 const WAITS_MAX = 2;
@@ -74,9 +74,9 @@ export function onAnswer(ctx: StepContext, from: NodeId, answer: HoldAnswer): vo
 }
 
 /**
- * Decides an order whose response deadline has passed. Other orders with the same deadline are decided in the
- * same step, so that a person can serve the whole queue without waiting for other nodes. A second order for
- * the same seat depends on the first, and is left to its own timer.
+ * Decides an order whose response deadline has passed. Other orders with the same deadline are decided in the same
+ * step, so that a person can serve the whole queue without waiting for other nodes. A second order for the same seat
+ * depends on the first, and is left to its own timer.
  */
 export function decideQueue(ctx: StepContext, first: string): void {
   const { orders } = ctx.state.disk;
@@ -96,7 +96,6 @@ export function decideQueue(ctx: StepContext, first: string): void {
   }
 }
 
-/** Sells, refuses, or retries later. */
 function decideOrder(ctx: StepContext, name: string, order: Order): void {
   const { id, seat, waits } = order;
   const facts = factsOf(ctx, order);

@@ -5,15 +5,23 @@ import type { Command, Effect, Entry } from '../../common/store.ts';
 import type { StepContextOf } from '../../common/step-context.ts';
 import type { SaleRule } from '../../decisions.ts';
 
+/** Which nodes must hold a seat before it is sold. `unopposed`: a majority, or any number if no node refused. */
 export const SALE_RULES: readonly SaleRule[] = ['majority', 'unopposed', 'unanimous'];
+/**
+ * Who settles a double booking when decisions are made by hand: each node's person once, or again until all nodes
+ * agree, or (`automatic`) nobody, and the earlier sale wins.
+ */
 export const MERGE_MODES = ['ask-once', 'ask-until-agreed', 'automatic'] as const;
 type MergeMode = (typeof MERGE_MODES)[number];
 
 export type BoxOfficeKnobs = {
+  /** The default sale rule: `majority` for consistency, `unopposed` for availability. */
   readonly prefers: 'consistency' | 'availability';
+  /** When to retry instead of refusing: if the seat is held for another (`for-holds`), or also if nodes are silent. */
   readonly waits: 'never' | 'for-holds' | 'for-answers';
 };
 
+/** A client's request to buy the seat `key` for the customer `value`. A `rule` overrides the setting `prefers`. */
 export type Reservation = {
   readonly kind: 'reserve';
   readonly key: string;
@@ -22,7 +30,7 @@ export type Reservation = {
   readonly merge: MergeMode;
 };
 
-/** One node's copy of a key. */
+/** One node's copy of a key, written at time `at` by the node `by`. */
 export type Version = {
   /** Null for a deleted key. */
   readonly entry: Entry | null;
@@ -30,22 +38,20 @@ export type Version = {
   readonly generation: number;
   readonly at: number;
   readonly by: NodeId;
-  /** The order that sold the seat; null for any other write. */
+  /** The name of the `Order` that sold the seat, such as `n1/7`; null for any other write. */
   readonly order: string | null;
   /** For a sale: how a conflict with another sale is resolved. */
   readonly merge?: MergeMode;
 };
 
-/** The state of an unresolved double booking. */
 export type Dispute = {
   attempts: number;
   /** The sale that each node has reported since the last attempt. */
   reports: Table<Version>;
 };
 
-/** A pending reservation at this node. */
+/** A `Reservation` that this node is still working on. */
 export type Order = {
-  /** The request ID, for the reply. */
   readonly id: number;
   readonly seat: string;
   readonly customer: Value;
@@ -56,6 +62,7 @@ export type Order = {
   soldTo: StoredValue;
   /** The generation that a sale would have. */
   generation: number;
+  /** How many times the customer has been asked to wait for another attempt. */
   waits: number;
   /** The response deadline on this node's clock. Null while the customer waits for the next attempt. */
   due: number | null;
@@ -89,12 +96,13 @@ export type Message =
 
 export type Disk = {
   readonly data: Table<Version>;
-  /** For each seat, the orders whose sales in the current generation this node has discarded. */
+  /** For each seat, the orders that lost a double booking of its current generation. Resent copies are ignored. */
   readonly discarded: Table<string[]>;
   /** For each seat, the order that holds it. */
   readonly holds: Table<string>;
   readonly orders: Table<Order>;
   readonly disputes: Table<Dispute>;
+  /** The updates that some nodes (`waiting`) have not acknowledged. `updates` is the last update number used. */
   outbox: { readonly update: Update; waiting: NodeId[] }[];
   updates: number;
 };

@@ -26,9 +26,9 @@ export const LEASE_ERRORS = {
 } as const;
 
 /**
- * A client of the lock service. It renews its lease after each third of the duration, and sends its newest
- * fencing token with every read and write. It assumes that it holds the lock until it unlocks, which is the
- * mistake that fencing guards against.
+ * A client of the lock service. It renews its lease after each third of the duration, and sends its newest fencing
+ * token with every read and write. It assumes that it holds the lock until it unlocks, which is the mistake that
+ * fencing guards against.
  */
 export const leaseDriver: Driver<LeaseDriverShape> = {
   init: ({ self, nodes, knobs, incarnation }) => ({

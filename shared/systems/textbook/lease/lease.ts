@@ -6,10 +6,7 @@ import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 
 const SOURCE = 'Kleppmann, "How to do distributed locking", 2016';
 
-/**
- * A lease-based lock with optional fencing tokens. replica.ts has the lock service and the resource, and
- * driver.ts the client.
- */
+/** A lease-based lock with optional fencing tokens. replica.ts has its two servers, and driver.ts the client. */
 export const lease: RunnableSystem = {
   id: 'lease',
   family: 'textbook',

@@ -10,10 +10,10 @@ import type { Lease, LeaseKnobs, LeaseReply, LeaseRequest, LeaseShape, LeaseStat
 type StepContext = StepContextOf<LeaseShape>;
 
 /**
- * A lock service and the resource that it guards, on two nodes (Kleppmann, "How to do distributed locking",
- * 2016). A lock is a lease, which expires by the service's clock whether or not its holder notices. Each
- * lease therefore has an increasing fencing token, and the resource rejects writes with a token older than
- * one it has seen. Without that check, a holder that paused too long overwrites its successor's work.
+ * A lock service and the resource that it guards, on two nodes (Kleppmann, "How to do distributed locking", 2016). A
+ * lock is a lease, which expires by the service's clock whether or not its holder notices. Each lease therefore has an
+ * increasing fencing token. With `checkTokens`, the resource rejects a write whose token is older than an earlier
+ * write's. Without that check, a holder that paused too long overwrites its successor's work.
  */
 export const leaseService: Protocol<LeaseShape> = {
   name: 'lease',

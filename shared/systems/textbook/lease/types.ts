@@ -40,22 +40,24 @@ export type LeaseDisk = {
   seen: number;
 };
 
-/** Acquiring is idempotent: the holder gets the same lease again. */
+/** `until` is its expiry time, on the lock service's clock. */
 export type Lease = { readonly holder: string; readonly token: number; readonly until: number };
 
 export type LeaseRequest =
   | { readonly kind: 'acquire'; readonly lock: string; readonly holder: string }
   | { readonly kind: 'renew' | 'release'; readonly lock: string; readonly token: number }
-  /** `token` is null if the client holds no lock. */
+  /** A read or write of the resource. `token` is null if the client holds no lock. */
   | { readonly kind: 'use'; readonly command: Command; readonly token: number | null };
 
 export type LeaseReply =
   | { readonly kind: 'granted'; readonly token: number }
+  /** Another client has the lock. */
   | { readonly kind: 'held' }
   /** `expired` answers a release or renewal of a lease that the client no longer holds. */
   | { readonly kind: 'released' | 'expired' }
   | { readonly kind: 'used'; readonly value: StoredValue; readonly applied: boolean }
   | { readonly kind: 'error'; readonly reason: (Effect & { kind: 'error' })['reason'] }
+  /** The resource rejected a write, because an earlier write had the newer token `seen`. */
   | { readonly kind: 'stale'; readonly token: number; readonly seen: number };
 
 export interface LeaseDriverShape extends DriverTypes {

@@ -6,10 +6,7 @@ import type { RunnableSystem } from '../../system.ts';
 
 const SOURCE = 'Richardson, "Pattern: Transactional outbox", microservices.io';
 
-/**
- * The transactional outbox pattern, with deduplicating receivers. replica.ts has the protocol, and driver.ts
- * the client.
- */
+/** The transactional outbox pattern, with deduplicating receivers. replica.ts is the server, driver.ts the client. */
 export const outbox: RunnableSystem = {
   ...availableSystem,
   id: 'outbox',

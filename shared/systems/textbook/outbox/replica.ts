@@ -47,16 +47,19 @@ export type OutboxState = {
   readonly others: readonly NodeId[];
   readonly knobs: OutboxKnobs;
   readonly disk: OutboxDisk;
+  /** True while the timer that resends unacknowledged events is running. */
   relaying: boolean;
 };
 
 export type OutboxDisk = {
   /** The sender ID of this disk. A replacement disk gets a new one, so that sequence numbers are never reused. */
   readonly writer: string;
+  /** The number of events created on this disk, which is also the latest sequence number. */
   events: number;
   readonly data: Table<Entry>;
   /** For each receiver, its unacknowledged events, oldest first. */
   readonly outbox: Table<readonly OutboxEvent[]>;
+  /** The sequence numbers already received from each sender. */
   readonly inbox: Inbox;
 };
 
@@ -70,10 +73,10 @@ export type OutboxMessage =
 type StepContext = StepContextOf<OutboxShape>;
 
 /**
- * A transactional outbox: a change and the events that announce it are written atomically to one store. A
- * relay resends events until they are acknowledged, even after a crash, and receivers drop duplicates by
- * sequence number. Each event takes effect exactly once on every node, in no particular order. Without the
- * outbox, a lost message loses the event. Without deduplication, a lost acknowledgement applies it twice.
+ * A transactional outbox: a change and the events that announce it are written atomically to one store. A relay resends
+ * events until they are acknowledged, even after a crash, and receivers drop duplicates by sequence number. Each event
+ * takes effect exactly once on every node, in no particular order. With the setting `outbox` off, a lost message loses
+ * the event. With `deduplicate` off, a lost acknowledgement applies it twice.
  */
 export const outboxStore: Protocol<OutboxShape> = {
   name: 'outbox',

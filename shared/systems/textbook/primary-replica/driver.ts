@@ -24,6 +24,7 @@ export type PrimaryDriverState = {
 type PendingOperation = {
   readonly operation: Operation;
   readonly command: Command;
+  /** The ID of the current request, and the node that it was sent to. */
   request: number;
   asked: NodeId;
   redirects: number;
@@ -43,8 +44,8 @@ export const CLIENT_ERRORS = {
 type Output = DriverOutput<PrimaryDriverShape>;
 
 /**
- * The textbook client. It sends requests to its local node, which redirects them to the primary. A local
- * replica serves reads itself, unless they require the primary. The client never retries.
+ * The textbook client. It sends requests to its local node, which redirects them to the primary. A local replica serves
+ * reads itself, unless they require the primary. The client follows redirects, but never retries.
  */
 export const primaryDriver: Driver<PrimaryDriverShape> = {
   init: ({ self }) => ({ self, requests: 0, open: {} }),

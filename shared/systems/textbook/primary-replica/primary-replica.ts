@@ -1,6 +1,5 @@
-// Primary-backup replication. Start at replica.ts, which dispatches messages. writes.ts has the write path,
-// roles.ts heartbeats, failover and resynchronisation, and driver.ts the client. single-copy.ts reuses them
-// without replicas.
+// Primary-backup replication. Start at replica.ts, which dispatches messages. writes.ts has the write path, roles.ts
+// heartbeats, failover and resynchronisation, and driver.ts the client. single-copy.ts reuses them without replicas.
 
 import { CLIENT_ERRORS, primaryDriver } from './driver.ts';
 import { primary } from './replica.ts';

@@ -20,9 +20,9 @@ import type { Durable, Message, PrimaryKnobs, PrimaryShape, PrimaryState, Timer 
 import { onPrepare, onPrepared, onPrepareTimeout, onRequest } from './writes.ts';
 
 /**
- * Primary-backup replication, as in the textbook's bank example. The primary prepares a write on its
- * replicas, commits once enough have acknowledged, and aborts otherwise. Safety needs three things together:
- * enough acknowledgements, a majority election of the most up-to-date replica, and epochs that fence off the
+ * Primary-backup replication, as in the textbook's bank example. Unless it is asynchronous, the primary prepares a
+ * write on its replicas, commits once enough have acknowledged, and aborts otherwise. Safety needs three things
+ * together: enough acknowledgements, a majority election of the most up-to-date replica, and epochs that fence off the
  * old primary. The settings can turn off the first two.
  */
 export const primary: Protocol<PrimaryShape> = {

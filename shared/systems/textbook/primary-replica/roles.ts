@@ -17,10 +17,7 @@ import {
 import type { Message, PrimaryState, Term } from './types.ts';
 import { abortAllWrites, pendingIds } from './writes.ts';
 
-/**
- * The extra failover timeout per position in the node list, in milliseconds, so that candidates do not start
- * together.
- */
+/** The extra failover timeout per position in the node list, so that candidates do not start together. */
 const STAGGER_MS = 300;
 
 /** Adopts a later term, if `term` is one. A deposed primary aborts its pending writes. */
@@ -57,9 +54,8 @@ export function onFailoverTimer(ctx: StepContext): void {
 }
 
 /**
- * Votes for a candidate that is at least as up to date, unless the primary is still heard. The voter then
- * ignores earlier terms: a write that it acknowledged there would be missing on the candidate, which may
- * learn of its election late.
+ * Votes for a candidate that is at least as up to date, unless the primary is still heard. The voter adopts the new
+ * term at once and so ignores the old primary: a write that it still acknowledged would be missing on the candidate.
  */
 export function onVoteRequest(
   ctx: StepContext,

@@ -28,7 +28,6 @@ export function isLater(state: PrimaryState, a: Term, b: Term): boolean {
   return state.holders.indexOf(a.primary) < state.holders.indexOf(b.primary);
 }
 
-/** Applies one change to the data. */
 export function applyChange(ctx: StepContext, key: string, entry: Entry | null): void {
   const { durable } = ctx.state;
   if (entry === null) delete durable.data[key];

@@ -27,6 +27,7 @@ export type PrimaryKnobs = {
   readonly prepareTimeout: number;
 };
 
+/** `watch` is the failover timer, and `prepare-N` the timeout of write N. */
 export type Timer = 'heartbeat' | 'watch' | `prepare-${number}`;
 
 /** A primary's period of office. Without majority elections, two primaries can have the same epoch. */
@@ -36,10 +37,10 @@ export type Durable = {
   term: Term;
   /** The latest epoch in which this node voted or was a candidate. */
   votedEpoch: number;
-  /** The term that the data belongs to, and the number of changes applied. */
+  /** The term whose primary this node's data came from, and the number of changes applied. */
   history: Term;
   changes: number;
-  /** The ID of the last write that this node applied or prepared. It has no gaps before that. */
+  /** The ID of the last write that this node applied or prepared. It has received every write before that one. */
   latest: number;
   /** The ID of the last write that this node started as primary. */
   begun: number;
@@ -48,7 +49,7 @@ export type Durable = {
   readonly prepared: Table<Command>;
 };
 
-/** A write that awaits the replicas' acknowledgements. */
+/** A write that awaits the replicas' acknowledgements. `to` and `request` are the client's node and request ID. */
 export type PendingWrite = {
   readonly to: NodeId;
   readonly request: number;
@@ -94,6 +95,7 @@ export type Message =
       readonly key: string;
       readonly entry: Entry | null;
     }
+  /** A replica's request for a full snapshot, which the primary answers with `copy`. */
   | { readonly kind: 'catch-up' }
   | {
       readonly kind: 'copy';

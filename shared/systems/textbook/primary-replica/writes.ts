@@ -14,7 +14,9 @@ export const ERRORS = {
   ...STORE_ERRORS,
 } as const;
 
-/** Handles a client request. The primary serves all requests, and a replica serves `anyCopy` reads. */
+/**
+ * Handles a client request. A replica serves the reads that accept `anyCopy`, and redirects the rest to the primary.
+ */
 export function onRequest(
   ctx: StepContext,
   to: NodeId,
@@ -81,7 +83,7 @@ export function pendingIds(pending: object): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Aborts all pending writes when the primary is deposed. Their outcome is unknown. */
+/** Aborts all pending writes when the primary is deposed. Clients are told that the outcome is unknown. */
 export function abortAllWrites(ctx: StepContext): void {
   const { pending } = ctx.state;
   for (const id of keysOf(pending)) {

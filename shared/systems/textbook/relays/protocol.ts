@@ -9,8 +9,8 @@ import { relayedRole } from './relayed.ts';
 import type { Upload } from './rows.ts';
 
 /**
- * An AP store whose nodes can replicate through a few relays, as CouchDB's mobile clients do. relay.ts
- * implements a relay, and relayed.ts a node attached to one.
+ * An AP store whose nodes can replicate through a few relays, as CouchDB's mobile clients do. A relay is this store's
+ * kind of hub (common/hubs): a node to which others attach. relay.ts implements it, and relayed.ts an attached node.
  */
 export function availableStoreWithRelays<Held extends Json & object>(rules: ConflictRules<Held>): Protocol {
   const viewData = sharedTableViewer<Held>((held) => viewOfHeld(rules, held));

@@ -41,10 +41,7 @@ import {
 } from '../available-replica.ts';
 import { mergeRows, rowOf, type Upload } from './rows.ts';
 
-/**
- * A replacement disk numbers its changes above those of any earlier disk, so that an old cursor receives all
- * of them.
- */
+/** A replacement disk numbers its changes above those of any earlier disk, so that subscribers miss none of them. */
 const POSITIONS_PER_INCARNATION = 1_000_000_000;
 
 interface RelayShape<Held extends Json> extends ProtocolTypes {
@@ -77,8 +74,8 @@ type RelayState<Held extends Json> = {
 type Context<Held extends Json> = StepContextOf<RelayShape<Held>>;
 
 /**
- * A replica that publishes every change to its copy in a feed, like CouchDB's `_changes`. Its attached nodes and the
- * other relays subscribe to it, so a write spreads along any chain of working links.
+ * A relay: a replica that publishes every change to its copy in a feed, like CouchDB's `_changes`. Its attached nodes
+ * and the other relays subscribe to it, so a write spreads along any chain of working links. `Held` is one key's state.
  */
 export function relayRole<Held extends Json & object>(
   rules: ConflictRules<Held>,

@@ -49,7 +49,7 @@ import {
 } from '../available-replica.ts';
 import { mergeRows, rowOf, type Upload } from './rows.ts';
 
-/** Many nodes may have data that their relay lacks, so on average only one in this many uploads it per heartbeat. */
+/** Many nodes may have the same data that their relay lacks, so each uploads it on only one in this many heartbeats. */
 const REPAIR_ODDS = 4;
 
 interface RelayedShape<Held extends Json> extends ProtocolTypes {
@@ -81,7 +81,7 @@ type Context<Held extends Json> = StepContextOf<RelayedShape<Held>>;
 
 type Viewer<Held> = (copy: SharedTable<Held>) => ReplicaView['data'];
 
-/** A replica that accepts writes locally, uploads them to one relay, and receives all other writes from that relay. */
+/** A replica that accepts writes locally, and exchanges them only with its relay (`attachment.hub`), a central node. */
 export function relayedRole<Held extends Json & object>(
   rules: ConflictRules<Held>,
   viewData: Viewer<Held>,

@@ -3,7 +3,7 @@ import type { Row } from '../../common/hubs/messages.ts';
 import { valueAt, withChanges, type SharedTable } from '../../common/hubs/shared-table.ts';
 import type { ConflictRules } from '../available-replica.ts';
 
-/** Versions that a node sends to its relay. */
+/** Versions that a node sends to its relay. Each row is a key followed by that key's packed state (`Held`). */
 export type Upload = { readonly kind: 'upload'; readonly rows: readonly Row[] };
 
 export function rowOf<Held extends Json>(rules: ConflictRules<Held>, key: string, held: Held): Row {

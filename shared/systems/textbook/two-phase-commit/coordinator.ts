@@ -107,7 +107,7 @@ export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: Trans
   return lookUp(open, transaction) === undefined ? 'aborted' : 'unknown';
 }
 
-/** Decides the outcome. The rule commits unless `against` gives a reason to abort. */
+/** Commits, unless `against` gives a reason to abort. A person who decides by hand may choose either. */
 function decideOutcome(
   ctx: StepContext,
   transaction: TransactionId,

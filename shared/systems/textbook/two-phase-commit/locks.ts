@@ -5,7 +5,7 @@ import { cancelTimer, setTimer } from '../../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { TransactionId, TwoPhaseState, Work } from './types.ts';
 
-/** The transaction that holds a key's lock: one that is prepared here and has no heuristic decision. */
+/** The transaction that holds a key's lock: one that is prepared here, unless the node gave up waiting and guessed. */
 export function lockHolder({ durable }: TwoPhaseState, key: string): TransactionId | null {
   const holds = (id: TransactionId): boolean => {
     const branch = lookUp(durable.prepared, id);

@@ -66,7 +66,7 @@ export function onAbort(ctx: StepContext, transaction: TransactionId): void {
   markDirty(ctx);
 }
 
-/** Applies the prepared changes and releases the locks. */
+/** Commits this node's part of a transaction and releases its locks. An earlier heuristic decision is not undone. */
 export function commitBranch(ctx: StepContext, transaction: TransactionId, branch: Branch): void {
   if (branch.heuristic === 'abort') reportHeuristicDamage(ctx, transaction, 'aborted', 'committed');
   if (branch.heuristic === null) apply(ctx.state, branch);
@@ -133,7 +133,7 @@ function runWork(ctx: StepContext, work: Work): void {
   reply(ctx, work.to, work.request, { kind: 'done', value: effect.value, applied: effect.applied });
 }
 
-/** A yes vote is durable and survives crashes. The accounts then stay locked until the transaction is decided. */
+/** A yes vote is durable. The accounts then stay locked until the node learns the decision, or guesses it. */
 function vote(ctx: StepContext, coordinator: NodeId, message: Message & { kind: 'prepare' }): void {
   const { transaction, participants, moves } = message;
   const accounts: AccountFacts[] = [];

@@ -52,7 +52,7 @@ export function onDecisionResponse(
   }
 }
 
-/** A participant that has not voted commits itself to voting no, so the asker can safely abort. */
+/** What this participant knows. If it has not voted, it records that it will never vote yes, so the asker can abort. */
 function knowledgeOfPeer(ctx: StepContext, transaction: TransactionId): KnownOutcome {
   const { durable } = ctx.state;
   const outcome = lookUp(durable.outcomes, transaction);

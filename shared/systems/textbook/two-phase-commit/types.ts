@@ -30,7 +30,7 @@ export type TwoPhaseKnobs = {
   /** What a participant decides after being in doubt for `heuristicAfter` milliseconds. */
   readonly heuristic: 'never' | 'commit' | 'abort';
   readonly heuristicAfter: number;
-  /** The balance of an account that was never written. */
+  /** The balance that a transfer assumes for an account that was never written. */
   readonly openingBalance: number;
 };
 
@@ -47,6 +47,9 @@ export type CrashPoint = (typeof CRASH_POINTS)[number];
 /** The coordinator, its incarnation and a sequence number: `n1-1-7`. */
 export type TransactionId = string;
 
+/**
+ * `vote`: the voting deadline. `tell`: resend a commit. `doubt`: ask for the decision again. `lock`: a lock timeout.
+ */
 export type Timer =
   | `vote-${TransactionId}`
   | `tell-${TransactionId}`
@@ -71,9 +74,8 @@ export type Durable = {
   readonly data: Table<Entry>;
   readonly prepared: Table<Branch>;
   /**
-   * How transactions ended here. Commits are kept forever: otherwise a late decision request would be
-   * answered with `not-voted`. An abort records a promise to a peer not to vote yes, and is kept until the
-   * coordinator aborts.
+   * How transactions ended here. A commit is kept forever, or a late decision request would be answered `not-voted`.
+   * `aborted` records a promise to a peer never to vote yes, and is kept until the coordinator's abort arrives.
    */
   readonly outcomes: Table<'committed' | 'aborted'>;
   /**
@@ -111,7 +113,7 @@ export type TwoPhaseState = {
   readonly open: Table<OpenTransaction>;
   /** The number of transactions started in this incarnation. */
   transactions: number;
-  /** The lock queue, in arrival order. */
+  /** The lock queue, in arrival order. `waits` is the last ID given to an entry. */
   waiting: readonly { readonly id: number; readonly work: Work }[];
   waits: number;
 };

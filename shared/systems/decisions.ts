@@ -6,7 +6,7 @@ import type { NodeId, StoredValue, Value } from '../sim/operation.ts';
 /** A sale as a node knows it. `at` is by the seller's clock. */
 export type SaleFacts = { readonly customer: StoredValue; readonly at: number; readonly by: NodeId };
 
-/** Box office: when a node sells a seat that it does not know to be taken. */
+/** Box office: a sale needs holds from a majority, from all, or (`unopposed`) from a majority or with no refusal. */
 export type SaleRule = 'majority' | 'unopposed' | 'unanimous';
 
 /** An account's balance, and how much a transaction would add to it. */
@@ -22,6 +22,7 @@ type Votes = {
   readonly silent: readonly NodeId[];
 };
 
+/** One participant's part of a two-phase commit. */
 type BranchFacts = {
   readonly transaction: string;
   readonly coordinator: NodeId;
@@ -85,7 +86,7 @@ export type DecisionKind = keyof Decisions;
 export type OptionOf<K extends DecisionKind> = Decisions[K]['option'];
 export type FactsOf<K extends DecisionKind> = Decisions[K]['facts'];
 
-/** A decision with the types of its kind. */
+/** A decision, typed by its kind. `rule` is the option that the protocol would choose by itself. */
 export type KnownDecision = {
   [K in DecisionKind]: {
     readonly kind: K;

@@ -1,7 +1,6 @@
-// The registry of simulated systems. Each has an entry file, named after it, that implements
-// `RunnableSystem` (system.ts). common/ holds shared building blocks, textbook/ the simplified systems,
-// stores/ the combination of several systems in one cluster, and program/ the nodes that run a student's
-// program.
+// The registry of simulated systems. Each has an entry file, named after it, that implements `RunnableSystem`
+// (system.ts). common/ holds shared building blocks, textbook/ the simplified systems, stores/ the combination of
+// several systems in one cluster, and program/ the nodes that run a student's program.
 
 import { cassandra } from './cassandra/cassandra.ts';
 import { couchdb } from './couchdb/couchdb.ts';

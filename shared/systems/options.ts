@@ -4,6 +4,7 @@ import type { OperationKind, OptionValue, OperationRequest, Value } from '../sim
 /** An option that an operation may carry, e.g. etcd's `consistency`. */
 export type OperationOption = {
   readonly name: string;
+  /** The operations that accept it. */
   readonly kinds: readonly OperationKind[];
   /** One sentence that explains its effect. */
   readonly text: string;

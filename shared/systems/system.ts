@@ -27,10 +27,10 @@ export type Knob = {
   | { readonly kind: 'choice'; readonly default: string; readonly choices: readonly string[] }
 );
 
-/** A run's settings by name. Includes every setting of the system, and `byHand` if it is on. */
+/** A run's settings by name: every setting of the system, and `byHand` if people make some of its decisions. */
 export type Knobs = Table<number | boolean | string>;
 
-/** A literal error of the real client. */
+/** An error message of the real client, and when it occurs. `fail`: no effect. `info`: the outcome is unknown. */
 export type ErrorEntry = { readonly error: string; readonly when: string; readonly class: 'fail' | 'info' };
 
 /** How an application uses `cas` to claim a free key, such as a seat. Errors are matched by substring. */
@@ -45,7 +45,7 @@ export type ClaimRules = {
 /** A running node on one side of a partition, as passed to `System.judge`. */
 export type SideMember = { readonly node: NodeId; readonly view: ReplicaView };
 
-/** What one side of a partition can do: a one-word state for the wall, and a full sentence. */
+/** What one side of a partition can do, as a word and a sentence. `serving`: available without needing a quorum. */
 export type SideStatus = {
   readonly state: 'quorum' | 'electing' | 'no-quorum' | 'serving' | 'partly' | 'down';
   readonly leader: NodeId | null;
@@ -60,7 +60,7 @@ export type Family = 'majority' | 'any' | 'owner' | 'textbook';
 
 /** A system that a class can choose: its description, settings (`knobs`), options, errors and availability rules. */
 export interface System {
-  /** The same as its file name. */
+  /** The name by which scripts choose it, which is also the name of its entry file. */
   readonly id: string;
   readonly family: Family;
   readonly title: string;
@@ -80,26 +80,19 @@ export interface System {
   readonly claims?: ClaimRules;
   readonly hasLeader: boolean;
   /**
-   * True if the nodes run a program outside the engine. Its output is recorded and cannot react to a change,
-   * so such a run can only be replayed unchanged. The engine does not know what its nodes store or which
-   * sides accept writes.
+   * True if the nodes run a program outside the engine. Its output is recorded and cannot react to a change, so such a
+   * run can only be replayed unchanged. The engine does not know what its nodes store or which sides accept writes.
    */
   readonly isExternal?: true;
   /** True if it keeps conflicting versions, and so also takes `merge` requests. */
   readonly canMerge?: true;
   /** Why these settings are invalid for this number of nodes, naming the setting; null if they are valid. */
   refuseKnobs(knobs: Knobs, nodes: number): string | null;
-  /**
-   * What a set of running, mutually reachable nodes can do. `nodes`: the initial members. If membership can change, the
-   * views hold the current members.
-   */
+  /** What a set of running, mutually reachable nodes can do. `nodes` is the initial membership; views show changes. */
   judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus;
   /** For systems with per-key or per-shard availability: what clients among `members` can do with this key. */
   judgeKey?(key: string, members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): KeyService;
-  /**
-   * The nodes that store a key, in the order they are contacted when all are up. Null if keys are not assigned to
-   * particular nodes.
-   */
+  /** The nodes that store a key, in the order they are contacted when all are up. Null if it has no fixed nodes. */
   placement?(key: string, nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] | null;
   /** The voting nodes, in systems where not every node votes. */
   voters?(nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[];
@@ -109,7 +102,7 @@ export interface System {
   systemFor?(key: string): System;
 }
 
-/** A system with the code that runs it: its protocol and its client driver. */
+/** A system with the code that runs it: the `protocol` of its servers, and its client (`driver`). */
 export interface RunnableSystem extends System {
   readonly protocol: Protocol;
   readonly driver: Driver;

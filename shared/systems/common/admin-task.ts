@@ -2,15 +2,15 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 
 /**
- * A long-running admin command that makes a node join or leave. The tool polls until it learns the outcome, and times
- * out as TCP would if the node does not answer.
+ * A long-running admin command, run over SSH on the node `to`, that makes a node join or leave. The client polls until
+ * it learns the outcome, and times out as TCP would if the node does not answer.
  */
 export type AdminTask = {
   readonly operation: Operation;
   readonly to: NodeId;
   /** The request ID, which is the same for every poll. */
   readonly request: number;
-  /** When the node last answered, and whether it ever has. */
+  /** When the node last answered (at first, when the task began), and whether it ever has. */
   heardAt: number;
   isHeard: boolean;
 };
@@ -37,12 +37,13 @@ export function adminTaskAt<E extends AdminTask>(tasks: Table<E> = {}, timer: st
   return lookUp(tasks, timer.slice('errand-'.length));
 }
 
-/** Whether the task has timed out. */
 export function hasTimedOut({ heardAt }: AdminTask, now: number): boolean {
   return now - heardAt >= TIMEOUT_MS;
 }
 
-/** The outcome after a timeout: the machine was never reached, or the connection was lost during the task. */
+/**
+ * After a timeout: `fail` if the node never answered, or `info` (outcome unknown) if it fell silent during the task.
+ */
 export function timeoutOutcome({ to, isHeard }: AdminTask): { class: 'fail' | 'info'; error: string } {
   if (isHeard) return { class: 'info', error: BROKEN_PIPE };
   return { class: 'fail', error: `ssh: connect to host ${to} port 22: Connection timed out` };

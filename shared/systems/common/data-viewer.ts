@@ -9,9 +9,9 @@ const SHARED_VIEWS_MAX = 32;
 type SharedView = { readonly digest: string; readonly data: Table<DataView> };
 
 /**
- * Returns a function that converts a replica's table into a view's `data`. Large tables with equal content
- * share one result, so a cluster is described and compared once per distinct copy instead of once per node.
- * The tables must be changed only with `setMember`. `describe` returns null for a tombstone.
+ * Returns a function that converts a replica's table into the `data` shown on screens. Large tables with equal content
+ * share one result while it is among the `SHARED_VIEWS_MAX` latest, which saves converting each node's copy. The tables
+ * must be changed only with `setMember`, which updates their digest. `describe` returns null for a tombstone.
  */
 export function dataViewer<T extends object>(
   describe: (stored: T) => DataView | null,

@@ -11,9 +11,8 @@ export type Unanswered<Pending> = {
 };
 
 /**
- * For a client that uses only its local server: removes and returns the requests in `pending` (keyed by
- * request ID) that end because the server died. A refused request had no effect; one in progress has an
- * unknown outcome.
+ * For a client that uses only its local server: removes and returns the requests in `pending` (keyed by request ID)
+ * that a disconnection ends. If it names a `refused` request, that one fails; otherwise all have an unknown outcome.
  */
 export function takeUnanswered<Pending>(
   pending: Table<Pending>,

@@ -20,9 +20,9 @@ export interface Handlers<P extends ProtocolTypes, T extends StepContextOf<P>> {
   message?(ctx: T, from: NodeId, message: P['message']): void;
   timer?(ctx: T, timer: P['timer']): void;
   request?(ctx: T, from: NodeId, id: number, request: P['request']): void;
-  /** Requires `connections`. */
+  /** A peer's process has died. Called only if the protocol sets `connections`. */
   disconnected?(ctx: T, from: NodeId, only?: 'server'): void;
-  /** Requires `streams`. */
+  /** A connection (`lane`) to a peer was closed. Called only if the protocol has `streams`. */
   closed?(ctx: T, from: NodeId, lane: number): void;
 }
 
@@ -100,8 +100,8 @@ export function logEvent<P extends ProtocolTypes>(
 }
 
 /**
- * A decision that a person may make instead of the rule. `describe` is called only if decisions are made by
- * hand. The protocol's step context must include the environment's `choose`.
+ * Makes a decision that can be left to a person. Returns `rule`, the protocol's own choice, unless `ctx` carries the
+ * environment's `choose`, which is set when decisions are made by hand. Only then is `describe` called.
  */
 export function choose<K extends DecisionKind>(
   ctx: StepEnvironment,

@@ -3,7 +3,6 @@ import { canonical } from '../../base/json.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
-/** Describes a store command, for every screen that shows one. */
 export function describeCommand(command: Command): string {
   const { kind, key } = command;
   switch (kind) {

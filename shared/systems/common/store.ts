@@ -7,14 +7,17 @@ export type Entry =
   | { readonly type: 'string'; readonly value: Value }
   | { readonly type: 'set' | 'list'; readonly items: readonly Value[] };
 
-/** Single-key store commands. `get` reads any type, and `cas` is an atomic compare-and-set. */
+/** Single-key commands, mostly named as in Redis. `get` reads any type, and `cas` is an atomic compare-and-set. */
 export type Command =
   | { readonly kind: 'get' | 'del'; readonly key: string }
   | { readonly kind: 'set' | 'sadd' | 'srem' | 'rpush'; readonly key: string; readonly value: Value }
   | { readonly kind: 'incrby'; readonly key: string; readonly by: number }
   | { readonly kind: 'cas'; readonly key: string; readonly expected: Value; readonly value: Value };
 
-/** A command's effect on its key. `entry` is the new content: null if deleted, undefined if unchanged. */
+/**
+ * A command's effect. `entry` is the key's new content: null if deleted, undefined if unchanged. `value` is the result
+ * for the client, and `applied` is false only for a `cas` that found another value.
+ */
 export type Effect =
   | { readonly kind: 'error'; readonly reason: 'wrong type' | 'not an integer' }
   | {

@@ -7,7 +7,7 @@ export type Line = { readonly text: string };
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Where a printed line goes. `problem` completes the sentence "n1 printed …, but". */
+/** Where a printed line goes. `at` is the client's node. `problem` completes the sentence "n1 printed …, but". */
 export type Route =
   | { readonly kind: 'peer'; readonly to: NodeId }
   | { readonly kind: 'client'; readonly at: NodeId; readonly id: number }

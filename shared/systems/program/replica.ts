@@ -4,6 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { DataView, Input, Output, Protocol, ReplicaView, ProtocolTypes } from '../../sim/protocol.ts';
 import { bodyOf, clientAt, describeBody, parseFields, routeOf, type Line } from './messages.ts';
 
+/** `copies` is the data that the program last reported, for display. */
 type RelayState = { readonly self: NodeId; readonly nodes: readonly NodeId[]; copies: readonly Copy[] };
 
 interface RelayShape extends ProtocolTypes {

@@ -2,7 +2,9 @@ import { assert } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/** The name of the main store, which holds every key that no other store claims. */
+/**
+ * One cluster can run several systems, each as a named store. This is the name of the main store, for all other keys.
+ */
 export const MAIN_STORE = '';
 
 /** The stores of a cluster, as the combined protocol and driver see them. */
@@ -10,7 +12,7 @@ export interface Stores {
   /** The main store comes first. */
   readonly names: readonly string[];
   system(name: string): RunnableSystem;
-  /** A store's settings. `main` is the main store's, which the kernel passes in. */
+  /** A store's settings. `main` is the settings of the run, which apply to the main store only. */
   knobs(name: string, main: object): object;
 }
 

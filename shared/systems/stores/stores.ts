@@ -19,7 +19,9 @@ export function storeName(stores: Table<unknown>, key: string): string {
   return lookUp(stores, name) === undefined ? MAIN_STORE : name;
 }
 
-/** Combines several systems into one for the kernel. Every node runs a replica and a driver of each. */
+/**
+ * Combines several systems so that the simulation can run them as one. Every node has a replica and a client of each.
+ */
 export function withStores(main: RunnableSystem, stores: Table<Store>): RunnableSystem {
   const all: Stores = {
     names: [MAIN_STORE, ...keysOf(stores)],

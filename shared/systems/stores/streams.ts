@@ -2,7 +2,7 @@ import { failInvariant } from '../../base/assert.ts';
 import type { ProtocolTypes, StreamsOf } from '../../sim/protocol.ts';
 import type { Stores, Tagged } from './parts.ts';
 
-/** Numbers the connections between two nodes across all stores. Each store has its own. */
+/** A lane is one of the connections between two nodes. Each store numbers its own from 0; this numbers them all. */
 export interface Lanes {
   readonly count: number;
   /** Maps a store's lane number to the combined numbering. */

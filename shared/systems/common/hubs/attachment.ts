@@ -6,16 +6,16 @@ import { logEvent, send, setTimer } from '../step-context.ts';
 import { homeIndex, hubsOf, type HubKnobs } from './layout.ts';
 import type { HubContext, HubStatus, Offer } from './messages.ts';
 
-/*
- * An attached node's side of the link to its hub. While the hub is silent or has no leader, the node probes the hubs in
- * turn and moves to the first that can serve it. It returns to its home hub when that can, which keeps the load even.
- */
+// The link from an ordinary node to its hub, the node that serves it. While the hub is silent or has no leader, the
+// node probes the hubs in turn and moves to the first that can serve it. It returns to its assigned (`home`) hub when
+// that one is back, which keeps the load even.
 
 const TICK_MS = 1000;
 /** A hub sends something every second, so this many ticks without a message mean two to three seconds of silence. */
 const SILENT_TICKS = 3;
 /** etcd ends the watches of a member that has had no leader for three election timeouts. An election takes less. */
 const LEADERLESS_TICKS = 3;
+/** Every this many ticks, the node renews its subscription, and probes its home hub if it is attached to another. */
 const RENEWAL_TICKS = 2;
 /** How long a probed hub has to answer before the next is probed too. A later answer still counts. */
 const PROBE_MS = 100;
@@ -30,7 +30,7 @@ export type Attachment = {
   ticks: number;
   /** Ticks since the hub was last heard, up to `SILENT_TICKS`. */
   quietTicks: number;
-  /** Ticks since it last reported a leader. */
+  /** Ticks for which the hub has been reporting that it has no leader. */
   leaderlessTicks: number;
   /** How many hubs the current search has probed, starting with the home hub. */
   probed: number;
@@ -80,6 +80,7 @@ export function hearHub(ctx: HubContext, attachment: Attachment, { leader }: Hub
   if (leader !== null) attachment.leaderlessTicks = 0;
 }
 
+/** Handles a hub's answer to a probe: takes it if the current hub is silent, or if it is a better one with a leader. */
 export function onOffer(
   ctx: HubContext,
   attachment: Attachment,

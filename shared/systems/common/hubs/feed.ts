@@ -7,13 +7,13 @@ import { send, setTimer } from '../step-context.ts';
 import type { Batch, FeedMessage, HubContext, HubStatus, Row } from './messages.ts';
 
 /**
- * A hub's change feed for its attached nodes. Batches are not acknowledged: each names the position that it
- * follows, and a subscriber that finds a gap resubscribes from its own cursor.
+ * A hub's stream of changes for the nodes that subscribe to it. Batches are not acknowledged: each names the position
+ * that it follows, and a subscriber that finds a gap subscribes again from its own position (its cursor).
  */
 
 export const FEED_TIMER = 'feed';
 const BATCH_MS = 200;
-/** These count batch intervals instead of clock time, so clock jumps do not affect them. */
+/** A tick is one `BATCH_MS` interval. Counting ticks instead of clock time makes these immune to clock jumps. */
 export const HEARTBEAT_TICKS = 5;
 const EXPIRY_TICKS = 25;
 
@@ -27,7 +27,6 @@ type Subscriber = {
 
 export type Feed = { ticks: number; readonly subscribers: Table<Subscriber> };
 
-/** What a hub publishes. */
 export interface FeedSource {
   /** The position of the latest change. */
   readonly head: number;

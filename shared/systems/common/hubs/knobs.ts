@@ -1,6 +1,6 @@
 import type { Knob, Knobs } from '../../system.ts';
 
-/** The settings of a system that can run on hubs. `text` and `source` describe its hubs. */
+/** The settings for running on hubs: a few nodes to which all others attach. `text` and `source` describe `hubs`. */
 export function hubKnobs({ text, source }: Pick<Knob, 'text' | 'source'>): readonly Knob[] {
   const common = { kind: 'integer', forScripts: true, default: 0, min: 0, unit: 'nodes' } as const;
   return [

@@ -1,6 +1,9 @@
 import type { NodeId } from '../../../sim/operation.ts';
 
-/** The settings that determine the hub topology. Absent before engine 10, and in systems without hubs. */
+/**
+ * How many of the first nodes are hubs, and how many other nodes have their home at a minority of the hubs (0: equal
+ * shares). Absent before engine 10, and in systems without hubs.
+ */
 export type HubKnobs = { readonly hubs?: unknown; readonly minorityNodes?: unknown };
 
 /** The nodes to which all others attach: etcd's members, or a store's relays. None if every node is a full member. */
@@ -8,7 +11,7 @@ export function hubsOf(nodes: readonly NodeId[], { hubs = 0 }: HubKnobs): readon
   return nodes.slice(0, Number(hubs));
 }
 
-/** Each hub, followed by the nodes whose home it is. */
+/** Each hub, followed by the nodes whose home it is: those that attach to it whenever it can serve them. */
 export function hubGroups(nodes: readonly NodeId[], knobs: HubKnobs): NodeId[][] {
   const groups = hubsOf(nodes, knobs).map((hub) => [hub]);
   for (const [index, node] of nodes.entries()) {
@@ -23,8 +26,8 @@ export function minorityOf(hubs: number): number {
 }
 
 /**
- * The home hub of the attached node at `index` among `nodes` nodes. Neighbours share a hub, and so mostly hold equal
- * copies, which a checkpoint stores once.
+ * The index of the home hub of node number `index`, in a cluster of `nodes` nodes. Neighbours share a hub, and so
+ * mostly hold equal copies, which a checkpoint stores only once.
  */
 export function homeIndex(index: number, nodes: number, knobs: HubKnobs): number {
   const [hubs, inMinority] = [Number(knobs.hubs), Number(knobs.minorityNodes ?? 0)];

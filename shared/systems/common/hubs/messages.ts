@@ -20,10 +20,11 @@ export type Batch = HubStatus & {
   readonly digest?: string;
 };
 
-/** `resubscribe` renews a subscription. An unexpired one keeps its cursor, because batches may be in flight. */
+/**
+ * `resubscribe` renews a subscription. The hub then ignores `after` unless it has expired: batches may be in flight.
+ */
 export type Subscribe = { readonly kind: 'subscribe' | 'resubscribe'; readonly after: number };
 
-/** The messages that hubs receive. */
 export type FeedMessage = Subscribe | { readonly kind: 'unsubscribe' } | { readonly kind: 'probe' };
 
 /** A hub's answer to a probe. */

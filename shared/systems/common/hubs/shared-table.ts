@@ -8,9 +8,9 @@ type Bucket<T> = Readonly<Table<T>>;
 type Branch<T> = Readonly<Table<Bucket<T>>>;
 
 /**
- * An immutable table, which a thousand nodes with equal copies can share. It is a tree of branches and buckets, so that
- * a changed version shares most of its content and cached digests with the previous one. Every bucket exists from the
- * start, so that a checkpoint repeats only the buckets in which neighbouring nodes differ.
+ * An immutable key-value table that many nodes can share. Keys are hashed into 12 branches of 12 buckets. A change
+ * copies only its own branch and bucket, and shares the rest, with their cached digests. Empty buckets are kept, so all
+ * tables have the same shape and a checkpoint need only store the buckets that differ from the previous node's.
  */
 export type SharedTable<T> = Readonly<Table<Branch<T>>>;
 
@@ -49,8 +49,8 @@ export function withChanges<T>(table: SharedTable<T>, changes: readonly TableCha
 }
 
 /**
- * Memoises a pure update, so that a message that reaches many nodes is applied once for each different copy. Nodes with
- * equal copies get the same result, even if they did not share a table before.
+ * Memoises a pure update, so that a message that reaches many nodes is applied once for each different table. Nodes
+ * whose tables have equal content get the same object back, even if they did not share one before.
  */
 export function oncePerCopy<T, Message extends object>(
   update: (table: SharedTable<T>, message: Message) => SharedTable<T>,
@@ -70,7 +70,10 @@ export function oncePerCopy<T, Message extends object>(
   };
 }
 
-/** Like `dataViewer`, for shared tables: equal copies get the same `data`. `describe` returns null for a tombstone. */
+/**
+ * Returns a function that converts a table into the `data` shown on screens. Tables with equal content share one result
+ * while it is among the `RECENT_VIEWS_MAX` latest. `describe` returns null for a tombstone, which is left out.
+ */
 export function sharedTableViewer<T extends object>(
   describe: (stored: T) => DataView | null,
 ): (table: SharedTable<T>) => Readonly<Table<DataView>> {

@@ -24,9 +24,8 @@ export interface HubDesign {
 }
 
 /**
- * A protocol that behaves as `full` unless `hubs` is set. Like client requests, messages between hubs and
- * attached nodes are lost in a partition, because their connections time out long before TCP would deliver
- * them.
+ * A protocol that behaves as `full` unless the setting `hubs` is positive. Hub messages use no stream (lane null), so a
+ * partition loses them like client requests: their connections would time out long before TCP delivered them.
  */
 export function withHubs(full: Protocol, design: HubDesign): Protocol {
   const { streams } = full;

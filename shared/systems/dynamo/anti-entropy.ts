@@ -37,10 +37,7 @@ export function onAntiEntropy(ctx: StepContext): void {
   expectAnswer(ctx, peer);
 }
 
-/**
- * Handles one level of a peer's tree. Replies with the children of differing nodes or, at the leaves, with
- * the keys.
- */
+/** Handles one level of a peer's tree. Replies with the children of differing hashes or, at the leaves, the keys. */
 export function onTree(ctx: StepContext, from: NodeId, level: number, hashes: MerkleHashes): void {
   const tree = treeWith(ctx.state, from);
   const nodes = differing(tree, level, hashes);

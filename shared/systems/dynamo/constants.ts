@@ -7,10 +7,10 @@
 /** How long to wait for a peer before marking it down and trying the next. */
 export const PEER_TIMEOUT_MS = 300;
 
-/** How long a write then waits for late acknowledgements from owners, which make their hints unnecessary. */
+/** How long a finished write waits for owners that timed out. If one answers, the hint kept for it is dropped. */
 export const LATE_ACK_WAIT_MS = 1000;
 
-/** The maximum rounds of trying further nodes, and the maximum coordinators tried. Either takes up to 1.5 s. */
+/** The maximum rounds of replacing silent nodes, and the maximum coordinators tried. Either takes up to 1.5 s. */
 export const ROUNDS_MAX = 5;
 
 /** How long a forwarding node waits for the outcome after a coordinator has accepted the write. */

@@ -79,7 +79,9 @@ export function describeReply(reply: Reply): string {
   }
 }
 
-/** Formats the data as `x=1 (n1:1); y=2 | 3 (n1:1 | n2:1)`, followed by the hints and the peers marked down. */
+/**
+ * Formats the data as `x=1 (n1:1); y=2 | 3 (n1:1 | n2:1)`, then the writes kept for others and the peers marked down.
+ */
 export function describeState(state: QuorumState): string {
   const { data, hints } = state.durable;
   const parts = keysOf(data).map((key) => describeCopies(key, lookUp(data, key) ?? []));

@@ -38,11 +38,10 @@ type Pending = {
 type Output = DriverOutput<DynamoDriverShape>;
 
 /**
- * Dynamo's client library and the application that uses it (DeCandia et al. 2007 §4.1, §4.4). It sends
- * requests to its local node, as if routed there by a load balancer. A put carries the user's context, so
- * versions that they have not seen survive as siblings. Without a context it reads first, as the shopping
- * cart does. If that read fails, it writes with an empty context, because an add to the cart must never be
- * rejected.
+ * Dynamo's client library and the application that uses it (DeCandia et al. 2007 §4.1, §4.4). It sends requests to its
+ * local node, as if routed there by a load balancer. A put carries a context (a version vector of what the user has
+ * seen), so unseen versions survive as siblings. Without a context it reads first, as the shopping cart does. If that
+ * read fails, it writes with an empty context, because an add to the cart must never be rejected.
  */
 export const dynamoDriver: Driver<DynamoDriverShape> = {
   init: ({ self }) => ({ self, contexts: {}, pending: {}, requests: 0 }),
@@ -133,7 +132,7 @@ function onFound(
   }
 }
 
-/** Handles a failure. After a failed get, a write continues with an empty context, but a remove or merge cannot. */
+/** Handles a failure. After a failed get, a write, delete or add goes ahead with an empty context. Others fail. */
 function onRefused(
   state: DynamoDriverState,
   { operation, stage }: Pending,

@@ -8,10 +8,10 @@ import { endWork, nextId, NO_ANSWER, respond, type StepContext } from './step-co
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
- * Routes a write to a coordinator: one of the first N healthy nodes for its key, preferably this one
- * (DeCandia et al. 2007 §4.5, §6.4). A coordinator that does not accept in time is marked down, and the next
- * is tried. The first may still have executed the write. The value then exists as two siblings, and one can
- * outlive the other's successor until a client merges them.
+ * Routes a write to a coordinator: one of the first N healthy nodes for its key, preferably this one (DeCandia et al.
+ * 2007 §4.5, §6.4). A coordinator that does not accept in time is marked down, and the next is tried. The first may
+ * still have executed the write. The value then exists as two concurrent versions, and a later write may replace only
+ * one of them.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const places = placesOf(ctx.state, put.key);

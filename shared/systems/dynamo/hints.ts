@@ -9,8 +9,9 @@ import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
 /**
- * A replica's periodic work: it probes the peers marked down, and delivers hints to healthy owners (hinted
- * handoff, DeCandia et al. 2007 §4.6). The timer runs only while there is work.
+ * A replica's periodic work: it probes the peers marked down, and delivers hints (writes that it stored for an owner
+ * that was down) to healthy owners (hinted handoff, DeCandia et al. 2007 §4.6). The timer runs only while there is
+ * work.
  */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
@@ -27,7 +28,7 @@ export function onTick(ctx: StepContext): void {
   if (hasBackgroundWork(state)) scheduleTick(ctx);
 }
 
-/** Sends an owner a batch of the hints stored for it. */
+/** Sends an owner a batch of the hints stored for it, unless hinted handoff is off. */
 export function handOff(ctx: StepContext, owner: NodeId): void {
   if (ctx.state.keepsHints) return;
   const hinted = lookUp(ctx.state.durable.hints, owner) ?? {};

@@ -43,7 +43,7 @@ export function changeMembers(ctx: StepContext, node: NodeId, joins: boolean): R
   return { kind: 'changed' };
 }
 
-/** Once a second, reconciles the membership history with a random peer. */
+/** Once a second, from the first membership change on, reconciles the changes with a random peer. */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
   const { changes } = state.durable;

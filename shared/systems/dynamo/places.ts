@@ -47,7 +47,6 @@ export function countAcks(places: readonly ReplicaSlot[]): number {
   return new Set(owners).size;
 }
 
-/** The number of nodes that have responded. */
 export function countResponses(places: readonly ReplicaSlot[]): number {
   return places.filter((place) => place.state === 'answered').length;
 }

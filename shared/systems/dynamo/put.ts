@@ -71,9 +71,9 @@ export function onPut(ctx: StepContext, key: string, version: KeyVersion, standI
 }
 
 /**
- * Creates a write's version: a new dot from this node, with the client's context as its past. The counter is
- * persisted before the version is sent. Otherwise a crash could reuse a dot for a different value, and each
- * replica would keep whichever it received first.
+ * Creates a write's version: a new dot (this node's ID and its next counter), with what the client has seen as its
+ * past. The counter is persisted before the version is sent. Otherwise a crash could reuse a dot for a different value,
+ * and each replica would keep whichever it received first.
  */
 function createVersion(ctx: StepContext, put: PutRequest): KeyVersion {
   const { writer, counters } = ctx.state.durable;
@@ -133,7 +133,7 @@ function checkQuorum(ctx: StepContext, work: PutWork): void {
   else endWork(ctx, work);
 }
 
-/** An owner acknowledged late, so its stand-ins can drop their hints. */
+/** An owner acknowledged late, so the nodes that stood in for it can drop the copies (hints) that they keep for it. */
 function cancelHints(ctx: StepContext, work: PutWork, owner: NodeId): void {
   const { key, places, version } = work;
   const label = labelOf([version]);

@@ -19,11 +19,11 @@ import type { Durable, Message, QuorumKnobs, QuorumShape, QuorumState, Request, 
 import { view } from './view.ts';
 
 /**
- * A leaderless ring with N replicas per key, read and write quorums R and W, and version vectors, after
- * DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
+ * A leaderless ring with N replicas per key, read and write quorums R and W, and version vectors, after DeCandia et
+ * al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
  *
- * A write succeeds as long as any W nodes are reachable, so both sides of a partition stay available and
- * diverge. Version vectors detect the concurrent versions, and the reading client must merge them.
+ * With a sloppy quorum, a write succeeds if any W nodes are reachable, so both sides of a partition can stay available
+ * and diverge. Version vectors detect the concurrent versions, and the reading client must merge them.
  */
 export const dynamoProtocol: Protocol<QuorumShape> = {
   name: 'quorum',

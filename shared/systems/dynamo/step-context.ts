@@ -3,7 +3,9 @@ import type { Requester, QuorumShape, QuorumState, Reply, Work } from './types.t
 
 export type StepContext = StepContextOf<QuorumShape>;
 
-/** A new work ID. It includes the incarnation, so that responses to work from before a crash match nothing. */
+/**
+ * A new request ID. It includes the number of this node's start, so that responses from before a crash match nothing.
+ */
 export function nextId(state: QuorumState): string {
   state.started++;
   return `${state.incarnation}.${state.started}`;
@@ -20,7 +22,7 @@ export const REFUSED = 'connection refused';
 /** The error when a forwarded write's coordinator does not report the outcome. */
 export const NO_ANSWER = 'no answer from the coordinator';
 
-/** Sends the outcome to the requester. If an earlier coordinator may have executed the write, `fail` becomes `info`. */
+/** Sends the outcome. If an earlier coordinator may have executed the write, a definite failure becomes unknown. */
 export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });

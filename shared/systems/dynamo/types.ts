@@ -20,7 +20,6 @@ export type QuorumKnobs = QuorumRules & {
   readonly hintedHandoff: boolean;
 };
 
-/** The quorum sizes and the conflict resolver. */
 export type QuorumRules = {
   /** The replication factor, and the read and write quorums. */
   readonly n: number;
@@ -44,10 +43,7 @@ export type MembershipChanges = Readonly<Table<MembershipChange>>;
 export type QuorumState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /**
-   * `members`: the initial members, if some nodes are spares. `ring` and `before`: the current and previous
-   * members.
-   */
+  /** `members`: the initial members, if some nodes start outside the ring. `ring`, `before`: current and previous. */
   readonly members?: readonly NodeId[];
   ring?: readonly NodeId[];
   before?: readonly NodeId[];
@@ -60,7 +56,6 @@ export type QuorumState = {
   readonly durable: Durable;
   /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
-  /** The counter for work IDs. */
   started: number;
   /** The peers that this node has marked down, and when, by its own clock. */
   readonly down: Table<number>;
@@ -75,12 +70,15 @@ export type QuorumState = {
 export type Durable = {
   /** The ID under which this disk versions its writes. */
   readonly writer: string;
-  /** The number of writes coordinated here for each key. It must never decrease, or two writes would share a dot. */
+  /**
+   * The number of writes coordinated here for each key. It must never decrease, or two writes would share a version.
+   */
   readonly counters: Table<number>;
   /** The versions of the keys that this node owns. */
   readonly data: Table<KeyVersions>;
-  /** Hinted replicas, by owner and key. §4.6 keeps them in a separate local database. */
+  /** Writes stored for owners that were down, by owner and key. §4.6 of the paper keeps them in a separate database. */
   readonly hints: Table<Table<KeyVersions>>;
+  /** Absent until this node learns of a membership change. */
   changes?: Table<MembershipChange>;
 };
 
@@ -97,6 +95,7 @@ export type ReplicaSlot = {
   state: 'waiting' | 'answered' | 'silent';
 };
 
+/** A request in progress. `asker` gets its outcome, and `rounds` counts the attempts to reach enough nodes. */
 export type Work = PutWork | GetWork | ForwardWork;
 export type PutWork = {
   readonly kind: 'put';
@@ -127,6 +126,7 @@ export type ForwardWork = {
   readonly put: PutRequest;
   /** The coordinators tried so far. The last is the current one. */
   readonly asked: NodeId[];
+  /** True once the current coordinator has accepted the write, with a `taken` message. */
   taken: boolean;
 };
 
@@ -168,7 +168,7 @@ export type Message =
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
   /** Read repair: the merged versions, for a replica whose response was stale. */
   | { readonly kind: 'repair'; readonly key: string; readonly versions: KeyVersions }
-  /** Hinted handoff: delivers a hint to its owner. */
+  /** Hinted handoff: delivers a hint to its owner. The `label` in the reply identifies the versions received. */
   | { readonly kind: 'hand-off'; readonly key: string; readonly versions: KeyVersions }
   | { readonly kind: 'hand-off-ok'; readonly key: string; readonly label: string }
   /** Cancels a hint, because its owner acknowledged the write late. */

@@ -5,7 +5,7 @@ import { isMember, ringOf } from './membership.ts';
 import { resolve } from './storage.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
-/** A replica's view: the keys that it owns as data, and its hints and the peers marked down as facts. */
+/** What screens show of a replica: the keys that it owns, the writes kept for others, and the peers marked down. */
 export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   const { data, hints } = state.durable;
   const shown: Table<DataView> = {};

@@ -17,9 +17,9 @@ import { replicateAll } from './regions.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * A follower's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2). A
- * leader renews its lease with heartbeats. A replica that hears none first asks the others whether they do (a
- * pre-vote), so that its own bad link cannot depose a healthy leader. No replica supports a candidate until
+ * A follower's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2). A leader
+ * renews its lease with heartbeats. A replica that hears none first asks the others whether they do (a pre-vote:
+ * `may-i`, `go-ahead`), so that its own bad link cannot depose a healthy leader. No replica supports a candidate until
  * the old leader's lease must have expired, so the new leader need not wait for that.
  */
 export function tickFollower(ctx: StepContext, group: Group): void {

@@ -36,9 +36,8 @@ export function tickLeader(ctx: StepContext, group: Group): void {
 }
 
 /**
- * True if this leader may serve requests: its lease is valid, and the items inherited from earlier leaders
- * are committed. It checks the clock as well as the ticks, because ticks do not advance while a node is
- * paused.
+ * True if this leader may serve requests: its lease is valid, and the items inherited from earlier leaders are
+ * committed. It checks the clock as well as the ticks, because ticks do not advance while a node is paused.
  */
 export function hasLease(ctx: StepContext, group: Group): boolean {
   const { leaseHeartbeats, heartbeatMs } = ctx.state.knobs;

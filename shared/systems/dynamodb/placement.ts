@@ -11,7 +11,7 @@ type Layout = {
 };
 
 const SEED = 0x64796e61;
-/** A partition has three replicas, in three Availability Zones (Elhemali et al. 2022, section 3). */
+/** A partition has three replicas, in three Availability Zones (Elhemali et al. 2022, section 3), if nodes suffice. */
 const REPLICAS = 3;
 
 export function partitionOf(key: string, partitions: number): number {

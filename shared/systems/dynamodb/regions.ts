@@ -9,9 +9,9 @@ import { groupInRegion, membersOf, regionOfGroup } from './placement.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * Global tables with eventual consistency. Each Region replicates its writes to all others, and retries until
- * they are acknowledged. Conflicts are resolved by last writer wins. The losing write is dropped without any
- * error or log entry that its client could see.
+ * Global tables with eventual consistency: queues a write for every other Region, and sends it at once unless a lag is
+ * configured. It is retried until acknowledged. Conflicts are resolved by last writer wins, and the losing write is
+ * dropped without any error or log entry that its client could see.
  */
 export function replicateToRegions(ctx: StepContext, group: Group, key: string, item: Item): void {
   for (const region of otherRegions(ctx, group)) {

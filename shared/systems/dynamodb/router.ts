@@ -64,7 +64,6 @@ export function onRouteTimer(ctx: StepContext, id: number): void {
   }
 }
 
-/** A storage node crashed. */
 export function onNodeDied(ctx: StepContext, node: NodeId): void {
   for (const id of keysOf(ctx.state.routed)) {
     const routed = lookUp(ctx.state.routed, id);

@@ -51,10 +51,7 @@ export function onCommitted(ctx: StepContext, { group, pending }: CommittedPropo
   replicateToRegions(ctx, group, key, item);
 }
 
-/**
- * Proposes an update, which is answered once it commits. Returns an error reply if it is rejected, and
- * otherwise null.
- */
+/** Proposes an update, which is answered once it commits. Returns an error reply if it is rejected, or else null. */
 function proposeUpdate(
   ctx: StepContext,
   from: NodeId,

@@ -26,7 +26,6 @@ export type DynamoDbKnobs = DynamoDbRules & {
   readonly regionLagMs: number;
 };
 
-/** The table's layout and lease settings. */
 export type DynamoDbRules = {
   readonly mode: 'region' | 'global-eventual' | 'global-strong';
   readonly regions: number;
@@ -49,6 +48,7 @@ export type DynamoDbState = {
   readonly routed: Table<RoutedRequest>;
   /** The router's cache of each group's leader. */
   readonly leaders: Table<NodeId>;
+  /** The last ID given to a routed request. Each restart uses a new range, so that old answers match nothing. */
   numbers: number;
 };
 
@@ -56,7 +56,7 @@ export type Durable = { readonly groups: Table<DurableGroup> };
 
 /** A storage node's durable state for one partition. */
 export type DurableGroup = {
-  /** The highest ballot promised. A ballot determines its leader: see `leaderOf`. */
+  /** The highest Paxos ballot promised. Ballots are assigned to the members round-robin, so each names its leader. */
   ballot: number;
   readonly items: Table<StoredItems>;
 };
@@ -78,6 +78,7 @@ export type Item = {
 export type Group = {
   readonly id: string;
   readonly members: readonly NodeId[];
+  /** `asking`: it hears no leader, and is asking whether the others do (a pre-vote) before it becomes a candidate. */
   role: 'follower' | 'asking' | 'candidate' | 'leader';
   /** The ticks since a leader was last heard, and the count at which this replica starts an election. */
   silent: number;
@@ -88,6 +89,7 @@ export type Group = {
   tick: number;
   confirmed: number;
   confirmedAt: number;
+  /** On a leader: its latest heartbeats with their acknowledgements, and the last sequence number that it assigned. */
   rounds: readonly HeartbeatRound[];
   sequence: number;
   /** The sequence number of the last inherited item. The leader serves requests only once that has committed. */
@@ -116,6 +118,7 @@ export type Requester =
   | { readonly kind: 'region'; readonly node: NodeId; readonly at: number; readonly region: number };
 
 export type RoutedRequest = {
+  /** The client's node and request ID, and what it asked for. */
   readonly node: NodeId;
   readonly request: number;
   readonly asked: Request;
@@ -156,6 +159,10 @@ export type Reply =
   /** A write timed out, and may have taken effect. */
   | { readonly kind: 'internal-error' };
 
+/**
+ * `may-i` is a pre-vote request, and `go-ahead` grants it. `through` is the sequence number up to which all is
+ * committed. `ask` carries a request from a router to a replica, and `replicate` a write to another Region.
+ */
 export type Message = { readonly group: string } & (
   | { readonly kind: 'may-i' | 'go-ahead' }
   | { readonly kind: 'prepare'; readonly ballot: number }

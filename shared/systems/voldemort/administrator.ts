@@ -121,10 +121,7 @@ function onStepDone(ctx: ClientContext, job: Job): void {
   }
 }
 
-/**
- * Fetches the metadata of every server in cluster.xml and of the node named. A `clear-rebalance` asks every
- * machine.
- */
+/** Fetches the metadata of the servers in cluster.xml and of the node named; for `clear-rebalance`, of all nodes. */
 function checkMetadata(ctx: ClientContext, job: Job, current: Cluster): void {
   const { nodes } = ctx.state;
   job.clusters = [current];
@@ -180,7 +177,7 @@ function startBatch(ctx: ClientContext, job: Job): void {
   } else completeJob(ctx, job, before.nodes);
 }
 
-/** All servers have switched, and proxy to the donors during a pause (RebalanceController.java, proxyPause). */
+/** All servers have switched. For a while, new owners proxy to the old ones (RebalanceController.java, proxyPause). */
 function onBatchSwitched(ctx: ClientContext, job: Job): void {
   if (job.tasks.length === 0) {
     job.batch++;

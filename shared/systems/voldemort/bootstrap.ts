@@ -4,9 +4,9 @@ import type { StageResult } from './pipeline.ts';
 import type { Task } from './task.ts';
 
 /**
- * Fetches cluster.xml from the first bootstrap server that has it. A client does this only at startup and
- * when a server reports that its metadata is invalid (client/DefaultStoreClient.java;
- * client/AbstractStoreClientFactory.java).
+ * Asks the next server not yet `tried` for cluster.xml, the list of servers and their partitions. Returns null, or a
+ * failure if none is left. A client does this only at startup and when a server reports that its metadata is invalid
+ * (client/DefaultStoreClient.java; client/AbstractStoreClientFactory.java).
  */
 export function bootstrap(ctx: ClientContext, task: Task, tried: readonly NodeId[] = []): StageResult | null {
   const node = ctx.state.nodes.find((one) => !tried.includes(one));

@@ -37,7 +37,7 @@ export type ClientState = {
   readonly members?: readonly NodeId[];
   /** The cluster.xml from the last bootstrap; absent for the initial one. Clients are not notified of changes. */
   cluster?: Cluster;
-  /** True after a restart, until the client has bootstrapped. */
+  /** True after a restart in a run with spare nodes, until the client has fetched cluster.xml. */
   isNew?: boolean;
   /** The admin jobs running at this node, by operation ID. */
   jobs?: Table<Job>;
@@ -50,6 +50,7 @@ export type ClientState = {
   requests: number;
   /** For each key, the vector clock that this client last read or wrote. */
   readonly read: Table<VectorClock>;
+  /** True while the timer for pinging unavailable servers is running. */
   probing: boolean;
 };
 
@@ -60,7 +61,7 @@ export type Call = { readonly node: NodeId } &
     /** A request for cluster.xml. `tried` lists the nodes that did not supply it. */
     | { readonly purpose: 'bootstrap'; readonly task: string; readonly tried: readonly NodeId[] }
     | { readonly purpose: 'job'; readonly job: string }
-    /** A request to store a slop. `tried` lists the nodes that failed to store it. */
+    /** A request to store a slop: a write that `owner` missed. `tried` lists the nodes that failed to store it. */
     | {
         readonly purpose: 'slop';
         readonly owner: NodeId;
@@ -124,7 +125,7 @@ export function onProbeTimer(ctx: ClientContext): void {
   scheduleProbe(ctx);
 }
 
-/** The preference list of a key. */
+/** The nodes that store a key, according to this client's cluster.xml. */
 export function ownersOf({ nodes, members, cluster, knobs }: ClientState, key: string): NodeId[] {
   const founders = members ?? nodes;
   if (cluster === undefined) return placement(key, founders, knobs.n);

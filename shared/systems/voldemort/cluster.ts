@@ -47,7 +47,6 @@ export function replicatingPartitions(owners: readonly NodeId[], partition: numb
   return replicating;
 }
 
-/** The partitions that a node owns. */
 export function partitionsAt({ owners }: Cluster, node: NodeId): number[] {
   return owners.flatMap((owner, partition) => (owner === node ? [partition] : []));
 }

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { Message, VoldemortShape } from './types.ts';
 
-/** The three connections between two servers: for pushing slops, proxying to a donor, and fetching partitions. */
+/** The three connections between two servers: for slops (missed writes), reads from a former owner, and partitions. */
 export const SLOPS = 0;
 export const PROXIES = 1;
 export const FETCHES = 2;

@@ -18,9 +18,8 @@ export type ServerStats = {
 
 /**
  * The threshold failure detector (cluster/failuredetector/ThresholdFailureDetector.java). A server is marked
- * unavailable if under 95% of at least 30 requests in five minutes succeed, or if ten connection attempts
- * fail. It recovers when it answers a probe, sent every ten seconds. Until it is marked, every request waits
- * for a timeout.
+ * unavailable if, within five minutes, under 95% of at least 30 requests succeed or ten connection attempts fail. It
+ * recovers when it answers a probe, sent every ten seconds. Until it is marked, each request to it must time out.
  */
 export function isAvailable({ servers }: Detector, node: NodeId): boolean {
   return lookUp(servers, node)?.available ?? true;

@@ -32,9 +32,8 @@ import { clockOf, concurrentOf, itemsOf, resolve, unionOf, versionText } from '.
 import { mergedValue } from '../common/cart.ts';
 
 /**
- * Voldemort's Java client (client/DefaultStoreClient.java). A put without a version reads the current
- * versions first. A set update or compare-and-set is an optimistic read-modify-write, attempted up to three
- * times.
+ * Voldemort's Java client (client/DefaultStoreClient.java). A put without a version reads the current versions first. A
+ * set update or compare-and-set is an optimistic read-modify-write, attempted up to three times.
  */
 export const voldemortDriver: Driver<VoldemortDriverShape> = {
   init: ({ self, nodes, members, incarnation, knobs }) => ({
@@ -105,7 +104,7 @@ function startTask(ctx: ClientContext, operation: Operation): void {
   else proceed(ctx, task, startOperation(ctx, task));
 }
 
-/** `put(key, Versioned)` writes immediately over the version last read. Every other operation reads first. */
+/** A write with the option `versioned` overwrites the version last read, if any. All others read first. */
 function startOperation(ctx: ClientContext, task: Task): StageResult | null {
   const { kind, key, value = null, options } = task.operation;
   const read = lookUp(ctx.state.read, key);
@@ -151,7 +150,7 @@ function onDisconnected(ctx: ClientContext, node: NodeId): void {
 
 function proceed(ctx: ClientContext, task: Task, ended: StageResult | null): void {
   for (let next = ended; next !== null;) next = onStageEnded(ctx, task, next);
-  // Keep a finished task while replies are outstanding, because a late failure needs a slop.
+  // Keep a finished task while replies are outstanding: an owner that fails late needs a hint (slop) stored for it.
   if (task.told && task.waiting.length === 0) delete ctx.state.tasks[task.operation.id];
 }
 
@@ -228,7 +227,7 @@ function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versione
   }
 }
 
-/** `putIfNotObsolete`: the client compares the values, and the master rejects the write if the version has changed. */
+/** `putIfNotObsolete`: the client compares the values, and the first owner rejects the write if the version changed. */
 function compareAndSet(
   ctx: ClientContext,
   task: Task,

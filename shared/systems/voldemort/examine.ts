@@ -22,9 +22,8 @@ export function refuseJob({ operation, found }: Job, current: Cluster, n: number
 }
 
 /**
- * The cluster.xml from before a failed batch. It prefers the source cluster of a server that is still
- * rebalancing, then that of a server that missed the rollback, then the most common layout. Non-members are
- * ignored.
+ * The cluster.xml from before a failed rebalance batch. It prefers the previous one (`source`) of a server that is
+ * still rebalancing, then that of a server that missed the rollback, then the most common. Non-members are ignored.
  */
 export function formerCluster(found: Job['found']): Cluster | undefined {
   const servers = keysOf(found).flatMap((node) => {

@@ -20,10 +20,7 @@ export type JobStep =
   | 'repair'
   /** For `clear-rebalance`, instead of the above: restore the cluster.xml from before a failed change everywhere. */
   | 'restore'
-  /**
-   * After a failure. `revert` undoes `interim` or `farewell`, `rollback` a partial `change`, and `undo` a
-   * failed `steal`.
-   */
+  /** After a failure, `revert` undoes `interim` or `farewell`, `rollback` a `change`, and `undo` a `steal`. */
   | 'revert'
   | 'rollback'
   | 'undo';

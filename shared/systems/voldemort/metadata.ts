@@ -110,7 +110,7 @@ export function setRebalancing(ctx: StepContext, rebalancing: Durable['rebalanci
     logEvent(ctx, 'role', `${self} is ${isRebalancingNow ? 'REBALANCING_MASTER_SERVER' : 'NORMAL_SERVER'}`);
 }
 
-/** While rebalancing: the key's donor, which previously held this server's replica position. Null if there is none. */
+/** While rebalancing: the key's donor, the server whose place among its replicas this one has taken. Else null. */
 export function donorOf(state: VoldemortState, key: string): NodeId | null {
   const { durable, self } = state;
   const { rebalancing, cluster } = durable;

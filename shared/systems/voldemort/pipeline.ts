@@ -155,7 +155,7 @@ function onMasterResponse(
   return checkWriteQuorum(ctx, task);
 }
 
-/** An owner that already has a newer version counts as a success. */
+/** Any reply counts as a success, even from an owner that already has a newer version. */
 function onWriteResponse(
   ctx: ClientContext,
   task: Task,

@@ -11,8 +11,8 @@ export type StealTask = {
 };
 
 /**
- * The final cluster.xml of an expansion. The new node takes widely spaced partitions from the nodes that have
- * the most. The real tool uses a randomised search (tools/Repartitioner.java).
+ * The final cluster.xml when a node joins. It takes widely spaced partitions from the nodes that have the most. The
+ * real tool uses a randomised search (tools/Repartitioner.java).
  */
 export function withPartitions(interim: Cluster, node: NodeId): Cluster {
   const owners = [...interim.owners];

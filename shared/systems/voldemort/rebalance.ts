@@ -1,4 +1,4 @@
-// A server's part in a rebalance: fetching partitions as a stealer, and supplying them as a donor.
+// A server's part in a rebalance: fetching partitions as their new owner (stealer), or supplying them (donor).
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

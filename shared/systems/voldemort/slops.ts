@@ -7,6 +7,7 @@ import { clusterOf, isMember } from './metadata.ts';
 import { put, remove } from './storage.ts';
 import type { Slop, StepContext } from './types.ts';
 
+/** Stores a slop: a write that `owner` missed, which is kept here until it can be delivered (a hint, in Dynamo). */
 export function storeSlop(ctx: StepContext, owner: NodeId, key: string, write: Slop['write']): void {
   const { self, durable } = ctx.state;
   const slops = lookUp(durable.slops, owner) ?? [];

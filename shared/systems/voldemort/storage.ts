@@ -7,8 +7,8 @@ import type { StepContext, Versioned } from './types.ts';
 import { concurrentOf, versionText } from './versions.ts';
 
 /**
- * Stores a version beside those that it does not supersede (store/bdb/BdbStorageEngine.java). Returns null,
- * or the error message if it is obsolete.
+ * Stores a version, and drops those that it supersedes (store/bdb/BdbStorageEngine.java). Returns null, or an error
+ * message if the same or a later version is already stored.
  */
 export function put(ctx: StepContext, key: string, versioned: Versioned): string | null {
   const { self, durable } = ctx.state;

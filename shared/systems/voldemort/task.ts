@@ -15,13 +15,15 @@ export type Task = {
   asked: number;
   waiting: NodeId[];
   successes: number;
-  /** The owners that did not acknowledge the write. Each gets a slop if the write succeeds. */
+  /** The owners that did not acknowledge the write. If it succeeds, another node keeps it for them (a slop). */
   failed: NodeId[];
   readonly found: Table<readonly Versioned[]>;
   /** The value to write, before (`base`) and after (`write`) the master's clock entry is incremented. */
   base: Versioned | null;
   write: Slop['write'] | null;
+  /** The first owner that accepted the put. */
   master: NodeId | null;
+  /** True once the outcome is settled. Late replies may still arrive. */
   told: boolean;
   /** The number of metadata refreshes, and whether the write may have been applied before one of them. */
   refreshes?: number;

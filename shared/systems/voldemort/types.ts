@@ -29,7 +29,7 @@ export type VoldemortKnobs = {
   readonly preferredWrites: number;
   /** How the client resolves concurrent versions. */
   readonly resolver: 'time-based' | 'union' | 'siblings';
-  /** Whether other nodes store slops for owners that missed a write. */
+  /** Whether other nodes store the writes that an owner missed (slops), and how often they try to deliver them. */
   readonly hintedHandoff: boolean;
   readonly slopInterval: number;
   readonly routingTimeout: number;
@@ -45,7 +45,7 @@ export type VoldemortState = {
   readonly durable: Durable;
   /** True while the slop pusher's timer is running, which it does only while there are slops. */
   pushing: boolean;
-  /** The requests waiting for a donor's versions, by ID, and the counter for those IDs. */
+  /** The requests waiting for a donor (a key's former owner), by ID, and the counter for those IDs. */
   proxied?: Table<ProxiedRequest>;
   proxies?: number;
   /** The status of each partition fetch, by donor. */
@@ -119,7 +119,7 @@ export type Request =
   /** The failure detector's probe. */
   | { readonly kind: 'ping' };
 
-/** A server's metadata. `cluster` is null for a spare that has never been given a cluster.xml. */
+/** `cluster` is null for a node that was never given a cluster.xml. `source` is the one before the latest batch. */
 export type Metadata = {
   readonly cluster: Cluster | null;
   readonly source: Cluster | null;

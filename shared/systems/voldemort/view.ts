@@ -8,7 +8,9 @@ import type { VoldemortState } from './types.ts';
 /** The label of the fact that shows a server's cluster.xml. */
 export const CLUSTER_FACT = 'cluster.xml';
 
-/** A server's view: its versions as data and its slops as facts, plus its membership in runs where that can change. */
+/**
+ * What screens show of a server: its versions, the writes kept for others (slops), and membership if that can change.
+ */
 export function view(state: VoldemortState, onlyKey?: string): ReplicaView {
   const { durable, members } = state;
   const data: Table<DataView> = {};

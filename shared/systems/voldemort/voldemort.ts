@@ -1,8 +1,7 @@
 // Voldemort. The client coordinates, so start at driver.ts:
 // - Client: pipeline.ts (get, put, delete), client.ts (calls), detector.ts, handoff.ts, bootstrap.ts.
-// - Server: replica.ts dispatches to redirect.ts (key requests), storage.ts, slops.ts and metadata.ts.
-// - Joining and leaving: administrator.ts runs the steps of job.ts and plan.ts; servers fetch in
-//   rebalance.ts.
+// - Server: replica.ts dispatches to redirect.ts (key requests), storage.ts, slops.ts (hints) and metadata.ts.
+// - Joining and leaving: administrator.ts runs the steps of job.ts and plan.ts; servers fetch in rebalance.ts.
 
 import { partitionOf, partitionsOf, placement } from '../common/ring.ts';
 import { PROXY_PAUSE } from './administrator.ts';
@@ -204,7 +203,7 @@ function preferenceListsOf(
   return owners.map((_, partition) => replicasOf(owners, partition, n));
 }
 
-/** A write reads the versions first, so it needs both quorums. */
+/** A write normally reads the versions first, so it needs both quorums. */
 function serviceOf(here: number, knobs: Knobs): 'read-write' | 'read' | 'none' {
   if (here < Number(knobs['requiredReads'])) return 'none';
   return here >= Number(knobs['requiredWrites']) ? 'read-write' : 'read';

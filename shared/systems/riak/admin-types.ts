@@ -2,8 +2,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Ring } from './ring-state.ts';
 
 /**
- * An admin command at this node: `riak admin cluster join`, a request for the claimant, or one of the two steps of
- * `riak admin down` (`ping`, then `down`).
+ * An admin command at this node: `riak admin cluster join`, a request for the claimant (the one node that plans and
+ * commits membership changes), or one of the two steps of `riak admin down` (`ping`, then `down`).
  */
 export type AdminRequest =
   | { readonly kind: 'join'; readonly to: NodeId }

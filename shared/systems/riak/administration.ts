@@ -93,10 +93,7 @@ function markAsDown(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   return { kind: 'done' };
 }
 
-/**
- * Handles a request for the claimant. A node that is no longer the claimant still stages changes, but cannot commit
- * them.
- */
+/** Handles a request for the claimant, the node that plans changes. A former claimant can stage but not commit. */
 function handleClaimantCall(ctx: StepContext, ring: Ring, call: ClaimantCall): Reply {
   switch (call.kind) {
     case 'leave':

@@ -15,6 +15,7 @@ import type { Reply, Request } from './types.ts';
 export type AdministratorState = {
   readonly self: NodeId;
   requests: number;
+  /** The membership changes in progress, by operation ID. */
   errands?: Table<Change>;
 };
 
@@ -59,9 +60,7 @@ export function startChange(state: AdministratorState, operation: Operation, now
   });
 }
 
-/**
- * Handles the reply to a membership change's request. Returns undefined if the reply belongs to another operation.
- */
+/** Handles the reply to a membership change's request. Returns undefined if it belongs to another operation. */
 export function onChangeReply(
   state: AdministratorState,
   request: number,
@@ -170,10 +169,7 @@ function commandOf({ kind, options = {} }: Operation): 'join' | 'leave' | 'force
   return command === 'force-remove' || command === 'down' ? command : 'leave';
 }
 
-/**
- * True if the plan includes this change. Another commit may have applied it, or it was lost when the claimant
- * restarted.
- */
+/** True if the plan includes this change. If not, another commit applied it, or a restart of the claimant lost it. */
 function isInPlan(operation: Operation, changes: readonly string[]): boolean {
   return changes.includes(`${commandOf(operation)} ${nameOf(operation.key)}`);
 }

@@ -14,10 +14,7 @@ export function callNode(ctx: StepContext, requester: Requester, to: NodeId, cal
   send(ctx, to, { kind: 'call', id: work.id, call });
 }
 
-/**
- * A connection attempt times out after `net_setuptime`, and `nodetool rpc` after a minute. An RPC may still have
- * run.
- */
+/** Connecting times out after `net_setuptime`, and an RPC (`nodetool rpc`) after a minute. That may still have run. */
 export function onCallTimeout(ctx: StepContext, work: CallWork): void {
   const { self } = ctx.state;
   if (!awaitsReply(ctx, work)) endCall(ctx, work, notReachableError(work.to));

@@ -65,7 +65,7 @@ function nextPartitionToClaim(
   return others.reduce((best, partition) => (costOf(partition) < costOf(best) ? partition : best));
 }
 
-/** How many partitions near `partition` (within target_n_val) a node owns. */
+/** How many of the partitions less than `TARGET_N` positions from `partition` a node owns: its neighbours. */
 function countNeighbours(owners: readonly NodeId[], partition: number, node: NodeId): number {
   let count = 0;
   for (let step = 1 - TARGET_N; step < TARGET_N; step++) {

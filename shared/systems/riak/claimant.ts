@@ -7,10 +7,10 @@ import { recordChange, membersWith, type PendingTransfer, type Ring, withStatus 
 import type { Staged } from './admin-types.ts';
 
 /**
- * Advances a converged ring (riak_core_claimant.erl, `do_claimant`). The claimant assigns handed-off partitions to
- * their new owners, schedules new transfers when none is pending, and removes exited nodes. If the claimant is
- * gone, the first member takes over. No partition moves while an uncommitted node is joining. Returns the same
- * object if there is nothing to do.
+ * Advances a ring that all members have seen (riak_core_claimant.erl, `do_claimant`). Only one node, the claimant, does
+ * so: it assigns handed-off partitions to their new owners, schedules new transfers when none is pending, and removes
+ * exited nodes. If the claimant is marked down or has exited, the first member takes over. No partition moves while an
+ * uncommitted node is joining. Returns the same object if there is nothing to do.
  */
 export function advanceRing(ring: Ring, self: NodeId): Ring {
   const next = runClaimant(ring, self);

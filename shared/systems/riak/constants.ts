@@ -15,7 +15,7 @@ export const REQUEST_TIMEOUT = 60_000;
 /** How long a node that forwards a write waits for the coordinator's acknowledgement (riak_kv_put_fsm). */
 export const COORDINATOR_TIMEOUT = 3000;
 
-/** How often fallback vnodes check whether they can hand off (riak_core vnode_management_timer). */
+/** How often fallback vnodes (stand-ins for a down node) try to hand off (riak_core vnode_management_timer). */
 export const HANDOFF_CHECK_INTERVAL = 10_000;
 
 /** How long a fallback vnode must have been idle before it hands off (riak_core vnode_inactivity_timeout). */

@@ -28,7 +28,7 @@ export function changeOf(type: TypeName, { kind, value = null }: OperationReques
   }
 }
 
-/** True if the change needs a context from an earlier fetch: only observed elements can be removed. */
+/** True if the client must read the key first: a removal, or disabling a flag, affects only what it has seen. */
 export function needsFetch(change: Change): boolean {
   if (change.type === 'flag') return !change.on;
   return (change.type === 'set' || change.type === 'map') && change.action === 'remove';

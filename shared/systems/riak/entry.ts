@@ -24,10 +24,7 @@ import {
   type Removal,
 } from './data-types.ts';
 
-/**
- * What a vnode stores for a key: the plain object, and one value of each data type. Real Riak keeps these in
- * separate buckets.
- */
+/** What a replica stores for a key: the plain object, and a value of each data type (separate buckets in real Riak). */
 export type Entry = {
   readonly object: Siblings<Content>;
   readonly types: Readonly<Table<DataType>>;
@@ -41,6 +38,7 @@ export type Content = {
   readonly at: number;
 };
 
+/** Riak's `allow_mult` (keep siblings), `last_write_wins` (ignore vector clocks) and dotted version vectors. */
 export type EntryRules = {
   readonly allowMult: boolean;
   readonly lastWriteWins: boolean;
@@ -113,9 +111,7 @@ export function absentRemoval({ types }: Entry, update: Update): Removal | null 
   return isRemoval(change) && !has(lookUp(types, change.type), change) ? change : null;
 }
 
-/**
- * Applies a write replicated from its coordinator. With `last_write_wins` it replaces the local value unchecked.
- */
+/** Applies a write replicated from its coordinator. With `last_write_wins` it replaces the local value unchecked. */
 export function applyReplicatedPut(rules: EntryRules, held: Entry, arrived: Entry): Entry {
   const merged = mergeEntries(rules, held, arrived);
   if (!rules.lastWriteWins || arrived.object.values.length === 0) return merged;
@@ -137,9 +133,7 @@ export function liveValues({ values }: Siblings<Content>): StoredValue[] {
   return values.filter(({ value }) => !value.deleted).map(({ value }) => value.value);
 }
 
-/**
- * Without `allow_mult`, keeps only the sibling that was modified last (riak_object:reconcile). The others are lost.
- */
+/** Unless the bucket keeps siblings, only the one modified last survives (riak_object:reconcile). */
 function resolveSiblings(rules: EntryRules, object: Siblings<Content>): Siblings<Content> {
   if ((rules.allowMult && !rules.lastWriteWins) || object.values.length < 2) return object;
   return { seen: object.seen, values: [object.values.reduce(laterModified)] };
@@ -158,7 +152,7 @@ function putValue(
   return { seen: after.seen, values: [written] };
 }
 
-/** With `last_write_wins`, clocks decide nothing, so dots would only lose values. */
+/** With `last_write_wins`, clocks decide nothing, so tracking each value's write (its dot) would only lose values. */
 function siblingRules({ dvv, lastWriteWins }: EntryRules): SiblingRules {
   return dvv && !lastWriteWins ? dotted : undotted;
 }

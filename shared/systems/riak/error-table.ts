@@ -3,8 +3,9 @@ import { riakDriver } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
 /**
- * The bodies of Riak KV's HTTP errors (riak_kv_wm_object.erl, riak_kv_wm_crdt.erl). Where Riak dumps an Erlang
- * term, that term.
+ * The errors that clients can get: the bodies of Riak KV's HTTP errors (riak_kv_wm_object.erl, riak_kv_wm_crdt.erl),
+ * some of which are Erlang terms, then the output of the admin commands, then connection errors. The class `fail` means
+ * that the operation had no effect, and `info` that its outcome is unknown.
  */
 export const riakErrors: readonly ErrorEntry[] = [
   {

@@ -3,10 +3,7 @@ import type { Reply } from './types.ts';
 
 type Refusal = Reply & { readonly kind: 'refused' };
 
-/**
- * These texts are from Riak KV's HTTP interface (riak_kv_wm_object.erl). Where it dumps an Erlang term, they are
- * that term.
- */
+/** The HTTP errors in this file are from riak_kv_wm_object.erl. Some are Erlang terms, which Riak prints raw. */
 export const REQUEST_TIMED_OUT: Refusal = { kind: 'refused', class: 'fail', error: 'request timed out' };
 
 /** Riak is not running on the node. */

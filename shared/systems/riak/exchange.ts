@@ -48,10 +48,7 @@ function exchangeLocally(ctx: StepContext, mine: number, yours: number): void {
   for (const [key, entry] of there) mergeIntoVnode(ctx, mine, key, entry);
 }
 
-/**
- * Compares one level of the other vnode's tree. Replies with the children of differing hashes, or at the leaves
- * with entries.
- */
+/** Compares one level of the other vnode's tree. Replies with the children of differing hashes, or with entries. */
 export function onTree(
   ctx: StepContext,
   from: NodeId,

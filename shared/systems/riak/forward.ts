@@ -11,9 +11,9 @@ import { startWork, endWork, nextId, respond, type StepContext } from './step-co
 import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
- * Finds a write's coordinator (riak_kv_put_fsm.erl): this node if it is in the key's preference list, and otherwise
- * a random node that is. If that does not acknowledge within three seconds, another is tried, although the first
- * may still apply the write.
+ * Finds a write's coordinator (riak_kv_put_fsm.erl): this node if it is in the key's preference list (the nodes that
+ * store it), and otherwise a random node that is. If that does not acknowledge within three seconds, another is tried,
+ * although the first may still apply the write.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const candidates = coordinators(ctx, put.key, []);
@@ -33,7 +33,6 @@ export function routePut(ctx: StepContext, requester: Requester & { kind: 'drive
   forwardToRandom(ctx, work, candidates);
 }
 
-/** Coordinates a write that another node has forwarded. */
 export function onForward(ctx: StepContext, from: NodeId, id: string, put: PutRequest): void {
   startPut(ctx, { kind: 'node', node: from, id }, put);
   send(ctx, from, { kind: 'taken', id });

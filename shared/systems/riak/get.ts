@@ -11,8 +11,8 @@ import type { Requester, ContactedVnode, GetRequest, GetWork, Quorum, Reply } fr
 import { mergeIntoVnode, storedEntryAt } from './vnode.ts';
 
 /**
- * Coordinates a read (riak_kv_get_fsm.erl). It asks all N vnodes, replies with the merged result after r responses,
- * and runs read repair once all have responded or it times out. A not-found counts as a response (`notfound_ok`).
+ * Coordinates a read (riak_kv_get_fsm.erl). It asks the key's N replicas (vnodes), replies with the merged result once
+ * r and pr are met, and runs read repair when all have responded or it times out. A not-found counts (`notfound_ok`).
  */
 export function startGet(ctx: StepContext, requester: Requester, { key, wanted }: GetRequest): void {
   const { state } = ctx;
@@ -60,10 +60,7 @@ function recordResponse(work: GetWork, place: ContactedVnode, entry: Entry | nul
   work.found[String(place.partition)] = entry;
 }
 
-/**
- * On the last response, read repair runs before the reply, so that local repairs are on disk before the client sees
- * it.
- */
+/** On the last response, read repair runs before any reply, so that local repairs are on disk before it is sent. */
 function advanceGet(ctx: StepContext, work: GetWork): void {
   const have = countAnswers(work.places);
   const isComplete = have.vnodes === work.places.length;

@@ -13,8 +13,8 @@ import { mergeIntoVnode, fallbacks, storedEntryAt, scheduleHandoffCheck } from '
 const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK_INTERVAL);
 
 /**
- * Hinted handoff (riak_core_vnode_manager.erl): a fallback vnode that has been idle for a minute sends its data to
- * the partition's owner, if that is up. Neither this nor an ownership transfer starts until the ring has converged.
+ * Hinted handoff (riak_core_vnode_manager.erl). A fallback vnode holds a partition's writes while its owner is down.
+ * After a minute without writes, it sends them to the owner, if that is up and all members have seen the current ring.
  */
 export function onHandoffCheck(ctx: StepContext): void {
   const { state } = ctx;
@@ -45,10 +45,7 @@ export function onHandoff(
   send(ctx, from, { kind: 'handoff-ok', partition, labels });
 }
 
-/**
- * The receiver has acknowledged these keys. The fallback vnode deletes those that are unchanged, and sends the next
- * batch.
- */
+/** Handles an acknowledgement. A fallback vnode deletes the keys that are unchanged, and sends the next batch. */
 export function onHandoffOk(
   ctx: StepContext,
   from: NodeId,

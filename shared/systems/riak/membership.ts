@@ -1,5 +1,4 @@
-// What a node knows about the cluster. Until the ring first changes, none is stored: it follows from the founding
-// members.
+// What a node knows about the cluster. Until the ring first changes, it is derived from the founders, not stored.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { foundingOwners } from './ring.ts';

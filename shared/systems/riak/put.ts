@@ -18,8 +18,8 @@ import type { Requester, ContactedVnode, Quorum, PutRequest, PutWork, Reply } fr
 import { actorFor, storedEntryAt, storeEntry, replicate } from './vnode.ts';
 
 /**
- * Coordinates a write (riak_kv_put_fsm.erl). A local vnode computes and stores the new object, and then sends it to
- * the others. There is no rollback: a write that misses its quorum stays wherever it has arrived.
+ * Coordinates a write (riak_kv_put_fsm.erl). A local vnode (the replica of one partition) computes and stores the new
+ * object, then sends it to the others. There is no rollback: a write that misses its quorum stays wherever it arrived.
  */
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
@@ -74,10 +74,7 @@ export function onPutTimeout(ctx: StepContext, work: PutWork): void {
   endWork(ctx, work);
 }
 
-/**
- * The error if too few vnodes or primaries are up, or null. Nothing has been written yet, so the failure is
- * definite.
- */
+/** The error if too few vnodes or primaries are up, or null. Nothing is written yet, so the failure is definite. */
 function checkAvailability(places: readonly ContactedVnode[], needs: Quorum): Reply | null {
   const primaries = places.filter(({ isPrimary }) => isPrimary).length;
   if (needs.primaries > primaries) return unsatisfied('PW', primaries, needs.primaries, 'fail');

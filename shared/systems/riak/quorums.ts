@@ -1,4 +1,5 @@
-// Quorum arithmetic: turns r, pr, w, dw, pw and node_confirms into the responses that a request needs.
+// Turns a request's quorum options into the responses that it needs. r, w and dw (durable writes) count replicas
+// (vnodes), pr and pw only primaries and not their stand-ins, and node_confirms counts distinct machines.
 
 import { lookUp } from '../../base/table.ts';
 import type { ContactedVnode, Quorum, QuorumOptions } from './types.ts';
@@ -18,7 +19,6 @@ export function writeQuorum(options: QuorumOptions, n: number): Quorum | null {
   return withinNVal({ vnodes, primaries: countOf(options, 'pw', n), nodes }, n);
 }
 
-/** How many vnodes, primaries and nodes have answered so far. */
 export function countAnswers(places: readonly ContactedVnode[]): Quorum {
   const answered = places.filter((place) => place.answered);
   return {

@@ -55,8 +55,8 @@ function mergeRings(a: Ring, b: Ring): Ring {
 }
 
 /**
- * True if ring `a` provides the merged owners and transfers, because it has the later ring version. Concurrent
- * versions come from two claimants; then the one that is still active wins, or else the first by name.
+ * True if ring `a` provides the merged owners and transfers, because it has the later ring version. Concurrent versions
+ * come from two claimants (nodes that plan transfers); then the active one wins, or else the first by name.
  */
 function hasNewerOwnership(a: Ring, b: Ring, members: Ring['members']): boolean {
   const order = compareClocks(a.version, b.version);

@@ -35,11 +35,11 @@ import { view } from './view.ts';
 import { mergeIntoVnode, runVnodeCommand, fallbacks, scheduleHandoffCheck } from './vnode.ts';
 
 /**
- * A Riak KV node: Dynamo's design with virtual nodes (vnodes). Behaviour follows the source of basho/riak_kv and
- * riak_core, and basho_docs 2.2.3.
+ * A Riak KV node: Dynamo's design, with one virtual node (vnode) for each partition of the ring that it serves.
+ * Behaviour follows the source of basho/riak_kv and riak_core, and basho_docs 2.2.3.
  *
- * Quorums count vnodes and not machines, so every side of a partition stays available, even a single node. The
- * bucket decides what happens to conflicts: siblings, last write wins, or a data type that merges.
+ * By default quorums count vnodes and not machines, so even a lone node is available once it notices that the others
+ * are gone. The bucket decides what happens to conflicts: siblings, last write wins, or a data type that merges.
  */
 export const riakReplica: Protocol<RiakShape> = {
   name: 'riak',
@@ -80,10 +80,7 @@ function init(config: Config<RiakKnobs>, durable: Durable | null): RiakState {
   return state;
 }
 
-/**
- * An empty disk. One that replaces a lost disk gets a new actor ID (`n1#2`), because peers remember the old one's
- * counters.
- */
+/** An empty disk. A replacement gets a new actor ID (`n1#2`), because peers remember the old one's counters. */
 function emptyDisk({ self, incarnation }: Config<RiakKnobs>): Durable {
   return { writer: incarnation > 1 ? `${self}#${incarnation}` : self, epochs: {}, vnodes: {} };
 }
@@ -228,10 +225,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   }
 }
 
-/**
- * Runs a get or put on a local vnode. The requester may be this node itself, if a former owner forwarded the
- * request.
- */
+/** Runs a get or put on a local vnode. The requester may be this node, if a former owner passed the request on. */
 function onCommand(ctx: StepContext, requester: NodeId, message: PutMessage | GetMessage): void {
   const answer = runVnodeCommand(ctx, message);
   if (requester === ctx.state.self) onAnswer(ctx, requester, answer);

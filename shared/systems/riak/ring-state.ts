@@ -20,9 +20,11 @@ export type Ring = {
   readonly owners: readonly NodeId[];
   /** `next`: the pending ownership transfers. */
   readonly pending: readonly PendingTransfer[];
+  /** For each member, the number of changes in the latest ring that it is known to have. */
   readonly seen: Seen;
 };
 
+/** `valid`: a full member. `exiting`: it was leaving, and has handed everything off. `invalid`: it was removed. */
 export type MemberStatus = 'joining' | 'valid' | 'leaving' | 'exiting' | 'down' | 'invalid';
 
 export type Member = {
@@ -91,10 +93,7 @@ function listsOf(ring: Ring): Members {
   return members;
 }
 
-/**
- * `ring_ready`: true if every active member, except those joining, is known to have this version. Ring changes wait
- * for that.
- */
+/** `ring_ready`: true if every active member that is not joining is known to have this ring. Changes wait for that. */
 export function isReady(ring: Ring): boolean {
   const latest = changeCountOf(ring);
   return activeMembers(ring).every(
@@ -134,7 +133,6 @@ export function isRemovedByForce(ring: Ring, node: NodeId): boolean {
   return lookUp(ring.members, node)?.by === 'force';
 }
 
-/** A cache outside the state. */
 const serverCache = new WeakMap<Ring, readonly NodeId[]>();
 
 /**

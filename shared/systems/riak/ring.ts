@@ -57,7 +57,7 @@ function firstPartition(key: string, count: number): number {
   return (Math.floor(positionOf(key) / width) + 1) % count;
 }
 
-/** A cache outside the state, which holds only the list of nodes. */
+/** Cached here, so that a node's state need hold only the list of nodes. */
 const ownerCache = new WeakMap<readonly NodeId[], readonly NodeId[]>();
 let latest: { readonly names: string; readonly owners: readonly NodeId[] } = { names: '', owners: [] };
 

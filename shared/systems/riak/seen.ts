@@ -4,8 +4,8 @@ import { keysOf, lookUp, type Table, unorderedKeysOf } from '../../base/table.ts
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * The latest ring that each node is known to have. Real Riak stores whole vector clocks. None is ahead of the
- * ring's own, so the sum of the counts is equivalent here.
+ * For each node, the number of changes in the latest ring that it is known to have. Real Riak stores whole vector
+ * clocks. None is ahead of the ring's own, so their sums are enough to tell who has the current ring.
  */
 export type Seen = Readonly<Table<number>>;
 

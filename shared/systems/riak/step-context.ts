@@ -21,10 +21,7 @@ export function nextId(state: RiakState): string {
   return String(state.started);
 }
 
-/**
- * Sends the outcome to the requester. If another coordinator may have applied the write, a failure becomes a
- * timeout.
- */
+/** Sends the outcome. If another coordinator may have applied the write, a definite failure becomes a timeout. */
 export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });

@@ -57,9 +57,7 @@ export function onTransferred(
   return true;
 }
 
-/**
- * True if the ring still has this transfer. Its target may have been marked as down or force-removed, and replaced.
- */
+/** True if the ring still has this transfer. Its target may have been marked as down or removed, and replaced. */
 function isPlanned({ pending }: Ring, self: NodeId, name: string, transfer: Transfer | undefined): boolean {
   return pending.some(
     ({ partition, from, to }) => String(partition) === name && from === self && to === transfer?.to,

@@ -24,7 +24,7 @@ export type RiakKnobs = BucketRules & {
   readonly antiEntropy: 'active' | 'passive';
 };
 
-/** The settings of a bucket. */
+/** The settings of a bucket. `allowMult` keeps concurrent values as siblings, and `dvv` is dotted version vectors. */
 export type BucketRules = {
   /** `n_val`: the number of replicas of each key. */
   readonly n: number;
@@ -44,9 +44,7 @@ export type RiakState = {
   readonly durable: Durable;
   /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
-  /**
-   * The last request ID. Each incarnation has its own range, so that responses from before a crash match nothing.
-   */
+  /** The last request ID. Each restart uses a new range, so that responses from before a crash match nothing. */
   started: number;
   /** The disconnected peers, with the time of disconnection on this node's clock. */
   readonly down: Table<number>;
@@ -54,13 +52,13 @@ export type RiakState = {
   heard: NodeBitset | null;
   /** The number of consecutive silent ticks of each peer. Absent for 0. */
   readonly silent: Table<number>;
-  /** For each fallback vnode with data, the number of handoff checks since its last write. */
+  /** For each fallback vnode (a stand-in for a down node's partition), the handoff checks since its last write. */
   readonly idle: Table<number>;
   /** True while the handoff timer runs, which is only while there is something to hand off. */
   handingOff: boolean;
   /** The outbound ownership transfers in progress, by partition. */
   transfers?: Table<Transfer>;
-  /** At the claimant: the changes that are waiting for a commit. */
+  /** At the claimant, the node that plans membership changes: those that are waiting for a commit. */
   staged?: Staged;
   /** Gossip tokens: how many more rings may be sent in this interval. */
   tokens?: number;
@@ -106,6 +104,7 @@ export type Quorum = {
 
 export type ContactedVnode = PreflistEntry & { answered: boolean };
 
+/** A request in progress. `asker` gets its outcome, and `places` are the vnodes that it was sent to. */
 export type Work = PutWork | GetWork | ForwardWork | CallWork;
 export type PutWork = {
   readonly kind: 'put';
@@ -135,6 +134,7 @@ export type ForwardWork = {
   readonly put: PutRequest;
   /** The nodes asked to coordinate so far. The last is the current one. */
   readonly asked: NodeId[];
+  /** True once the current coordinator has accepted the write. */
   taken: boolean;
 };
 
@@ -185,23 +185,16 @@ export type Message =
   | PutMessage
   | { readonly kind: 'put-ok'; readonly id: string; readonly partition: number }
   | GetMessage
-  /**
-   * A request forwarded by a vnode that has handed its partition off. The next owner replies directly to `asker`.
-   */
+  /** A request passed on by a vnode that has handed its partition off. The next owner replies to `asker`. */
   | { readonly kind: 'passed'; readonly asker: NodeId; readonly message: PutMessage | GetMessage }
   | { readonly kind: 'got'; readonly id: string; readonly partition: number; readonly entry: Entry | null }
   /** Read repair of a stale vnode. */
   | { readonly kind: 'repair'; readonly partition: number; readonly key: string; readonly entry: Entry }
-  /**
-   * Asks the receiver to coordinate a write, because the sender is not in its preference list. `taken` acknowledges
-   * it.
-   */
+  /** Asks the receiver to coordinate a write, because the sender does not store the key. `taken` accepts it. */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
   | { readonly kind: 'taken'; readonly id: string }
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
-  /**
-   * A batch of a vnode's entries, for the partition's current or next owner. `handoff-ok` returns their digests.
-   */
+  /** A batch of a vnode's entries, for the partition's current or next owner. `handoff-ok` returns their digests. */
   | {
       readonly kind: 'handoff';
       readonly partition: number;
@@ -214,9 +207,7 @@ export type Message =
     }
   /** Erlang's keep-alive. */
   | { readonly kind: 'tick' }
-  /**
-   * Starts the connection handshake: `hello`, `hello-ok`, `connected`. `first`: the two have never been connected.
-   */
+  /** Starts the handshake `hello`, `hello-ok`, `connected`. With `first`, the two have never been connected. */
   | { readonly kind: 'hello'; readonly first?: true }
   | { readonly kind: 'hello-ok' }
   | { readonly kind: 'connected' }

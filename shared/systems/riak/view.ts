@@ -46,7 +46,7 @@ export function visibleValues({ object, types }: Entry): StoredValue[] {
   return held === undefined ? [] : [valueOf(held)];
 }
 
-/** The contents of its fallback vnodes. */
+/** The writes that this node holds for other nodes, in its fallback vnodes. */
 function hintsOf(state: RiakState): HintView[] {
   return fallbacks(state).flatMap((partition) => {
     const owner = ownersOf(state)[partition] ?? 'nobody';

@@ -9,15 +9,12 @@ import type { GetMessage, StoredEntry, Message, PutMessage, RiakState } from './
 
 type VnodeAnswer = Extract<Message, { kind: 'put-ok' | 'got' }>;
 
-/** A local vnode's stored entry for a key, or null. */
+/** What a local vnode (this node's replica of one partition of the ring) stores for a key, or null. */
 export function storedEntryAt(state: RiakState, partition: number, key: string): StoredEntry | null {
   return lookUp(lookUp(state.durable.vnodes, String(partition)) ?? {}, key) ?? null;
 }
 
-/**
- * Merges another vnode's entry into a local one, for read repair, handoff and anti-entropy. Returns true if it
- * changed.
- */
+/** Merges another vnode's entry into a local one (read repair, handoff, anti-entropy). True if that changed it. */
 export function mergeIntoVnode(ctx: StepContext, partition: number, key: string, arrived: Entry): boolean {
   return applyIncoming(ctx, partition, key, arrived, mergeEntries);
 }
@@ -64,7 +61,7 @@ export function actorFor(ctx: StepContext, key: string, held: StoredEntry | null
   return epoch === 1 ? writer : `${writer}.${epoch}`;
 }
 
-/** The partitions for which this node holds data as a fallback. */
+/** The partitions for which this node holds data as a fallback: it neither owns them nor is about to. */
 export function fallbacks(state: RiakState): number[] {
   const { vnodes } = state.durable;
   if (isSpare(state)) return [];

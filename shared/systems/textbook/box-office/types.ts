@@ -8,8 +8,8 @@ import type { SaleRule } from '../../decisions.ts';
 /** Which nodes must hold a seat before it is sold. `unopposed`: a majority, or any number if no node refused. */
 export const SALE_RULES: readonly SaleRule[] = ['majority', 'unopposed', 'unanimous'];
 /**
- * Who settles a double booking when decisions are made by hand: each node's person once, or again until all nodes
- * agree, or (`automatic`) nobody, and the earlier sale wins.
+ * How a double booking is settled when people make the decisions. `ask-once`: each node's person chooses once.
+ * `ask-until-agreed`: they choose again until all nodes agree. `automatic`: the earlier sale wins.
  */
 export const MERGE_MODES = ['ask-once', 'ask-until-agreed', 'automatic'] as const;
 type MergeMode = (typeof MERGE_MODES)[number];
@@ -44,6 +44,7 @@ export type Version = {
   readonly merge?: MergeMode;
 };
 
+/** An unresolved double booking, with the number of attempts to agree so far. */
 export type Dispute = {
   attempts: number;
   /** The sale that each node has reported since the last attempt. */
@@ -52,6 +53,7 @@ export type Dispute = {
 
 /** A `Reservation` that this node is still working on. */
 export type Order = {
+  /** The request ID, for the reply. */
   readonly id: number;
   readonly seat: string;
   readonly customer: Value;

@@ -40,7 +40,7 @@ export type LeaseDisk = {
   seen: number;
 };
 
-/** `until` is its expiry time, on the lock service's clock. */
+/** It expires at `until`, on the lock service's clock. A holder that acquires it again gets the same lease. */
 export type Lease = { readonly holder: string; readonly token: number; readonly until: number };
 
 export type LeaseRequest =

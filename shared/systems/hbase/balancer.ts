@@ -90,9 +90,7 @@ export function retryMoves(ctx: StepContext, master: Master): void {
   }
 }
 
-/**
- * A live server has flushed and closed a region. Open it on the move's target, or else on the least loaded server.
- */
+/** A live server has closed a region. Opens it on the move's target, or else on the least loaded server. */
 export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 'region-closed' }): void {
   const { master } = ctx.state;
   if (master?.active !== true || master.servers === null || master.servers.length === 0) return;

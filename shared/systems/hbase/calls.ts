@@ -8,7 +8,6 @@ import type { Cell, WalEntry } from './rows.ts';
 type Edit = WalEntry & { readonly kind: 'edit' };
 type Change = Exclude<Call, { kind: 'get' }>;
 
-/** The reply to a read. */
 export function read(cells: Readonly<Table<Cell>>, key: string, stale: boolean): HBaseReply {
   const cell = Object.hasOwn(cells, key) ? cells[key] : undefined;
   return { kind: 'result', cell: cell ?? null, stale, applied: true };
@@ -31,9 +30,7 @@ export function replyWithoutEdit(region: Region, call: Change): HBaseReply {
   return { kind: 'result', cell, stale: false, applied: call.kind !== 'check-and-put' };
 }
 
-/**
- * The row's new value, or undefined if the mutation does not apply. A cart is a row with a column for each item.
- */
+/** The row's new value, or undefined if the mutation does not apply. A set is a row with a column per item. */
 function valueAfter(current: StoredValue, call: Change): StoredValue | undefined {
   switch (call.kind) {
     case 'put':

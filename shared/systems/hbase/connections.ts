@@ -2,12 +2,13 @@ import type { StreamsOf } from '../../sim/protocol.ts';
 import type { Ensemble, HBase, HBaseMessage } from './types.ts';
 
 /**
- * The connections (lanes) between two nodes: those of their ZooKeeper servers, one for RPCs among masters, region
- * servers and HDFS, and one for the WAL pipeline. An RPC connection is dropped after 20 s of silence, and a
- * connection attempt after 10 s (`hbase.ipc.client.socket.timeout.read` and `.connect`, RpcClient.java). A WAL's
- * writer closes its connections itself.
+ * The TCP connections between two nodes, numbered as "lanes": first those of their ZooKeeper servers (`inner`), then
+ * one for RPCs among masters, region servers and HDFS, then one for the write-ahead log (WAL). The RPC connection, one
+ * per direction (`oneWay`), is dropped after 20 s of silence, and an attempt to open it after 10 s
+ * (`hbase.ipc.client.socket.timeout.read` and `.connect`, RpcClient.java). A WAL's writer closes its own connections.
  */
 export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: object): StreamsOf<HBase> {
+  // The number of the RPC lane.
   const calls = inner?.lanes ?? 0;
   return {
     lanes: calls + 2,
@@ -17,7 +18,7 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
       switch (message.kind) {
         case 'ensemble':
           return inner?.lane(message.message, ensembleKnobs) ?? null;
-        // These frames do their own ordering and retransmission (zookeeper/connection.ts).
+        // No lane (null): ZooKeeper's client protocol orders and retransmits these messages itself.
         case 'ask-ensemble':
         case 'ensemble-answers':
           return null;
@@ -30,6 +31,7 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
           return calls;
       }
     },
+    // A retry replaces its predecessor if that is still queued.
     repeats: (message, earlier) =>
       message.kind === 'ensemble' && earlier.kind === 'ensemble'
         ? inner?.repeats?.(message.message, earlier.message) === true
@@ -47,7 +49,7 @@ export function logLaneOf({ streams }: Ensemble): number {
   return (streams?.lanes ?? 0) + 1;
 }
 
-/** True for a master's retry of the same request. */
+/** True if both are the same kind of master's request about the same log, or the same region and server. */
 function isSameCall(message: HBaseMessage, earlier: HBaseMessage): boolean {
   if (message.kind === 'log-recover') return earlier.kind === message.kind && earlier.log === message.log;
   if (message.kind !== 'open-region' && message.kind !== 'close-region') return false;

@@ -108,7 +108,6 @@ export function describeMessage(ensemble: Ensemble, message: HBaseMessage): stri
   }
 }
 
-/** A spare machine runs only an HDFS data node. */
 function roleOf({ server, master }: HBaseState): string {
   if (master?.active === true) return 'leader';
   return server.phase === 'stopped' && master === null ? 'spare' : 'follower';

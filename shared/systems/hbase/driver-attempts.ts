@@ -1,5 +1,4 @@
-// One attempt of the HBase client at an operation: locate the region, call its server, and back off after a
-// failure.
+// One attempt of the HBase client at an operation: locate the region, call its server, and back off on failure.
 
 import { lookUp } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
@@ -56,7 +55,6 @@ export function startOperation(step: Step, operation: Operation): void {
   attempt(step, open);
 }
 
-/** Makes another attempt at an operation. */
 export function attempt(step: Step, open: OpenOperation): void {
   open.attempts++;
   if (open.errand === 'start' || open.errand === 'stop') runOverSsh(step, open, open.errand);
@@ -146,7 +144,6 @@ export function readFromSecondaries(step: Step, open: OpenOperation): void {
   });
 }
 
-/** Ends the operation with `outcome`. */
 export function finish({ state, outputs }: Step, open: OpenOperation, outcome: Outcome): void {
   const { id } = open.operation;
   delete state.open[id];

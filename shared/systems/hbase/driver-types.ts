@@ -4,7 +4,7 @@ import type { ClientState } from '../zookeeper/handle.ts';
 import type { ClientTimer } from '../zookeeper/link.ts';
 import type { HBaseReply, HBaseRequest } from './types.ts';
 
-/** The types that make up HBase's Java client. */
+/** The type parameters of the driver, which simulates HBase's Java client. */
 export type HBaseDriver = {
   readonly knobs: HBaseDriverKnobs;
   readonly state: HBaseDriverState;
@@ -19,27 +19,29 @@ export type HBaseDriverState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
   readonly client: ClientState;
-  /** The location cache: each region's server. */
+  /** The location cache: the name of each region's server, by region. */
   readonly locations: Table<string>;
-  /** The nodes to which the client has a working connection. */
+  /** The nodes that have replied, with no timeout or disconnect since. Calls to others time out sooner. */
   readonly reached: Table<boolean>;
+  /** The number of attempts sent so far, from which RPC IDs are derived. */
   calls: number;
+  /** The operations in progress, by operation ID. */
   readonly open: Table<OpenOperation>;
-  /** Set if there are spare nodes. Calls then always name their region server, even the node's first. */
+  /** If set, every call names its target region server. Set when some nodes start outside the cluster. */
   readonly names?: true;
 };
 
-/** An operation in progress. */
 export type OpenOperation = {
   readonly operation: Operation;
   readonly region: string;
   attempts: number;
-  /** The xid of the outstanding ZooKeeper lookup, or 0. `call` is the same for the RPC. */
+  /** The request ID (xid) of the outstanding ZooKeeper lookup, or 0 if there is none. */
   lookup: number;
+  /** The ID of the outstanding RPC, or 0 if there is none. `server` is the node that it was sent to. */
   call: number;
   server: NodeId | null;
-  /** True if an attempt may have taken effect. */
+  /** True if a failed attempt at a write may have taken effect. */
   doubtful: boolean;
-  /** The current step of an admin command: starting a region server, or unloading and then stopping one. */
+  /** For admin commands only, the current step: a join is `start`, and a leave is `unload` and then `stop`. */
   errand?: 'start' | 'unload' | 'stop';
 };

@@ -1,5 +1,4 @@
-// HBase's two uses of the zookeeper folder: the embedded ZooKeeper server, and the client of the node's HBase
-// processes.
+// The node's embedded ZooKeeper server, and the ZooKeeper client that its region server and master share.
 
 import { randomAt } from '../../base/random.ts';
 import type { Input } from '../../sim/protocol.ts';
@@ -45,8 +44,7 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
         ctx.outputs.push({ kind: 'cancel-timer', timer: `ensemble:${output.timer}` });
         break;
       case 'mark':
-        // Hide ZooKeeper's leader and commit events, which would be mistaken for HBase's master and clients'
-        // writes.
+        // Hide ZooKeeper's leader and commit events, which would be mistaken for HBase's own.
         if (output.mark.name !== 'leader' && output.mark.name !== 'commit') ctx.outputs.push(output);
         break;
       case 'close':

@@ -103,7 +103,7 @@ export const hbase: RunnableSystem = {
   judgeKey: (key, members) => (countOwners(regionOf(key), members) > 0 ? 'read-write' : 'none'),
 };
 
-/** Availability is by region. */
+/** A partition side is fully available if it serves every region and holds a majority of the ZooKeeper servers. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   const leader = members.find(({ view }) => view.role === 'leader')?.node ?? null;
   if (members.length === 0) return { state: 'down', leader, text: 'No node is running here.' };

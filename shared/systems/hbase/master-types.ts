@@ -9,26 +9,28 @@ export type Master = {
   ready: boolean;
   /** The live region servers, from their ephemeral znodes. Null until they have been read. */
   servers: readonly string[] | null;
+  /** The names of the servers, live or dead, that have a write-ahead log. Null until they have been read. */
   logs: readonly string[] | null;
   /** Each region's assignment, from its znode. */
   readonly regions: Table<Assignment>;
   /** Dead servers whose logs are being recovered. */
   readonly recoveries: Table<Recovery>;
+  /** The regions that are being opened, by region. */
   readonly openings: Table<Opening>;
   /** The regions that are being moved off a live server. */
   moves?: Table<Move>;
-  /** The servers that are being unloaded, and who is waiting for each. */
+  /** The servers whose regions are all being moved away before they are stopped. */
   unloads?: readonly Unload[];
   /** Set while a balancer run is scheduled. */
   balances?: true;
 };
 
-/** A region's move between two servers, by their names. */
 export type Move = { readonly from: string; readonly target: string };
 
+/** A request to move all regions off `server`. The reply goes to the node `asker`, under request `id`. */
 export type Unload = { readonly server: string; readonly asker: NodeId; readonly id: number };
 
-/** `server` is null if the region has no znode yet. */
+/** A region's server, and the version of the znode that records it. `server` is null if there is no znode yet. */
 export type Assignment = { readonly server: string | null; readonly version: number };
 
 export type Recovery = {
@@ -37,6 +39,7 @@ export type Recovery = {
    * `replay`: reopening its regions elsewhere.
    */
   phase: 'look' | 'fence' | 'read' | 'replay';
+  /** The log's data nodes (`pipeline`) and their `generation`, which grows whenever the pipeline changes. */
   generation: number;
   pipeline: readonly NodeId[];
   /** The replies of data nodes that lack the latest generation: their older replica, or null if they have none. */
@@ -45,14 +48,12 @@ export type Recovery = {
   regions: Table<{ readonly rows: Rows; readonly sequence: number }> | null;
 };
 
-/** A region in transition: it is being opened on `target`, and its znode is updated afterwards. */
+/** A region that is being opened on `target`. It is then published: its znode is set to `target`. */
 export type Opening = {
   readonly target: string;
+  /** Its previous server, or null if it had none. */
   readonly from: string | null;
-  /**
-   * The version of the region's znode at the decision. Publishing is conditional on it, in case another master was
-   * first.
-   */
+  /** The version of the region's znode when this began. Publishing fails if another master has changed it since. */
   readonly version: number;
   readonly rows: Rows;
   readonly sequence: number;

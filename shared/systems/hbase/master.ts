@@ -130,8 +130,8 @@ function startMaster(ctx: StepContext): void {
 }
 
 /**
- * Reloads the cluster's state, logs before servers. A server registers before its log, so a log without one is a
- * dead server's.
+ * Reloads the cluster's state. Logs are listed before servers: a server registers before it creates its log, so a
+ * listed log whose server is missing belongs to a dead server.
  */
 function reloadClusterState(ctx: StepContext, master: Master): void {
   master.servers = null;
@@ -180,7 +180,6 @@ function announce(ctx: StepContext, master: Master, region: string, server: stri
   sendMessage(ctx, nodeOf(server), { kind: 'region-announced', region, server });
 }
 
-/** Tells a region server to open a region. */
 function sendOpen(ctx: StepContext, master: Master, region: string): void {
   const opening = lookUp(master.openings, region);
   if (opening === undefined) return;

@@ -18,10 +18,7 @@ export type MoveMessage =
   /** The region is open and published on another server. */
   | { readonly kind: 'region-moved'; readonly region: string; readonly server: string };
 
-/**
- * Messages between a WAL's writer, the data nodes, and the master that recovers it. `log` is the region server's
- * name.
- */
+/** Messages between a write-ahead log's writer, the data nodes and the master. `log` is the writer's name. */
 export type LogMessage =
   | {
       readonly kind: 'log-open';

@@ -23,10 +23,7 @@ export function openRegion(
   sendMessage(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
 }
 
-/**
- * The server with the fewest regions, avoiding those being unloaded if possible. Ties go by node order, not by
- * name.
- */
+/** The server with the fewest regions, avoiding those being unloaded if possible. Ties go by node order. */
 export function leastLoaded({ state }: StepContext, master: Master, servers: readonly string[]): string {
   const staying = servers.filter((server) => !isUnloading(master, server));
   const load = (server: string): number =>
@@ -42,7 +39,6 @@ export function leastLoaded({ state }: StepContext, master: Master, servers: rea
   return best;
 }
 
-/** True if a server's regions are being moved off it. */
 export function isUnloading({ unloads = [] }: Master, server: string): boolean {
   return unloads.some((unload) => unload.server === server);
 }

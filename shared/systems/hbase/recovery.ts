@@ -49,7 +49,8 @@ export function retryRecoveries(ctx: StepContext, master: Master): void {
 }
 
 /**
- * The log's znode has been read. It is marked closed first, so that its writer cannot switch to another pipeline.
+ * The log's znode has been read. With `fenceBeforeReplay`, it is marked closed before the replicas are read, so that
+ * its writer cannot switch to another pipeline.
  */
 export function onLogRead(ctx: StepContext, master: Master, server: string, answer: Answer): void {
   const recovery = lookUp(master.recoveries, server);

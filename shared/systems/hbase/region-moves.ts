@@ -23,7 +23,7 @@ export function onCloseRegion(
   setTimer(ctx, 'report', REPORT_INTERVAL_MS);
 }
 
-/** Reports the regions that are closed and fully flushed. Their content is sent along, in place of HDFS files. */
+/** Sends the masters each closed region whose edits are all synced, with its content in place of HDFS files. */
 export function reportClosed(ctx: StepContext): void {
   const { server, members } = ctx.state;
   for (const name of keysOf(server.regions)) {
@@ -37,7 +37,7 @@ export function reportClosed(ctx: StepContext): void {
   }
 }
 
-/** Reports that a region is open here. For one that had been moved away, it repeats until the master replies. */
+/** Reports that a region is open here. If it has returned to this server, this repeats until it is published. */
 export function reportOpened(ctx: StepContext, region: string): void {
   const { server, members } = ctx.state;
   const again = isAwaitingPublication(lookUp(server.regions, region));
@@ -69,8 +69,8 @@ export function onRegionMoved(
 }
 
 /**
- * The periodic report to the masters. A newly started server repeats it until it has regions, and one that is
- * moving regions until they have moved.
+ * Reports to the masters, and repeats as long as this server was started by an administrator and has no regions, or has
+ * a region that is closing or waiting to be published.
  */
 export function report(ctx: StepContext): void {
   const { server, ordered, members } = ctx.state;

@@ -108,8 +108,8 @@ export function abort(ctx: StepContext, reason: string): void {
 }
 
 /**
- * Handles a client's RPC. A call addressed to an earlier server on this node is rejected: this server's assignment
- * may not be published yet, so a master could still give the region to another.
+ * Handles a client's RPC. A call addressed to an earlier server on this node is not served from the region: this
+ * server's assignment may not be published yet, so a master could still give the region to another.
  */
 export function onCall(ctx: StepContext, from: NodeId, id: number, request: CallRequest): void {
   const { server, secondaries } = ctx.state;

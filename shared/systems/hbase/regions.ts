@@ -6,7 +6,6 @@ const SPLITS = ['d', 'g', 'j', 'm', 'p', 's', 'v'];
 /** The names of the regions, such as `d-g`: each is its range of row keys. */
 export const REGIONS: readonly string[] = ['', ...SPLITS].map((start, i) => `${start}-${SPLITS[i] ?? ''}`);
 
-/** The region that a row key belongs to. */
 export function regionOf(key: string): string {
   const row = key.toLowerCase();
   const index = SPLITS.filter((split) => split <= row).length;
@@ -34,7 +33,7 @@ export function serverName(node: NodeId, incarnation: number, start: number): st
   return `${node}:${incarnation}:${start}`;
 }
 
-/** The name of the first region server to run on a node. */
+/** The name of the first region server ever to run on a node. */
 export function firstServer(node: NodeId): string {
   return serverName(node, 1, 1);
 }

@@ -113,7 +113,6 @@ function step(
   return ctx;
 }
 
-/** The `ordered` field alone, left out if it is undefined. */
 function orderedOf({ ordered }: { readonly ordered?: DesiredState }): { readonly ordered?: DesiredState } {
   return ordered === undefined ? {} : { ordered };
 }

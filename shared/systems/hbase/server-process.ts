@@ -6,7 +6,7 @@ import { regionsHeldBy } from './region-moves.ts';
 import { createServer, register, removeLog } from './region-server.ts';
 import type { StepContext } from './types.ts';
 
-/** `hbase-daemon.sh start regionserver`. The machine keeps running one after a restart. */
+/** `hbase-daemon.sh start regionserver`. The command is saved, so the server also starts after a reboot. */
 export function startServer(ctx: StepContext, from: NodeId, id: number): void {
   const { state } = ctx;
   if (state.server.phase !== 'stopped') {

@@ -10,7 +10,6 @@ import type { Master } from './master-types.ts';
 import type { LogMessage, MoveMessage } from './message-types.ts';
 import type { Cell, Rows, Snapshot, WalEntry } from './rows.ts';
 
-/** The types that make up HBase's protocol. */
 export type HBase = {
   readonly knobs: HBaseKnobs;
   readonly state: HBaseState;
@@ -40,7 +39,7 @@ export type HBaseTimer =
   | 'master'
   | 'balancer';
 
-/** The ZooKeeper server that runs inside the nodes, as far as HBase needs to know its types. */
+/** The types of the embedded ZooKeeper server (the "ensemble"), as far as HBase needs to know them. */
 export type EnsembleShape = ProtocolTypes & {
   readonly request: Frame<ClientBody>;
   readonly reply: Frame<ServerBody>;
@@ -57,14 +56,13 @@ export type HBaseDurable = {
   readonly ordered?: DesiredState;
 };
 
-/**
- * Whether an administrator last started or stopped this node's region server. A spare machine begins as `stopped`.
- */
+/** Whether an administrator last started or stopped the region server. Nodes outside the cluster begin `stopped`. */
 export type DesiredState = 'started' | 'stopped';
 
-/** A region server's log. Invariant: `synced` entries are on every node of the pipeline. */
+/** A region server's write-ahead log. The first `synced` entries were acknowledged by the whole pipeline. */
 export type Wal = {
   readonly entries: WalEntry[];
+  /** Incremented whenever `pipeline`, the list of data nodes that store the log, changes. */
   generation: number;
   pipeline: readonly NodeId[];
   /** How many entries each node of the pipeline is known to have. */
@@ -82,14 +80,12 @@ export type Region = {
   readonly latest: Rows;
   /** The values that readers see. */
   readonly visible: Table<Cell>;
+  /** The version of the region's znode when the master assigned it. `sequence` numbers the latest edit. */
   readonly version: number;
   sequence: number;
-  /** True once the region's `base` entry is synced, until it is closed. */
+  /** True once the log entry with the region's initial content is synced, until the region is closed. */
   open: boolean;
-  /**
-   * Set when the region is closed for a move: the number of log entries that must be synced before that is
-   * reported.
-   */
+  /** Set when the region is closed for a move. The master is told once this many log entries are synced. */
   closing?: number;
   /** Set once another server has the region. */
   moved?: true;
@@ -110,7 +106,7 @@ export type PendingCall = {
 };
 
 export type RegionServer = {
-  /** Its name (see regions.ts). After an abort, the server restarts under a new one. */
+  /** Its name, `node:incarnation:starts`. After an abort, the server restarts under a new one. */
   readonly id: string;
   phase: 'starting' | 'running' | 'stopping' | 'stopped';
   readonly wal: Wal;
@@ -120,7 +116,7 @@ export type RegionServer = {
   stopper?: { readonly node: NodeId; readonly id: number };
 };
 
-/** What a ZooKeeper request is for. It is stored by xid until the reply arrives. */
+/** What a ZooKeeper request is for. `stand` runs for master, and `publish` records a region's new server. */
 export type ZooKeeperCall =
   | { readonly kind: 'register' | 'create-log' | 'change-pipeline' | 'stand' | 'watch-master' }
   | { readonly kind: 'remove-log' | 'unregister' }
@@ -165,17 +161,12 @@ export type HBaseMessage =
       readonly again?: true;
     }
   | MoveMessage
-  /**
-   * Asynchronous replication from a region's primary to a secondary: all cells on opening, and then each change.
-   */
+  /** Asynchronous replication from a region's primary to a secondary: all cells on opening, then each change. */
   | { readonly kind: 'replicate'; readonly region: string; readonly cells: Table<Cell> };
 
 export type HBaseRequest =
   | { readonly kind: 'coordination'; readonly frame: Frame<ClientBody> }
-  /**
-   * `server` names the intended region server, since its node may run a newer one by now. It defaults to the node's
-   * first.
-   */
+  /** `server` names the intended region server, as its node may run a newer one. Default: the node's first ever. */
   | { readonly kind: 'call'; readonly region: string; readonly call: Call; readonly server?: string }
   | AdminRequest;
 
@@ -218,6 +209,7 @@ export type HBaseReply =
     }
   /** An admin command succeeded. */
   | { readonly kind: 'done' }
+  /** An admin command failed: the server already runs, is not registered, or has no peer to take its regions. */
   | { readonly kind: 'refused'; readonly why: 'running' | 'unknown' | 'alone' };
 
 /** A step's environment, its outputs so far, and this node's messages to itself. */

@@ -16,9 +16,7 @@ const LIST = '/list/';
 const COUNT = '/count/';
 const ROW = '/';
 
-/**
- * The cells that a change writes, with timestamp `at` (µs). Tombstones record `now` (ms) as their deletion time.
- */
+/** The cells that a change writes, with timestamp `at` (µs). Tombstones record `now` (ms) as deletion time. */
 export function cellsOf(change: Change, at: number, now: number, self: NodeId): Cells {
   const tombstone: Cell = { at, value: null, deleted: now };
   switch (change.kind) {
@@ -46,9 +44,7 @@ export function shardName(disk: string): string {
   return `${COUNT}${disk}`;
 }
 
-/**
- * The result of a `SELECT`: the named column, or else the set, the list, the counter or the value, in that order.
- */
+/** What `SELECT` returns: the named column, or else the first present of set, list, counter and value. */
 export function read(cells: Cells, column: string | null): StoredValue {
   if (column !== null) return valueOf(cells, columnName(column));
   const live = liveNames(cells);
@@ -82,7 +78,6 @@ export function namedColumns(cells: Cells): Table<Value> {
   return columns;
 }
 
-/** Evaluates a lightweight transaction's condition on a row. */
 export function evaluateCondition(cells: Cells, condition: Condition): boolean {
   switch (condition.kind) {
     case 'exists':

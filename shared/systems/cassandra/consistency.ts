@@ -36,7 +36,6 @@ export function blockFor(consistency: Consistency, replicationFactor: number): n
   }
 }
 
-/** A majority of the replicas. */
 export function quorumOf(replicationFactor: number): number {
   return Math.floor(replicationFactor / 2) + 1;
 }

@@ -111,8 +111,8 @@ export function drainLocalQueue(ctx: StepContext): void {
 }
 
 /**
- * A node outside the ring ignores messages, with two exceptions. It gossips while it is joining or announcing its
- * departure. It also accepts hint acknowledgements; a real node streams its hints to a neighbour before it leaves.
+ * A node that is neither a member nor joining ignores messages, with two exceptions. It gossips during its own
+ * bootstrap or decommission. And it accepts hint acknowledgements; a real node hands over its hints before leaving.
  */
 function acceptsMessage(state: CassandraState, { kind }: Message): boolean {
   if (isActive(state) || kind === 'hints-ok') return true;

@@ -33,6 +33,7 @@ export type CassandraDriverState = {
   readonly consistency: Consistency;
   /** Operations in progress, by request ID. */
   readonly pending: Table<Operation>;
+  /** The last request ID issued. */
   requests: number;
   /** The admin commands (join and leave) in progress, by operation ID. */
   errands?: AdminTasks;
@@ -90,10 +91,7 @@ function step(
   }
 }
 
-/**
- * Starts an admin command. Bootstrap and `nodetool decommission` run on the target node, and the removals on this
- * one.
- */
+/** Starts an admin command. Bootstrap and `decommission` run on the target node, and the removals on this one. */
 function startAdminTask(state: CassandraDriverState, operation: Operation, now: number): Output[] {
   const request = ++state.requests;
   const to = removalOf(operation) === null ? operation.key : state.self;
@@ -177,9 +175,7 @@ function requestOf(operation: Operation, byDefault: Consistency): Request {
   }
 }
 
-/**
- * Builds a write request. A conditional write has two levels: if a serial one is requested, it commits at QUORUM.
- */
+/** Builds a write request. If a conditional write asks for a serial level, its commit uses QUORUM. */
 function writeRequest(operation: Operation, level: Consistency, change: Change): Request {
   const condition = conditionOf(operation);
   const isConditional = condition !== null;

@@ -59,10 +59,7 @@ export function endForcedRemovals(ctx: StepContext, reply: Reply): void {
   delete ctx.state.lastResorts;
 }
 
-/**
- * How long the commands wait for gossip to spread their result: two rounds per forced node, four after an
- * assassination.
- */
+/** How long to wait for gossip to spread the result: two rounds per forced node, four after an assassination. */
 const FORCE_WAIT_MS = 2000;
 const ASSASSINATE_WAIT_MS = 4000;
 

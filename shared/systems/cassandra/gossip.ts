@@ -77,9 +77,8 @@ export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipM
   }
 }
 
-/** The gossip interval. */
 export const GOSSIP_INTERVAL_MS = 1000;
-/** The number of seeds, which are the first nodes. */
+/** The number of seeds, the nodes that everyone gossips with more often. They are the first in the node list. */
 const SEED_COUNT = 3;
 
 function sendSyn(ctx: StepContext, to: NodeId): void {

@@ -8,10 +8,7 @@ import type { NodeId } from '../../sim/operation.ts';
  */
 export type Status = 'NORMAL' | 'JOINING' | 'LEAVING' | 'REMOVING' | 'LEFT';
 
-/**
- * The latest known status of a node. Each node versions its own status, and a node that removes it continues the
- * count.
- */
+/** A node's latest known status. The node increments `version` at each change, as does a node that removes it. */
 export type StatusEntry = {
   readonly status: Status;
   readonly version: number;
@@ -27,8 +24,8 @@ export type Movement = {
   readonly kind: 'join' | 'leave';
   readonly tool: AdminCaller;
   /**
-   * `contact`: the shadow gossip round. `announce`: waiting for the new status to spread. `stream`: streaming rows.
-   * `farewell`: has left, and keeps gossiping that for a while.
+   * `contact`: learning the cluster's state from a peer (the shadow round). `announce`: waiting for the new status to
+   * spread. `stream`: streaming rows. `farewell`: has left, and keeps gossiping that for a while.
    */
   stage: 'contact' | 'announce' | 'stream' | 'farewell';
   /** When the stage ends or times out. */
@@ -59,14 +56,12 @@ export type Removal = {
   waiting: readonly NodeId[];
 };
 
-/**
- * This node's re-replication of a removed node's rows. `by` is the removal's coordinator, which is told when it is
- * done.
- */
+/** This node's re-replication of a removed node's rows. When done, it tells `by`, the removal's coordinator. */
 export type Restoration = {
   readonly by: NodeId;
   /** The version of the REMOVING status that started it. */
   readonly version: number;
+  /** When sources that have not answered are given up. */
   readonly until: number;
   streams: StreamSession;
 };
@@ -74,10 +69,7 @@ export type Restoration = {
 /** A `removenode force` or `assassinate` in progress, at the node that runs it. */
 export type ForcedRemoval = {
   readonly tool: AdminCaller;
-  /**
-   * The node to assassinate, and its heartbeat at the start. Null while only waiting for gossip to spread the
-   * result.
-   */
+  /** The node to assassinate, and its heartbeat at the start. Null while only waiting for the result to spread. */
   readonly victim: { readonly node: NodeId; readonly heartbeat: number } | null;
   readonly until: number;
 };

@@ -60,6 +60,7 @@ export type DataMessage =
       readonly kind: 'hints';
       readonly entries: readonly (readonly [key: string, hint: number, cells: Cells])[];
     }
+  /** Acknowledges hints, by key and hint ID. */
   | { readonly kind: 'hints-ok'; readonly taken: readonly (readonly [key: string, hint: number])[] };
 
 export type PaxosMessage =
@@ -82,10 +83,7 @@ export type PaxosMessage =
       readonly proposal: Proposal;
     };
 
-/**
- * `nodetool repair` in three round trips: compare Merkle trees, fetch the differing rows, push the merged rows
- * back.
- */
+/** `nodetool repair` in three round trips: compare Merkle trees, fetch differing rows, push merged rows back. */
 export type RepairMessage =
   | { readonly kind: 'validate'; readonly id: string }
   | { readonly kind: 'tree'; readonly id: string; readonly leaves: readonly number[] }
@@ -111,6 +109,7 @@ export type MovementMessage =
       readonly entries: Entries;
       readonly paxos: Readonly<Table<PaxosState>>;
     }
+  /** Acknowledges the rows that a leaving node pushed. */
   | { readonly kind: 'stream-taken'; readonly id: string }
   /** To a removal's coordinator: the sender has finished streaming the dead node's rows. */
   | { readonly kind: 'restored'; readonly node: string };

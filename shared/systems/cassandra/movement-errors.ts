@@ -24,10 +24,7 @@ export const MOVEMENT_ERRORS = {
   stream: 'error: Error while decommissioning node: Stream failed',
 } as const;
 
-/**
- * The errors of `nodetool removenode` and `assassinate`, and of `nodetool` where no server is running
- * (NodeTool.java).
- */
+/** The errors of `nodetool removenode` and `assassinate`, and of `nodetool` without a server (NodeTool.java). */
 export const REMOVAL_ERRORS = {
   noServer:
     "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.",

@@ -40,7 +40,7 @@ export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' 
   }
 }
 
-/** A peer has answered the shadow round, so this node knows the cluster and can announce that it is JOINING. */
+/** A peer has answered the first gossip, so this node knows the cluster. It announces JOINING, if it may join. */
 export function onContact(ctx: StepContext): void {
   const { state, now } = ctx;
   const { movement } = state;
@@ -103,9 +103,7 @@ export function endMovement(ctx: StepContext, { tool }: Movement, reply: Reply):
   finishCommand(ctx, tool, reply);
 }
 
-/**
- * After a restart, an interrupted bootstrap must be started again, and an interrupted decommission is cancelled.
- */
+/** After a restart, an interrupted bootstrap must be started again, and a decommission is cancelled. */
 export function recoverMovement(ctx: StepContext): void {
   const status = statusOf(ctx.state, ctx.state.self);
   if (status === 'JOINING') setOwnStatus(ctx, 'LEFT');
@@ -192,8 +190,7 @@ function depart(ctx: StepContext, movement: Movement): void {
 }
 
 /**
- * True if a peer is still up, and so has heard of the departure, or if no peer is left. A real node leaves
- * regardless.
+ * True if a peer is up, and so has presumably heard of the departure, or none is left. A real node leaves regardless.
  */
 function isDepartureKnown(state: CassandraState): boolean {
   const others = peersOf(state).filter((node) => node !== state.self);

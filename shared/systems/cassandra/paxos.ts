@@ -6,10 +6,7 @@ import { apply } from './storage.ts';
 import type { CassandraState } from './types.ts';
 import type { Ballot, PaxosState, Proposal } from './messages.ts';
 
-/**
- * A replica's Paxos state for a key (service/paxos/PaxosState.java). Every change is on disk before the reply is
- * sent.
- */
+/** A replica's Paxos state for a key (service/paxos/PaxosState.java). Changes reach the disk before any reply. */
 export function paxosOf({ durable }: CassandraState, key: string): PaxosState {
   return lookUp(durable.paxos, key) ?? { promised: NO_BALLOT, accepted: null, committed: null };
 }
@@ -29,7 +26,10 @@ export function accept(ctx: StepContext, key: string, proposal: Proposal): boole
   return true;
 }
 
-/** Applies a proposal that a quorum has accepted to the row, with the ballot's timestamp. */
+/**
+ * Merges a decided proposal's cells into the row. Unless an equal or later commit is known, it also records this one as
+ * the latest, and drops an accepted proposal that is no newer.
+ */
 export function commit(ctx: StepContext, key: string, proposal: Proposal): void {
   const { promised, accepted, committed } = paxosOf(ctx.state, key);
   apply(ctx, key, proposal.cells);

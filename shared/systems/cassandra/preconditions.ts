@@ -13,7 +13,7 @@ export function checkStart(state: CassandraState): string | null {
   return state.movement === undefined ? null : MOVEMENT_ERRORS.running;
 }
 
-/** Checks that this node can bootstrap, once the shadow round has told it the cluster's state. */
+/** Checks that this node can bootstrap, once its first gossip exchange has told it the cluster's state. */
 export function checkJoin(state: CassandraState): string | null {
   if (isServing(state)) return MOVEMENT_ERRORS.exists(state.self);
   const others = state.nodes.filter((node) => node !== state.self);
@@ -46,7 +46,7 @@ export function checkRemoval(state: CassandraState, node: NodeId): string | null
   return state.removal === undefined ? null : REMOVAL_ERRORS.busy;
 }
 
-/** True if this node has a pending range. */
+/** True if a ring change in progress will give this node a token range that it does not own yet. */
 function hasPendingRanges(state: CassandraState): boolean {
   const { self, ring = [], futures = [], knobs } = state;
   const moves = futures.flatMap((future) => movesOf(ring, future, knobs.replicationFactor));

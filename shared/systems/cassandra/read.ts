@@ -77,7 +77,7 @@ export function onSpeculation(ctx: StepContext, work: ReadWork): void {
   else if (work.stage === 'digests' || speculatesAfterMismatch(ctx, work)) sendAdditionalRead(ctx, work);
 }
 
-/** AbstractReadRepair.java, shouldSpeculate. */
+/** After a digest mismatch, only reads of at least a quorum speculate (AbstractReadRepair.java, shouldSpeculate). */
 function speculatesAfterMismatch({ state }: StepContext, { consistency, required }: ReadWork): boolean {
   return consistency !== 'EACH_QUORUM' && required >= quorumOf(state.knobs.replicationFactor);
 }
@@ -102,7 +102,6 @@ export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
   end(ctx, work);
 }
 
-/** Completes a read with the resolved row. */
 export function completeRead(ctx: StepContext, work: ReadWork, cells: Cells): void {
   const { asker: requester, column } = work;
   if (requester.kind === 'transaction')
@@ -136,7 +135,7 @@ function compareDigests(ctx: StepContext, work: ReadWork): void {
   else resolveRows(ctx, work);
 }
 
-/** Also asks a replica that sent no digest (AbstractReadRepair.java, startRepair). */
+/** Asks each contacted replica for its row, even one that sent no digest (AbstractReadRepair.java, startRepair). */
 function requestMissingRows(ctx: StepContext, work: ReadWork): void {
   restartSpeculationTimer(ctx, work);
   for (const node of work.replicas.slice(0, work.contacted)) {

@@ -85,10 +85,7 @@ export function endRemoval(ctx: StepContext, { tool }: Removal, reply: Reply): v
   finishCommand(ctx, tool, reply);
 }
 
-/**
- * Requests the outstanding rows again. Sources that are down or have left are given up, as are all after the
- * timeout.
- */
+/** Requests the outstanding rows again. Gives up on sources that are down or gone, and on all after the timeout. */
 function retryRestoration(ctx: StepContext, node: NodeId, restoration: Restoration): void {
   const { state } = ctx;
   if (statusOf(state, node) !== 'REMOVING') {

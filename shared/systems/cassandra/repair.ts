@@ -113,7 +113,7 @@ function fetch(ctx: StepContext, work: RepairWork): void {
   }
 }
 
-/** Data from one neighbour may be new to all the others, including those that had agreed with this node. */
+/** Pushes the differing rows to all neighbours: data from one may be new even to those that matched this node. */
 function push(ctx: StepContext, work: RepairWork): void {
   const { state } = ctx;
   work.stage = 'pushes';

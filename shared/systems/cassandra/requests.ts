@@ -2,9 +2,7 @@ import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { Consistency } from './consistency.ts';
 import type { AdminRequest } from './membership.ts';
 
-/**
- * The change that a statement makes to a row. Its timestamp is added later, by the coordinator or from the ballot.
- */
+/** The change that a statement makes to a row. The coordinator or the Paxos ballot adds the timestamp later. */
 export type Change =
   | { readonly kind: 'assign'; readonly column: string | null; readonly value: Value }
   | { readonly kind: 'delete' }
@@ -74,6 +72,7 @@ export type Reply =
       readonly received: number;
       readonly hasData: boolean;
     }
+  /** A conditional write was `accepted` by some replicas, but not by a quorum. It may still take effect. */
   | { readonly kind: 'cas-unknown'; readonly accepted: number }
   | { readonly kind: 'invalid'; readonly error: string }
   | { readonly kind: 'not-serving' }

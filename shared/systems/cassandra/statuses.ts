@@ -50,7 +50,7 @@ export function setOwnStatus(ctx: StepContext, status: Status): void {
   setStatus(ctx, self, { status, version: nextVersion(ctx, self) });
 }
 
-/** Changes a dead node's status on its behalf. */
+/** Sets another node's status, in order to remove it from the ring. */
 export function declareStatus(ctx: StepContext, node: NodeId, status: 'REMOVING' | 'LEFT'): void {
   setStatus(ctx, node, { status, version: nextVersion(ctx, node), by: ctx.state.self });
 }
@@ -106,20 +106,14 @@ export function inOrder({ nodes }: CassandraState, subset: readonly NodeId[]): r
 
 const JOINER_TIMEOUT = 30_000;
 
-/**
- * True if `incoming` is the later status. Concurrent declarations about a dead node are ordered alike on every
- * node.
- */
+/** True if `incoming` is the later status. Concurrent removals of one node are ordered alike on every node. */
 function isLater(incoming: StatusEntry, known: StatusEntry | undefined): boolean {
   if (incoming.version !== known?.version) return incoming.version > (known?.version ?? 0);
   if (incoming.by === undefined || known.by === undefined) return false;
   return incoming.status === known.status ? incoming.by < known.by : incoming.status === 'LEFT';
 }
 
-/**
- * True if a peer has forgotten this node while it is still joining. It must then gossip its status with a new
- * version.
- */
+/** True if a peer has timed out this joining node, which must then gossip its status with a new version. */
 function isForgotten(incoming: StatusEntry, own: StatusEntry): boolean {
   return incoming.version === own.version && incoming.status !== own.status;
 }

@@ -14,6 +14,7 @@ export type StepContext = StepContextOf<CassandraShape> & {
   readonly local: Message[];
   /** Finished work that this node's transactions were waiting for. They continue in the same step. */
   readonly ended: { readonly id: string; readonly outcome: PartOutcome }[];
+  /** How many random numbers this step has used. */
   draws: number;
 };
 
@@ -43,9 +44,7 @@ export function nextTimestamp(ctx: StepContext): number {
   return state.timestamp;
 }
 
-/**
- * The replicas of a key, up or down. This node comes first if it is one, as a snitch would sort them by proximity.
- */
+/** A key's replicas, up or down. This node comes first if it is one, as Cassandra sorts them by proximity. */
 export function replicasOf(state: CassandraState, key: string): NodeId[] {
   return nearestFirst(state, placement(key, ringOf(state), state.knobs.replicationFactor));
 }
@@ -81,7 +80,7 @@ export function endWork(ctx: StepContext, { id }: Work): void {
   cancelTimer(ctx, `wait-${id}`);
 }
 
-/** Sends the outcome to the requester. */
+/** Sends the outcome to the requester. The coordinator of a forwarded increment is told only of success. */
 export function respond(ctx: StepContext, requester: Requester, reply: Reply): void {
   switch (requester.kind) {
     case 'driver':

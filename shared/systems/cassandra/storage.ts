@@ -24,9 +24,7 @@ export function apply(ctx: StepContext, key: string, cells: Cells): boolean {
   return true;
 }
 
-/**
- * Like `apply`, for cells from a hint, repair or stream. It also logs each value that loses to a later timestamp.
- */
+/** Like `apply`, for cells from a hint, repair or stream. Also logs each value that loses to a later timestamp. */
 export function applyLate(ctx: StepContext, key: string, cells: Cells, from: NodeId): boolean {
   const { self } = ctx.state;
   const before = rowOf(ctx.state, key);
@@ -47,9 +45,7 @@ export function digestOf(cells: Cells): number {
   return streamSeed(0, canonical(cells));
 }
 
-/**
- * Purges tombstones older than gc_grace. A replica that has missed the delete until then will never learn of it.
- */
+/** Purges tombstones older than gc_grace. A replica that has still missed the delete will never learn of it. */
 export function compact(ctx: StepContext): void {
   const { state } = ctx;
   const { rows } = state.durable;

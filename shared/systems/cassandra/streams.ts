@@ -36,9 +36,7 @@ export function streamsToLeave(state: CassandraState): StreamSession {
   return streamsOf(state, before, after, newOwners);
 }
 
-/**
- * Plans the streams for the ranges that this node gains from a dead node. Each comes from just one live replica.
- */
+/** Plans the streams for the ranges that this node gains from a dead node, each from just one live replica. */
 export function streamsToRestore(state: CassandraState, dead: NodeId): StreamSession {
   const before = ringOf(state);
   const after = normalNodesOf(state);
@@ -55,10 +53,7 @@ export function requestRows(ctx: StepContext, { id, waiting, before, after }: St
   for (const node of waiting) send(ctx, node, { kind: 'stream-ask', id, before, after });
 }
 
-/**
- * Sends a node the rows that it gains: in reply to its request or, with `asked` false, because this node is
- * leaving.
- */
+/** Sends a node the rows that it gains: on request or, with `asked` false, because this node is leaving. */
 export function sendRows(
   ctx: StepContext,
   to: NodeId,
@@ -126,7 +121,6 @@ function entriesFor(
     .map((key) => [key, rowOf(state, key)] as const);
 }
 
-/** This replica's Paxos state for those rows. */
 function paxosOf(state: CassandraState, entries: Entries): CassandraState['durable']['paxos'] {
   const { paxos } = state.durable;
   const found = entries.flatMap(([key]) => {

@@ -130,8 +130,7 @@ export function onTransactionTimer(ctx: StepContext, work: TransactionWork): voi
     prepare(ctx, work);
     return;
   }
-  // If partial acceptance would matter, the proposal waits for all live replicas, and its timeout reports that
-  // number.
+  // A proposal that is not safe to retry waits for all live replicas, so its timeout reports that number.
   const required =
     work.stage === 'propose' && !isSafeToRetry(work) ? work.replicas.length : quorumFor(ctx, work);
   failWithTimeout(ctx, work, required, keysOf(work.answers).length);
@@ -240,9 +239,7 @@ function fail(ctx: StepContext, work: TransactionWork, reply: Reply): void {
   endWork(ctx, work);
 }
 
-/**
- * True if partial acceptance does not affect the client's outcome: the proposal is another proposer's, or empty.
- */
+/** True if partial acceptance cannot affect the client: the proposal only completes an earlier one, or is empty. */
 function isSafeToRetry({ finishing, proposal }: TransactionWork): boolean {
   return finishing || proposal === null || keysOf(proposal.cells).length === 0;
 }

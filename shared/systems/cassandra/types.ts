@@ -43,50 +43,45 @@ export type CassandraKnobs = {
   readonly casContentionTimeout: number;
 };
 
-/**
- * A node's state. The fields about ring changes are absent until needed, so that runs without any keep their state
- * digests.
- */
+/** A node's state. Fields about ring changes are absent until needed, so that other runs keep their state hashes. */
 export type CassandraState = {
   readonly self: NodeId;
-  /** The initial members. Absent if there are no spare nodes. */
+  /** The nodes that were on the ring at the start. Absent if all of `nodes` were. */
   readonly members?: readonly NodeId[];
-  /**
-   * The nodes on the ring. `futures` are the pending rings: without the leaving nodes, and also with each joining
-   * node.
-   */
+  /** The nodes on the ring. Absent until a node's status has changed. */
   ring?: readonly NodeId[];
+  /** Pending rings, where they differ from `ring`: one without the leaving nodes, and that plus each joining node. */
   futures?: readonly (readonly NodeId[])[];
+  /** This node's own bootstrap or decommission in progress. */
   movement?: Movement;
   removal?: Removal;
   /** Re-replications in progress, by removed node. */
   restorations?: Table<Restoration>;
+  /** The `nodetool removenode force` and `assassinate` commands in progress. */
   lastResorts?: readonly ForcedRemoval[];
-  /** The result of the last admin command, in case the reply was lost and the tool polls again. */
+  /** The last finished admin command's caller and reply, kept in case the reply was lost and the caller polls. */
   moved?: AdminCaller & { readonly reply: Reply };
   readonly nodes: readonly NodeId[];
   readonly knobs: CassandraKnobs;
   readonly durable: Durable;
   /** The number of gossip rounds since this process started. */
   round: number;
-  /** The latest known heartbeat of every node, in the order of `nodes` (see heartbeats.ts). */
+  /** The latest known gossip heartbeat of every node, in the order of `nodes`. Higher is newer. */
   readonly heartbeats: number[];
-  /** The failure detector's heartbeat arrival statistics, in the same order. */
+  /** The failure detector's statistics on when each node's heartbeats arrive, in the order of `nodes`. */
   readonly arrivals: Arrivals;
-  /** The nodes that are marked down, with the time at which they were, in ms. */
+  /** When each node that is marked down was marked, in ms. */
   readonly down: Table<number>;
   /** The requests that this node is coordinating, by ID. */
   readonly work: Table<Work>;
   readonly incarnation: number;
-  /** The number of request IDs issued in this incarnation. */
+  /** The counter behind request IDs: how many have been issued since this process started. */
   started: number;
   /** The last write timestamp issued, in µs. The next is higher even if the clock goes back. */
   timestamp: number;
-  /**
-   * True while the hint dispatch timer runs. `compacting` is the same for compaction. Neither runs without work to
-   * do.
-   */
+  /** True while the timer for sending hints is set, which it is only after hints have been stored. */
   dispatching: boolean;
+  /** True while the timer for purging tombstones is set. */
   compacting: boolean;
 };
 
@@ -94,27 +89,25 @@ export type Durable = {
   /** Identifies this disk's counter shard. A replacement disk must not continue the old shard. */
   id: string;
   readonly rows: Table<Cells>;
-  /** The ballots that this replica has promised and accepted in the Paxos of each key. */
+  /** This replica's Paxos state for each key: the promised ballot, and the accepted and committed proposals. */
   readonly paxos: Table<PaxosState>;
-  /** Hints, by target node and key. */
+  /** Hints (writes kept for replicas that missed them), by target node and key. */
   readonly hints: Table<Table<Hint>>;
-  /** The ID of the latest hint. */
+  /** The counter behind hint IDs: the latest one issued. */
   hinted: number;
   /** The gossip statuses that have changed since the start, by node. */
   statuses?: Table<StatusEntry>;
 };
 
 export type Hint = {
-  /**
-   * Changes whenever a write is merged in, so that the acknowledgement of an earlier version does not delete the
-   * hint.
-   */
+  /** Changes whenever a write is merged in, so that acknowledging an earlier version does not delete the hint. */
   readonly id: number;
   readonly cells: Cells;
   /** When its first write was stored, in ms. */
   readonly since: number;
 };
 
+/** `last-resort` polls forced removals. Per request ID, `wait-` times out or backs off and `more-` speculates. */
 export type Timer =
   | 'gossip'
   | 'hints'

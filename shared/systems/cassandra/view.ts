@@ -58,7 +58,7 @@ function hintsOf({ durable: { hints } }: CassandraState): HintView[] {
   });
 }
 
-/** True for a row that this node no longer owns. It stays on disk, but is never read. */
+/** True for a row that this node no longer owns. It stays on disk, but is not shown as data. */
 function isForeign(state: CassandraState, key: string): boolean {
   if (state.ring === undefined || !isServing(state)) return false;
   return ![...replicasOf(state, key), ...pendingReplicasOf(state, key)].includes(state.self);

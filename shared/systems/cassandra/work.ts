@@ -58,10 +58,7 @@ export type ReadWork = {
   /** The live replicas, nearest first. The first `contacted` of them have been sent a request. */
   readonly replicas: readonly NodeId[];
   contacted: number;
-  /**
-   * `digests`: waiting for one row and the digests. `rows`: for all rows, after a mismatch. `repair`: for read
-   * repair.
-   */
+  /** What it waits for. `digests`: one row and digests. `rows`: full rows, after a mismatch. `repair`: repair acks. */
   stage: 'digests' | 'rows' | 'repair';
   readonly rows: Table<Cells>;
   readonly digests: Table<number>;
@@ -79,6 +76,7 @@ export type TransactionWork = {
   /** Null for a serial read. */
   readonly write: { readonly change: Change; readonly condition: Condition } | null;
   readonly column: string | null;
+  /** The consistency levels of the Paxos rounds (`serial`) and of the commit. */
   readonly serial: Consistency;
   readonly commit: Consistency;
   readonly replicas: readonly NodeId[];
@@ -99,7 +97,7 @@ export type TransactionWork = {
   answers: Table<Answer>;
 };
 
-/** The answer of one replica in one stage of a transaction. */
+/** A replica's answer in the current stage. `yes`: it promised or accepted. The proposals come with a promise. */
 export type Answer = {
   readonly yes: boolean;
   readonly accepted: Proposal | null;

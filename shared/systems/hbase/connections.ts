@@ -36,6 +36,7 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
       message.kind === 'ensemble' && earlier.kind === 'ensemble'
         ? inner?.repeats?.(message.message, earlier.message) === true
         : isSameCall(message, earlier),
+    // Whether a message forwards a client's request. Only ZooKeeper's servers do that.
     asks: (message) => message.kind === 'ensemble' && inner?.asks?.(message.message) === true,
     rule(lane) {
       if (lane < calls) return inner?.rule?.(lane);

@@ -6,10 +6,7 @@ import type { MongoKnobs } from './knobs.ts';
 export const MEMBERS_MAX = 50;
 export const VOTERS_MAX = 7;
 
-/**
- * Identifies a configuration. Configurations are ordered by the term of the primary that made them, then by
- * version.
- */
+/** Identifies a configuration. They are ordered by the term of the primary that made them, then by version. */
 export type ConfigVersion = { readonly term: number; readonly version: number };
 
 /** One version of a replica set's configuration. */
@@ -66,10 +63,7 @@ export function changeSet(
   };
 }
 
-/**
- * The term and version of a member's configuration. The initial one is version 1, in the term of the last oplog
- * entry.
- */
+/** The term and version of a member's configuration. If it has none: version 1, in the last oplog entry's term. */
 export function configVersionOf({
   set,
   log,
@@ -112,7 +106,6 @@ export function priorityOf(set: ReplicaSet, knobs: MongoKnobs, node: NodeId): nu
   return node === (set.first ?? set.members[0]) ? knobs.priority : 1;
 }
 
-/** The number of data-bearing members. */
 export function countWithData(set: ReplicaSet): number {
   return set.members.length - set.arbiters.length;
 }

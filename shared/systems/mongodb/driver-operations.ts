@@ -10,7 +10,7 @@ import { CONNECT_TIMEOUT_MS, requestImmediateCheck, selectServer } from './topol
 /** The Node.js driver's maxAdaptiveRetries: how many times a failed connection attempt is retried. */
 const ADAPTIVE_RETRIES = 2;
 
-/** Retries an operation once if allowed: a read always, a write if retryWrites is on. */
+/** Retries an operation once if allowed: a read always, a write if retryWrites is on, a reconfiguration never. */
 export function retry(
   state: MongoDriverState,
   open: OpenOperation,

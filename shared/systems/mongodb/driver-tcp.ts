@@ -3,9 +3,7 @@
  * heals, a connection can stay silent for as long again as the partition lasted (RFC 6298).
  */
 
-/**
- * The first retransmission timeout of an established connection: Linux's minimum of 200 ms plus a short round trip.
- */
+/** An open connection's first retransmission timeout: Linux's minimum of 200 ms plus a short round trip. */
 const INITIAL_RTO_MS = 202;
 /** A SYN is retransmitted once a second for the first five attempts (tcp_syn_linear_timeouts). */
 const SYN_RETRY_MS = 1000;

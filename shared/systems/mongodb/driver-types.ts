@@ -30,9 +30,11 @@ export type MongoDriverState = {
   readonly servers: Table<Server>;
   /** The highest election ID that a primary has reported. A primary with a lower one is stale. */
   electionId: number;
+  /** The last request ID issued. */
   requests: number;
   /** The last transaction number of each session. */
   readonly sessions: number[];
+  /** The operations in progress, by operation ID. */
   readonly open: Table<OpenOperation>;
   /** The latest operation time that this client's causally consistent session has seen. */
   operationTime: OpTime;
@@ -41,7 +43,7 @@ export type MongoDriverState = {
 /** A member as its monitor last saw it. */
 export type Server = {
   type: ServerType | 'unknown';
-  /** The topologyVersion of its last reply. If null, the next `hello` asks for an immediate reply. */
+  /** The topologyVersion (a counter of state changes) of its last reply. If null, `hello` is answered at once. */
   version: string | null;
   /** The request ID of the outstanding `hello`, or 0. */
   request: number;
@@ -51,6 +53,7 @@ export type Server = {
   connections: number;
   /** The monitor's last error. Null while the member replies, and before the first check. */
   error: string | null;
+  /** When the outstanding `hello` was first sent, in ms. */
   askedAt: number;
   /** The round-trip time in ms. Null before the first reply. */
   roundTrip: number | null;
@@ -68,6 +71,7 @@ export type OpenOperation = {
   /** The session that a write uses. Null for other commands. */
   readonly session: number | null;
   server: NodeId | null;
+  /** The request ID of the current attempt, or 0 if there is none. */
   request: number;
   attempts: number;
   /** True if an attempt may have taken effect, or may still do so. */

@@ -119,8 +119,7 @@ function onReply(
       return finish(state, open, { class: 'ok', result: { value: reply.members } });
     case 'error':
       if (reply.error.doubtful === true) open.doubtful = true;
-      // The error's topologyVersion is already known, so the server's description stays (Node.js driver,
-      // isStaleError).
+      // A retryable error that reports no new state leaves the server's description (Node.js driver, isStaleError).
       if (reply.error.retryable && reply.version !== undefined && reply.version === server?.version) {
         return retry(state, open, reply.error.message, env);
       }
@@ -165,9 +164,7 @@ function advanceOperationTime(
   if (causal && compareOpTimes(operationTime, state.operationTime) > 0) state.operationTime = operationTime;
 }
 
-/**
- * On a retryable error, marks the server unknown, checks it again and retries. Any other error fails the operation.
- */
+/** A retryable error marks the server unknown, rechecks it and retries if allowed. Others fail the operation. */
 function onError(
   state: MongoDriverState,
   open: OpenOperation,
@@ -198,9 +195,7 @@ function onServerDown(state: MongoDriverState, node: NodeId, env: StepEnvironmen
   return [...outputs, ...onNetworkError(state, node, error, env)];
 }
 
-/**
- * Marks a server unknown after a network error, and retries the affected operations, which may have taken effect.
- */
+/** Marks a server unknown after a network error, and retries or fails its operations, which may have taken effect. */
 function onNetworkError(
   state: MongoDriverState,
   node: NodeId,

@@ -46,8 +46,9 @@ export function onVote(ctx: StepContext, from: NodeId, message: Extract<Message,
 }
 
 /**
- * Schedules a priority takeover one election timeout from now, or a later catch-up takeover if the primary is still
- * behind this member (TopologyCoordinator::_updatePrimaryFromHBDataV1).
+ * Schedules an election against the current primary. If this member has the higher priority, that is one election
+ * timeout from now. Otherwise it is in 30 s, if the primary is still catching up and is behind this member
+ * (TopologyCoordinator::_updatePrimaryFromHBDataV1).
  */
 export function considerTakeover(ctx: StepContext): void {
   const { state } = ctx;
@@ -55,12 +56,11 @@ export function considerTakeover(ctx: StepContext): void {
   const outranks = outranksPrimary(state);
   if (!outranks && !isAheadOfCatchUp(state)) return;
   state.takeover = true;
-  // MongoDB scales the delay by priority rank. Here only the first member's priority can differ, so there is one
-  // rank.
+  // MongoDB scales the delay by priority rank. Here only the first member's priority differs: there is one rank.
   setTimer(ctx, 'takeover', outranks ? state.knobs.electionTimeoutMillis : CATCH_UP_TAKEOVER_DELAY_MS);
 }
 
-/** Starts the scheduled takeover, unless another member is known to be ahead of this one. */
+/** Starts the scheduled takeover if its reason still holds, unless another member is known to be ahead. */
 export function onTakeoverTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (!state.takeover) return;

@@ -1,15 +1,12 @@
 import type { StoredValue } from '../../sim/operation.ts';
 
-/**
- * A position in the oplog, ordered by term and then index. MongoDB uses an increasing timestamp where this uses an
- * index.
- */
+/** A position in the oplog, ordered by term and then index. MongoDB uses a timestamp in place of the index. */
 export type OpTime = { readonly term: number; readonly index: number };
 
 /** The effect of an entry on a document: its new value, or null when it was deleted. */
 export type Change = { readonly key: string; readonly after: { readonly value: StoredValue } | null };
 
-/** Identifies the retryable write that produced an entry, with the result to return on every retry. */
+/** The retryable write behind an entry: its session and transaction `number`, and the result for every retry. */
 export type Statement = { readonly session: string; readonly number: number; readonly result: Written };
 
 /** The result of a write: whether it found what it was to change, and a value where the command asks for one. */

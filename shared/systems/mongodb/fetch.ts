@@ -24,9 +24,7 @@ import type { MemberState } from './types.ts';
 const BATCH_MAX = 64;
 /** How long to wait before looking for a sync source again (BackgroundSync::_getRetrySleepMS). */
 const SOURCE_RETRY_MS = 1000;
-/**
- * oplogNetworkTimeoutBufferSeconds: a fetch times out this long after the source's own wait for new entries ends.
- */
+/** oplogNetworkTimeoutBufferSeconds: a fetch times out this long after the source's long poll should have ended. */
 const NETWORK_BUFFER_MS = 5000;
 /** A one-second pause plus a five-second connect timeout (dbclient_connection.cpp). */
 const RECONNECT_MS = 6000;
@@ -37,15 +35,13 @@ const RECONNECT_MS = 6000;
  */
 const INITIAL_SYNC_MS = 3000;
 
-/** A member in STARTUP2 acknowledges nothing until its initial sync is over. */
+/** Starts the initial sync (STARTUP2), modelled as a delay before the member looks for a sync source. */
 export function startInitialSync(ctx: StepContext): void {
   ctx.state.looksLater = true;
   setTimer(ctx, 'look', INITIAL_SYNC_MS);
 }
 
-/**
- * Chooses a sync source if this member needs one, and starts fetching. If there is none, it retries after a second.
- */
+/** Chooses a sync source if this member needs one, and starts fetching. If there is none, retries in a second. */
 export function ensureSyncSource(ctx: StepContext): void {
   const { state } = ctx;
   if (state.source !== null || state.looksLater || !needsSource(state)) return;
@@ -70,10 +66,7 @@ export function onFetchClosed(ctx: StepContext, from: NodeId): void {
   if (state.source === from) fetch(ctx, from);
 }
 
-/**
- * A secondary requests the next entries. If there are none, the request waits for some, for up to half an election
- * timeout.
- */
+/** Serves a fetch. If there is nothing new, it is held for up to half an election timeout (a long poll). */
 export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): void {
   const { state } = ctx;
   const { after, commit } = message;
@@ -90,7 +83,7 @@ export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): 
   }
 }
 
-/** Ends a long poll. Even an empty batch tells the secondary that there is a primary. */
+/** Ends a long poll. Even an empty batch tells the secondary whether there is a primary. */
 export function onAwaitTimer(ctx: StepContext, from: NodeId): void {
   sendBatch(ctx, from);
 }

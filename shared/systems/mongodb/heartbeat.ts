@@ -25,7 +25,7 @@ const TIMEOUT_MS = 10_000;
  */
 const RETRY_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
-/** Sent two seconds after the member's last reply, or sooner if the election timeout is short. */
+/** Sends a heartbeat. The next is due two seconds after the reply, or sooner if the election timeout is short. */
 export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
   const peer = peerOf(ctx.state, to);
   if (peer.unanswered === null) {
@@ -68,10 +68,7 @@ export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
   return true;
 }
 
-/**
- * The other member closed the command connection. An outstanding heartbeat is resent at once, with its old
- * deadline.
- */
+/** The other member closed the command connection. Resends an outstanding heartbeat, keeping its deadline. */
 export function onCommandsClosed(ctx: StepContext, from: NodeId): void {
   const { peers } = ctx.state;
   if (peers[from] !== undefined && peers[from].unanswered !== null) sendHeartbeat(ctx, from);

@@ -8,10 +8,7 @@ import type { MemberState } from './types.ts';
 /** The maxAwaitTimeMS of a driver's `hello`, which is its heartbeatFrequencyMS. */
 const AWAIT_MS = 10_000;
 
-/**
- * Handles a driver's `hello`. If the driver's topologyVersion is current, the reply waits for a change, or for ten
- * seconds.
- */
+/** Handles a driver's `hello`. If the driver already knows this state, the reply waits up to 10 s for a change. */
 export function onHello(ctx: StepContext, from: NodeId, id: number, known: string | null): void {
   const { state } = ctx;
   if (known !== versionOf(state)) {

@@ -1,8 +1,5 @@
 export type MongoKnobs = {
-  /**
-   * How long a secondary waits for a primary before calling an election, and a primary for a majority before
-   * stepping down.
-   */
+  /** A secondary runs for election after this long without a primary. A primary without a majority steps down. */
   readonly electionTimeoutMillis: number;
   /** Allow secondaries to sync from other secondaries. */
   readonly chaining: boolean;

@@ -36,17 +36,14 @@ export type Message = { readonly term: number } &
     | { readonly kind: 'no-source'; readonly why: 'behind' | 'not readable' }
     /** The two oplogs diverge after index `common`. */
     | { readonly kind: 'diverged'; readonly common: number }
-    /**
-     * replSetUpdatePosition: the oplog positions of the sender and of the other members that it has heard of
-     * recently.
-     */
+    /** replSetUpdatePosition: the oplog positions of the sender and of the members that it has heard of recently. */
     | { readonly kind: 'positions'; readonly positions: Table<OpTime> }
     | { readonly kind: 'positions-reply' }
   );
 
 /**
- * Requests the entries after `after`. `runs` lists the last entry of each term since the commit point (see
- * oplog.ts).
+ * Requests the entries after `after`. `commit` is the sender's commit point. `runs` lists its last entry of each term
+ * since then, from which the source can tell where the two oplogs diverge.
  */
 export type FetchMessage = {
   readonly kind: 'fetch';
@@ -55,10 +52,7 @@ export type FetchMessage = {
   readonly runs: readonly OpTime[];
 };
 
-/**
- * The entries after `after`, with the source's commit point, primary, last optime (`last`) and own sync source
- * (`source`).
- */
+/** The entries after `after`, with the sender's commit point, primary, `last` optime and own sync `source`. */
 export type BatchMessage = {
   readonly kind: 'batch';
   readonly after: OpTime;

@@ -12,20 +12,16 @@ export function compareOpTimes(a: OpTime, b: OpTime): number {
   return a.term === b.term ? a.index - b.index : a.term - b.term;
 }
 
-/** The optime of this member's last oplog entry. */
 export function lastOpTime(state: MemberState): OpTime {
   return opTimeAt(state, state.log.length);
 }
 
-/** The optime of the entry at `index`. */
 export function opTimeAt(state: MemberState, index: number): OpTime {
   const entry = state.log[index - 1];
   return entry === undefined ? ZERO_OPTIME : { term: entry.term, index: entry.index };
 }
 
-/**
- * True if the oplog contains this entry. It then contains all earlier ones too, since each term has one primary.
- */
+/** True if the oplog contains this entry. It then has all earlier ones too, since each term has one primary. */
 export function hasEntry(state: MemberState, { term, index }: OpTime): boolean {
   return index === 0 || state.log[index - 1]?.term === term;
 }

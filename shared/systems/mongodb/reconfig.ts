@@ -71,10 +71,7 @@ function applyReconfig(ctx: StepContext, { to, id, change, set }: ProposedSet): 
   (state.reconfigs ??= []).push({ to, id });
 }
 
-/**
- * Fails the pending reconfigurations on step-down. Those still queued have no effect; an installed one may yet
- * spread.
- */
+/** Fails pending reconfigurations on step-down. Queued ones have no effect; an installed one may yet spread. */
 export function failReconfigs(ctx: StepContext): void {
   const { state } = ctx;
   const because = `Current config with ${describeConfig(configVersionOf(state))} has not yet propagated to a majority of nodes :: caused by :: Primary stepped down while waiting for replication`;

@@ -48,6 +48,7 @@ export type Request =
       readonly update: Update;
       readonly concern: WriteConcern;
       readonly session: string;
+      /** The transaction number within the session. A retry repeats it, so the write is applied only once. */
       readonly number: number;
     };
 
@@ -67,9 +68,7 @@ export type Reply =
     }
   /** A majority has the new configuration. */
   | { readonly kind: 'reconfigured'; readonly members: readonly NodeId[] }
-  /**
-   * `operationTime`, here and below: the optime of the read or write. A causally consistent session remembers it.
-   */
+  /** `operationTime`, here and below: the optime of the read or write, which a causal session remembers. */
   | { readonly kind: 'found'; readonly value: StoredValue; readonly operationTime: OpTime }
   /** `concern`: the write concern error, if any. The write is not undone. */
   | {

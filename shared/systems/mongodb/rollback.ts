@@ -68,10 +68,7 @@ function rollBack(ctx: StepContext, common: number): void {
   );
 }
 
-/**
- * The documents that the dropped entries changed, as they were before the rollback. Deleted documents are not
- * saved.
- */
+/** The documents that the dropped entries changed, as they were before the rollback. Deleted ones are left out. */
 function documentsOf(
   documents: Readonly<Table<{ readonly value: StoredValue }>>,
   dropped: readonly OplogEntry[],

@@ -7,8 +7,8 @@ import type { StepContext } from './step-context.ts';
 import type { MemberState } from './types.ts';
 
 /**
- * Chooses the nearest member that is up and ahead of this one, or null. It may be a secondary, unless chaining is
- * off (TopologyCoordinator::chooseNewSyncSource).
+ * The nearest eligible member that is up and ahead of this one, or null (TopologyCoordinator::chooseNewSyncSource).
+ * With chaining off, a secondary accepts only the primary, even one that is merely level with it.
  */
 export function bestSource(state: MemberState): NodeId | null {
   let best: NodeId | null = null;
@@ -37,8 +37,8 @@ export function avoidSource(ctx: StepContext): void {
 }
 
 /**
- * True if a batch shows that the source is unsuitable: it is a secondary and either chaining is off, or it has no
- * source of its own and is not ahead of this member.
+ * True if a batch shows that its sender is no primary and is unsuitable as a source. Either chaining is off and the
+ * sender knows of a primary, or the sender has no source of its own and is not ahead of this member.
  */
 export function shouldChangeSource(
   state: MemberState,
@@ -49,9 +49,7 @@ export function shouldChangeSource(
   return primary !== from && source === null && compareOpTimes(last, lastOpTime(state)) <= 0;
 }
 
-/**
- * True if this member replicates from a sync source. A primary does so only during catch-up, and an arbiter never.
- */
+/** True if this member replicates from a sync source. A primary does so only during catch-up, an arbiter never. */
 export function needsSource({ role, writable }: MemberState): boolean {
   return (
     role === 'secondary' || role === 'rollback' || role === 'startup' || (role === 'primary' && !writable)

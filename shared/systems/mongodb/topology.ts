@@ -14,9 +14,7 @@ const MIN_FREQUENCY_MS = 500;
 export const CONNECT_TIMEOUT_MS = 30_000;
 const LATENCY_WINDOW_MS = 15;
 
-/**
- * The initial description of a server. It assumes an application that is already running, with one open connection.
- */
+/** A server's initial description. It assumes an application that is already running, with one open connection. */
 export function createServer(): Server {
   return {
     type: 'unknown',
@@ -30,10 +28,7 @@ export function createServer(): Server {
   };
 }
 
-/**
- * Sends a `hello`. If the driver's description is current, the member replies on the next change or after ten
- * seconds.
- */
+/** Sends a `hello`. If the driver's description is current, the member replies on the next change or after 10 s. */
 export function checkServer(state: MongoDriverState, node: NodeId, now: number): DriverOutputs {
   const server = state.servers[node];
   if (server === undefined) return [];

@@ -7,7 +7,6 @@ import type { OpTime, Written, OplogEntry } from './entries.ts';
 import type { Role } from './messages.ts';
 import type { MongoKnobs } from './knobs.ts';
 
-/** The types that make up the replica set protocol. */
 export type MongoDb = {
   readonly knobs: MongoKnobs;
   readonly state: MemberState;
@@ -18,6 +17,7 @@ export type MongoDb = {
   readonly reply: Reply;
 };
 
+/** `look` resumes the search for a sync source. `await-` ends a fetch's long poll, `wait-` a client's wait. */
 export type MongoTimer =
   | 'election'
   | 'takeover'
@@ -31,6 +31,7 @@ export type MongoTimer =
   | `hello-${string}`
   | `wait-${number}`;
 
+/** A document's value, and the oplog position of its last change. */
 export type Document = { readonly value: StoredValue; readonly at: OpTime };
 
 /** The result of applying oplog entries in order: the documents, and each session's last retryable write. */
@@ -65,11 +66,12 @@ export type Peer = {
   unanswered: number | null;
   /** The time since it was last heard of, directly or indirectly, in ms. Advances in heartbeat intervals. */
   silence: number;
+  /** When the outstanding heartbeat was first sent, in ms. */
   askedAt: number;
   /** The moving average of the round-trip time, in ms. Null before the first reply. */
   ping: number | null;
   role: Role | null;
-  /** The last optime that it is known to have. */
+  /** The last oplog position (optime) that it is known to have. */
   at: OpTime;
   /** True once a heartbeat to it has succeeded or failed since this member was elected. */
   updated: boolean;
@@ -83,7 +85,7 @@ export type Campaign = { readonly dryRun: boolean; readonly term: number; readon
 /** A secondary's tailing cursor on this member's oplog, waiting for new entries or a new commit point. */
 export type TailingCursor = { readonly after: OpTime; readonly commit: number };
 
-/** A client request that is waiting for its write concern. */
+/** A request that waits until `w` members have oplog entry `at`, and then gets `answer`. `number` names its timer. */
 export type Waiter = {
   readonly to: NodeId;
   readonly id: number;
@@ -101,7 +103,7 @@ export type ProposedSet = {
   readonly set: ReplicaSet;
 };
 
-/** A causal read that is waiting for this member to reach its `afterClusterTime`. */
+/** A causal read that waits for this member to reach its `afterClusterTime`. `number` names its timer. */
 export type Reader = {
   readonly to: NodeId;
   readonly id: number;
@@ -116,6 +118,7 @@ export type MemberState = {
   readonly self: NodeId;
   readonly incarnation: number;
   readonly knobs: MongoKnobs;
+  /** The current configuration. `others` lists its members except this one, or none if this one is no member. */
   set: ReplicaSet;
   others: readonly NodeId[];
   readonly peers: Table<Peer>;
@@ -142,7 +145,7 @@ export type MemberState = {
   /** True if a priority or catch-up takeover is scheduled. */
   takeover: boolean;
 
-  /** The sync source. */
+  /** The sync source: the member whose oplog this one copies. */
   source: NodeId | null;
   /** True while the search for a sync source is postponed until the `look` timer. */
   looksLater: boolean;
@@ -150,6 +153,7 @@ export type MemberState = {
   reconnects: boolean;
   /** Sync sources that failed, and are avoided until their next heartbeat reply. */
   readonly avoided: Table<true>;
+  /** The fetches that are waiting for new entries, by the member that sent them. */
   readonly awaiting: Table<TailingCursor>;
   /** The position report in flight. `isOld`: positions have changed since it was sent. */
   report: { readonly to: NodeId; isOld: boolean } | null;

@@ -87,7 +87,7 @@ function changeItems(
   }
 }
 
-/** If `expected` is null this is an insert, so an existing document causes a duplicate key error. */
+/** If `expected` is null this is an insert, so an existing non-null value causes a duplicate key error. */
 function findAndModify(
   found: Document | undefined,
   key: string,
@@ -123,7 +123,6 @@ function listError(operator: '$push' | '$addToSet' | '$pull', key: string, value
   }
 }
 
-/** The BSON type name of a value. */
 function typeName(value: StoredValue): string {
   if (value === null) return 'null';
   if (isList(value)) return 'array';

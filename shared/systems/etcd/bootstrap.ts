@@ -16,7 +16,8 @@ export function startBootstrap(ctx: StepContext): void {
 }
 
 /**
- * Tells the sender that it has run before, unless it was ever removed: a re-added member may start with no data.
+ * Tells the sender that it has run before if anything is committed here, unless it was ever removed: a re-added member
+ * may start with no data.
  */
 export function onBootstrapCheck(ctx: StepContext, from: NodeId): void {
   const { log, commit } = ctx.state;

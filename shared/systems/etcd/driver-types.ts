@@ -22,6 +22,7 @@ export type EtcdDriverState = {
   readonly deadlineMs: number;
   /** Absent if it is etcd's default. */
   readonly lockTtlMs?: number;
+  /** The last request ID issued. */
   requests: number;
   /** Lock sessions by lease ID. Absent until the first lock. */
   sessions?: Table<LockSession>;
@@ -40,7 +41,7 @@ export type OpenOperation = {
   /** The ID of the outstanding request, or 0 during a backoff. Replies to other IDs are ignored. */
   request: number;
   attempts: number;
-  /** The number of refused connection attempts. Absent if there were none. */
+  /** How often the connection was refused, which lengthens the backoff. Absent if it never was. */
   dials?: number;
 };
 

@@ -24,10 +24,10 @@ import { describeReply, describeRequest } from './words.ts';
 type Output = DriverOutput<EtcdDriver>;
 
 /**
- * etcd's Go client, connected to the member on its own node. It retries reads that fail with Unavailable, but never
- * a write that was sent, which could then be applied twice. Such a write ends as `info` (outcome unknown). Each
- * operation has its own connection, like a run of `etcdctl`. Cart updates use etcd's usual recipe: a read, then a
- * transaction conditional on the revision read.
+ * etcd's Go client, connected to the member on its own node. It retries reads that fail with Unavailable, but never a
+ * write that may have been proposed, which could then be applied twice. That write ends as `info` (outcome unknown).
+ * Each operation has its own connection, like a run of `etcdctl`. Cart (set) updates use etcd's usual recipe: a read,
+ * then a transaction conditional on the revision read.
  */
 export const etcdDriver: Driver<EtcdDriver> = {
   refused: () => CONNECTION_REFUSED,
@@ -196,10 +196,7 @@ function onLockChecked(
   return finish(state, open, { class: 'ok', result });
 }
 
-/**
- * A client that times out waiting for a lock revokes its lease to leave the queue. If that is lost, the lease
- * expires.
- */
+/** A client that times out waiting for a lock revokes its lease to leave the queue. If that is lost, it expires. */
 function leaveLockQueue(state: EtcdDriverState, { operation: { kind, id } }: OpenOperation): Output[] {
   if (kind !== 'lock') return [];
   const request: Request = { kind: 'lease-revoke', lease: id };

@@ -40,7 +40,7 @@ export function onTimeoutNow(ctx: StepContext): void {
   campaign(ctx, 'candidate', true);
 }
 
-/** True if this node heard from a leader so recently that it must ignore vote requests (Ongaro 2014 §4.2.3). */
+/** True if `checkQuorum` is on and a leader was heard lately, so vote requests are ignored (Ongaro 2014 §4.2.3). */
 export function isInLease(state: RaftState): boolean {
   return state.checkQuorum && state.leader !== null && state.elapsed < state.electionTicks;
 }
@@ -89,9 +89,7 @@ export function onVoteReply(ctx: StepContext, from: NodeId, message: VoteReply):
   if (replies >= state.quorum || replies > countVoters(state) - state.quorum) tally(ctx);
 }
 
-/**
- * An upper bound on a campaign's replies. A cache outside the state, used to skip tallies that cannot be decisive.
- */
+/** An upper bound on a campaign's replies. It is no part of the state, and only skips tallies that cannot decide. */
 const replyBounds = new WeakMap<RaftState['votes'], number>();
 
 function decideVote(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
@@ -106,10 +104,7 @@ function decideVote(ctx: StepContext, candidate: NodeId, message: VoteMessage, i
   return option === 'grant';
 }
 
-/**
- * Whether the candidate claims leadership. Raft says yes on a majority and no on a timeout; a student may overrule
- * it.
- */
+/** Whether the candidate claims leadership: in Raft, yes on a majority and no on a timeout. Students may overrule. */
 function decideClaim(ctx: StepContext, occasion: 'majority' | 'timeout'): boolean {
   const option = choose(ctx, occasion === 'majority' ? 'lead' : 'decline', () => {
     const { state } = ctx;

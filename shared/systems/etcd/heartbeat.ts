@@ -7,10 +7,7 @@ import type { TermMessage } from './messages.ts';
 
 export type HeartbeatMessage = Extract<TermMessage, { kind: 'heartbeat' }>;
 
-/**
- * Followers that have every committed entry share one message object: heartbeats are most of an idle cluster's
- * traffic.
- */
+/** Sends heartbeats. Up-to-date followers share one message object, as these are most of an idle cluster's traffic. */
 export function broadcastHeartbeat(ctx: StepContext, context: number): void {
   const { state } = ctx;
   const full: HeartbeatMessage = { kind: 'heartbeat', term: state.term, commit: state.commit, context };

@@ -32,9 +32,7 @@ export function revoke(
   return found.keys.filter((key) => lookUp(store.keys, key) !== undefined);
 }
 
-/**
- * The key with which a session queues for a lock. The oldest such key holds the lock (etcd's concurrency.Mutex).
- */
+/** The key with which a session queues for a lock. The oldest such key holds it (etcd's concurrency.Mutex). */
 export function lockKey(lock: string, lease: string): string {
   return `${lock}/${lease}`;
 }

@@ -21,9 +21,7 @@ export function isUpToDate(state: RaftState, index: number, term: number): boole
   return term > ownTerm || (term === ownTerm && index >= lastIndex(state));
 }
 
-/**
- * The highest index up to `index` whose term is at most `term`: the last point at which another log can match ours.
- */
+/** The highest index up to `index` whose term is at most `term`: the last point where another log can match ours. */
 export function lastPossibleMatch(state: RaftState, index: number, term: number): number {
   let candidate = Math.min(index, lastIndex(state));
   while (candidate > 0 && termAt(state, candidate) > term) candidate--;

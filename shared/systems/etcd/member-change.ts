@@ -24,9 +24,7 @@ export function isMemberChange(command: Command | { readonly kind: string }): co
   return command.kind.startsWith('member-');
 }
 
-/**
- * Applies a change, or returns etcd's error if it is invalid (membership/cluster.go, ValidateConfigurationChange).
- */
+/** Applies a change, or returns etcd's error if invalid (membership/cluster.go, ValidateConfigurationChange). */
 export function changeMembers(state: RaftState, index: number, change: MemberChange): string | null {
   const refusal = validateChange(state, change);
   if (refusal !== null) return refusal;

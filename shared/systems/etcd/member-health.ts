@@ -73,9 +73,7 @@ function checkRemoval(ctx: StepContext, node: NodeId): string | null {
   return left < 1 + Math.floor((voters.length - 1) / 2) ? UNHEALTHY : null;
 }
 
-/**
- * As an exception, a member may be added when one of two has started, to allow a restore (membership/cluster.go).
- */
+/** True if a majority of voters has started, or one of two, which allows a restore (membership/cluster.go). */
 function isReadyToAdd(state: RaftState, voters: readonly NodeId[]): boolean {
   const started = countStarted(state, voters);
   return (started === 1 && voters.length === 2) || started >= majorityOf(voters.length);

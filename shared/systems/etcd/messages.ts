@@ -60,6 +60,7 @@ export type Reply =
   /** The watch is established, and reports every change from revision `from` on. */
   | { readonly kind: 'watching'; readonly from: number }
   | { readonly kind: 'watched'; readonly events: readonly WatchEvent[] }
+  /** The reply to `watch-lock`: the session is now first in the lock's queue. */
   | { readonly kind: 'first' }
   | { readonly kind: 'status'; readonly leader: NodeId | null }
   | { readonly kind: 'moved'; readonly leader: NodeId }

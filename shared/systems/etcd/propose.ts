@@ -14,10 +14,7 @@ import type { Proposal } from './messages.ts';
  */
 const DROPPED = 'rpc error: code = Unknown desc = raft proposal dropped';
 
-/**
- * A leader accepts a proposal and a follower forwards it. Without a leader it waits outside Raft. `from`: the member
- * that sent it.
- */
+/** A leader handles a proposal from the member `from`, and a follower forwards it. Without a leader it waits. */
 export function propose(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { state } = ctx;
   if (state.role === 'leader') proposeAsLeader(ctx, from, proposal);
@@ -68,10 +65,7 @@ function proposeAsLeader(ctx: StepContext, from: NodeId, proposal: Proposal): vo
   else send(ctx, from, refused);
 }
 
-/**
- * The sequence number of a forwarded proposal. It increases across restarts, so new proposals never look like
- * duplicates.
- */
+/** A forwarded proposal's sequence number. It grows across restarts, so new proposals never look like duplicates. */
 function nextSerial(state: RaftState): number {
   return state.incarnation * 1_000_000 + ++state.forwarded;
 }

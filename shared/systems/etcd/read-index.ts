@@ -28,8 +28,7 @@ function enqueue(ctx: StepContext, member: NodeId, id: number): number {
     state.earlyReads.push({ member, id });
     return 0;
   }
-  // Lease read: voters elect no other leader while they have heard from this one recently (raft.go,
-  // ReadOnlyLeaseBased).
+  // Lease read: voters elect no other leader soon after hearing from this one (raft.go, ReadOnlyLeaseBased).
   if (state.leaseReads) {
     confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;
@@ -43,9 +42,7 @@ export function latestReadContext(state: RaftState): number {
   return state.readQueue.at(-1)?.context ?? 0;
 }
 
-/**
- * Records a heartbeat acknowledgement. Once a quorum has acknowledged `context`, all reads up to it are confirmed.
- */
+/** Records a heartbeat reply. Once a quorum has acknowledged `context`, all reads up to it are confirmed. */
 export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   const { state } = ctx;
   const before = peer.readAck;
@@ -67,10 +64,7 @@ export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   for (const read of done) confirm(ctx, read);
 }
 
-/**
- * An upper bound on a read's acknowledgements. A cache outside the state, used to skip counts that cannot reach a
- * quorum.
- */
+/** An upper bound on a read's acknowledgements. Kept outside the state, it only skips counts that must fail. */
 const ackBounds = new WeakMap<ReadRequest, number>();
 
 /** Call for each acknowledgement that covers the oldest read. `isFirst`: it is its sender's first to do so. */

@@ -36,9 +36,7 @@ export function failReadsOfOldLeader(ctx: StepContext): void {
   if (ctx.state.readRound?.index === null) failRound(ctx, 'etcdserver: leader changed');
 }
 
-/**
- * Processes the leader's read-index replies, and serves a round's reads once the store has applied up to its index.
- */
+/** Processes the leader's read-index replies, and serves a round's reads once the store has reached its index. */
 export function advanceReads(ctx: StepContext): void {
   const { state } = ctx;
   if (state.confirmed.length > 0) {

@@ -33,8 +33,8 @@ export function onMessage(ctx: StepContext, from: NodeId, message: RaftMessage):
 }
 
 /**
- * Compares the message's term with ours, and steps down if it is newer (Ongaro 2014 §3.3). Returns false if the
- * message must be ignored.
+ * Compares the message's term with ours, and steps down if it is newer (Ongaro 2014 §3.3), except for pre-votes and for
+ * vote requests that this node ignores because it has a leader. Returns false if the message must be ignored.
  */
 function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolean {
   const { state } = ctx;
@@ -52,8 +52,8 @@ function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolea
   }
   if (term === state.term) return true;
   if (kind === 'append' || kind === 'heartbeat') {
-    // Voters within their lease ignore this node's vote requests, so only this reply can tell the leader about the
-    // newer term. Without it, a node that incremented its term while partitioned could never rejoin.
+    // Nodes that have a leader ignore this node's vote requests, so only this reply can tell the leader about the newer
+    // term. Without it, a node that incremented its term while partitioned could never rejoin.
     if (state.checkQuorum || state.preVote)
       send(ctx, from, { kind: 'append-reply', term: state.term, index: 0 });
   } else if (kind === 'pre-vote') {

@@ -40,6 +40,7 @@ export const raft: Protocol<Raft> = {
     repeats,
     // rafthttp's link heartbeats: every third of ConnReadTimeout, starting once the members have connected.
     beat: () => ({ first: 500, every: 1667 }),
+    // These forward a client's request.
     asks: ({ kind }) => kind === 'propose' || kind === 'read-index',
   },
   electionTimer: 'election',
@@ -212,10 +213,7 @@ function tick(ctx: StepContext): void {
   }
 }
 
-/**
- * A leader that has not heard from a majority for an election timeout steps down, because it may have been
- * replaced.
- */
+/** A leader that has not heard from a majority for an election timeout steps down: it may have been replaced. */
 function checkQuorum(ctx: StepContext): void {
   const { state } = ctx;
   let active = 1;

@@ -37,9 +37,7 @@ export function broadcastAppend(ctx: StepContext): void {
   }
 }
 
-/**
- * The follower's side: appends the entries if its log matches at `prevIndex`, and otherwise rejects with a hint.
- */
+/** The follower's side: appends the entries if its log matches at `prevIndex`, or else rejects with a hint. */
 export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage): void {
   const { state } = ctx;
   const { prevIndex, prevTerm, entries } = message;
@@ -49,8 +47,7 @@ export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage)
     return;
   }
   if (termAt(state, prevIndex) !== prevTerm) {
-    // A student's wrong decision can make committed logs diverge. Rejections and retries would then multiply
-    // without end.
+    // A student's wrong decision can make committed logs diverge. Rejections and retries would then never end.
     if (ctx.choose !== undefined && prevIndex === state.commit) {
       panic(`entry ${prevIndex} conflict with committed entry [committed(${state.commit})]`);
     }
@@ -122,9 +119,7 @@ export function onHeartbeatReply(ctx: StepContext, from: NodeId, peer: Peer, con
   if (context > 0) onReadAck(ctx, peer, context);
 }
 
-/**
- * Sends the follower its next entries. Returns false if there is nothing to send or replication to it is paused.
- */
+/** Sends the follower its next entries. Returns false if nothing was sent: it is paused, or no entry is due. */
 export function sendAppend(ctx: StepContext, to: NodeId, peer: Peer, evenIfEmpty: boolean): boolean {
   if (peer.paused) return false;
   const { state } = ctx;

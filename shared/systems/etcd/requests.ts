@@ -39,10 +39,7 @@ export function firstRequest(state: EtcdDriverState, operation: Operation): Requ
   }
 }
 
-/**
- * The cart after adding or removing an item. A cart is a set in insertion order; a single value counts as a set of
- * one.
- */
+/** The cart (a set in insertion order) after adding or removing an item. A single value counts as a set of one. */
 export function changedCart(stored: StoredValue, kind: 'add' | 'remove', value: Value): readonly Value[] {
   const items: readonly Value[] = isSet(stored) ? stored : stored === null ? [] : [stored];
   if (kind === 'remove') return items.filter((item) => item !== value);

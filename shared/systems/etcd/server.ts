@@ -27,10 +27,7 @@ import type {
   TimedRequest,
 } from './messages.ts';
 
-/**
- * gRPC reports Unavailable, but the request is rejected before it is proposed (v3rpc/interceptor.go), so it has no
- * effect.
- */
+/** gRPC reports Unavailable, but the request is never proposed (v3rpc/interceptor.go), so it has no effect. */
 export const NO_LEADER: Reply = {
   kind: 'error',
   code: 'failed-precondition',
@@ -47,7 +44,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
   }
   if (!isVoter(ctx.state, ctx.state.self) && !isForLearners(request)) {
     const error = 'etcdserver: rpc not supported for learner';
-    // gRPC reports Unavailable for both. clientv3 retries only reads, and a write has definitely failed.
+    // Real etcd reports Unavailable for reads and writes alike. clientv3 retries only reads; a write has failed.
     const code = request.kind === 'range' ? 'unavailable' : 'failed-precondition';
     reply(ctx, from, id, { kind: 'error', code, error });
     return;
@@ -124,9 +121,7 @@ export function onPropose(
   propose(ctx, from, message.proposal);
 }
 
-/**
- * Fails a request that timed out. A proposal that never entered Raft is withdrawn, so it definitely has no effect.
- */
+/** Fails a request that timed out. A proposal that never entered Raft is withdrawn, so it has no effect. */
 export function onRequestTimeout(ctx: StepContext, count: number): void {
   const { state } = ctx;
   const id = proposalId(state, count);

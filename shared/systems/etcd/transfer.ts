@@ -23,7 +23,7 @@ export function onMoveLeader(ctx: StepContext, to: NodeId, request: number, node
   }
 }
 
-/** The server checks once per tick whether the transferee has become leader. */
+/** Answers the pending move-leader requests whose target is now the leader, as far as this node knows. */
 export function reportMoved(ctx: StepContext): void {
   const { state } = ctx;
   if (state.moves === undefined) return;
@@ -34,10 +34,7 @@ export function reportMoved(ctx: StepContext): void {
   else state.moves = waiting;
 }
 
-/**
- * Aborts a transfer after an election timeout, so that the leader accepts proposals again (raft.go,
- * abortLeaderTransfer).
- */
+/** Abandons the transfer in progress, so that the leader accepts proposals again (raft.go, abortLeaderTransfer). */
 export function abortTransfer(ctx: StepContext): void {
   const { state } = ctx;
   if (state.transferee === undefined) return;

@@ -3,7 +3,6 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Store } from './store.ts';
 import type { Entry, Proposal, RaftMessage, Reply, Request } from './messages.ts';
 
-/** The types that make up etcd's protocol. */
 export type Raft = {
   readonly knobs: RaftKnobs;
   readonly state: RaftState;
@@ -21,7 +20,7 @@ export type RaftKnobs = {
   readonly electionMs: number;
   /** Check that an election can be won before incrementing the term (Ongaro 2014 §9.6). */
   readonly preVote: boolean;
-  /** A leader that does not hear a majority steps down, and voters keep a lease (Ongaro 2014 §6.2, §4.2.3). */
+  /** A leader that hears no majority steps down; nodes with a leader ignore candidates (Ongaro 2014 §6.2, §4.2.3). */
   readonly checkQuorum: boolean;
   /** How a leader confirms its leadership before a linearizable read (Ongaro 2014 §6.4). */
   readonly readMode: 'read-index' | 'lease';
@@ -58,10 +57,7 @@ export type RaftDurable = {
   readonly isBootstrapping?: true;
 };
 
-/**
- * What a node knows about another member. The fields up to `readAck` are the leader's view of its progress, and are
- * reset with each term.
- */
+/** What a node knows about another member. The fields up to `readAck` are the leader's, and reset with each term. */
 export type Peer = {
   /** The highest index known to be replicated on the peer. Invariant: `match < next`. */
   match: number;
@@ -73,16 +69,17 @@ export type Peer = {
   paused: boolean;
   /** True if the peer has replied since the last quorum check. */
   active: boolean;
-  /** The latest ReadIndex context that the peer has acknowledged in this term. */
+  /** The latest read confirmation (see `readContext`) that the peer has acknowledged in this term. */
   readAck: number;
+  /** When the peer's last message arrived, in ms. */
   heardAt: number;
-  /** When the connection came up. As in rafthttp, more than five seconds of silence break it. */
+  /** When the connection came up. As in etcd's transport (rafthttp), over five seconds of silence break it. */
   connectedSince: number;
   /** The sequence number of the last proposal accepted from the peer, to drop duplicates. */
   serial: number;
 };
 
-/** A read-index request queued at the leader until a majority acknowledges a later heartbeat. */
+/** A read that may use the commit index `index` once a majority has acknowledged a heartbeat with its `context`. */
 export type ReadRequest = {
   readonly member: NodeId;
   readonly id: number;
@@ -90,7 +87,7 @@ export type ReadRequest = {
   readonly context: number;
 };
 
-/** A client's linearizable read, waiting at its member. */
+/** A client's linearizable read, waiting at its member. The reply goes to node `to`, under the ID `request`. */
 export type ReadWaiter = { readonly to: NodeId; readonly request: number; readonly key: string };
 
 /** A client's change that is waiting at its member. `start`: the node's clock when it arrived. */
@@ -137,14 +134,14 @@ export type RaftState = {
   /** The randomized election timeout, in ticks. */
   timeout: number;
   votes: Table<boolean>;
-  /** The peers that have a record of their own. */
+  /** The records of the peers that no longer share `silent`. */
   readonly peers: Table<Peer>;
   /** One record shared by all other peers. Otherwise each of a thousand nodes would keep a thousand records. */
   readonly silent: Peer;
   /** The target of the leadership transfer in progress, if any. */
   transferee?: NodeId;
 
-  /** The context of the latest ReadIndex request that this node queued as leader. */
+  /** A counter that numbers the reads that this leader must confirm. Heartbeats carry it, and their replies echo it. */
   readContext: number;
   readQueue: ReadRequest[];
   /** Reads that came before this leader had committed anything in its term. */
@@ -156,12 +153,15 @@ export type RaftState = {
   seenLeader: NodeId | null;
   /** When this node last became leader, by its own clock; null if it never did. */
   electedAt: number | null;
+  /** The counter behind proposal IDs. */
   proposals: number;
+  /** The clients that are waiting for their proposals to be applied, by proposal ID. */
   pending: Table<PendingRequest>;
   /** Proposals that have not entered Raft because no leader is known. */
   waiting: Proposal[];
   /** The number of proposals forwarded so far, used for their sequence numbers. */
   forwarded: number;
+  /** The ID of the last read-index request, which asks the leader how far to apply the log before a read. */
   readIds: number;
   /** Reads that arrived during the current round, and wait for the next. */
   nextReads: ReadWaiter[];
@@ -176,7 +176,7 @@ export type RaftState = {
   confirmed: { readonly id: number; readonly index: number }[];
 };
 
-/** A batch of reads that share one read index. `index` is null until the leader has confirmed it. */
+/** Reads that share one read index, requested under IDs `firstId` to `lastId`. `index` is null until confirmed. */
 export type ReadRound = {
   readonly waiters: readonly ReadWaiter[];
   readonly firstId: number;
@@ -189,9 +189,7 @@ export type Membership = {
   index: number;
   /** Members that were added but have not yet published that they have started. */
   unstarted: readonly NodeId[];
-  /**
-   * The log index at which each former member was removed. It includes this node, once it learns of its removal.
-   */
+  /** The log index at which each former member was removed. Includes this node once it learns of its removal. */
   readonly removed: Table<number>;
 };
 

@@ -87,8 +87,8 @@ const handlers: Handlers<CacheShape, Context> = {
 };
 
 /**
- * A client that keeps a copy of the store by watching all keys at one member, as a Kubernetes API server does. It is no
- * member: it has no log and no vote. It answers serializable reads itself, and forwards every other request.
+ * A client that keeps a copy of the store by watching all keys at one member (its "hub"), as a Kubernetes API server
+ * does. It has no log and no vote. It answers serializable reads itself, and forwards every other request.
  */
 export const cache: NodeRole<CacheShape> = {
   init: (config, durable) => ({
@@ -169,10 +169,7 @@ function onAnswer(ctx: Context, { id, reply: answer }: Answer): void {
   reply(ctx, state.attachment.self, id, answer);
 }
 
-/**
- * Fails the requests forwarded over a lost connection. The client retries reads, and reports writes as
- * indeterminate.
- */
+/** Fails the requests forwarded over a lost connection. The client retries reads; a write's outcome is unknown. */
 function interruptRequests(ctx: Context, member: NodeId): void {
   const { state } = ctx;
   for (const request of state.forwarded) {

@@ -114,10 +114,7 @@ function stepRaft(ctx: Context, input: Input<Raft>): void {
   if (state.leader !== leader) announceStatus(feed);
 }
 
-/**
- * Emits one of Raft's outputs. A reply to a cache's client is routed through that cache, which tracks open
- * requests.
- */
+/** Emits one of Raft's outputs. A reply to a cache's client goes through that cache, which tracks open requests. */
 function emitOutput({ state, outputs }: Context, output: Output<Raft>): void {
   if (output.kind !== 'reply' || state.raft.nodes.includes(output.to)) outputs.push(output);
   else {
@@ -126,7 +123,7 @@ function emitOutput({ state, outputs }: Context, output: Output<Raft>): void {
   }
 }
 
-/** Positions in the feed are revisions, which all members share. So a cache resumes at any member. */
+/** The changes that caches subscribe to. Positions are revisions, so a cache can resume at any member. */
 function feedSourceOf({ store: { revision, history = [] }, leader }: RaftState): FeedSource {
   return {
     head: revision,

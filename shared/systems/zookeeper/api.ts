@@ -2,14 +2,12 @@
 
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
 
-/**
- * A znode's data and metadata (ZooKeeper's Stat). `owner` is the session of an ephemeral znode, and otherwise null.
- */
+/** A znode's data and metadata (ZooKeeper's Stat). `owner` is an ephemeral znode's session, and otherwise null. */
 export type Znode = {
   readonly value: StoredValue;
   /** Counts the changes of its data, from 0. */
   readonly version: number;
-  /** The zxid that created it (czxid). `modified` is the zxid of its last change (mzxid). */
+  /** The transaction ID (zxid) that created it (czxid). `modified` is that of its last change (mzxid). */
   readonly created: number;
   readonly modified: number;
   readonly owner: string | null;
@@ -27,7 +25,7 @@ export type ErrorCode =
   | 'NewConfigNoQuorum'
   | 'BadArguments';
 
-/** The messages of a client to its server. The first body of a connection is `connect`. */
+/** The messages of a client to its server, starting with `connect`. `xid` is the request's ID. */
 export type ClientBody =
   | {
       readonly kind: 'connect';

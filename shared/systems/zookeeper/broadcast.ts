@@ -26,10 +26,7 @@ export function propose(
   commit(ctx, role);
 }
 
-/**
- * A sync is answered once everything proposed before it is committed (Leader.processSync). It needs no quorum
- * itself.
- */
+/** A sync is answered once all that was proposed before it is committed (Leader.processSync). It needs no quorum. */
 export function sync(ctx: StepContext, to: NodeId | null, connection: string, xid: number): void {
   const { role } = ctx.state;
   if (role.kind !== 'leading') return;
@@ -55,7 +52,7 @@ export function commit(ctx: StepContext, role: Leading): void {
   answerSyncs(ctx, role);
 }
 
-/** Logs a newly committed configuration. A leader that is not in it steps down, and the others elect a new one. */
+/** Reports a newly committed configuration. A leader that is not in it steps down, and the others elect a new one. */
 export function onReconfigured(ctx: StepContext): void {
   const { state } = ctx;
   const { voters } = currentVoters(state);

@@ -18,9 +18,7 @@ export function applyUpTo(ctx: StepContext, zxid: number): void {
   activateConfiguration(ctx, zxid);
 }
 
-/**
- * Completes a change or sync for a client of this server. Requests queued behind it continue at the end of this step.
- */
+/** Completes a client's change or sync. The requests queued behind it continue at the end of this step. */
 export function completeRequest(ctx: StepContext, connection: string, xid: number, answer: Answer): void {
   const client = lookUp(ctx.state.clients, connection);
   if (client === undefined) return;
@@ -29,10 +27,7 @@ export function completeRequest(ctx: StepContext, connection: string, xid: numbe
   ctx.released.push(connection);
 }
 
-/**
- * Completes a client's handshake once its session is created or revalidated, or tells it that the session has
- * expired.
- */
+/** Completes a client's handshake once its session is created or revalidated, or reports that it has expired. */
 export function finishHandshake(ctx: StepContext, connection: string, session: string, valid: boolean): void {
   const { state } = ctx;
   const client = lookUp(state.clients, connection);

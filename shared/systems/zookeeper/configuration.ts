@@ -27,18 +27,12 @@ export function isVoter(state: ZabState, node: NodeId): boolean {
   return isFixed(state) || voterSetsOf(state).some((voters) => voters.includes(node));
 }
 
-/**
- * True if a server may be elected. One that only the uncommitted configuration includes may not
- * (FastLeaderElection.getInitId).
- */
+/** True if a server may be elected: it votes in the committed configuration (FastLeaderElection.getInitId). */
 export function mayLead(state: ZabState, node: NodeId): boolean {
   return currentVoters(state).voters.includes(node);
 }
 
-/**
- * The committed configuration. One that is merely logged does not count, even though a looking server applies its
- * whole log.
- */
+/** The committed configuration. A merely logged one does not count, although an election applies the whole log. */
 export function currentVoters({ configurations, inForce, nodes }: ZabState): Configuration {
   return inForce ?? configurations?.[0] ?? { zxid: 0, voters: nodes };
 }

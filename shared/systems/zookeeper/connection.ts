@@ -2,8 +2,8 @@ import { unreachable } from '../../base/assert.ts';
 
 /**
  * One end of a client's connection to a server. ZooKeeper relies on TCP's ordered, gapless delivery, but simulated
- * links may drop client messages, so this adds retransmission. Bodies are numbered from 1. The next body or ping
- * reveals a gap, and the receiver then requests a resend. There are no separate acknowledgements, so an idle
+ * links may drop client messages, so this adds retransmission. Messages ("bodies") are numbered from 1. The next body
+ * or ping reveals a gap, and the receiver then requests a resend. There are no separate acknowledgements, so an idle
  * connection sends only pings.
  */
 export type Endpoint<Body> = {

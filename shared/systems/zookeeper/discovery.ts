@@ -1,5 +1,4 @@
-// A new leader's discovery and synchronization phases (Zab): agree on an epoch, then bring the followers' logs in
-// line.
+// A new leader's discovery and synchronization phases (Zab): agree on an epoch, then align the followers' logs.
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

@@ -52,10 +52,9 @@ const WRITE_KINDS: readonly ClientRequest['kind'][] = ['set', 'create', 'delete'
 const SERVERS_MAX = 5;
 
 /**
- * ZooKeeper's Java client, with Curator's lock recipe. The handle is opened by the first operation. It tries the
- * local server first, and moves on to others if that has no leader. A write that is in flight when the connection
- * breaks has an unknown outcome. The client learns that its session has expired only when it reaches a server
- * again.
+ * ZooKeeper's Java client, with Curator's lock recipe. The first operation opens the session. It tries the local server
+ * first, and moves on to others if that has no leader. A write that is in flight when the connection breaks has an
+ * unknown outcome. The client learns that its session has expired only when it reaches a server again.
  */
 export const zooKeeperDriver: Driver<ZooKeeperDriver> = {
   refused: () => 'java.net.ConnectException: Connection refused',
@@ -181,10 +180,7 @@ function onEvent(step: Step, event: ClientEvent): void {
   }
 }
 
-/**
- * On a connection loss, locks and established watches wait for the next connection. Other operations end with an
- * error.
- */
+/** On a connection loss, locks and established watches wait for the next connection. Other operations end. */
 function onConnectionLoss(step: Step, open: OpenOperation): void {
   const { kind } = open.operation;
   if (kind === 'lock' || (kind === 'watch' && open.seen !== null)) {

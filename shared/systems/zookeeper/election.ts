@@ -8,9 +8,7 @@ import type { StepContext } from './step-context.ts';
 import { lastZxid } from './log.ts';
 import type { Looking, Notification, ReceivedVote, Vote, ZabState } from './types.ts';
 
-/**
- * zookeeper.fastleader.minNotificationInterval, which is also the wait for a better vote, and its maximum. In ms.
- */
+/** In ms: zookeeper.fastleader.minNotificationInterval, which is also the wait for a better vote, and its maximum. */
 const WAIT_MIN = 200;
 const WAIT_MAX = 60_000;
 
@@ -76,10 +74,7 @@ export function onFinalizeTimer(ctx: StepContext): NodeId | null {
   return endElection(ctx, role.vote);
 }
 
-/**
- * Handles a vote notification. Returns the leader if it shows that a quorum already follows one, and otherwise
- * null.
- */
+/** Handles a vote notification. Returns the leader if a quorum already follows one, and otherwise null. */
 export function onNotification(ctx: StepContext, from: NodeId, message: Notification): NodeId | null {
   const { state } = ctx;
   const { role } = state;
@@ -144,10 +139,7 @@ function checkQuorum(ctx: StepContext, role: Looking): void {
   setTimer(ctx, 'finalize', WAIT_MIN);
 }
 
-/**
- * Handles a vote from a server that already has a leader. This server joins if a quorum agrees and the leader
- * confirms it.
- */
+/** Handles a vote from a server that has a leader. This server joins if a quorum agrees and the leader confirms. */
 function onSettledVote(ctx: StepContext, role: Looking, from: NodeId, message: Notification): NodeId | null {
   const { state } = ctx;
   const { vote, round } = message;
@@ -180,7 +172,7 @@ function isSameVote(a: ReceivedVote, b: ReceivedVote): boolean {
   return a.vote.zxid === b.vote.zxid && a.round === b.round;
 }
 
-/** FastLeaderElection.totalOrderPredicate. */
+/** The higher epoch wins, then the higher zxid, then the higher server ID (FastLeaderElection.totalOrderPredicate). */
 function isBetter(a: Vote, b: Vote): boolean {
   if (a.epoch !== b.epoch) return a.epoch > b.epoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
@@ -201,10 +193,7 @@ function notifyAll(ctx: StepContext, role: Looking): void {
   for (const other of others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
-/**
- * Replies to a looking server, but never to a reply: two servers with different voter sets would otherwise loop
- * forever.
- */
+/** Replies to a looking server, but never to a reply: servers with different voter sets would loop forever. */
 function answerLooking(ctx: StepContext, role: Looking, to: NodeId, { isAnswer }: Notification): void {
   if (isAnswer !== true) notify(ctx, to, role.vote);
 }

@@ -31,7 +31,9 @@ export type ClientState = {
   /** The index of the last server that accepted the client. `tries` counts the connection attempts from there. */
   home: number;
   tries: number;
+  /** True during the pause before the next connection attempt. */
   retrying: boolean;
+  /** The last connection ID issued. `xids` is the last request ID issued. */
   connections: number;
   xids: number;
   /** Requests queued until there is a connection. */
@@ -44,9 +46,7 @@ export type ClientEvent =
   | { readonly kind: 'lost'; readonly xid: number }
   | { readonly kind: 'changed'; readonly path: string }
   | { readonly kind: 'connected' }
-  /**
-   * The session has expired, and its ephemeral znodes are gone. `xids` are queued requests that were never sent.
-   */
+  /** The session has expired, and its ephemeral znodes are gone. `xids` are queued requests that were not sent. */
   | { readonly kind: 'expired'; readonly xids: readonly number[] };
 
 /** One step of a client: its state, a random number, and the outputs and events that it collects. */
@@ -57,10 +57,7 @@ export type ClientStep = {
   readonly events: ClientEvent[];
 };
 
-/**
- * As in ClientCnxn: a random pause of up to a second before each reconnect, plus a second once all servers were
- * tried.
- */
+/** As in ClientCnxn: a random pause of up to 1 s before each reconnect, plus 1 s once all servers were tried. */
 const PAUSE_MAX = 1000;
 const SPIN_DELAY = 1000;
 

@@ -21,10 +21,7 @@ import { cancelTimer, close, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Leading, Learner, LearnerBody } from './types.ts';
 
-/**
- * Becomes the leader (Leader.lead). A quorum must agree on a new epoch and receive the leader's history before it
- * serves.
- */
+/** Becomes the leader (Leader.lead). Before it serves, a quorum must agree on a new epoch and get its history. */
 export function startLeading(ctx: StepContext): void {
   const { state } = ctx;
   const { tickTime, initLimit } = state.knobs;
@@ -50,9 +47,7 @@ export function onInitTimer(ctx: StepContext): void {
   ctx.quit = `Waiting for a quorum of followers, only synced with sids: [ ${syncedWith(ctx, role)} ]`;
 }
 
-/**
- * Runs every half tick and pings the learners. On each full tick, it also checks its quorum and expires sessions.
- */
+/** Runs every half tick and pings the learners. On each full tick, it also checks its quorum and expires sessions. */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
   const { role } = state;

@@ -10,10 +10,7 @@ import { logEvent, type StepContext } from './step-context.ts';
 import type { Following, LeaderBody, LearnerBody } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
-/**
- * Learner.connectToLeader: the number of attempts to reach a leader that is not listening yet, and the delay
- * between them in ms.
- */
+/** Learner.connectToLeader: how often to try a leader that is not listening yet, and the delay in between, in ms. */
 const ATTEMPTS_MAX = 5;
 const RETRY_AFTER = 100;
 
@@ -45,10 +42,7 @@ export function connect(ctx: StepContext): void {
   sendToLeader(ctx, role, { kind: 'follower-info', acceptedEpoch: state.acceptedEpoch });
 }
 
-/**
- * The connection to the leader was closed or refused. Retry if it is still starting, and otherwise start a new
- * election.
- */
+/** The connection to the leader was closed or refused. Retries a few times if it never replied, or else re-elects. */
 export function onLeaderGone(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind !== 'following') return;

@@ -7,10 +7,7 @@ import { close, send } from '../common/step-context.ts';
 import { logEvent, type StepContext } from './step-context.ts';
 import type { LeaderBody, Leading, Learner, LearnerBody } from './types.ts';
 
-/**
- * The learner that sent a message, registered first if the message opens a new connection. Null for a stale
- * connection.
- */
+/** The learner that sent a message, registered first if the message opens a connection. Null for a stale one. */
 export function learnerOf(
   ctx: StepContext,
   role: Leading,
@@ -74,7 +71,7 @@ export function halfTick(ctx: StepContext): number {
   return Math.floor(ctx.state.knobs.tickTime / 2);
 }
 
-/** Sends to every learner that receives proposals. */
+/** Sends to every learner that has been sent the history, and so receives proposals. */
 export function sendToForwarding(ctx: StepContext, role: Leading, body: LeaderBody): void {
   for (const name of keysOf(role.learners)) {
     const learner = role.learners[name];

@@ -14,6 +14,7 @@ export type Link = {
   pings: number;
 };
 
+/** `zk-connect`: reconnect after a pause. `zk-ping`: ping or retransmit. `zk-silence`: give up on the server. */
 export type ClientTimer = 'zk-connect' | 'zk-ping' | 'zk-silence';
 
 export type ClientOutput =
@@ -53,8 +54,8 @@ export function retryConnect(step: Caller, { server, end }: Link): void {
 }
 
 /**
- * Schedules the next ping. An idle client pings at half its read timeout, less a second, and at least every ten
- * seconds.
+ * Schedules the next ping. An idle client pings at half its read timeout (less 1 s if that is over 2 s), and at least
+ * every ten seconds.
  */
 export function schedulePing(step: Caller, link: Link): void {
   const quiet = Math.floor(step.state.granted / 3);

@@ -36,9 +36,7 @@ export function onLockAnswer(open: OpenOperation, answer: Answer): NextStep {
   }
 }
 
-/**
- * Lists the lock's contenders. Sent after creating the znode, when the predecessor is gone, and after a reconnect.
- */
+/** Lists the lock's contenders: after creating the znode, when the predecessor is gone, and after a reconnect. */
 export function listContenders({ operation }: OpenOperation): ClientRequest {
   return { kind: 'children', path: operation.key, watch: false };
 }
@@ -62,10 +60,7 @@ function exists(path: string, watch: boolean): ClientRequest {
   return { kind: 'exists', path, watch };
 }
 
-/**
- * The name includes the operation's ID, so that the znode can be found after a connection loss (Curator's protected
- * mode).
- */
+/** The name holds the operation's ID, so the znode can be found after a connection loss (Curator's protected mode). */
 function ownPrefix(key: string, id: string): string {
   return `${key}/_c_${id.replaceAll('/', '-')}-lock-`;
 }

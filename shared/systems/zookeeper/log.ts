@@ -27,19 +27,14 @@ export function append(ctx: StepContext, transaction: Transaction): void {
   markDirty(ctx);
 }
 
-/**
- * Records a logged configuration, whose quorum is required from now on too (QuorumPeer.setLastSeenQuorumVerifier).
- */
+/** Records a logged configuration, whose quorum is now required too (QuorumPeer.setLastSeenQuorumVerifier). */
 export function noteConfiguration(state: ZabState, { zxid, change }: Transaction): void {
   if (change.kind !== 'reconfig') return;
   const before = state.configurations ?? [{ zxid: 0, voters: state.nodes }];
   state.configurations = [...before, { zxid, voters: change.voters }];
 }
 
-/**
- * Activates the last configuration up to the committed `zxid` (QuorumPeer.processReconfig). Returns true if it is
- * new.
- */
+/** Activates the last configuration up to the committed `zxid` (QuorumPeer.processReconfig). True if it is new. */
 export function activateConfiguration(ctx: StepContext, zxid: number): boolean {
   const { state } = ctx;
   const latest = state.configurations?.findLast((other) => other.zxid <= zxid);
@@ -49,10 +44,7 @@ export function activateConfiguration(ctx: StepContext, zxid: number): boolean {
   return true;
 }
 
-/**
- * What a learner whose log ends at `zxid` needs to match our first `length` transactions
- * (LearnerHandler.syncFollower).
- */
+/** What a learner whose log ends at `zxid` needs to match our first `length` entries (LearnerHandler.syncFollower). */
 export function historyFor(state: ZabState, epoch: number, length: number, zxid: number): History {
   let prefixLength = length;
   while (prefixLength > 0 && (state.log[prefixLength - 1]?.zxid ?? 0) > zxid) prefixLength--;

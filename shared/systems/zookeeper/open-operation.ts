@@ -1,12 +1,11 @@
 import { type Operation, type Outcome } from '../../sim/operation.ts';
 import type { ClientRequest } from './api.ts';
 
-/**
- * An operation in progress. `asked` is its outstanding request, or null while it waits for a watch or a connection.
- */
+/** An operation in progress. `asked` is its outstanding request, or null while it awaits a watch or a connection. */
 export type OpenOperation = {
   readonly operation: Operation;
   asked: ClientRequest | null;
+  /** The ID of that request, or 0. */
   xid: number;
   /** True if it has sent a write. */
   hasChanged: boolean;

@@ -129,7 +129,7 @@ function onWatchAnswer(open: OpenOperation, found: Znode | null): NextStep {
   return { kind: 'wait' };
 }
 
-/** Makes the server catch up with its leader, so that the next read sees all writes that completed before. */
+/** Makes the server catch up with its leader, so that the next read sees what that leader had committed. */
 function sync(path: string): NextStep {
   return { kind: 'ask', request: { kind: 'sync', path } };
 }
@@ -161,10 +161,7 @@ function znodeOf(answer: Answer): Znode | null {
   return answer.kind === 'znode' ? answer.znode : null;
 }
 
-/**
- * The cart after adding or removing an item. A cart is a set in insertion order; a single value counts as a set of
- * one.
- */
+/** The cart (a set in insertion order) after adding or removing an item. A single value counts as a set of one. */
 function changeSet(stored: StoredValue, kind: 'add' | 'remove', value: Value): readonly Value[] {
   const items: readonly Value[] = isSet(stored) ? stored : stored === null ? [] : [stored];
   if (kind === 'remove') return items.filter((item) => item !== value);

@@ -13,10 +13,7 @@ import { childrenOf, type Change } from './tree.ts';
 import type { ClientConnection, Transaction, ZabState } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
-/**
- * ZooKeeper's server around Zab. It handles a client's frame: reads are served locally, and writes go to the
- * leader.
- */
+/** Handles a client's frame, in the server around Zab: reads are served locally, and writes go to the leader. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, frame: Frame<ClientBody>): void {
   const { state } = ctx;
   const name = `${from}/${id}`;

@@ -6,9 +6,7 @@ import type { Zab } from './types.ts';
 export interface StepContext extends StepContextOf<Zab> {
   /** The client connections whose queued requests can continue at the end of the step. */
   readonly released: string[];
-  /**
-   * Set to a reason when the server must stop leading or following. It starts an election at the end of the step.
-   */
+  /** Set to a reason when the server must stop leading or following. An election starts at the end of the step. */
   quit: string | null;
 }
 

@@ -10,7 +10,9 @@ export const zabStreams: StreamsOf<Zab> = {
   // A long queue, because a lost proposal would leave a gap. ZooKeeper's is unbounded (LearnerHandler.java).
   waitingMax: 1000,
   lane: ({ kind }) => (kind === 'notification' ? ELECTION_LANE : QUORUM_LANE),
+  // A newer vote replaces one that is still queued.
   repeats: ({ kind }, earlier) => kind === earlier.kind && kind === 'notification',
+  // Whether a message forwards a client's request.
   asks: (message) => message.kind === 'to-leader' && isClientRequest(message.body.kind),
 };
 

@@ -4,7 +4,6 @@ import type { ClientBody, ClientRequest, ServerBody, Watch } from './api.ts';
 import type { Endpoint, Frame } from './connection.ts';
 import type { Change, Tree } from './tree.ts';
 
-/** The types that make up the Zab protocol. */
 export type Zab = {
   readonly knobs: ZabKnobs;
   readonly state: ZabState;
@@ -29,6 +28,7 @@ export type ZabKnobs = {
 };
 
 export type ZabTimer =
+  /** Election timers: resend an unanswered vote (`notify`), send a changed one (`tell`), decide (`finalize`). */
   | 'notify'
   | 'tell'
   | 'finalize'
@@ -43,13 +43,13 @@ export type ZabTimer =
   | 'connect'
   | 'read-only';
 
-/** The voting servers, and the zxid of the transaction that set them (0 for the initial ones). */
+/** The voting servers, and the transaction ID (zxid) of the change that set them (0 for the initial ones). */
 export type Configuration = { readonly zxid: number; readonly voters: readonly NodeId[] };
 
 /** An immutable transaction in the log. */
 export type Transaction = {
   readonly zxid: number;
-  /** The server, connection and request to reply to. Null for a session expiry. */
+  /** The server, client connection and request ID (`xid`) to reply to. Null for a session expiry. */
   readonly origin: { readonly server: NodeId; readonly connection: string; readonly xid: number } | null;
   readonly change: Change;
 };
@@ -86,7 +86,7 @@ export type Notification = {
   readonly isAnswer?: true;
 };
 
-/** The messages of a learner to its leader. */
+/** The messages of a learner (a follower or non-voting observer) to its leader. */
 export type LearnerBody =
   /** The reply to a ping: the sessions that the learner has heard from. */
   | { readonly kind: 'touched'; readonly sessions: readonly string[] }
@@ -135,6 +135,7 @@ export type ZabMessage =
 /** The state of a server that is looking for a leader (FastLeaderElection). */
 export type Looking = {
   readonly kind: 'looking';
+  /** This server's initial vote. `vote` is the best one that it has seen in this round. */
   readonly own: Vote;
   vote: Vote;
   /** The votes of this round. `settled` has those of servers that are already following or leading. */
@@ -156,6 +157,7 @@ export type Following = {
   readonly leader: NodeId;
   /** The ID of the connection to the leader, or null. */
   connection: number | null;
+  /** How often it has tried to connect to the leader. */
   attempts: number;
   /** `connect`: no reply yet. `sync`: waiting for the leader's history. `wait`: has it, and waits for UPTODATE. */
   phase: 'connect' | 'sync' | 'wait' | 'serve';
@@ -176,13 +178,14 @@ export type Leading = {
   /** The log's length when this leadership began. All those transactions will be committed. */
   readonly history: number;
   readonly learners: Table<Learner>;
+  /** The ticks since it began to serve. `halfTick` is true in the second half of a tick. */
   ticks: number;
   halfTick: boolean;
   /** The counter part of the last zxid that this leader assigned. */
   counter: number;
   /** The tick at which each session expires, unless it is heard from. */
   readonly expiries: Table<number>;
-  /** The sync requests that are waiting for earlier proposals to commit. */
+  /** Sync requests that wait for the proposals up to `zxid` to commit. `to` is the learner that asked, if any. */
   syncs: {
     readonly zxid: number;
     readonly to: NodeId | null;
@@ -200,10 +203,7 @@ export type Learner = {
    * acknowledged it.
    */
   phase: 'info' | 'epoch' | 'sync' | 'synced';
-  /**
-   * True if it accepted the epoch from this leader, not earlier from another, and so counts towards the epoch's
-   * quorum.
-   */
+  /** True if it first accepted the epoch from this leader, and so counts towards the epoch's quorum. */
   counts: boolean;
   /** Its last zxid when it accepted the epoch. */
   zxid: number;
@@ -221,8 +221,9 @@ export type ClientConnection = {
   /** Null until the session is established. */
   session: string | null;
   readonly readOnly: boolean;
-  /** Requests waiting behind the client's outstanding writes and syncs, which `underWay` counts. */
+  /** Requests that are not processed yet. A read waits here until `underWay` is 0. */
   queue: (ClientRequest & { readonly xid: number })[];
+  /** How many of the client's writes, syncs and handshakes are in progress. */
   underWay: number;
   watches: Watch[];
 };
@@ -235,15 +236,12 @@ export type ZabState = {
   readonly knobs: ZabKnobs;
   /** A majority of the initial voters. */
   readonly quorum: number;
-  /**
-   * The initial configuration, followed by those in the log. Absent if all servers vote and it has never changed.
-   */
+  /** The initial configuration, followed by those in the log. Absent if all servers vote and it never changed. */
   configurations?: readonly Configuration[];
-  /**
-   * The latest configuration known to be committed, from this log or another server. Absent for the initial one.
-   */
+  /** The latest configuration known to be committed, from this log or a peer. Absent for the initial one. */
   inForce?: Configuration;
 
+  /** The latest epoch (leader's term) proposed to it. `currentEpoch` is the latest whose history it has adopted. */
   acceptedEpoch: number;
   currentEpoch: number;
   /** In the order of zxids. */
@@ -253,11 +251,11 @@ export type ZabState = {
   tree: Tree;
 
   role: Looking | Following | Leading;
-  /** ZooKeeper's logicalclock. */
+  /** The election round (ZooKeeper's logicalclock). */
   round: number;
   /** The result of the last election, which is sent to servers that are still looking. */
   vote: Vote;
-  /** The number of connections opened to leaders, and in `sessions` of sessions created, for their IDs. */
+  /** Counters for IDs: of the connections opened to leaders (`opened`), and of the sessions created (`sessions`). */
   opened: number;
   sessions: number;
   /** The highest connection ID ever accepted from each learner. */

@@ -76,10 +76,7 @@ export function onUpdate(ctx: StepContext, node: NodeId, claim: Claim): void {
   applyClaim(ctx, node, claim.configEpoch, rangesOfClaim(ctx, claim));
 }
 
-/**
- * Translates a claim into this node's range numbers. A slot that only one of the two has split off follows its
- * range.
- */
+/** Translates a claim into this node's range numbers. A slot that only one side has split off follows its range. */
 export function rangesOfClaim(ctx: StepContext, { ranges, apart = [] }: Claim): readonly number[] {
   const { durable } = ctx.state;
   for (const slot of apart) if (splitOffSlot(durable, slot)) markDirty(ctx);
@@ -133,9 +130,10 @@ function leaveSubReplica(ctx: StepContext): void {
 }
 
 /**
- * Assigns slots to a claimer with a higher configEpoch, except those being imported here, which only the tool may
- * close. If this node or its master loses its last slot, this node becomes the claimer's replica. Otherwise it
- * deletes the keys of the slots that it lost (redis cluster_legacy.c, clusterUpdateSlotsConfigWith).
+ * Assigns slots to a claimer with a higher configEpoch, except those being imported here, which only redis-cli may
+ * close. If this node or its master loses its last slot, this node becomes the claimer's replica (with replica
+ * migration off, only if the claimer has no other slots). Otherwise it deletes the keys of the slots that it lost
+ * (redis cluster_legacy.c, clusterUpdateSlotsConfigWith).
  */
 function applyClaim(ctx: StepContext, claimer: NodeId, configEpoch: number, ranges: readonly number[]): void {
   const { state } = ctx;
@@ -166,7 +164,6 @@ function applyClaim(ctx: StepContext, claimer: NodeId, configEpoch: number, rang
   for (const range of abandoned) dropKeys(ctx, claimer, range);
 }
 
-/** True if a claim with this epoch wins the range. */
 function claimWins(state: RedisState, range: number, configEpoch: number): boolean {
   const owner = ownerOf(state.durable, range);
   return owner === null || isUnclaimed(state, range) || memberOf(state, owner).configEpoch < configEpoch;

@@ -9,9 +9,7 @@ const WRITABLE_DELAY = 2000;
 const REJOIN_DELAY_MIN = 500;
 const REJOIN_DELAY_MAX = 5000;
 
-/**
- * Recomputes whether the cluster is up from this node's point of view (redis cluster_legacy.c, clusterUpdateState).
- */
+/** Recomputes whether the cluster is up, as this node sees it (redis cluster_legacy.c, clusterUpdateState). */
 export function updateClusterState(ctx: StepContext): void {
   const { state, now } = ctx;
   const amMaster = isMaster(state, state.self);

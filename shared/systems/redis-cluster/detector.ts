@@ -1,5 +1,4 @@
-// Failure detection on the cluster bus: pings, PFAIL (one node's suspicion) and FAIL (agreed by a majority of
-// masters).
+// Failure detection: pings, PFAIL (one node's suspicion) and FAIL (agreed by a majority of the masters).
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -33,9 +32,7 @@ const RANDOM_PING_DRAWS = 5;
  * which would flood the trace.
  */
 const RECONNECT_DELAY_MS = 1000;
-/**
- * Failure reports expire after this many node timeouts. A master with slots keeps its FAIL flag at least as long.
- */
+/** Failure reports expire after this many node timeouts. A master with slots stays in FAIL at least as long. */
 const REPORT_TIMEOUTS = 2;
 /** How far in the future a gossiped pong time may be, to allow for clock skew, in ms. */
 const CLOCK_TOLERANCE = 500;
@@ -76,8 +73,8 @@ export function heardFrom({ state, now }: StepContext, node: NodeId): void {
 }
 
 /**
- * Another ID answers at a node's address. The node is never pinged again, so unless it has failed already it never will,
- * and no replica takes over its slots (clusterProcessPacket, CLUSTER_NODE_NOADDR).
+ * Another ID answers at a node's address. It is never pinged again, so it is not newly suspected, and no replica takes
+ * over its slots unless it has failed already (clusterProcessPacket, CLUSTER_NODE_NOADDR).
  */
 export function loseAddress(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
@@ -89,10 +86,7 @@ export function loseAddress(ctx: StepContext, node: NodeId): void {
   logEvent(ctx, 'suspect', `finds a new node at the address of ${node} and stops pinging it`);
 }
 
-/**
- * Clears NOADDR when the node has joined again. Redis would list it beside its old ID; here a machine has one
- * entry.
- */
+/** Clears NOADDR when the node has joined again. Redis would list it beside its old ID; here it has one entry. */
 export function regainAddress(ctx: StepContext, node: NodeId): void {
   if (hasAddress(ctx.state, node)) return;
   delete memberOf(ctx.state, node).hasNoAddress;
@@ -121,8 +115,8 @@ export function startHandshake(ctx: StepContext, node: NodeId): void {
 }
 
 /**
- * Handles a pong, which clears PFAIL. It clears FAIL too, but for a master with slots only after two node timeouts
- * without a failover.
+ * Handles a pong, which clears PFAIL. It clears FAIL too, but for a master that still has slots only two node timeouts
+ * after it was flagged.
  */
 export function onPong(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
@@ -143,18 +137,14 @@ export function onPong(ctx: StepContext, node: NodeId): void {
   logEvent(ctx, 'trust', `finds that ${node} has not failed after all`);
 }
 
-/**
- * Processes a node's gossip about others. Only masters' failure reports count; a healthy report from any node saves a
- * ping.
- */
+/** Processes gossip about other nodes. Only masters' failure reports count; any healthy report may save a ping. */
 export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip[]): void {
   const { state, now } = ctx;
   const fromMaster = isMaster(state, from);
   for (const { node, isFailing, pongReceived } of gossip) {
     if (node === state.self) continue;
     if (!knows(state, node)) {
-      // A gossiped node is trusted at once, since only an administrator can introduce one
-      // (clusterProcessGossipSection).
+      // A gossiped node is trusted at once: only an administrator can introduce one (clusterProcessGossipSection).
       if (!isForgotten(ctx, node)) {
         addNode(ctx, node);
         startPing(ctx, node);
@@ -213,10 +203,7 @@ function suspect(ctx: StepContext, node: NodeId): void {
   if (votersOf(ctx.state).length === 1) failIfAgreed(ctx, node);
 }
 
-/**
- * Promotes PFAIL to FAIL once a majority of the masters has reported it recently, counting this node if it is a
- * master.
- */
+/** Turns PFAIL into FAIL once a majority of the masters has reported it recently, counting this node if it is one. */
 function failIfAgreed(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
   if (!(node in state.suspects)) return;

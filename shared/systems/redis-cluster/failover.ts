@@ -19,10 +19,7 @@ import {
 } from './step-context.ts';
 import type { BusHeader, RedisState } from './types.ts';
 
-/**
- * A replica delays its election so that FAIL can spread: a fixed time, random jitter, and more for each rank. In
- * ms.
- */
+/** A replica delays its election so that FAIL can spread: a fixed time, random jitter, and more per rank. In ms. */
 const ELECTION_DELAY = 500;
 const ELECTION_JITTER = 500;
 const RANK_DELAY = 1000;
@@ -30,9 +27,7 @@ const RANK_DELAY = 1000;
 const VOTE_TIMEOUTS = 2;
 const VOTE_TIME_MIN = 2000;
 
-/**
- * Advances the election of a replica whose master has failed (redis cluster_legacy.c, clusterHandleSlaveFailover).
- */
+/** Advances the election of a replica whose master failed (redis cluster_legacy.c, clusterHandleSlaveFailover). */
 export function considerFailover(ctx: StepContext): void {
   const { state, now } = ctx;
   const master = failedMaster(state);

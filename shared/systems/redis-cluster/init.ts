@@ -5,9 +5,7 @@ import { newReplication, streamId } from './replication.ts';
 import { layoutOf, type Layout } from './slots.ts';
 import type { Durable, Member, RedisKnobs, RedisState } from './types.ts';
 
-/**
- * A node's initial state. The cluster starts fully formed: all nodes know each other, and replicas are attached.
- */
+/** A node's initial state. The cluster starts fully formed: members know each other, and replicas are attached. */
 export function init(config: Config<RedisKnobs>, durable: Durable | null): RedisState {
   const { self, incarnation } = config;
   const { migrationBarrier, allowReplicaMigration, ...knobs } = config.knobs;

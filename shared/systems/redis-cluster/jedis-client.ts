@@ -11,10 +11,7 @@ import type { JedisDriverState, JedisOutput, OpenOperation } from './jedis-types
 import { NO_ADDRESS, type Reply, type Request, type ServiceMap } from './requests.ts';
 import { rangeOf, slotOf } from './slots.ts';
 
-/**
- * Jedis's defaults: Protocol.DEFAULT_TIMEOUT, JedisCluster.DEFAULT_MAX_ATTEMPTS, and their product as the overall
- * limit.
- */
+/** Jedis's defaults: Protocol.DEFAULT_TIMEOUT, JedisCluster.DEFAULT_MAX_ATTEMPTS, and their product as the limit. */
 const SOCKET_TIMEOUT = 2000;
 const ATTEMPTS_MAX = 5;
 const RETRIES_DURATION = SOCKET_TIMEOUT * ATTEMPTS_MAX;

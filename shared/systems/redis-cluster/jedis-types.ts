@@ -17,17 +17,16 @@ export type JedisOutput = DriverOutput<JedisDriverShape>;
 
 export type JedisDriverState = {
   readonly self: NodeId;
+  /** The last request ID issued. */
   requests: number;
-  /**
-   * The slot cache: the nodes that serve each initial range. `apart` has the slots that were split off, by slot.
-   */
+  /** The slot cache: who serves each initial range of hash slots. `apart`: the same for slots moved on their own. */
   services: readonly Service[];
   apart?: Readonly<Table<Service>>;
   /** Operations in progress, by ID. */
   readonly open: Table<OpenOperation>;
   /** The running redis-cli commands, by operation ID. Absent if there are none. */
   tools?: Table<ToolState>;
-  /** The initial members. Absent if there are no spare nodes. */
+  /** The initial members. Absent if every node is one. */
   readonly contacts?: readonly NodeId[];
 };
 
@@ -39,10 +38,11 @@ export type OpenOperation = {
   attemptsLeft: number;
   /** Connection failures in a row. */
   failures: number;
+  /** The node that the last MOVED or ASK reply pointed to, if the next attempt should go there. */
   redirect: NodeId | null;
   /** Set if `redirect` came from an ASK, so that the command must be preceded by ASKING. */
   isAsked?: true;
-  /** What the operation is waiting for: the command's reply, a slot map, the end of a backoff, or WAIT. */
+  /** What it waits for: the command's reply, a new slot map (`renew`), the end of a backoff, or WAIT's reply. */
   stage: 'command' | 'renew' | 'sleep' | 'wait';
   /** During a slot cache refresh: the nodes that have not been tried yet. */
   sources: NodeId[];

@@ -45,7 +45,7 @@ export function becomeMember(ctx: StepContext): void {
   markConfigChanged(ctx);
 }
 
-/** CLUSTER RESET SOFT: the node leaves its cluster and drops its data. Returns the error, or null. */
+/** CLUSTER RESET SOFT: the node leaves its cluster. A replica drops its keys; a master with keys returns an error. */
 export function resetCluster(ctx: StepContext): string | null {
   const { state } = ctx;
   const { durable, self } = state;
@@ -70,10 +70,7 @@ export function resetCluster(ctx: StepContext): string | null {
   return null;
 }
 
-/**
- * Removes everything known about a node, and unassigns its slots. Its replication link, if any, is separate and
- * stays.
- */
+/** Removes everything known about a node, and unassigns its slots. Its replication link, if any, stays. */
 export function removeNode(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   const { durable } = state;
@@ -128,7 +125,6 @@ export function isForgotten({ state, now }: StepContext, node: NodeId): boolean 
   return (lookUp(state.forgotten ?? {}, node) ?? now) > now;
 }
 
-/** The known replicas of a master. */
 export function replicasOf({ state }: StepContext, master: NodeId): NodeId[] {
   return state.nodes.filter((node) => !isMaster(state, node) && memberOf(state, node).master === master);
 }

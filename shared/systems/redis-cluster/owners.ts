@@ -25,7 +25,6 @@ export function firstSlotOf(durable: Durable, range: number): number {
   return slotOfRange(range) ?? rangesOf(durable.owners.length)[range]?.first ?? 0;
 }
 
-/** Formats range numbers for display. */
 export function describeRanges(ranges: readonly number[]): string {
   const texts = ranges.map((range) => {
     const slot = slotOfRange(range);
@@ -34,7 +33,6 @@ export function describeRanges(ranges: readonly number[]): string {
   return texts.join() || 'none';
 }
 
-/** The range that a slot is in. */
 export function rangeAt(durable: Durable, slot: number): number {
   if (durable.apart !== undefined && String(slot) in durable.apart) return rangeOfSlot(slot);
   return rangesOf(durable.owners.length).findIndex(({ first, last }) => first <= slot && slot <= last);

@@ -9,9 +9,7 @@ const SAVE_POINTS = [
   { after: 60_000, changes: 10_000 },
 ];
 
-/**
- * What survives a crash. The append-only file has every write: `appendfsync` matters only if the kernel dies too.
- */
+/** What survives a crash. The append-only file has every write: `appendfsync` matters only if the kernel dies. */
 export function diskOf({ durable, data, knobs }: RedisState): Durable {
   return knobs.appendOnly ? { ...durable, snapshot: data } : durable;
 }

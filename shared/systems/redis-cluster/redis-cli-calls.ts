@@ -44,7 +44,6 @@ function send(tool: ToolState, { now }: StepEnvironment): JedisOutput[] {
   ];
 }
 
-/** Ends the command with `outcome`. */
 export function finish(state: JedisDriverState, tool: ToolState, outcome: Outcome): JedisOutput[] {
   const { id } = tool.operation;
   delete state.tools?.[id];

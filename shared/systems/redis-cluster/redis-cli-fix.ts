@@ -13,9 +13,7 @@ export const FIX_ERRORS = {
     `*** Fixing slots coverage with ${masters} unreachable masters is dangerous: redis-cli will assume that slots about masters that are not reachable are not covered, and will try to reassign them to the reachable nodes. This can cause data loss and is rarely what you want to do. If you really want to proceed use the --cluster-fix-with-unreachable-masters option.`,
 } as const;
 
-/**
- * A range to be fixed. `owners` are the masters that claim it or hold keys in it, and `owner` is the one chosen.
- */
+/** A range to be fixed. `owners` are the masters that claim it or hold keys in it; `owner` is the one chosen. */
 type BrokenRange = {
   readonly range: number;
   readonly keys: (node: NodeId) => number;
@@ -27,8 +25,7 @@ type BrokenRange = {
 };
 
 /**
- * Plans `redis-cli --cluster fix`: it closes open slots, then assigns uncovered ones. Returns the calls, or an
- * error.
+ * Plans `redis-cli --cluster fix`: closes half-moved ("open") slots, then assigns unowned ones. A string is an error.
  */
 export function planFix(known: PlanInput, random: number): readonly Call[] | string {
   const { seen } = known;
@@ -87,10 +84,7 @@ function addresses(nodes: readonly string[]): string {
   return nodes.map((node) => `${node}:6379`).join(',');
 }
 
-/**
- * Collects what is known about a range. A node that holds keys in it without being its sole owner counts as
- * importing.
- */
+/** Collects what is known about a range. A node with keys in it that is not its sole owner counts as importing. */
 function inspectRange({ seen, counts }: PlanInput, range: number): BrokenRange {
   const masters = mastersIn(seen);
   const index = brokenRanges(seen).indexOf(range);
@@ -131,10 +125,7 @@ function settleOwner(broken: BrokenRange): Call[] {
   ];
 }
 
-/**
- * Several nodes are importing the range, and none has keys: move it to the one that the source names, and close the
- * rest.
- */
+/** Several nodes import the range, and none has keys. Moves it to the one that the source names; closes the rest. */
 function chooseTarget({ seen }: PlanInput, { range, importing }: BrokenRange, source: NodeId): Call[] {
   const intended = lookUp(seen, source)?.migrating[String(range)];
   const target = importing.find((node) => node === intended);
@@ -146,8 +137,7 @@ function chooseTarget({ seen }: PlanInput, { range, importing }: BrokenRange, so
 }
 
 /**
- * Assigns an uncovered range to the master with the most keys in it, or to a random one
- * (clusterManagerFixSlotsCoverage).
+ * Assigns an unowned range to the master with the most keys in it, or a random one (clusterManagerFixSlotsCoverage).
  */
 function coverRange(known: PlanInput, range: number, random: number): Call[] {
   const { masters, keys } = inspectRange(known, range);

@@ -18,6 +18,7 @@ export type Call = {
 /** What redis-cli knows when it makes its plan. */
 export type PlanInput = {
   readonly operation: Operation;
+  /** The node contacted first. `seen`: each node's CLUSTER NODES. `counts`: masters' keys per range to fix. */
   readonly entry: NodeId;
   readonly seen: NodeReports;
   readonly counts: Readonly<Table<readonly number[]>>;

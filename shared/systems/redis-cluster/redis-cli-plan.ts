@@ -8,10 +8,7 @@ import { moveRange, type Call, type PlanInput } from './redis-cli-moves.ts';
 import type { NodeLine } from './requests.ts';
 import { slotOf } from './slots.ts';
 
-/**
- * The errors of redis-cli's cluster manager, verbatim (redis src/redis-cli.c), with node names in place of
- * addresses.
- */
+/** The errors of redis-cli's cluster manager, verbatim (redis src/redis-cli.c), with node names for addresses. */
 export const PLAN_ERRORS = {
   reshard: '*** Please fix your cluster problems before resharding',
   sameNode: '*** It is not possible to use the target node as source node.',
@@ -23,9 +20,7 @@ export const PLAN_ERRORS = {
   noSuchNode: (node: string) => `[ERR] No such node ID ${node}`,
 } as const;
 
-/**
- * Plans an operation after the cluster has been inspected. Returns its calls in order, or the error that ends it.
- */
+/** Plans an operation after the cluster has been inspected. Returns its calls in order, or the error that ends it. */
 export function planOf(known: PlanInput, random: number): readonly Call[] | string {
   const { operation, seen } = known;
   switch (operation.kind) {

@@ -53,7 +53,6 @@ export function ownsRequest(state: JedisDriverState, request: number): boolean {
   return findToolByRequest(state, request) !== undefined;
 }
 
-/** Handles the reply to one of redis-cli's calls. */
 export function onToolReply(
   state: JedisDriverState,
   request: number,
@@ -112,9 +111,7 @@ export function onToolDisconnected(
   });
 }
 
-/**
- * The node to contact first: the local one if it is an initial member, but preferably not the operation's subject.
- */
+/** The node to contact first: the local one if it is an initial member, but preferably not the operation's target. */
 function entryOf({ self, contacts, services }: JedisDriverState, { key }: Operation): NodeId {
   const masters = services.flatMap(({ master }) =>
     master === null || master === NO_ADDRESS ? [] : [master],
@@ -127,9 +124,7 @@ function clusterNodesCall(node: NodeId): Call {
   return { to: node, request: { kind: 'nodes' } };
 }
 
-/**
- * Records a CLUSTER NODES reply. The first one lists the other nodes to query, leaving out those that have failed.
- */
+/** Records a CLUSTER NODES reply. The first one lists the other nodes to query, except those that have failed. */
 function onClusterNodes(
   state: JedisDriverState,
   tool: ToolState,
@@ -148,9 +143,7 @@ function onClusterNodes(
   return nextCall(state, tool, env);
 }
 
-/**
- * After BUSYKEY, compares the source's and the target's values. If they match, an earlier attempt copied the keys.
- */
+/** After BUSYKEY, compares the source's and target's values. If they match, an earlier attempt copied the keys. */
 function onValues(
   state: JedisDriverState,
   tool: ToolState,
@@ -189,10 +182,7 @@ function onError(
   return finish(state, tool, { class: 'info', error: text });
 }
 
-/**
- * Skips an unreachable node during inspection, unless it is the entry node or the joining one. Otherwise the
- * command fails.
- */
+/** Skips an unreachable node during inspection, unless it is the first or the joining one. Otherwise gives up. */
 function giveUp(
   state: JedisDriverState,
   tool: ToolState,
@@ -206,10 +196,7 @@ function giveUp(
   return finish(state, tool, { class: tool.stage === 'act' ? 'info' : 'fail', error: text });
 }
 
-/**
- * Finishes the current call and sends the next, moving from inspection to counting to the plan. Ends when none is
- * left.
- */
+/** Sends the next call, moving from inspection to counting to the plan. Ends the command when none is left. */
 function nextCall(state: JedisDriverState, tool: ToolState, env: StepEnvironment): JedisOutput[] {
   tool.calls.shift();
   if (tool.calls.length === 0 && tool.stage === 'look') {

@@ -104,9 +104,7 @@ function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonl
   return nodes.filter((node) => node === master || masterOf.get(node) === master);
 }
 
-/**
- * Availability is per slot range: a range is served on its master's side, if that master considers the cluster up.
- */
+/** Availability is per slot range: each is served on its master's side, if that master considers the cluster up. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const slots = firstSlotsOf(members, rangesOf(Math.min(Number(knobs['masters']), nodes.length)));

@@ -13,17 +13,14 @@ import {
   type StepContext,
 } from './step-context.ts';
 
-/**
- * How long a master must be orphaned first, in ms. After a failover, its replicas need this time to announce
- * themselves.
- */
+/** How long a master must lack replicas first, in ms. After a failover, they need this time to announce themselves. */
 const MIGRATION_DELAY = 5000;
 /** The default of cluster-migration-barrier. */
 export const MIGRATION_BARRIER = 1;
 
 /**
- * Replica migration: a replica of the master with the most replicas moves to an orphaned master, so that this one
- * can fail over too (redis cluster_legacy.c, clusterCron and clusterHandleSlaveMigration).
+ * Replica migration: a replica of the master with the most replicas moves to an "orphaned" master, one that has none
+ * left, so that it can fail over too (redis cluster_legacy.c, clusterCron and clusterHandleSlaveMigration).
  */
 export function considerMigration(ctx: StepContext): void {
   const { state, now } = ctx;
@@ -52,7 +49,7 @@ function workingReplicas(ctx: StepContext, node: NodeId): NodeId[] {
   return replicasOf(ctx, node).filter((replica) => !memberOf(ctx.state, replica).failed);
 }
 
-/** True for a working master with slots that has no working replica, but once had one or was one. */
+/** True for a working master with slots and no working replica, if it has a failed one or began with or as one. */
 function isOrphaned(ctx: StepContext, node: NodeId, replicas: readonly NodeId[]): boolean {
   const { state } = ctx;
   if (!isMaster(state, node) || memberOf(state, node).failed || replicas.length > 0) return false;

@@ -114,10 +114,7 @@ function isStaleTimer({ state }: StepContext, input: Input<RedisShape>): boolean
   return lookUp(state.replication.waits, input.timer.slice('wait-'.length)) === undefined;
 }
 
-/**
- * A dead process only breaks connections; failure detection still takes its timeout. Its replication link is
- * dropped.
- */
+/** A dead process only breaks its connections, including replication. Failure detection still takes its timeout. */
 function onDisconnected(ctx: StepContext, from: NodeId): void {
   loseConnection(ctx, from, true);
   delete ctx.state.replication.replicas[from];
@@ -206,9 +203,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   else onUnknownNode(ctx, from, message);
 }
 
-/**
- * Replication goes by address and not by ID: the replicas of a master that lost its disk copy its empty data set.
- */
+/** Replication goes by address, not by ID: the replicas of a master that lost its disk copy its empty data set. */
 function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): void {
   if (message.kind === 'ack') onLinkMessage(ctx, from, message);
   else if (message.kind === 'bus' && message.body.kind === 'ping') sendOnBus(ctx, from, { kind: 'new-id' });

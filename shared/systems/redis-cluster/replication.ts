@@ -41,10 +41,7 @@ export function newReplication(id: string, replicas: readonly NodeId[], now: num
   };
 }
 
-/**
- * Runs once a second. A replica acknowledges its offset; a master drops silent replicas and pings the others when
- * due.
- */
+/** Runs once a second. A replica acknowledges its offset; a master drops silent replicas and sends due pings. */
 export function onReplicationTimer(ctx: StepContext): void {
   const { state, now } = ctx;
   const { replication } = state;

@@ -71,10 +71,7 @@ export type NodeLine = {
   readonly slots: string;
 };
 
-/**
- * One node's view of the cluster. `ranges` lists every range that it knows; `migrating` and `importing` are by
- * range.
- */
+/** One node's view of the cluster. `ranges`: all that it knows. `migrating` and `importing` are by range. */
 export type ClusterNodes = {
   readonly lines: readonly NodeLine[];
   readonly ranges: readonly number[];

@@ -22,7 +22,6 @@ export const REFUSALS = {
   replica: READ_ONLY,
 } as const;
 
-/** Handles a client's request. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   switch (request.kind) {
     case 'slots':

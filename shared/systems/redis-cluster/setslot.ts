@@ -104,9 +104,7 @@ export function deleteSlots(ctx: StepContext, range: number): string | null {
   return null;
 }
 
-/**
- * SETSLOT NODE. The importing node takes the highest epoch without a vote, so that its claim beats the old owner's.
- */
+/** SETSLOT NODE. The importing node takes the highest epoch without a vote, so its claim beats the old owner's. */
 function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
   const { state } = ctx;
   const { durable, self } = state;
@@ -162,7 +160,6 @@ function closeRange(durable: Durable, range: number): void {
   dropEmptyTables(durable);
 }
 
-/** Deletes the `migrating` and `importing` tables when they are empty. */
 function dropEmptyTables(durable: Durable): void {
   if (keysOf(durable.migrating ?? {}).length === 0) delete durable.migrating;
   if (keysOf(durable.importing ?? {}).length === 0) delete durable.importing;

@@ -12,5 +12,6 @@ export const redisStreams: StreamsOf<RedisShape> = {
     if (kind === 'bus') return BUS;
     return kind === 'restore' || kind === 'restored' ? MIGRATION : REPLICATION;
   },
+  // A newer acknowledgement or ping replaces one that is still queued.
   repeats: ({ kind }, earlier) => kind === earlier.kind && (kind === 'ack' || kind === 'alive'),
 };

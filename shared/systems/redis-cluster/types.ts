@@ -40,6 +40,7 @@ export type Timer = 'cron' | 'replication' | 'migrate' | `wait-${number}`;
 
 /** A node's line in nodes.conf. */
 export type Member = {
+  /** The version of its claim to slots. Of two claims to a slot, the higher epoch wins. */
   configEpoch: number;
   /** The node that it replicates, or null for a master. */
   master: NodeId | null;
@@ -58,9 +59,9 @@ export type Durable = {
   currentEpoch: number;
   lastVoteEpoch: number;
   readonly members: Table<Member>;
-  /** The owner of each range of slots, as far as this node knows. */
+  /** The owner of each initial range of hash slots (one range per initial master), as far as this node knows. */
   readonly owners: (NodeId | null)[];
-  /** The owners of the slots that were split off from their range, by slot. */
+  /** The owners of the slots that were moved on their own, and so split off from their range, by slot. */
   apart?: Table<NodeId | null>;
   /** The target of each migrating range, by range number. `importing` has the source of each importing one. */
   migrating?: Table<NodeId>;
@@ -80,7 +81,7 @@ export type Ping = {
   heardAt: number;
 };
 
-/** A replica, as its master knows it. */
+/** A replica, as its master knows it: the offset that it last acknowledged, and when. */
 export type Replica = {
   acked: number;
   ackedAt: number;
@@ -107,6 +108,7 @@ export type Replication = {
   wasMaster: boolean;
   readonly replicas: Table<Replica>;
   readonly waits: Table<Wait>;
+  /** The counter behind the keys of `waits`. */
   waitCount: number;
   pingedAt: number;
   /** On a restarted master: the time from which it serves full resynchronizations. */
@@ -116,6 +118,7 @@ export type Replication = {
 /** A replica's attempt to replace its failed master. */
 export type Election = {
   startAt: number;
+  /** How many of the master's other replicas have more data. Each one delays `startAt`. */
   rank: number;
   /** Null until votes have been requested. */
   epoch: number | null;
@@ -132,10 +135,7 @@ export type Migration = {
   readonly backlog: Input<RedisShape>[];
 };
 
-/**
- * A node's state. Optional fields are absent until needed, so that runs without membership changes or resharding
- * keep their state digests.
- */
+/** A node's state. Optional fields are absent until needed, so that runs without them keep their state hashes. */
 export type RedisState = {
   readonly self: NodeId;
   /** The known nodes, including this one. */
@@ -173,8 +173,10 @@ export type RedisState = {
   startedAt: number;
   /** When this node last found itself with a minority of the masters. */
   minorityAt: number | null;
+  /** How often the `cron` timer has fired. */
   ticks: number;
   migration?: Migration;
+  /** The counter behind MIGRATE IDs. */
   migrations?: number;
   /** The blacklist: until when gossip may not re-add each forgotten node. */
   forgotten?: Table<number>;
@@ -184,9 +186,7 @@ export type RedisState = {
   orphans?: Table<number>;
 };
 
-/**
- * The ranges that a master claims, with its config epoch. `apart` lists the slots that the sender has split off.
- */
+/** The slot ranges that a master claims, and its config epoch. `apart`: slots that the sender tracks separately. */
 export type Claim = {
   readonly configEpoch: number;
   readonly ranges: readonly number[];

@@ -12,6 +12,7 @@ import type { Reply, Request } from './types.ts';
 
 export type AdministratorState = {
   readonly self: NodeId;
+  /** The last request ID issued. `changes` has the joins and leaves in progress, by operation ID. */
   requests: number;
   changes?: Table<Change>;
 };
@@ -28,10 +29,7 @@ type Output = DriverOutput<AdministratorShape>;
 const POLL_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 300_000;
 
-/**
- * The requests that change the configuration. After one of them, the operation can no longer count as having no
- * effect.
- */
+/** The requests that change the configuration. After one of them, a failed operation may have had an effect. */
 const EDITS = ['edit-node', 'edit-map', 'edit-targets'] as const;
 
 /**
@@ -53,9 +51,7 @@ export function startChange(state: AdministratorState, operation: Operation, now
   return refreshStatuses(state, change, []);
 }
 
-/**
- * Handles the reply to one of the script's requests. Returns undefined if the reply belongs to another operation.
- */
+/** Handles the reply to one of the script's requests. Returns undefined if the request was not one of them. */
 export function onChangeReply(
   state: AdministratorState,
   id: number,
@@ -136,9 +132,7 @@ function nextStep({ self }: AdministratorState, change: Change): Step {
   return nextOf(self, change, own);
 }
 
-/**
- * The outcome when CouchDB is not running on the script's own node: success only if the script has just removed it.
- */
+/** The outcome if CouchDB is not running on the script's own node: success only for a leave that has taken effect. */
 function stoppedHere(change: Change): Outcome {
   const hasLeft =
     change.operation.kind === 'leave' &&
@@ -177,7 +171,6 @@ function pollTimer({ operation }: Change): Output {
   return { kind: 'set-timer', timer: `change-${operation.id}`, after: POLL_INTERVAL_MS };
 }
 
-/** The outcome when the script times out. */
 function timeoutOutcome({ errands: tasks }: Change): Outcome {
   const [silent] = tasks;
   if (silent === undefined) return { class: 'fail', error: NOT_IN_SYNC };

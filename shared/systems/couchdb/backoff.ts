@@ -4,16 +4,14 @@ import { randomBelow, randomAt } from '../../base/random.ts';
 import type { Job } from './types.ts';
 
 /**
- * retries_per_request and half of health_threshold (replicator.ini), and the initial backoff
- * (couch_replicator_httpc.erl).
+ * retries_per_request, half of health_threshold (replicator.ini), and the first backoff (couch_replicator_httpc.erl).
  */
 const RETRIES = 5;
 const RETRY_WINDOW = 60_000;
 const RETRY_PAUSE = 250;
 
 /**
- * The scheduler's interval and health_threshold (replicator.ini), and its initial backoff
- * (couch_replicator_scheduler.erl).
+ * The scheduler's interval and health_threshold (replicator.ini), and first backoff (couch_replicator_scheduler.erl).
  */
 const SCHEDULER_INTERVAL = 60_000;
 const HEALTH_THRESHOLD = 120_000;
@@ -35,10 +33,7 @@ export function crashesInRow({ crashes, began }: Job, now: number): number {
   return now - began > HEALTH_THRESHOLD ? 0 : crashes + 1;
 }
 
-/**
- * How long a crashed job waits: an exponential backoff, plus the time until the scheduler's next run, once a
- * minute.
- */
+/** How long a crashed job waits: an exponential backoff, plus the time until the scheduler's next run. */
 export function pauseAfterCrash(crashes: number, random: number): number {
   const least = crashes === 0 ? 0 : CRASH_PAUSE * 2 ** Math.min(crashes - 1, CRASH_DOUBLINGS);
   return least + randomBelow(random, SCHEDULER_INTERVAL) + randomBelow(randomAt(random, 1), STARTUP_JITTER);

@@ -23,10 +23,7 @@ export type Change = {
 
 export type AdminTask = { readonly to: NodeId; readonly request: Request };
 
-/**
- * The script's next step: send requests (`do`), read statuses (`look`) or finish. `also` is sent without awaiting a
- * reply.
- */
+/** The script's next step: send requests (`do`), read statuses (`look`) or finish. `also` awaits no reply. */
 export type Step =
   | { readonly kind: 'do'; readonly errands: readonly AdminTask[]; readonly also?: AdminTask }
   | { readonly kind: 'look'; readonly nodes: readonly NodeId[] }

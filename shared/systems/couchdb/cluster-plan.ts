@@ -98,9 +98,7 @@ function leave(plan: Plan): Step {
   return sendRequest(node, { kind: 'stop', force: false });
 }
 
-/**
- * The next step of moving one shard off a leaving node: add a new copy if one is needed, then remove the old one.
- */
+/** The next step of moving one shard off a leaving node: add a new copy if needed, then remove the old one. */
 function moveShardAway(plan: Plan, shard: number): Step {
   const { node, change, cluster, map } = plan;
   const copies = map[shard] ?? [];
@@ -124,8 +122,8 @@ function moveShardAway(plan: Plan, shard: number): Step {
 }
 
 /**
- * Polls until the reachable copies of these ranges have the current map and have caught up, and then returns null.
- * An unreachable copy replicates its changes when it returns.
+ * Null if the reachable copies of these shards have the current map and have caught up, and otherwise a step that polls
+ * them. An unreachable copy replicates its changes when it returns.
  */
 function untilInSync({ own, change, revision }: Plan, ranges: ShardMap, node: NodeId): Step | null {
   const reached = ranges.map((copies) => copies.filter((copy) => !own.lost.includes(copy)));
@@ -147,10 +145,7 @@ function editMap(plan: Plan, map: ShardMap): Step {
   return sendRequest(self, { kind: 'edit-map', over: revision, map });
 }
 
-/**
- * True if the script has edited the map more often than adding and removing each copy needs: somebody is reverting
- * it.
- */
+/** True if the script has used up the map edits that a change needs, two per shard: somebody is reverting them. */
 function isMapContested({ change, map }: Plan): boolean {
   return timesDone(change, 'edit-map') >= 2 * map.length;
 }

@@ -1,10 +1,7 @@
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { CouchShape } from './types.ts';
 
-/**
- * The connections (lanes) between two nodes: Erlang distribution in a cluster, and the replicator's HTTP between
- * peers.
- */
+/** The connections (lanes) between two nodes: Erlang distribution in a cluster, the replicator's HTTP for peers. */
 export const DISTRIBUTION = 0;
 export const REPLICATION = 1;
 
@@ -16,7 +13,9 @@ export const CONNECTION_TIMEOUT = 30_000;
 export const streams: StreamsOf<CouchShape> = {
   lanes: 2,
   lane: (_, { mode }) => (mode === 'cluster' ? DISTRIBUTION : REPLICATION),
+  // A newer tick replaces one that is still queued.
   repeats: ({ kind }, earlier) => kind === 'tick' && earlier.kind === 'tick',
+  // Both directions share a connection, which the operating system never closes for silence.
   rule: (lane) => ({
     oneWay: false,
     silentFor: Infinity,

@@ -157,10 +157,7 @@ function judgePeers(members: readonly SideMember[]): SideStatus {
   return { state: 'serving', leader: null, text: 'every server accepts reads and writes on its own' };
 }
 
-/**
- * Counts shards by their copies on this side: with a majority a write gets 201, with fewer 202, and with none an
- * error.
- */
+/** Counts shards by their copies on this side: a write gets 201 with a majority, 202 with fewer, or an error. */
 function judgeCluster(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const [q, n] = [Number(knobs['q']), Number(knobs['n'])];
   const counts = Array.from(
@@ -173,9 +170,7 @@ function judgeCluster(members: readonly SideMember[], nodes: readonly NodeId[], 
   return { state: some === q ? 'serving' : some > 0 ? 'partly' : 'down', leader: null, text };
 }
 
-/**
- * True if a node serves a copy of the shard. If the membership can change, that is read from the node's own view.
- */
+/** True if a node serves a copy of the shard. If the membership can change, the node's own view decides. */
 function servesShard(
   shard: number,
   { node, view }: SideMember,

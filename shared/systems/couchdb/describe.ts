@@ -135,10 +135,7 @@ function describeMap(map: ShardMap): string {
   return map.map((copies) => copies.join(' ')).join(' | ');
 }
 
-/**
- * The documents, as in `x=tea (2-7051)` with losing branches after `|`, then the lost peers and any changed
- * configuration.
- */
+/** The documents, as in `x=tea (2-7051)` with losing branches after `|`, then lost peers and configuration. */
 export function describeState(state: CouchState): string {
   const { durable, lost } = state;
   if (!isRunning(state)) return 'not running';

@@ -158,10 +158,7 @@ function deleteNextLoser(
   return put(state, operation, 1, next, { value: null, deleted: true }, { ...merge, losers });
 }
 
-/**
- * Handles an error. If it came from the initial read, nothing has been written, so the operation has definitely
- * failed.
- */
+/** Handles an error. If it came from the initial read, nothing was written, so the operation definitely failed. */
 function onError(
   state: CouchDriverState,
   { operation, attempts, put }: Pending,

@@ -19,9 +19,7 @@ import {
 } from './errors.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/**
- * CouchDB's HTTP errors (chttpd.erl, fabric_doc_update.erl, fabric_doc_open.erl), and those of Node's HTTP client.
- */
+/** CouchDB's HTTP errors (chttpd.erl, fabric_doc_update.erl, fabric_doc_open.erl), and Node's HTTP client's. */
 export const COUCHDB_ERRORS: readonly ErrorEntry[] = [
   {
     error: CONFLICT,

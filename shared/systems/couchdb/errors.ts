@@ -12,10 +12,7 @@ export const NO_SHARDS = '500 {"error":"internal_server_error","reason":"No DB s
 /** The revision in a request is malformed (couch_doc.erl, `parse_rev`). */
 export const BAD_REVISION = '400 {"error":"bad_request","reason":"Invalid rev format"}';
 export const NOT_A_LIST = 'the document holds no list';
-/**
- * `_replicate` could not reach the target (couch_replicator_httpc.erl, `report_error`). The two-line text is
- * joined.
- */
+/** `_replicate` could not reach the target (couch_replicator_httpc.erl, `report_error`). Two lines are joined. */
 export const TARGET_SILENT = (node: string) => unreached(node, 'req_timedout');
 export const TARGET_REFUSED = (node: string) => unreached(node, '{conn_failed,{error,econnrefused}}');
 

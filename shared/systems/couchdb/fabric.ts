@@ -51,7 +51,7 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
 
 type Get = Extract<Request, { readonly kind: 'get' }>;
 
-/** Coordinates a read (fabric_doc_open.erl). It asks all copies, and replies once `r` of them agree. */
+/** Coordinates a read (fabric_doc_open.erl). It asks all copies, and replies once `r` agree or none is awaited. */
 export function startOpen(ctx: StepContext, requester: Requester, { key, r, branches = false }: Get): void {
   const { state } = ctx;
   if (!canOpenShards(ctx, requester)) return;

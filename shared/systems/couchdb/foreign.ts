@@ -1,5 +1,4 @@
-// "Foreign" documents are left on a node whose shard has moved away. They are deleted once the new copies have
-// them.
+// "Foreign" documents are left on a node whose shard has moved away. They are deleted once the new copies have them.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

@@ -60,10 +60,7 @@ export function rearrangeJobs(ctx: StepContext, before: ShardMap | null): void {
   if (hasForeign(state)) wakeJobs(ctx);
 }
 
-/**
- * Reacts to a local change: a peer's idle replicators continue at once, and a cluster node syncs its shards after a
- * delay.
- */
+/** After a local change, a peer's idle replicators continue at once, and a cluster node syncs after a delay. */
 export function wakeJobs(ctx: StepContext): void {
   const { state } = ctx;
   if (state.knobs.mode === 'cluster') {
@@ -214,9 +211,7 @@ function sendRequest(ctx: StepContext, job: Job, message: Message): void {
   setTimer(ctx, `job-${job.target}`, CONNECTION_TIMEOUT);
 }
 
-/**
- * Retries a failed request a few times. After that the job crashes, and a continuous one restarts after a backoff.
- */
+/** Retries a failed request a few times. Then the job crashes, and a continuous one restarts after a backoff. */
 function onJobFailure(ctx: StepContext, job: Job, error: string): void {
   const { state, now, random } = ctx;
   job.request = 0;

@@ -126,7 +126,6 @@ export function classifyMessage(ctx: StepContext, peer: NodeId, message: Message
   }
 }
 
-/** Marks a peer as connected. */
 export function connect(ctx: StepContext, peer: NodeId): 'connected' {
   const { state } = ctx;
   delete state.lost[peer];

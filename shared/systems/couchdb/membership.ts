@@ -1,5 +1,4 @@
-// What a node knows about members, shards and replication targets. Until these change, they follow from the initial
-// layout.
+// What a node knows about members, shards and replication targets. Until changed, they follow the initial layout.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import { edit, revisionOf, winnerOf } from '../../data/revision-tree.ts';
@@ -59,9 +58,7 @@ export function serves(state: CouchState, key: string): boolean {
   return cluster === undefined || (!cluster.maintenance && copiesAt(state, key).includes(state.self));
 }
 
-/**
- * The database's number of copies. As in CouchDB, it is that of the shard of the document `foo` (mem3.erl, `n`).
- */
+/** The database's number of copies. As in CouchDB, it is that of the shard of document `foo` (mem3.erl, `n`). */
 export function copyCountOf(state: CouchState): number {
   return state.durable.cluster === undefined ? state.knobs.n : copiesAt(state, 'foo').length;
 }
@@ -104,7 +101,6 @@ export function initialCluster(state: CouchState): Cluster {
   return cluster;
 }
 
-/** The former members. */
 export function formerMembersOf({ durable }: CouchState): NodeId[] {
   const { cluster } = durable;
   return cluster === undefined ? [] : keysOf(cluster.nodes).filter((node) => !isLive(cluster, node));

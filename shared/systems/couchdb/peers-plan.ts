@@ -58,9 +58,7 @@ function leave(change: Change, { nodes }: Status): Step {
   return timesDone(change, 'edit-targets') > 0 ? succeed(200) : fail(MISSING);
 }
 
-/**
- * Removes the leaving node from a server's targets, replacing it with one of the leaving node's own if possible.
- */
+/** Removes the leaving node from a server's targets, and replaces it with one of its own targets if possible. */
 function withoutTarget(
   other: NodeId,
   node: NodeId,

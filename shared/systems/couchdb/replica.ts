@@ -149,7 +149,7 @@ function onRequest(ctx: StepContext, requester: Requester, request: Request): vo
   }
 }
 
-/** A write on a standalone server. Only a newer local revision is a conflict. */
+/** A write on a standalone server. Only local revisions can cause a conflict. */
 function putLocally(ctx: StepContext, requester: Requester, edit: Edit): void {
   const leaf = update(ctx, edit);
   if (leaf === null) {
@@ -160,10 +160,7 @@ function putLocally(ctx: StepContext, requester: Requester, edit: Edit): void {
   wakeJobs(ctx);
 }
 
-/**
- * Runs `_replicate` to all of a peer's targets or, in a cluster, `_sync_shards`, which does not wait for
- * completion.
- */
+/** Runs `_replicate` to all of a peer's targets or, in a cluster, `_sync_shards`, which replies at once. */
 function replicate(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
   const waiting = keysOf(state.jobs);

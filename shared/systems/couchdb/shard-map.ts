@@ -3,7 +3,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { copiesOfShard, type Layout } from './shards.ts';
 
-/** Which nodes keep copies of each range, as the database's document in `_dbs` has it (`by_range`). */
+/** Which nodes keep copies of each shard (a "range" of hashes), as the database's document in `_dbs` has it. */
 export type ShardMap = readonly (readonly NodeId[])[];
 
 /** The members, and the wanted number of copies of each range. */
@@ -45,10 +45,7 @@ export function withoutSurplus(map: ShardMap, node: NodeId, cluster: Cluster): S
   return after;
 }
 
-/**
- * The member with the fewest shards that can take over a leaving node's copy. Null if there are enough copies
- * without it.
- */
+/** The member with the fewest shards that can take over a leaving node's copy. Null if no new copy is needed. */
 export function successorOf(map: ShardMap, shard: number, node: NodeId, cluster: Cluster): NodeId | null {
   const members = cluster.members.filter((member) => member !== node);
   const copies = map[shard] ?? [];

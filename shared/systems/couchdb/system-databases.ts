@@ -61,7 +61,7 @@ export function onSystemTimer(ctx: StepContext): void {
   for (const node of silent) notify(ctx, node);
 }
 
-/** Notifies the next live node in order, which notifies the one after it. */
+/** Pushes the members and shard map to the next connected member in order, which passes any change on. */
 export function notifyNext(ctx: StepContext): void {
   const next = nextOf(ctx.state);
   if (next !== null) notify(ctx, next);

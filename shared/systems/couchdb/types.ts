@@ -18,19 +18,13 @@ export interface CouchShape extends ProtocolTypes {
 export type StepContext = StepContextOf<CouchShape>;
 
 export type CouchKnobs = CouchRules & {
-  /**
-   * With `both-ways`, two peers replicate to each other. With `one-way`, only from the earlier in the node list to
-   * the later.
-   */
+  /** Whether two peers replicate to each other, or only from the earlier in the node list to the later. */
   readonly direction: 'both-ways' | 'one-way';
 };
 
 /** The settings for sharding and replication. */
 export type CouchRules = {
-  /**
-   * `peers`: standalone servers that replicate to each other. `cluster`: one database in `q` shards with `n` copies
-   * each.
-   */
+  /** `peers`: standalone servers that replicate to each other. `cluster`: `q` shards with `n` copies each. */
   readonly mode: 'peers' | 'cluster';
   readonly q: number;
   readonly n: number;
@@ -40,10 +34,7 @@ export type CouchRules = {
   readonly replication: 'continuous' | 'one-shot';
 };
 
-/**
- * A node's state. The fields about membership changes are absent until needed, so that other runs keep their state
- * digests.
- */
+/** A node's state. Fields about membership are absent until needed, so that other runs keep their state hashes. */
 export type CouchState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
@@ -58,7 +49,7 @@ export type CouchState = {
   /** In a cluster: the number of ticks for which each peer has been silent. `lost` has the disconnected peers. */
   readonly silent: Table<number>;
   readonly lost: Table<true>;
-  /** The number of messages queued for each disconnected node. */
+  /** The number of messages queued for each disconnected node. Each one causes a connection attempt. */
   calls?: Table<number>;
   /** The requests that this node is coordinating, by ID. */
   readonly work: Table<Work>;
@@ -69,10 +60,11 @@ export type CouchState = {
   /** True while the shard sync timer runs. `checkpointing` is the same for the checkpoint timer. */
   syncing: boolean;
   checkpointing: boolean;
-  /** The unacknowledged pushes of `_nodes` and `_dbs`: the message ID, by node. */
+  /** The ID of the unacknowledged push of members and shard map to each node, or 0 if one is only scheduled. */
   telling?: Table<number>;
 };
 
+/** A document's revision tree, stored as its leaves: the latest revision of each branch. */
 export type Document = Revisions<StoredValue>;
 export type DocumentLeaf = Leaf<StoredValue>;
 
@@ -124,6 +116,7 @@ export type Job = {
   map?: string;
 };
 
+/** Where a reply goes: the client's node, and its request ID. */
 export type Requester = { readonly node: NodeId; readonly id: number };
 
 /** A request that this node is coordinating. Its `asker` receives the outcome. */
@@ -137,6 +130,7 @@ export type Work = {
   | {
       readonly kind: 'update';
       readonly quorum: number;
+      /** The new revision from each copy that stored the edit. `refused` counts those that reported a conflict. */
       readonly taken: DocumentLeaf[];
       refused: number;
       /** True if a copy was lost or timed out before replying, and so may have applied the edit. */
@@ -182,7 +176,7 @@ export type Message =
   | { readonly kind: 'repair'; readonly key: string; readonly leaves: readonly DocumentLeaf[] }
   /** The node has no copy of the shard, or is in maintenance mode. */
   | { readonly kind: 'unavailable'; readonly id: number }
-  /** mem3: `_nodes` and `_dbs` as the sender has them. */
+  /** The sender's member list (`_nodes`) and shard map (`_dbs`), which CouchDB's mem3 replicates. */
   | {
       readonly kind: 'system';
       readonly id: number;
@@ -212,10 +206,7 @@ export type AdminRequest =
   /** Puts and deletes documents in a peer's `_replicator`. */
   | { readonly kind: 'edit-targets'; readonly add: readonly NodeId[]; readonly remove: readonly NodeId[] }
   | { readonly kind: 'start' }
-  /**
-   * Unless forced, this succeeds only once the node's data is replicated. A cluster node's database is then
-   * deleted.
-   */
+  /** Unless forced, this succeeds only once the node's data is replicated, and deletes a cluster node's data. */
   | { readonly kind: 'stop'; readonly force: boolean };
 
 /** One node as an administrator sees it. */
@@ -227,6 +218,7 @@ export type Status = {
   readonly left: readonly NodeId[];
   readonly map: { readonly revision: string; readonly ranges: ShardMap } | null;
   readonly maintenance: boolean;
+  /** The nodes that it is disconnected from. */
   readonly lost: readonly NodeId[];
   /** The targets with replication in progress (`internal_replication_jobs`, or `_scheduler/docs`). */
   readonly pending: readonly NodeId[];
@@ -247,5 +239,6 @@ export type Reply =
   | { readonly kind: 'edited'; readonly status: 200 | 201 }
   | { readonly kind: 'error'; readonly class: 'fail' | 'info'; readonly error: string };
 
+/** `call`: the next connection attempt. `system`: resend members and shard map. `sync`: replicate shards. */
 export type Timer =
   'tick' | 'reconnect' | 'call' | 'system' | 'sync' | 'checkpoint' | `job-${string}` | `wait-${number}`;

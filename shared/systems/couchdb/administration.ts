@@ -118,8 +118,8 @@ function start(ctx: StepContext): Reply {
 }
 
 /**
- * Stops CouchDB. Unless forced, it refuses while this node keeps shards or unreplicated data, and otherwise deletes a
- * cluster node's files. A peer always keeps its files.
+ * Stops CouchDB. An unforced stop is refused while this node keeps shards or unreplicated data; if it succeeds, it
+ * deletes a cluster node's files. A peer always keeps its files.
  */
 function stop(ctx: StepContext, force: boolean): Reply {
   const { state } = ctx;

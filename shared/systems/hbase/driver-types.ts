@@ -27,7 +27,7 @@ export type HBaseDriverState = {
   calls: number;
   /** The operations in progress, by operation ID. */
   readonly open: Table<OpenOperation>;
-  /** If set, every call names its target region server. Set when some nodes start outside the cluster. */
+  /** If set, each call to a primary names its region server. Set when some nodes start outside the cluster. */
   readonly names?: true;
 };
 

@@ -2,7 +2,7 @@ import { markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Durable, RedisState } from './types.ts';
 
-/** The default `markDirty` points of redis.conf: a snapshot is due after this many milliseconds and changes. */
+/** The default `save` points of redis.conf: a snapshot is due after this many milliseconds and changes. */
 const SAVE_POINTS = [
   { after: 3_600_000, changes: 1 },
   { after: 300_000, changes: 100 },

@@ -101,6 +101,7 @@ test('a link takes the story out of a browser that drops downloads, and leaves n
     `DELETE /api/classrooms/${opened.room.code}/students?person=p1`,
     opened.room.secret,
   );
+  await other.reload();
   await other.goto(link);
   await other.getByText('This link doesn’t work.').waitFor();
 });

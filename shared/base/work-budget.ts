@@ -1,7 +1,7 @@
 /*
- * A deterministic limit on computation. Loops whose length the input does not bound call `chargeBudget`, so the same input runs
- * out at the same point on every machine. A unit is about a microsecond on a laptop. The budget is ambient, because
- * those loops lie many calls deep; that is safe, since all work under a budget is synchronous.
+ * A deterministic limit on computation. Loops whose length the input does not bound call `chargeBudget`, so the same
+ * input runs out at the same point on every machine. A unit is about a microsecond on a laptop. The budget is ambient,
+ * because those loops lie many calls deep; that is safe, since all work under a budget is synchronous.
  */
 
 /** `place` names the part of the input that was being processed. */

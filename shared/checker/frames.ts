@@ -5,7 +5,7 @@
 export class Frames {
   readonly #states: Int32Array;
   readonly #taken: Int32Array;
-  /** For each frame, the index of its next candidate. A frame's candidates start where the previous frame's end. */
+  /** For each frame, the index of its next candidate. A frame's candidates follow those of the previous frame. */
   readonly #tried: Int32Array;
   readonly #ends: Int32Array;
   #candidates = new Int32Array(1 << 8);

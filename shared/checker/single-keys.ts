@@ -10,6 +10,7 @@ const POSITION_STEP = 1 / 1024;
 /**
  * Projects transactions onto single keys. If one key is not linearizable then neither are the transactions,
  * and one key is much faster to check. The integer part of each `at` is the transaction's position.
+ * Keys that nobody reads are left out, and so are keys with both writes and appends, which fit neither model.
  */
 export function singleKeysOf(operations: readonly Operation[]): SingleKey[] {
   const accesses = operations.flatMap((operation) =>

@@ -6,7 +6,7 @@ import { contradictionOf, type WeakModel } from './contradiction.ts';
 import { relationsOf, type Relations } from './relations.ts';
 import { visibilityContradiction } from './visibility.ts';
 
-/** The step budget for each check while a witness is shrunk. */
+/** The step budget for each register check while a witness is shrunk. */
 const SHRINK_STEPS = 200_000;
 
 /**

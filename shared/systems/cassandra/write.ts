@@ -48,7 +48,7 @@ export function startPlainWrite(
 /**
  * Coordinates a write (service/StorageProxy.java). It goes to every live replica, with a hint for each down one,
  * and succeeds once the level's number of replicas has acknowledged it. If too few are up, it fails before anything
- * is sent. A write that times out is not undone on the replicas that received it.
+ * is sent, except at ANY, where a hint is enough. A write that times out is not undone where it has arrived.
  */
 export function startWrite(ctx: StepContext, requester: Requester, write: Write): void {
   const { state } = ctx;

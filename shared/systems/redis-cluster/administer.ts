@@ -42,7 +42,7 @@ export function onClusterRequest(
     case 'setslot':
       return replyFor(setSlot(ctx, request));
     case 'take':
-      // A node with slots is a cluster, even of one. A fix can do this to a node that was reset meanwhile.
+      // Owning slots makes a node a member. `redis-cli --cluster fix` may assign some to one that has just been reset.
       becomeMember(ctx);
       takeSlots(ctx, request.range);
       return { kind: 'ok' };

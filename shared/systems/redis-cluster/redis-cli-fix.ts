@@ -125,7 +125,10 @@ function settleOwner(broken: BrokenRange): Call[] {
   ];
 }
 
-/** Several nodes import the range, and none has keys. Moves it to the one that the source names; closes the rest. */
+/**
+ * Several nodes import the range, and none has keys. Moves it to the one that the source names, and closes the rest.
+ * If the source names none of them, nothing moves and the source is closed too.
+ */
 function chooseTarget({ seen }: PlanInput, { range, importing }: BrokenRange, source: NodeId): Call[] {
   const intended = lookUp(seen, source)?.migrating[String(range)];
   const target = importing.find((node) => node === intended);

@@ -12,7 +12,8 @@ import { mergeIntoVnode, storedEntryAt } from './vnode.ts';
 
 /**
  * Coordinates a read (riak_kv_get_fsm.erl). It asks the key's N replicas (vnodes), replies with the merged result once
- * r and pr are met, and runs read repair when all have responded or it times out. A not-found counts (`notfound_ok`).
+ * r and pr are met, and runs read repair when all have responded or it times out. A "not found" counts towards r
+ * (`notfound_ok`).
  */
 export function startGet(ctx: StepContext, requester: Requester, { key, wanted }: GetRequest): void {
   const { state } = ctx;

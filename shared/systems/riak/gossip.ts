@@ -46,7 +46,7 @@ export function onRing(ctx: StepContext, from: NodeId, arrived: Ring): void {
   }
 }
 
-/** Installs a changed ring, acts on it, and gossips it to up to two members. A node that was removed stops instead. */
+/** Installs a changed ring, gossips it, and tells the members that it removes. A removed node stops instead. */
 export function acceptRing(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const next = isReady(ring) ? advanceRing(ring, state.self) : ring;
@@ -111,7 +111,10 @@ function updatePeers(ctx: StepContext, before: readonly NodeId[], after: readonl
   for (const peer of added) addPeer(ctx, peer);
 }
 
-/** Sends the ring to this node's two children in a tree of all members (riak_core_gossip.erl, `recursive_gossip`). */
+/**
+ * Sends the ring to this node's two children in a tree of all members, whose leaves wrap around to its start
+ * (riak_core_gossip.erl, `recursive_gossip`). Each message spends one of the rate limit's `tokens`.
+ */
 function gossipToChildren(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const members = activeMembers(ring);

@@ -2,7 +2,7 @@ import type { MarkName } from '../../sim/protocol.ts';
 import { logEvent as markOf, type StepContextOf } from '../common/step-context.ts';
 import type { Zab } from './types.ts';
 
-/** A step that changes an epoch or the log must write to disk. */
+/** What one step of a server collects. A handler that changes an epoch or the log must call `markDirty`. */
 export interface StepContext extends StepContextOf<Zab> {
   /** The client connections whose queued requests can continue at the end of the step. */
   readonly released: string[];

@@ -1,7 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { t } from '../../client/src/features/cluster-setup/messages.ts';
-import { formatRoomCode } from '../../shared/classroom/room-code.ts';
 import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { type BrowserClass, join as joinOnPhone, PHONE } from '../support/browser.ts';
@@ -142,7 +141,12 @@ test.each([
     await expectFewControls(page);
     for (const screen of [phone, wall]) await expectAccessible(screen);
     await teacher.press(button(page, 'Write the class’s choice'));
-    await wall.getByRole('row', { name: 'Confirmed writes lost “Add cheese” “Add bread” none' }).waitFor();
+    for (const [name, lost] of [
+      ['The class', '“Add cheese”'],
+      ['Last write wins', '“Add bread”'],
+      ['Union (keep all)', 'none'],
+    ])
+      await wall.getByRole('region', { name }).getByText(`Confirmed writes lost: ${lost}`).waitFor();
     await page.getByText('The class’s merge kept bread. It lost “Add cheese”.').waitFor();
     await page
       .getByText(/merged, and 1 confirmed write was lost: “Add cheese”/)
@@ -264,7 +268,7 @@ test('a finger drags, crashes and cuts off single nodes, and Undo takes each bac
   await fromMenu(page, 'Present on this screen');
   await page.reload();
   await teacher.node('n1').waitFor();
-  await page.getByText(formatRoomCode(opened.room.code)).waitFor();
+  await page.getByText(opened.room.code).waitFor();
   await expectNow(page.content()).not.toMatch(new RegExp(`Zelda|${opened.room.secret}`));
   expect(opened.errors).toEqual([]);
 });

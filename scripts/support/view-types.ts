@@ -12,7 +12,7 @@ export type ViewTypes = {
 
 const SHARED = path.join(import.meta.dirname, '../../shared');
 const LIVE_CLASS_TYPES = ['CanvasView', 'PaintingView'];
-const DEEP_FIELD = /(\w+): (?:v\.nullable\()?Deep<(?:readonly )?(\w+)(\[\])?>/g;
+const UNCHECKED_FIELD = /(\w+): (?:v\.nullable\()?uncheckedSchema<(?:readonly )?(\w+)(\[\])?>/g;
 
 /** `known`: the types that the page prints from their schemas. */
 export function readViewTypes(known: readonly string[]): ViewTypes {
@@ -21,7 +21,7 @@ export function readViewTypes(known: readonly string[]): ViewTypes {
   for (const file of readdirSync(path.join(SHARED, 'wire'))
     .filter((name) => name.endsWith('.ts'))
     .sort()) {
-    for (const [, field = '', type = '', brackets = ''] of read(`wire/${file}`).matchAll(DEEP_FIELD)) {
+    for (const [, field = '', type = '', brackets = ''] of read(`wire/${file}`).matchAll(UNCHECKED_FIELD)) {
       if ((byField.get(field) ?? type + brackets) !== type + brackets)
         throw new Error(`shared/wire/${file}: the field ${field} has another type in another event`);
       byField.set(field, type + brackets);

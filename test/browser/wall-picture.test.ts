@@ -107,9 +107,8 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
 
   await wall.reload();
   await wall.getByRole('img', { name: /^The picture/ }).waitFor();
-  await expectNow(wall.getByRole('heading', { level: 1 }).textContent()).toBe(
-    `${lost} strokes were confirmed, then lost.`,
-  );
+  const verdict = wall.getByRole('heading', { level: 1 }).filter({ hasNotText: 'Loading…' });
+  await expectNow(verdict.textContent()).toBe(`${lost} strokes were confirmed, then lost.`);
 
   for (const [skip, expected] of [
     [() => wall.emulateMedia({ reducedMotion: 'reduce' }), 'reduced motion'],

@@ -3,6 +3,7 @@
   import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
   import { isRevealed } from '../../../../../shared/canvas/round.ts';
   import { headlineText, type HeadlineText } from '../../canvas/headline-text.ts';
+  import { t as common } from '../../../text/messages.ts';
   import { t } from './messages.ts';
   import type { PhaseProps } from './phase-props.ts';
   import PictureScreen from './PictureScreen.svelte';
@@ -28,6 +29,9 @@
   const counted = $derived(isLookingBack ? null : reveal.moment.counted);
   const isAnswerShown = $derived(reveal.moment.isAnswerShown);
   const headline = $derived.by((): HeadlineText => {
+    // A wall that is still replaying the partition would state a verdict that no longer holds.
+    if (wall.live.catchingUp && isRevealed(canvas.phase))
+      return { text: common('loading'), tone: 'info', detail: '' };
     if (counted === null) return headlineText(fact);
     if (counted === 0) return { text: t('suspense'), tone: 'info', detail: '' };
     const { text, tone } = headlineText(

@@ -73,14 +73,13 @@ describe('staying joined through reloads, other tabs and restricted networks', (
 
   test('a stylesheet that was lost on the way is requested again', async () => {
     const page = await lesson.page(lesson.room.joinUrl);
-    await page.route(/\/Stage-.*\.css$/, (route) => route.abort(), { times: 2 });
+    await page.route(/\/node-screen-.*\.css$/, (route) => route.abort(), { times: 2 });
     const loaded: string[] = [];
     page.on('requestfinished', (request) => loaded.push(request.url()));
     await join(page, 'Ada');
     await operate(page, 'Write', 'red');
-    const label = page.locator('[data-message]').first();
-    await label.waitFor({ state: 'attached' });
-    expect(loaded).toContainEqual(expect.stringMatching(/\/Stage-.*\.css$/));
+    await latestOperation(page, /red.*OK/s);
+    expect(loaded).toContainEqual(expect.stringMatching(/\/node-screen-.*\.css$/));
     await operate(page, 'Write', 'green');
     await latestOperation(page, /green.*OK/s);
   });

@@ -74,7 +74,7 @@ test('in free play, each student gets their own system and cluster, and the publ
       expect(own[0].title).toMatch(i < 2 ? /last.write/i : /vector/i);
       expect(shadesIn(own[0].chapter.moments)).toEqual([`shade${i}`]);
       expect(textOf(own[0].steps.at(-1))).toContain(`shade${i}`);
-      expect(sections.flatMap(({ steps }) => steps.map(textOf)).join()).not.toContain('You were not in');
+      expect(sections.flatMap(({ steps }) => steps.map(textOf)).join()).not.toContain('before you joined');
     }
   }
 });

@@ -43,6 +43,13 @@
   const score = $derived(own && scoreOf(own));
   /** A student who follows a link in mid-class must not leave their node. */
   const target = $derived(isOver ? undefined : '_blank');
+
+  // Keeps the pinned button off the page's last lines. Older phones have no `:has()`.
+  $effect(() => {
+    if (!isOver) return;
+    document.body.style.paddingBottom = '5rem';
+    return () => void (document.body.style.paddingBottom = '');
+  });
 </script>
 
 <div class="class v-stack contained gap-3">
@@ -82,9 +89,6 @@
     padding: var(--space-2) max(var(--space-3), 50vw - 15rem) max(var(--space-2), env(safe-area-inset-bottom));
     border-top: 1px solid var(--line);
     background: var(--surface);
-  }
-  :global(body):has(.pinned) {
-    padding-bottom: 5rem;
   }
   .score {
     font-weight: 700;

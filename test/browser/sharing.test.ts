@@ -5,6 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { BrowserClass, join, WAIT_TIMEOUT_MS } from '../support/browser.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { launchBrowser } from '../support/chromium.ts';
+import { fromMenu } from '../support/dashboard.ts';
 import { LOG, SHARED_HOST, startEdge, startShareableApp } from '../support/tunnel.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
@@ -51,10 +52,7 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   await page.getByText('Sharing is on').waitFor();
   await page.keyboard.press('Escape');
   await server.wait(page.getByRole('main').getByText(SHARED_HOST).waitFor());
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /private link/ })
-    .click();
+  await fromMenu(page, 'Save your private link');
   await page.getByText('The link above works only until sharing stops.').waitFor();
   await page.keyboard.press('Escape');
 

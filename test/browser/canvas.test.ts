@@ -15,6 +15,7 @@ const NAMES = [
   'Student',
   english[UNITS.core[0]].title,
   'etcd (Raft)',
+  'etcd',
   'Textbook: last write wins',
   'Textbook: vector clocks',
 ];

@@ -15,6 +15,8 @@ export const t = defineMessages({
   'title.comparison': 'Three systems compared',
   'title.ending': 'What to remember',
   system: 'System: {system}',
+  'system.split-brain': 'System: last write wins',
+  'system.merge': 'System: vector clocks',
 
   'next.question': 'Next: the question',
   'next.cut': 'Next: the cut',

@@ -63,7 +63,10 @@ function cutStep(
   return {
     key: 'cut',
     entrance: 'cut',
-    label: t('system', { system: shortTitle(chapter.system).replace(/^Textbook: /, '') }),
+    label:
+      chapter.setup === 'split-brain' || chapter.setup === 'merge'
+        ? t(`system.${chapter.setup}`)
+        : t('system', { system: shortTitle(chapter.system) }),
     heading:
       blocked.length > 0
         ? t('cut.blocked', { blocked: formatList(blocked) })

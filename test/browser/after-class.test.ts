@@ -97,7 +97,9 @@ test('after a lobby, two systems and a merge, the wall, phone, replay and report
   expect(opened.errors).toEqual([]);
 
   await teacher.goto(pathToFileURL(file).href);
-  await expect.poll(() => teacher.locator('[data-chapter] > :first-child > h2').allInnerTexts()).toEqual(TITLES);
+  await expect
+    .poll(() => teacher.locator('[data-chapter] > :first-child > h2').allInnerTexts())
+    .toEqual(TITLES);
   const splitBrain = teacher.locator('.act').nth(1);
   await expectNow(splitBrain.getByRole('heading', { name: /Trust/ }).allInnerTexts()).toEqual([
     '2. Trust last-write-wins?',

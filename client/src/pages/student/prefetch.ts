@@ -1,7 +1,14 @@
 import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { isSolo } from '../../ui/site.ts';
-import { closingScreens, decisionScreen, exerciseCard, myClass, proposalForm, seatMenu } from './node/cards.ts';
+import {
+  closingScreens,
+  decisionScreen,
+  exerciseCard,
+  myClass,
+  proposalForm,
+  seatMenu,
+} from './node/cards.ts';
 import { loadLabels } from './node/message-labels.ts';
 import type { ModeName } from './modes/modes.ts';
 import { loadRunner } from './parts.ts';

@@ -89,7 +89,7 @@ test('the reveal gives a wrong prediction the right answer, and leaves the reaso
   const text = await pageText();
   expect(text).toContain('You were promised 1 cell. You lost 1.');
   expect(text).toContain('When the copies met, the later stroke won.');
-  expect(text).toMatch(/Not as you predicted: “.+”\./);
+  expect(text).toMatch(/Not as you predicted\. It was “.+”\./);
   expect(text).not.toContain('4 cells were promised twice');
 });
 

@@ -39,7 +39,7 @@ export const t = defineMessages({
   'prompt.comparing': 'Your last round is being replayed on all three databases.',
   'prompt.comparisonFailed': 'Couldn’t replay the round. Try again.',
   'prompt.finished':
-    '<b>The CAP theorem:</b> a partition costs availability or consistency. Save your story on your phone.',
+    '<b>The CAP theorem:</b> a partition costs availability or consistency. Tap “Save my class” to keep your story.',
   'prompt.ended': 'This class has ended. Start over to play it again.',
   'action.start': 'Start painting',
   'action.predict': 'Next: predict',

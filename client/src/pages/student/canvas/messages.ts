@@ -67,7 +67,7 @@ export const t = defineMessages({
   'told.yours': '{count, plural, one {# cell} other {# cells}} confirmed as yours.',
 
   'prediction.right': '<b>You predicted it.</b>',
-  'prediction.wrong': '<b>Not as you predicted:</b> “{answer}”.',
+  'prediction.wrong': '<b>Not as you predicted.</b> It was “{answer}”.',
   'prediction.neutral': '<b>You predicted</b> “{mine}”.',
 
   why: 'Why?',

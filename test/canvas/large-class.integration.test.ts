@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { rivalStrokes, strokesIn } from '../../shared/canvas/strokes.ts';
 import { platform } from '../../server/platform/node.ts';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { cellsIn } from '../../shared/canvas/picture.ts';
@@ -91,7 +92,11 @@ async function splitOneWay(painting: PaintingClass): Promise<void> {
   await painting.room.restart('kill');
   await painting.room.pass(300);
   await painting.tap(5000);
-  expect(painting.headline.detail).toBe('B cannot hear A, so it promises A’s cells again.');
+  const rivals = rivalStrokes(strokesIn(painting.simulation.world.operations, painting.round.picture));
+  const sameSide = [...rivals.values()].filter((all) => all.every(({ group }) => group === all[0].group));
+  expect(painting.headline.detail).toBe(
+    `B cannot hear A, so it promises A’s cells again. ${sameSide.length} more crossed within one side.`,
+  );
   const { errors, brokenPromises } = await reveal(painting);
   expect([errors, painting.headline.text]).toEqual([
     0,

@@ -45,15 +45,17 @@ export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = '')
     return own === walls && own !== '' ? null : { own, walls };
   };
   await expect.poll(difference, { message: screen, timeout: 15_000 }).toBeNull();
-  const prose = await oneScreen
-    .locator('body :not([data-wall] *, button, button *, .unseen, .unseen *, dialog, dialog *)')
-    .filter({ visible: true })
-    .evaluateAll((elements) =>
-      elements.flatMap(({ childNodes }) =>
-        [...childNodes].flatMap((node) => (node instanceof Text && node.data.trim()) || []),
-      ),
-    );
-  expect(prose, screen).toEqual([]);
+  const prose = () =>
+    oneScreen
+      .locator('body :not([data-wall] *, button, button *, .unseen, .unseen *, dialog, dialog *)')
+      .filter({ visible: true })
+      .evaluateAll((elements) =>
+        elements.flatMap(({ childNodes }) =>
+          [...childNodes].flatMap((node) => (node instanceof Text && node.data.trim()) || []),
+        ),
+      );
+  // A page that has fallen behind reconnects, and says so for a few seconds.
+  await expect.poll(prose, { message: screen, timeout: 15_000 }).toEqual([]);
 }
 
 /** Opens a tab of one of the dashboard's drawers, and returns its panel. */

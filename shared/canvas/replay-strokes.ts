@@ -19,6 +19,10 @@ const CLASS_COMMANDS: ReadonlySet<string> = new Set(
   ClassCommand.options.map(({ entries }) => entries.kind.literal),
 );
 
+export function isClassCommand({ kind }: Command): boolean {
+  return CLASS_COMMANDS.has(kind);
+}
+
 export function isStroke({ command }: TimedCommand): boolean {
   return command.kind === 'operate';
 }
@@ -31,7 +35,7 @@ export function stepsOf(entries: readonly Entry[], picture: Picture): TimedComma
   const relevant = entries.filter(({ command }) =>
     command.kind === 'operate'
       ? command.operation.kind === 'reserve' && cellOf(command.operation.key, picture) !== null
-      : !CLASS_COMMANDS.has(command.kind),
+      : !isClassCommand(command),
   );
   const start = (relevant.find(isStroke)?.at ?? 0) - LEAD_MS;
   const end = (relevant.findLast(isStroke)?.at ?? 0) + TAIL_MS;
@@ -113,7 +117,7 @@ function outcomeOf(stroke: JudgedStroke, now: number): StrokeOutcome {
 }
 
 /** A fault that names the leader, for example, means nothing to a system without one. */
-function applyIfValid(simulation: Simulation, command: Command): void {
+export function applyIfValid(simulation: Simulation, command: Command): void {
   if (simulation.refuse(command) === null)
     simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
 }

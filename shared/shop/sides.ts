@@ -1,0 +1,118 @@
+import { disjointGroups, sideName } from '../analysis/sides.ts';
+import { findSides } from '../analysis/situation.ts';
+import type { Simulation } from '../engine/api.ts';
+import type { NodeId, OperationRecord } from '../sim/operation.ts';
+import { copyAt, hasMajority } from './copies.ts';
+import { byFeature, type ByFeature } from './design.ts';
+import { answerTo, isError } from './errands.ts';
+import {
+  cardsOf,
+  countLeft,
+  featureOfKey,
+  keyOf,
+  priceOf,
+  PRODUCTS,
+  PURCHASE_COINS,
+  STARS_MAX,
+  type Product,
+  type Trip,
+} from './trip.ts';
+
+export type ErrandCounts = Readonly<Record<'waiting' | 'confirmed' | 'refused' | 'errors', number>>;
+
+/** One side of a partition, or the whole class: its copy of the shop, and what its own shoppers were told. */
+export type ShopSide = {
+  /** Empty for the whole class. */
+  readonly name: string;
+  /** The group of its first node. */
+  readonly group: string;
+  readonly nodes: readonly NodeId[];
+  /** Without one, its CP features give no answers, whatever its copy holds. */
+  readonly hasMajority: boolean;
+  readonly price: number;
+  /** How many reviews in its copy have one star, two stars, and so on. */
+  readonly reviews: readonly number[];
+  /** Summed over all shelves. `left` is in its copy, and `sold` was confirmed to its shoppers. */
+  readonly products: readonly {
+    readonly product: Product;
+    readonly stock: number;
+    readonly left: number;
+    readonly sold: number;
+  }[];
+  /** The coins on each card: `left` in its copy, and `spent` by its shoppers. */
+  readonly cards: readonly { readonly left: number; readonly spent: number }[];
+  readonly errands: ByFeature<ErrandCounts>;
+};
+
+/** More would be too small on a wall, so only the largest sides are listed. */
+const SIDES_MAX = 4;
+
+/** From left to right. `retried`: the IDs of the operations that a retry has replaced, so that an errand counts once. */
+export function shopSidesOf(simulation: Simulation, trip: Trip, retried: readonly string[]): ShopSide[] {
+  const { world } = simulation;
+  const groups = disjointGroups(world.groups, world.nodes);
+  const found = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
+  const order = groups.flatMap(({ nodes }) => nodes);
+  const replaced = new Set(retried);
+  const requests = byFeature((): OperationRecord[] => []);
+  for (const operation of world.operations) {
+    const feature = featureOfKey(operation.key, trip);
+    const isPriceDrop = feature === 'price' && operation.kind !== 'read';
+    if (feature !== null && !isPriceDrop && !replaced.has(operation.id)) requests[feature].push(operation);
+  }
+  return (found.length > 1 ? found.slice(0, SIDES_MAX) : [{ nodes: world.nodes }])
+    .toSorted((a, b) => order.indexOf(a.nodes[0] ?? '') - order.indexOf(b.nodes[0] ?? ''))
+    .map(({ nodes }) => {
+      const members = new Set(nodes);
+      const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
+      return {
+        name: found.length > 1 ? sideName({ nodes }, groups, found) : '',
+        group: groups.find((group) => group.nodes.includes(nodes[0] ?? ''))?.name ?? '',
+        nodes,
+        hasMajority: hasMajority(simulation, nodes),
+        ...shopAt(simulation, nodes, trip, [...own.stock, ...own.card]),
+        errands: byFeature((feature) => countAnswers(own[feature])),
+      };
+    });
+}
+
+function shopAt(
+  simulation: Simulation,
+  nodes: readonly NodeId[],
+  trip: Trip,
+  checkouts: readonly OperationRecord[],
+): Pick<ShopSide, 'price' | 'reviews' | 'products' | 'cards'> {
+  const copy = copyAt(simulation, nodes, trip);
+  const sales = new Map<string, number>();
+  for (const operation of checkouts)
+    if (answerTo(operation) === 'ok') sales.set(operation.key, (sales.get(operation.key) ?? 0) + 1);
+  const reviewKey = keyOf(trip, 'review');
+  const stars = [...copy].filter(([key]) => key.startsWith(reviewKey)).map(([, value]) => value);
+  return {
+    price: priceOf(copy.get(keyOf(trip, 'price'))),
+    reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
+    products: PRODUCTS.map((product) => {
+      const keys = Array.from({ length: trip.shelves }, (_, shelf) => keyOf(trip, 'stock', shelf, product));
+      return {
+        product,
+        stock: trip.stock * trip.shelves,
+        left: keys.reduce((sum, key) => sum + countLeft(trip, 'stock', copy.get(key)), 0),
+        sold: keys.reduce((sum, key) => sum + (sales.get(key) ?? 0), 0),
+      };
+    }),
+    cards: cardsOf(simulation.header).holders.map((_, card) => {
+      const key = keyOf(trip, 'card', card);
+      return { left: countLeft(trip, 'card', copy.get(key)), spent: (sales.get(key) ?? 0) * PURCHASE_COINS };
+    }),
+  };
+}
+
+function countAnswers(operations: readonly OperationRecord[]): ErrandCounts {
+  const answers = operations.map(answerTo);
+  return {
+    waiting: answers.filter((answer) => answer === 'waiting').length,
+    confirmed: answers.filter((answer) => answer === 'ok').length,
+    refused: answers.filter((answer) => answer === 'refused').length,
+    errors: answers.filter(isError).length,
+  };
+}

@@ -13,6 +13,7 @@ test('a student tests themselves on a small phone, and the page then prints on t
   const first = page.getByRole('group', { name: STATEMENTS[0].claim });
   const reason = page.getByText(STATEMENTS[0].reason).filter({ visible: true });
   await first.waitFor();
+  await page.getByRole('region', { name: 'World 2' }).getByText('Not consistent').waitFor();
   await expect.poll(() => reason.count()).toBe(0);
   for (const { claim } of STATEMENTS)
     await page.getByRole('group', { name: claim }).getByRole('button', { name: 'False' }).click();

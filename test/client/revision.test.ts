@@ -17,7 +17,7 @@ import { slideId } from '../../shared/teaching/slide-spec.ts';
 /** By the start of each point: what its slide must say. The lessons' tests check that their runs agree with their words. */
 const SHOWS = {
   Consistency: /stale read/i,
-  Availability: /every running node/i,
+  Availability: /every request to a running node/i,
   'Partition tolerance': /partition tolerance/i,
   CP: /without a majority/i,
   AP: /stale/i,
@@ -33,7 +33,7 @@ const SHOWS = {
   Voldemort: /minority \(S1\)[^<]*<\/td>\s*<td>fail/,
   'Could both sides': /both sides sell|twice/i,
   'Which is worse': /still|stale/i,
-  'If AP': /CRDT/,
+  'If AP': /both copies keep/,
   'If CP': /same ID/i,
   'How long may': /latency/i,
   'A system can be': /without a partition/i,
@@ -42,9 +42,9 @@ const SHOWS = {
   'If every node is up': /refuse/i,
   'In a consistent system': /old value|stale/i,
   'A write that timed out': /unknown/i,
-  'Writing to W': /quorum/i,
+  'Writing to W': /not confirmed yet/i,
   'Two shoppers': /gone|lost/i,
-  'Vector clocks': /choose/i,
+  'Vector clocks': /both stay/i,
   'Every database': /neither/i,
 };
 

@@ -2,6 +2,7 @@ import { assert } from '../../base/assert.ts';
 import { equal } from '../../base/json.ts';
 import { labelMessage } from '../../describe/messages/index.ts';
 import { valueText } from '../../describe/values.ts';
+import { currentEngine } from '../../engine/engines.ts';
 import { sceneOf, type Scene } from '../../scene/scene.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ExerciseKind } from './kind.ts';
@@ -63,9 +64,7 @@ export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, Worlds
     return {
       task: { inputs: inputsOf(first), scene: { ...own, summary: [] }, values, choices: choicesOf(values) },
       undecided: undecided.map((run) => ({ scene: pictureOf(run), verdict: null })),
-      byChoice: REPLIES.map((reply) =>
-        playBoth(engine, values, reply).map((run) => ({ scene: pictureOf(run), verdict: judgeWorld(run) })),
-      ),
+      byChoice: REPLIES.map((reply) => judgedWorlds(engine, values, reply)),
     };
   },
 
@@ -79,6 +78,15 @@ export const worlds: ExerciseKind<SpecOf<'worlds'>, Prepared, WorldsTask, Worlds
     counts: REPLIES.map((_, choice) => entries.filter(({ answer }) => answer?.[0] === choice).length),
   }),
 };
+
+/** Both worlds when the reader answers from its own copy. */
+export function ownCopyOutcome(values: Values): WorldsOutcome {
+  return { choice: REPLIES.indexOf('old'), worlds: judgedWorlds(currentEngine.number, values, 'old') };
+}
+
+function judgedWorlds(engine: number, values: Values, reply: Reply): World[] {
+  return playBoth(engine, values, reply).map((run) => ({ scene: pictureOf(run), verdict: judgeWorld(run) }));
+}
 
 export function judgeWorld({ simulation: { world } }: WorldRun): WorldVerdict {
   if (world.operations.some((operation) => operation.class !== 'ok')) return 'unavailable';

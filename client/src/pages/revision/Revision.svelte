@@ -10,9 +10,10 @@
   import RunLink from './RunLink.svelte';
   import SelfTest from './SelfTest.svelte';
   import SystemTable from './SystemTable.svelte';
+  import TwoWorlds from './TwoWorlds.svelte';
   import { revisionWords as t } from './words.ts';
 
-  /** What a student needs for an exam. Printed, the facts are on the front, and the questions on the back. */
+  /** What a student needs for an exam. Printed, the test is on the back, and its answers are on the front. */
   const address = hasLastingAddress() ? absoluteLink(pathOf({ name: 'revision' })) : null;
 </script>
 
@@ -30,10 +31,19 @@
         <p><b>{t.theorem}</b></p>
         <p>{t.why}</p>
       </div>
+      <TwoWorlds />
     </section>
     <Definitions />
+    <section class="paper answers">
+      <h2>{t.answers}</h2>
+      <ol>
+        {#each STATEMENTS as { claim, isTrue, reason } (claim)}
+          <li><strong>{isTrue ? t.true : t.false}.</strong> {reason}</li>
+        {/each}
+      </ol>
+    </section>
     <SystemTable />
-    <section class="back">
+    <section>
       <h2>{t.checklist}</h2>
       <p>{t.checklistText}</p>
       <ul>
@@ -51,14 +61,6 @@
           <dd>{meaning}</dd>
         {/each}
       </dl>
-    </section>
-    <section class="paper">
-      <h2>{t.answers}</h2>
-      <ol>
-        {#each STATEMENTS as { claim, isTrue, reason } (claim)}
-          <li><strong>{isTrue ? t.true : t.false}.</strong> {reason}</li>
-        {/each}
-      </ol>
     </section>
     <nav aria-label={t.practise}>
       <Button href={courseHomeworkLink('core-live')}>{t.course}</Button>
@@ -157,8 +159,8 @@
     .revision :global(h2) {
       font-size: var(--text-l);
     }
-    .back {
-      break-before: page;
+    .answers {
+      break-after: page;
     }
     dd {
       margin: 0;

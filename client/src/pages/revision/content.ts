@@ -48,7 +48,7 @@ export const PROPERTIES: readonly Property[] = [
     name: 'Availability',
     definition: 'Every running node eventually carries out every request that it gets.',
     note: 'Replying with an error, or waiting for the partition to end, is not available.',
-    evidence: { lesson: '03-everything-is-up', slide: 'services' },
+    evidence: { lesson: '37-nobody-has-both', slide: 'available' },
   },
   {
     letter: 'P',
@@ -76,7 +76,7 @@ export const CHOICES: readonly Choice[] = [
     facts: [
       ['How', 'Each side answers from its own copy. The copies are merged afterwards.'],
       ['Cost', 'Stale reads, and conflicting writes that must be merged or dropped.'],
-      ['Suits', 'Carts, catalogues, reviews, feeds.'],
+      ['Suits', 'Carts, prices, reviews, feeds.'],
     ],
     evidence: { lesson: '05-both-said-yes', slide: 'reads' },
   },
@@ -174,7 +174,7 @@ export const CHECKLIST: readonly Check[] = [
   {
     question: 'If AP: how will conflicting writes merge?',
     advice: 'Keep the later one and lose the other, keep both and let the application choose, or use a CRDT.',
-    evidence: { lesson: '07-apples-are-back', slide: 'merges' },
+    evidence: { lesson: '35-merging-by-hand', slide: 'merge' },
   },
   {
     question: 'If CP: what does the application do after a timeout?',
@@ -193,7 +193,7 @@ export const STATEMENTS: readonly Statement[] = [
     claim: 'A system can be consistent and available while the network works.',
     isTrue: true,
     reason: 'The theorem forces a choice only during a partition.',
-    evidence: { lesson: '30-all-three', slide: 'available' },
+    evidence: { lesson: '37-nobody-has-both', slide: 'healthy' },
   },
   {
     claim: 'You can pick C and A, and do without P.',
@@ -231,20 +231,20 @@ export const STATEMENTS: readonly Statement[] = [
       'Writing to W of N copies and reading R of them guarantees consistency if W\u00a0+\u00a0R\u00a0>\u00a0N.',
     isTrue: false,
     reason:
-      'A read then meets a copy of every confirmed write, but wrong timestamps can make it choose an older value. Stand-ins even break the overlap.',
-    evidence: { lesson: '10-saved-by-a-quorum', slide: 'reads' },
+      'Reads meet every confirmed write. But while a write is unfinished, one read can see it and a later one miss it.',
+    evidence: { lesson: '34-quorums-by-hand', slide: 'not-linearizable' },
   },
   {
     claim: 'Two shoppers add to one cart on different sides. Last write wins keeps both items.',
     isTrue: false,
     reason: 'The later cart replaces the earlier one, so a confirmed item is lost.',
-    evidence: { lesson: '06-two-shoppers', slide: 'checkout' },
+    evidence: { lesson: '35-merging-by-hand', slide: 'lost' },
   },
   {
     claim: 'Vector clocks detect conflicts, but do not resolve them.',
     isTrue: true,
     reason: 'They show that neither writer knew of the other’s write. The application still has to choose.',
-    evidence: { lesson: '08-who-decides', slide: 'read' },
+    evidence: { lesson: '35-merging-by-hand', slide: 'versions' },
   },
   {
     claim: 'Every database is either CP or AP.',
@@ -256,11 +256,10 @@ export const STATEMENTS: readonly Statement[] = [
 
 export const TERMS: readonly (readonly [term: string, meaning: string])[] = [
   ['Quorum', 'How many nodes must answer. A majority works because only one side can have it.'],
-  ['Stand-in', 'A node that stores a write in place of an unreachable node, in a “sloppy” quorum.'],
   ['Split brain', 'Both sides of a partition accept writes, and disagree.'],
   ['Eventual consistency', 'Weaker than C: copies agree some time after writes stop and the network heals.'],
   ['Last write wins', 'Of two conflicting writes, the one with the later timestamp is kept.'],
   ['Vector clock', 'Counters stored with a value, which say what earlier writes its writer knew of.'],
-  ['CRDT', 'A conflict-free replicated data type: a counter or set with a built-in merge rule.'],
+  ['CRDT', 'A conflict-free replicated data type: its operations have the same effect in any order.'],
   ['PACELC', 'In a Partition, choose A or C. Else, choose low Latency (fast answers) or C.'],
 ];

@@ -4,6 +4,9 @@ export const revisionWords = {
   print: 'Print',
   theorem: 'During a network partition, a database cannot guarantee both consistency and availability.',
   why: 'A database keeps copies of its data on several servers, called nodes. A partition splits them into sides that cannot reach each other, so a node cannot know what the other side has written. It can answer and risk being wrong, or it can refuse.',
+  twoWorlds:
+    'The proof: n2 receives the same messages in both worlds, so it must act the same in both. Orange is stale in World 2, blue is wrong in World 1, and an error or a wait is not available.',
+  noPicture: 'Couldn’t load the picture. Check your connection, and reload the page.',
   properties: 'The three letters',
   choices: 'CP or AP',
   pickTwo:
@@ -14,7 +17,8 @@ export const revisionWords = {
   verdict: 'In fact',
   behaviour: 'During a partition',
   checklist: 'How to choose',
-  checklistText: 'Ask these for each feature. One shop can have an AP cart and a CP checkout.',
+  checklistText:
+    'Ask these for each feature. One shop can have an AP cart and CP stock, but a checkout that uses both is neither.',
   selfTest: 'Test yourself: true or false?',
   true: 'True',
   false: 'False',
@@ -23,7 +27,7 @@ export const revisionWords = {
   verdictOn: (isTrue: boolean): string => (isTrue ? 'It is true.' : 'It is false.'),
   score: (right: number, count: number): string => `You got ${right} of ${count} right.`,
   again: 'Try again',
-  answers: 'Answers to the test',
+  answers: 'Answers to the test overleaf',
   terms: 'Terms',
   watch: 'Watch the run',
   results: 'See the results',

@@ -51,6 +51,7 @@
   {:else}
     {@const { file, guide, minutes, systemTitle } = lesson}
     {@const { words, number, script } = file}
+    {@const given = words.slides?.['question']?.given}
     <div class="preview">
       <header>
         {#if place !== null}<p class="eyebrow">
@@ -88,6 +89,7 @@
         {/if}
         <h2>{t.question}</h2>
         <p class="question">{words.question}</p>
+        {#if given !== undefined}<p>{given}</p>{/if}
         {#if setup !== null}<div class="picture"><Picture scene={setup} /></div>{/if}
         {#if number !== undefined}
           <p>{t.number(number.min, number.max, words.unit ?? '')}</p>

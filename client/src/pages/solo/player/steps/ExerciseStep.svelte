@@ -19,9 +19,11 @@
   const own = $derived(student.lesson.activity?.exercise);
 </script>
 
-<Lead text={content.kind === 'scene' ? content.caption : content.question.text}>
-  {#if content.kind === 'question' && content.given !== null}<p dir="auto">{content.given}</p>{/if}
-</Lead>
+{#if content.kind === 'scene'}
+  <Lead text={content.caption} />
+{:else}
+  <Lead text={content.question.text} given={content.given} />
+{/if}
 {#if isReview || exercise.show !== null}
   <div data-area="picture">
     {#if content.scene === null}<ExerciseWall display={exercise.display} />{:else}<Picture
@@ -29,5 +31,9 @@
       />{/if}
   </div>
 {:else if own !== undefined}
+  <!-- An exercise with details draws the player's own case, and the wall's picture is only an example. -->
+  {#if content.scene !== null && !exercise.hasDetails}
+    <div data-area="picture"><Picture scene={content.scene} /></div>
+  {/if}
   <div data-area="detail"><ExerciseForm exercise={own} voting={student.voting} /></div>
 {/if}

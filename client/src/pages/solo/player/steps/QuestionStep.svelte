@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import Picture from '../../../../features/slides/Picture.svelte';
-  import { t } from '../../../../features/slides/messages.ts';
   import { numberText } from '../../../../text/questions.ts';
   import Choices from '../../../student/question/Choices.svelte';
   import NumberAnswer from '../../../student/question/NumberAnswer.svelte';
@@ -24,9 +23,7 @@
   const isOpen = $derived(current?.is === 'open');
 </script>
 
-<Lead text={question.text}>
-  {#if given !== null}<p class="given text-accent"><b>{t('given')}</b> <bdi>{given}</bdi></p>{/if}
-</Lead>
+<Lead text={question.text} {given} />
 {#if scene !== null}<div data-area="picture"><Picture {scene} /></div>{/if}
 {#if question.kind !== 'goal'}
   <div data-area="detail" role="group" aria-label={voteText('yourAnswer')}>

@@ -1,6 +1,7 @@
 import type { View } from '../scene/view.ts';
 import type { RunPredicate } from '../teaching/grading/fact.ts';
-import type { LessonDefinition } from '../teaching/lesson.ts';
+import type { Lesson, LessonDefinition } from '../teaching/lesson.ts';
+import type { SlideSpec } from '../teaching/slide-spec.ts';
 
 const succeeds = (value: string): RunPredicate => ({ ops: { kind: 'write', value }, are: { class: 'ok' } });
 // Nobody waits for the acknowledgements.
@@ -8,6 +9,25 @@ const clocks: View = { kind: 'clocks', keys: ['colour'], messages: { hide: ['ok'
 const staleRead: RunPredicate = { ops: { kind: 'read', at: 'n5' }, are: { stale: true } };
 /** A single copy ends with the later write. */
 const endsAsOneCopy: RunPredicate = { held: 'colour', is: 'blue' };
+
+const singleCopy: SlideSpec = {
+  kind: 'result',
+  picture: { view: { kind: 'timeline', from: 6000, nodes: ['n1', 'n4', 'n5'], singleCopy: true } },
+};
+const claim: SlideSpec = {
+  kind: 'recap',
+  id: 'claim',
+  run: 'claims',
+  from: 7000,
+  view: { kind: 'sequence', keys: ['cell'], nodes: ['n1', 'n4'], messages: { hide: ['ok'], from: 8990 } },
+  when: { all: [{ mishap: 'double booking' }, { held: 'cell', is: 'blue' }] },
+};
+const cluster: SlideSpec = {
+  kind: 'scene',
+  id: 'cluster',
+  until: 6000,
+  when: { held: 'colour', is: 'grey' },
+};
 
 export const bothSaidYes: LessonDefinition = {
   id: '05-both-said-yes',
@@ -46,7 +66,7 @@ export const bothSaidYes: LessonDefinition = {
   },
   view: clocks,
   slides: [
-    { kind: 'scene', id: 'cluster', until: 6000, when: { held: 'colour', is: 'grey' } },
+    cluster,
     { kind: 'question', preview: [6000, 10000, 14000, 16100], view: { ...clocks, kind: 'copies' } },
     { kind: 'scene', id: 'writes', until: 16000, when: { all: [succeeds('orange'), succeeds('blue')] } },
     {
@@ -63,18 +83,8 @@ export const bothSaidYes: LessonDefinition = {
       view: { ...clocks, kind: 'sequence', nodes: ['n1', 'n4'], timestamps: true },
       when: endsAsOneCopy,
     },
-    {
-      kind: 'result',
-      picture: { view: { kind: 'timeline', from: 6000, nodes: ['n1', 'n4', 'n5'], singleCopy: true } },
-    },
-    {
-      kind: 'recap',
-      id: 'claim',
-      run: 'claims',
-      from: 7000,
-      view: { kind: 'sequence', keys: ['cell'], nodes: ['n1', 'n4'], messages: { hide: ['ok'], from: 8990 } },
-      when: { all: [{ mishap: 'double booking' }, { held: 'cell', is: 'blue' }] },
-    },
+    singleCopy,
+    claim,
   ],
   choices: [
     { all: [{ not: staleRead }, { not: endsAsOneCopy }] },
@@ -84,4 +94,19 @@ export const bothSaidYes: LessonDefinition = {
   ],
   expected: 3,
   also: { all: [{ ops: { phase: 'during' }, are: { class: 'ok' } }, { split: true }] },
+};
+
+/** In class, students choose their own requests in place of the prediction and its cards. */
+export const staleReadGoal: Partial<Lesson> = {
+  goal: { mishap: 'stale read' },
+  choices: undefined,
+  expected: undefined,
+  slides: [
+    cluster,
+    { kind: 'scene', id: 'partition', until: 7000 },
+    { kind: 'question', preview: [] },
+    { kind: 'scene', id: 'converge', until: 27400, view: { ...clocks, requests: 0 } },
+    singleCopy,
+    claim,
+  ],
 };

@@ -85,6 +85,23 @@ export const nobodyHasBoth: LessonDefinition = {
     { kind: 'result', picture: { from: 0, view: { kind: 'timeline' } } },
     { kind: 'recap', id: 'cp', run: 'cp', from: 7000, view: sides, when: onlyConsistent },
     { kind: 'recap', id: 'ap', run: 'ap', from: 7000, view: sides, when: onlyAvailable },
+    {
+      kind: 'compare',
+      id: 'cap',
+      runs: ['cp', 'ap'],
+      tableOnly: true,
+      checks: [
+        { id: 'c', when: consistent },
+        { id: 'a', when: available },
+        { id: 'p', when: { any: [consistent, available] } },
+      ],
+      when: {
+        all: [
+          { ...consistent, run: 'cp' },
+          { ...available, run: 'ap' },
+        ],
+      },
+    },
   ],
   choices: [both, onlyConsistent, onlyAvailable],
   expected: 1,

@@ -16,46 +16,24 @@ export function classMinutes(index: number, lessonMinutes: number): number {
 }
 
 /**
- * Every built-in lesson once, in teaching order: the core course, then the other lessons by topic. Screens show a
- * lesson's position here. The number in its ID only says when it was written.
+ * The listed lessons in teaching order: the core course, then the others by topic. Screens show a lesson's position
+ * here. The number in its ID only says when it was written. The other built-in lessons repeat these, and are kept for
+ * the links, programs and searches that name them.
  */
 export const UNITS = {
   core: CORE_CLASSES.flat(),
   practice: ['38-design-problems', '31-box-office'],
-  partitions: [
-    '02-fourth-server',
-    '04-one-copy',
-    '03-everything-is-up',
-    '25-b-hears-both',
-    '26-no-cable-is-cut',
-    '29-break-the-promise',
-  ],
-  conflicts: [
-    '06-two-shoppers',
-    '08-who-decides',
-    '07-apples-are-back',
-    '17-six-ap-databases',
-    '19-spend-it-twice',
-    '28-cable-is-mended',
-  ],
+  partitions: ['02-fourth-server', '04-one-copy', '03-everything-is-up'],
+  conflicts: ['17-six-ap-databases', '28-cable-is-mended', '12-press-like-together'],
   consistency: [
-    '09-ask-one-or-two',
     '10-saved-by-a-quorum',
     '11-two-quorums',
-    '12-press-like-together',
     '14-old-flag',
-    '21-only-looking',
     '24-answer-before-question',
     '27-across-the-world',
   ],
-  transactions: ['13-press-pay-again', '20-coordinator-dies', '32-commit-by-hand', '22-who-has-the-lock'],
-  failover: [
-    '33-election-by-hand',
-    '15-mongo-said-ok',
-    '16-redis-neither',
-    '18-one-server-dies',
-    '30-all-three',
-  ],
+  transactions: ['13-press-pay-again', '32-commit-by-hand', '22-who-has-the-lock'],
+  failover: ['33-election-by-hand', '16-redis-neither', '18-one-server-dies'],
 } as const satisfies Record<string, readonly string[]>;
 
 export type UnitId = keyof typeof UNITS;
@@ -70,29 +48,25 @@ export const UNIT_IDS: readonly UnitId[] = [
   'failover',
 ];
 
-/** All lessons, week by week. */
+/** The listed lessons, week by week. */
 export const SEMESTER: readonly (readonly string[])[] = [
   ...CORE_CLASSES,
   UNITS.practice,
-  ['02-fourth-server', '04-one-copy', '03-everything-is-up'],
-  ['25-b-hears-both', '26-no-cable-is-cut', '29-break-the-promise'],
-  ['06-two-shoppers', '08-who-decides', '07-apples-are-back'],
-  ['17-six-ap-databases', '19-spend-it-twice', '28-cable-is-mended'],
-  ['09-ask-one-or-two', '10-saved-by-a-quorum', '11-two-quorums'],
-  ['12-press-like-together', '14-old-flag', '21-only-looking'],
+  UNITS.partitions,
+  UNITS.conflicts,
+  ['10-saved-by-a-quorum', '11-two-quorums', '14-old-flag'],
   ['24-answer-before-question', '27-across-the-world', '13-press-pay-again'],
-  ['20-coordinator-dies', '32-commit-by-hand', '22-who-has-the-lock'],
-  ['33-election-by-hand', '15-mongo-said-ok', '16-redis-neither'],
-  ['18-one-server-dies', '30-all-three'],
+  ['32-commit-by-hand', '22-who-has-the-lock'],
+  UNITS.failover,
 ];
 
-export const COURSE_IDS = ['core-live', 'core', 'semester', 'evening', 'seminar'] as const;
+export const COURSE_IDS = ['core-live', 'ten-weeks', 'core', 'semester', 'evening', 'seminar'] as const;
 
 export type CourseId = (typeof COURSE_IDS)[number];
 
 /**
  * What a homework link can assign. Links and SCORM scores depend on these lists, so a course never loses a lesson.
- * `core`, `evening` and `seminar` are not offered, but earlier releases handed out links to them.
+ * Only the first two are offered, but earlier releases handed out links to the others.
  */
 export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
   'core-live': [
@@ -105,6 +79,7 @@ export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
     '35-merging-by-hand',
     '23-one-shop-two-stores',
   ],
+  'ten-weeks': SEMESTER.flat(),
   core: [
     '31-box-office',
     '01-who-may-write',
@@ -115,7 +90,46 @@ export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
     '35-merging-by-hand',
     '23-one-shop-two-stores',
   ],
-  semester: SEMESTER.flat(),
+  semester: [
+    '01-who-may-write',
+    '37-nobody-has-both',
+    '36-could-one-copy',
+    '34-quorums-by-hand',
+    '05-both-said-yes',
+    '35-merging-by-hand',
+    '23-one-shop-two-stores',
+    '38-design-problems',
+    '31-box-office',
+    '02-fourth-server',
+    '04-one-copy',
+    '03-everything-is-up',
+    '25-b-hears-both',
+    '26-no-cable-is-cut',
+    '29-break-the-promise',
+    '06-two-shoppers',
+    '08-who-decides',
+    '07-apples-are-back',
+    '17-six-ap-databases',
+    '19-spend-it-twice',
+    '28-cable-is-mended',
+    '09-ask-one-or-two',
+    '10-saved-by-a-quorum',
+    '11-two-quorums',
+    '12-press-like-together',
+    '14-old-flag',
+    '21-only-looking',
+    '24-answer-before-question',
+    '27-across-the-world',
+    '13-press-pay-again',
+    '20-coordinator-dies',
+    '32-commit-by-hand',
+    '22-who-has-the-lock',
+    '33-election-by-hand',
+    '15-mongo-said-ok',
+    '16-redis-neither',
+    '18-one-server-dies',
+    '30-all-three',
+  ],
   evening: [
     '31-box-office',
     '01-who-may-write',
@@ -147,7 +161,7 @@ export type LessonPosition = {
   readonly count: number;
 };
 
-/** Null for a lesson that is not built in. */
+/** Null for a lesson that is not listed. */
 export function positionOf(id: string): LessonPosition | null {
   for (const unit of UNIT_IDS) {
     const lessons: readonly string[] = UNITS[unit];

@@ -227,7 +227,7 @@ test('a lesson file can be dropped on the start page, and its mistakes are shown
     }, file);
     await page.getByRole('group', { name: 'Choose a lesson' }).dispatchEvent('drop', { dataTransfer });
   };
-  await page.getByRole('button', { name: /^Real databases in a partition/ }).scrollIntoViewIfNeeded();
+  await page.getByRole('button', { name: /^A server crash in HBase/ }).scrollIntoViewIfNeeded();
   await drop('{\n"id": mine\n}');
   const alert = page.getByRole('alert').filter({ hasText: 'Line 2' });
   await expect.poll(async () => (await alert.boundingBox())?.y).toBeGreaterThanOrEqual(-1);

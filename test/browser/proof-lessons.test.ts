@@ -63,7 +63,7 @@ test('moments are placed by touch, mouse and keyboard, and count as homework', a
 
 test('one answer is played in both worlds', async () => {
   const { page, player, playTo, choose } = await openHomework('37-nobody-has-both');
-  await playTo('Everything that has reached you');
+  await playTo('Everything that has reached n2');
   await choose('Answer blue');
   await playTo('Your choice in both worlds');
   await expectNow(page.getByRole('region', { name: 'World 1' }).innerText()).toContain('Not consistent');

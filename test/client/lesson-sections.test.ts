@@ -1,19 +1,30 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
+import { CATALOGUE, LISTED } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { nextCoreLesson } from '../../client/src/features/lesson-picker/next-lesson.ts';
+import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
 import { sectionsOf } from '../../client/src/features/lesson-picker/sections.ts';
 import { CORE_CLASSES, COURSES, UNITS } from '../../shared/lessons/courses.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 
 const all = LESSONS.map(({ id }) => id).toSorted();
 
-test.each(['topic', 'time', 'semester'] as const)('the list by %s offers each lesson once', (order) => {
-  const offered = sectionsOf(CATALOGUE, order).flatMap(({ lessons }) => lessons.map(({ id }) => id));
-  expect(offered.toSorted()).toEqual(all);
+test.each(['topic', 'time', 'semester'] as const)(
+  'the list by %s offers each listed lesson once',
+  (order) => {
+    const offered = sectionsOf(LISTED, order).flatMap(({ lessons }) => lessons.map(({ id }) => id));
+    expect(offered.toSorted()).toEqual(Object.values(UNITS).flat().toSorted());
+    expect(offered).toHaveLength(26);
+  },
+);
+
+test('a search also finds the unlisted lessons, under a heading of their own', () => {
+  const sections = sectionsOf(searchLessons(CATALOGUE, 'write concern'), 'topic');
+  expect(sections.at(-1)).toMatchObject({ title: 'Older lessons', lessons: [{ id: '15-mongo-said-ok' }] });
+  expect(CATALOGUE.map(({ id }) => id).toSorted()).toEqual(all);
 });
 
 test('the semester follows the order of the units, which begins with the core course', () => {
-  expect(COURSES.semester).toEqual(Object.values(UNITS).flat());
+  expect(COURSES['ten-weeks']).toEqual(Object.values(UNITS).flat());
 });
 
 test.each(['topic', 'semester'] as const)('the list by %s begins with the three classes', (order) => {
@@ -32,9 +43,9 @@ test('a class continues after the last core lesson that it had, and repeats none
 });
 
 test('no lesson comes before one that it builds on', () => {
-  const early = CATALOGUE.flatMap(({ id, guide }, index) =>
+  const early = LISTED.flatMap(({ id, guide }, index) =>
     (guide?.after ?? [])
-      .filter((earlier) => !COURSES.semester.slice(0, index).includes(earlier))
+      .filter((earlier) => !COURSES['ten-weeks'].slice(0, index).includes(earlier))
       .map((earlier) => `${id} needs ${earlier}`),
   );
   expect(early).toEqual([]);
@@ -50,5 +61,9 @@ test('the courses that earlier releases handed out keep their lessons', () => {
   expect(numbers(COURSES.core)).toEqual([31, 1, 36, 37, 34, 5, 35, 23]);
   expect(numbers(COURSES.evening)).toEqual([31, 1, 3, 4, 5, 6, 10, 13, 15, 23, 30]);
   expect(numbers(COURSES.seminar)).toEqual([31, 1, 5, 6, 10, 15, 23]);
-  expect(all).toEqual(expect.arrayContaining([...COURSES.evening, ...COURSES.seminar]));
+  expect(numbers(COURSES.semester)).toEqual([
+    1, 37, 36, 34, 5, 35, 23, 38, 31, 2, 4, 3, 25, 26, 29, 6, 8, 7, 17, 19, 28, 9, 10, 11, 12, 14, 21, 24, 27,
+    13, 20, 32, 22, 33, 15, 16, 18, 30,
+  ]);
+  expect(all).toEqual(expect.arrayContaining([...COURSES.semester, ...COURSES.evening, ...COURSES.seminar]));
 });

@@ -7,10 +7,8 @@ import {
   COURSES,
   LIVE_CLASS_MINUTES,
   SEMESTER,
-  UNIT_IDS,
-  UNITS,
 } from '../../shared/lessons/courses.ts';
-import { CORE_CLASS_TITLES, UNIT_TITLES } from '../../shared/lessons/english/courses.ts';
+import { CORE_CLASS_TITLES } from '../../shared/lessons/english/courses.ts';
 import { homework } from '../../shared/lessons/english/homework.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
@@ -29,12 +27,6 @@ const cellsOf = (line: string) =>
     .map((cell) => cell.trim());
 
 describe('docs/teaching/lessons.md', () => {
-  const rowsUnder = (heading: string) =>
-    (lessonsPage.split(`## ${heading}\n`)[1]?.split('\n#')[0] ?? '')
-      .split('\n')
-      .map(cellsOf)
-      .filter(([first = '']) => /^\d+$/.test(first));
-
   test('has the three classes with their parts and minutes', () => {
     for (const [index, ids] of CORE_CLASSES.entries()) {
       const parts = ids.map((id) => `${titleOf(id)} (${lessonOf(id)?.minutes})`);
@@ -46,20 +38,12 @@ describe('docs/teaching/lessons.md', () => {
     }
   });
 
-  test.each(UNIT_IDS.filter((unit) => unit !== 'core'))(
-    'lists the lessons of %s with their weeks, titles and minutes',
-    (unit) => {
-      const weekOf = (id: string) => SEMESTER.findIndex((ids) => ids.includes(id)) + 1;
-      expect(rowsUnder(UNIT_TITLES[unit]).map((cells) => cells.slice(0, 3))).toEqual(
-        UNITS[unit].map((id) => [`${weekOf(id)}`, titleOf(id), `${lessonOf(id)?.minutes}`]),
-      );
-    },
-  );
-
-  test('has the homework that the start page has for each week', () => {
-    const tasks = [...lessonsPage.matchAll(/^\d+\. (.*)$/gm)];
-    // The page links to what the sentence names.
-    expect(tasks.map(([, text]) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1'))).toEqual(homework);
+  test('has every later week with its lessons and their minutes', () => {
+    for (const [week, ids] of [...SEMESTER.entries()].slice(CORE_CLASSES.length)) {
+      const parts = ids.map((id) => `${titleOf(id)} (${lessonOf(id)?.minutes})`);
+      expect(lessonsPage).toContain(`| ${week + 1} | ${parts.join(' · ')} |`);
+    }
+    expect(homework).toHaveLength(SEMESTER.length);
   });
 
   test('shows a lesson of one’s own that comes out as it promises', () => {

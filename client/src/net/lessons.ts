@@ -13,11 +13,19 @@ export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenRe
   });
 }
 
-/** Starts a lesson as the next act of an existing class. `secret` is the instructor's. Throws HttpError. */
-export async function giveLesson(code: string, secret: string, lesson: unknown): Promise<void> {
+/**
+ * Starts a lesson as the next act of an existing class. `secret` is the instructor's. `afterLiveRound`: the class has
+ * played the round that opens this lesson's class of the core course. Throws HttpError.
+ */
+export async function giveLesson(
+  code: string,
+  secret: string,
+  lesson: unknown,
+  afterLiveRound = false,
+): Promise<void> {
   await fetchJson(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
     method: 'POST',
     headers: { 'content-type': 'application/json', Authorization: `Bearer ${secret}` },
-    body: JSON.stringify({ lesson, ref: newRequestId() }),
+    body: JSON.stringify({ lesson, ref: newRequestId(), ...(afterLiveRound && { afterLiveRound }) }),
   });
 }

@@ -1,4 +1,5 @@
 import { currentEngine } from '../../../shared/engine/engines.ts';
+import { afterLiveRound } from '../../../shared/lessons/after-live-round.ts';
 import { english } from '../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../shared/lessons/index.ts';
 import { parseLesson, validateLesson } from '../../../shared/teaching/checks/check-lesson.ts';
@@ -13,6 +14,7 @@ import type { Jobs } from '../../jobs/pool.ts';
 export class LessonLibrary {
   readonly #nodesMax: number;
   readonly #builtIn = new Map<string, Lesson>();
+  readonly #afterLiveRound = new Map<string, Lesson>();
   readonly #rehearsals = new WeakMap<Lesson, RehearsalSummary>();
 
   constructor(nodesMax: number) {
@@ -28,6 +30,13 @@ export class LessonLibrary {
     } catch (error) {
       throw error instanceof JobAborted ? limitError(error.resource, error.place) : error;
     }
+    return lesson;
+  }
+
+  /** A built-in lesson, for a class that has played the live round before it. Throws LessonError. */
+  afterLiveRound(id: string): Lesson {
+    const lesson = this.#afterLiveRound.get(id) ?? parseLesson(afterLiveRound(this.#find(id)));
+    this.#afterLiveRound.set(id, lesson);
     return lesson;
   }
 

@@ -64,7 +64,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice.',
+        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course).',
       response: 'Returns 201 with `{"ok": true}`.',
       errors:
         '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 503 `overloaded` (too many lesson files are being checked)',
@@ -75,7 +75,11 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
 
 /** `lesson` is the ID of a built-in lesson, or a lesson file. */
 const WithLesson = v.strictObject({ lesson: v.unknown() });
-const NextLesson = v.strictObject({ lesson: v.unknown(), ref: RequestId });
+const NextLesson = v.strictObject({
+  lesson: v.unknown(),
+  ref: RequestId,
+  afterLiveRound: v.optional(v.boolean()),
+});
 
 async function openClassroom(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
   const { config, clock, registry, creations } = context;
@@ -143,7 +147,9 @@ async function startLesson(context: ApiContext, request: RouteRequest): Promise<
   const given = await readBody(request, NextLesson);
   const classroom = await context.registry.find(await guardedCode(context, request));
   if (classroom === null) throw new ApiError(403, 'not-allowed', 'This class has ended. Open a new one.');
-  const lesson = await loadLesson(context, request, given.lesson, classroom.closed);
+  const full = await loadLesson(context, request, given.lesson, classroom.closed);
+  const isShortened = given.afterLiveRound === true && typeof given.lesson === 'string';
+  const lesson = isShortened ? context.library.afterLiveRound(full.id) : full;
   const answer = await classroom.instructorActions.startLesson(lesson, given.ref);
   if (!answer.ok) throw new ApiError(400, answer.code, answer.message);
   return { status: 201, json: { ok: true } };

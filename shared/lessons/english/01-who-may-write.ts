@@ -97,10 +97,11 @@ export const whoMayWrite: LessonWords = {
       say: 'Being the largest group is not enough, and neither is having the leader.',
       cards: { n1: { button: 'Write blue' } },
     },
+    apply: { given: 'Writes need a majority.' },
     summary: { takeaway: 'With majority quorums, at most one side of a partition can read or write.' },
   },
   apply: {
-    question: 'Seven nodes split into three, two and two. Which can write?',
+    question: 'A partition splits seven nodes into three, two and two. Which can write?',
     choices: ['The largest group', 'Every group', 'No group'],
     explains:
       'A majority of seven is four. Being the largest group is not enough, and neither is having the leader.',

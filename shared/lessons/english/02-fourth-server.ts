@@ -96,7 +96,16 @@ export const fourthServer: LessonWords = {
       outcome: 'Four of six are a majority, with none to spare.',
       say: 'A third crash would leave exactly half. Five nodes survive two crashes as well.',
     },
-    summary: { takeaway: 'Four nodes tolerate no more failures than three.' },
+    summary: {
+      takeaway: 'Four nodes tolerate no more failures than three.',
+      faq: [
+        {
+          question: 'What if only one link fails?',
+          answer:
+            'That is a partial partition. If the leader still reaches a majority, writes go on, and only a node that cannot reach the leader is left out. So the damage depends on where the leader is.',
+        },
+      ],
+    },
   },
   apply: {
     question:

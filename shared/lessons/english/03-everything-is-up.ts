@@ -4,7 +4,8 @@ const read = { button: 'Read', prompt: 'Your node is running. Will it serve you?
 
 export const everythingIsUp: LessonWords = {
   title: 'Uptime and availability',
-  question: 'X is partitioned. Which service completes a larger share of reads at running nodes?',
+  question:
+    'Service X is partitioned. In Y, three nodes have crashed. Which completes a larger share of reads at running nodes?',
   choices: ['Service Y', 'Service X', 'Equal shares'],
   headline: 'Y. In X, all five nodes run, but only three serve reads.',
   term: {
@@ -36,7 +37,7 @@ export const everythingIsUp: LessonWords = {
       say: 'Y also keeps five copies, but each node answers on its own. Bots run it.',
     },
     question: {
-      given: 'Y needs one node, and has two left.',
+      given: 'A read needs three nodes in X, one in Y.',
       say: 'The picture shows service X and the partition that is about to hit it. We count only requests sent to nodes that are running.',
     },
     majority: {
@@ -81,14 +82,23 @@ export const everythingIsUp: LessonWords = {
     },
     availability: {
       caption: 'In the same partition, every node of Y answers: Y is available.',
-      say: 'So far the two services had different faults. With the same fault, the only difference is the rule. Operators also use the word for the percentage of requests that succeed. That is a different measure, and the subject of “Measuring availability”.',
+      say: 'So far the two services had different faults. With the same fault, the only difference is the rule. Operators also use the word for the percentage of requests that succeed. That is a different measure.',
     },
     none: {
       caption: 'Each read needs five copies, and reaches only four.',
       outcome: 'Four nodes are up, and all four refuse.',
       say: 'There is no partition here. One crash is enough when every request needs every copy.',
     },
-    summary: { takeaway: 'A node that runs but refuses requests is not available.' },
+    summary: {
+      takeaway: 'A node that runs but refuses requests is not available.',
+      faq: [
+        {
+          question: 'What does “99.9% available” mean, then?',
+          answer:
+            'It is a service level objective (SLO): a target for the share of requests that succeed over a period. If two of five nodes refuse for 30 seconds, that minute scores 80%, but the hour scores 99.7%. A stale answer counts as a success, so set a target for correctness too.',
+        },
+      ],
+    },
   },
   apply: {
     question:

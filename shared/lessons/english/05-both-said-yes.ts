@@ -19,7 +19,7 @@ export const bothSaidYes: LessonWords = {
     'The conflict has to be resolved. Under last write wins, the value with the latest timestamp overwrites the others, and their writers are not told. The alternatives are to keep all versions or to merge them.',
   slides: {
     lobby: {
-      say: 'This is the AP database from the live class’s second round, “Split brain”. It never turns a request away, even when the network breaks. We will find out exactly what that costs.',
+      say: 'With etcd, reading your own copy was a choice, and writes still needed a majority. This is the AP database from the live class’s “Split brain”, where both use one copy. It never turns a request away. We will find out exactly what that costs.',
     },
     cluster: {
       caption: 'As in the live class’s second round, any node confirms alone.',
@@ -28,6 +28,7 @@ export const bothSaidYes: LessonWords = {
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
+      given: 'Nodes answer alone. The last write wins.',
       say: 'First work out what one server would do with these three requests. Then do the same for our cluster. These are plain writes, which may replace any value; a stroke in the live class could only take a blank cell.',
     },
     writes: {

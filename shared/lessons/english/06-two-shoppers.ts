@@ -4,7 +4,7 @@ const checkOut = { button: 'Open cart', prompt: 'Time to check out. Is everythin
 
 export const twoShoppers: LessonWords = {
   title: 'A shared shopping cart',
-  question: 'A adds bread. Later, B adds cheese. What is in the cart after the heal?',
+  question: 'In a partition, A adds bread. Later, B adds cheese. What is in the cart after the heal?',
   choices: ['Apples and cheese', 'Apples, bread and cheese', 'Only cheese', 'Apples and bread'],
   headline: 'Apples and cheese: the later cart replaces the other.',
   term: {

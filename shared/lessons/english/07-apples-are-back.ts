@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const applesAreBack: LessonWords = {
   title: 'Merging two carts',
-  question: 'A removes the apples, and B adds cheese. What is in the merged cart?',
+  question: 'In a partition, A removes the apples, and B adds cheese. What is in the merged cart?',
   choices: ['Bread and cheese', 'Apples, bread and cheese', 'Only bread'],
   headline: 'The removed apples come back.',
   term: {
@@ -32,7 +32,7 @@ export const applesAreBack: LessonWords = {
       },
     },
     question: {
-      given: 'The shop merges carts, and never loses an addition.',
+      given: 'Merging keeps every item that is in either cart.',
       say: 'Both changes are confirmed. Write down the cart on each side first, then merge the two.',
     },
     remove: {
@@ -102,10 +102,11 @@ export const applesAreBack: LessonWords = {
       say: 'A union is safe only for a list that never shrinks, such as the pages you have ever visited.',
       cards: { n1: { button: 'Merge carts' } },
     },
+    apply: { given: 'Merging keeps every item that is in either cart.' },
     summary: { takeaway: 'A union of carts undoes a removal unless the removal is recorded.' },
   },
   apply: {
-    question: 'In the first shop, A removes the apples and B the bread. What is in the merged cart?',
+    question: 'In a partition, A removes the apples and B the bread. What is in the merged cart?',
     choices: ['Apples, bread and cheese', 'Only cheese', 'Bread and cheese'],
     explains:
       'A’s cart still has the bread, and B’s still has the apples. The union takes both, so both removals are undone.',

@@ -2,7 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const whoDecides: LessonWords = {
   title: 'Ordering writes without timestamps',
-  question: 'A writes blue, then purple. Later, B writes orange. After healing, what does a read return?',
+  question:
+    'In a partition, A writes blue, then purple. Later, B writes orange. After healing, what does a read return?',
   choices: ['Purple and orange', 'Only purple', 'Only orange', 'All three'],
   headline: 'Purple and orange: neither write had seen the other.',
   term: {
@@ -92,11 +93,12 @@ export const whoDecides: LessonWords = {
       outcome: 'X is ahead on n1, and Y on n2, so both stay.',
       say: 'X has the higher total, but totals mean nothing.',
     },
+    apply: { given: 'A version replaces only what it has seen.' },
     summary: { takeaway: 'Writes that have not seen each other are both kept.' },
   },
   apply: {
     question:
-      'Version X’s clock counts n1: 3, n2: 1. Version Y’s counts n1: 1, n2: 2. What does the database keep?',
+      'After a partition, version X’s vector clock is n1: 3, n2: 1, and Y’s is n1: 1, n2: 2. What is kept?',
     choices: ['Only X', 'Only Y', 'Both X and Y'],
     explains:
       'X has seen more writes from n1, and Y has seen more from n2. Neither clock includes the other, so the versions are concurrent.',

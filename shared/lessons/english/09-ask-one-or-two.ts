@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const askOneOrTwo: LessonWords = {
   title: 'How many copies should a read ask?',
-  question: 'n1 misses orange. It reads one copy (R = 1), then two. What does it get?',
+  question: 'n1 is cut off, and misses orange. It reads one copy (R = 1), then two. What does it get?',
   choices: ['Orange, then orange', 'Grey, then orange', 'Two errors', 'Grey, then an error'],
   headline: 'One copy gives a stale grey; two give an error.',
   term: {

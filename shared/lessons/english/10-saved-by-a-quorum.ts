@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const savedByAQuorum: LessonWords = {
   title: 'Quorums and clocks',
-  question: 'n1 writes orange. Seven seconds later, n2 writes blue. What do n2 and n3 read?',
+  question: 'n1’s clock is 60 s ahead. It writes orange; 7 s later, n2 writes blue. What do n2 and n3 read?',
   choices: ['Both read blue', 'Both read orange', 'One reads blue, one reads orange'],
   headline: 'Both read orange: n1’s fast clock gave it the higher timestamp.',
   term: {
@@ -90,6 +90,7 @@ export const savedByAQuorum: LessonWords = {
       outcome: 'Only the second timestamp is higher than orange’s.',
       say: 'Both writes are confirmed, so the client cannot tell which one took effect.',
     },
+    apply: { given: 'The highest timestamp wins.' },
     summary: { takeaway: 'With a wrong clock, an earlier write can beat a later one.' },
   },
   apply: {

@@ -26,7 +26,7 @@ export const twoQuorums: LessonWords = {
     grey: {
       caption: 'The colour lives on three home nodes out of six.',
       outcome: 'A write succeeds once two nodes confirm it.',
-      say: 'Large clusters do not store everything everywhere. The numbers are those of “How many copies should a read ask?”: N is three, and W and R are two.',
+      say: 'Large clusters do not store everything everywhere. In the terms of “Quorums by hand”, N is three, and W and R are two.',
       cards: { n6: { button: 'Write grey', prompt: 'Store a value, and watch which nodes keep it.' } },
     },
     read: {
@@ -46,7 +46,7 @@ export const twoQuorums: LessonWords = {
       say: 'The stand-in then deletes its own copy. Now back to our cluster, where nothing has failed yet.',
     },
     question: {
-      given: 'A write needs two confirmations.',
+      given: 'Any two nodes can confirm: homes or stand-ins.',
       say: 'The six nodes are split three and three. Work out who could confirm each write.',
     },
     blue: {
@@ -60,7 +60,7 @@ export const twoQuorums: LessonWords = {
         {
           question: 'What happens to a stand-in’s copy?',
           answer:
-            'When the partition heals, the stand-in delivers it to the home node and deletes its own. Blue and orange are then kept as siblings, as in “Ordering writes without timestamps”.',
+            'When the partition heals, the stand-in delivers it to the home node and deletes its own. Blue and orange are then kept as siblings, as in “Merging by hand”.',
         },
       ],
     },
@@ -117,7 +117,7 @@ export const twoQuorums: LessonWords = {
   },
   apply: {
     question:
-      'Only stand-ins confirmed blue. Before any handoff, a read asks the home nodes. What does it return?',
+      'In a partition, only stand-ins confirmed blue. Before they hand it over, a read asks the home nodes. What does it return?',
     choices: ['Blue', 'Grey', 'An error'],
     explains:
       'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',

@@ -3,7 +3,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 export const pressPayAgain: LessonWords = {
   title: 'Timeouts and retries',
   question:
-    'The customer sends another 20. It times out, and so does one retry. What can they conclude about the total?',
+    'Over an unreliable link, the customer pays another 20. It times out, as does one retry. What can they conclude about the total?',
   choices: ['It is 20', 'It is 20, 40 or 60', 'It is 40', 'It is 40 or 60'],
   headline: '20, 40 or 60. In our run, two timeouts hid two payments.',
   term: {
@@ -143,11 +143,20 @@ export const pressPayAgain: LessonWords = {
       say: 'Raising twice would give 23°. If somebody else changed the setting between the attempts, even this retry would undo their change.',
       cards: { phone: { button: 'Set to 21°' } },
     },
-    summary: { takeaway: 'A timeout means “unknown”. Give requests an ID before you retry.' },
+    summary: {
+      takeaway: 'A timeout means “unknown”. Give requests an ID before you retry.',
+      faq: [
+        {
+          question: 'Does a timeout mean that a cable is cut?',
+          answer:
+            'No. A firewall rule, a congested link and a frozen server all look the same to the client: too late is indistinguishable from never.',
+        },
+      ],
+    },
   },
   apply: {
     question:
-      'A request to a thermostat times out. Nobody else uses it. Which request is safe to send again?',
+      'Only you control a thermostat, over an unreliable link. A request times out. Which one is safe to send again?',
     choices: ['Raise by 2°', 'Toggle the heating', 'Set to 21°'],
     explains:
       'Setting 21° twice has the same effect as setting it once, so it is idempotent. Raising or toggling twice does not. If somebody else changed the setting in between, even this retry would undo their change.',

@@ -42,7 +42,7 @@ export const oldFlag: LessonWords = {
       say: 'A follower that hears none for ten seconds stops serving. It waits that long so that a brief hiccup does not take it out of service.',
     },
     question: {
-      given: 'A follower stops after 10 seconds of silence.',
+      given: 'Followers read their own copy, and stop after 10 s of silence.',
       say: 'The feature has a bug and must be switched off. The leader is on side B, and the partition is only three seconds old when n1 is asked.',
     },
     off: {
@@ -88,7 +88,17 @@ export const oldFlag: LessonWords = {
       outcome: 'n2 returns the new photo, and then n1 the old one.',
       say: 'A slow link is enough. The write was safe all along, and n1 will have it in a moment.',
     },
-    summary: { takeaway: 'A majority for writes does not make a follower’s reads current.' },
+    apply: { given: 'The follower n1 reads its own copy.' },
+    summary: {
+      takeaway: 'A majority for writes does not make a follower’s reads current.',
+      faq: [
+        {
+          question: 'Is a read replica of an SQL database any different?',
+          answer:
+            'No. It lags behind its primary, for as long as a partition lasts. Send a read that decides something, such as a password check, to the primary, and accept that it can fail.',
+        },
+      ],
+    },
   },
   apply: {
     question: 'You change your photo, and see the new one. When can a friend at n1 still get the old one?',

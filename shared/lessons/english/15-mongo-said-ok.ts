@@ -116,6 +116,7 @@ export const mongoSaidOk: LessonWords = {
       say: 'Four nodes with the write leave only three without it, and three cannot elect anyone.',
       cards: { n1: { button: 'Write, w: 3' } },
     },
+    apply: { given: 'w is how many copies confirm a write.' },
     summary: { takeaway: 'A failover can undo any write that a majority does not have.' },
   },
   apply: {

@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const redisNeither: LessonWords = {
   title: 'Failover in Redis Cluster',
-  question: 'A partition cuts off the master n2. What happens to its two writes?',
+  question: 'The master n2 is cut off. It is sent blue after 5 s, and orange after 30 s. What happens?',
   choices: ['Both refused', 'Both accepted', 'Blue lost, orange refused', 'Blue kept, orange refused'],
   headline: 'Redis accepts blue and loses it, then refuses orange.',
   term: {
@@ -33,7 +33,7 @@ export const redisNeither: LessonWords = {
       cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
-      given: 'A cut-off master stops after 15 s.',
+      given: 'A master confirms alone. Cut off for 15 s, it stops and is replaced.',
       say: 'For each write, ask whether the master has noticed the partition yet, and whether the replica can hear it.',
     },
     early: {
@@ -101,16 +101,28 @@ export const redisNeither: LessonWords = {
         durable: { label: 'Confirmed writes', yes: 'Kept', no: 'Lost' },
       },
     },
-    apply: { cards: { n2: { button: 'Write blue after\u00a01\u00a0s' } } },
+    apply: {
+      given: 'It confirms alone. Cut off for 3 s, it stops and is replaced.',
+      cards: { n2: { button: 'Write blue after\u00a01\u00a0s' } },
+    },
     'still-lost': {
       caption: 'The master has not noticed yet, so it confirms blue.',
       outcome: 'Blue is still lost. The window is only shorter.',
       say: 'Only waiting for the replica before confirming would tell the client the truth. A very short timeout also causes needless failovers.',
     },
-    summary: { takeaway: 'Redis Cluster can both lose confirmed writes and refuse new ones.' },
+    summary: {
+      takeaway: 'Redis Cluster can both lose confirmed writes and refuse new ones.',
+      faq: [
+        {
+          question: 'How do other databases avoid this loss?',
+          answer:
+            'They wait for more copies. MongoDB calls the number a write concern. With w: 1 or any other minority, a failover can roll a confirmed write back. With w: majority, its default, every new primary has the write.',
+        },
+      ],
+    },
   },
   apply: {
-    question: 'Now a cut-off master stops after only 3 s. What happens to blue?',
+    question: 'A master is cut off, and is sent blue 1 s later. What happens to blue?',
     choices: ['It is refused', 'It is confirmed, then lost', 'It is confirmed and kept'],
     explains:
       'The master still confirms without its replica until the timeout is over. A shorter timeout narrows the window in which writes are lost, but cannot close it.',

@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const sixApDatabases: LessonWords = {
   title: 'Conflicts in AP databases',
-  question: 'A writes blue, then B orange. What does A read before and after the heal?',
+  question: 'In a partition, A writes blue, then B orange. What does A read before and after the heal?',
   choices: ['Orange, orange', 'Blue, orange', 'Blue, blue', 'Error, orange'],
   headline: 'n2 reads a stale blue, and orange after the heal.',
   term: {
@@ -47,7 +47,7 @@ export const sixApDatabases: LessonWords = {
       },
     },
     question: {
-      given: 'Each region answers alone.',
+      given: 'Each region answers alone. The last write wins.',
       say: 'There are two reads to predict. For each, ask what region A can know at that moment.',
     },
     blue: {
@@ -124,7 +124,7 @@ export const sixApDatabases: LessonWords = {
   },
   apply: {
     question:
-      'A changed two items, colour and size. Later, B changed only the colour. Which values remain after the heal?',
+      'In a partition, A changed two items, colour and size. Later, B changed only the colour. What remains after the heal?',
     choices: ['Orange, small', 'Blue, large', 'Orange, large'],
     explains:
       'Conflicts are resolved item by item. Orange is the later colour, and nothing conflicts with large. A single copy would end the same way.',

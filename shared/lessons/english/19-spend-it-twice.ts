@@ -110,7 +110,7 @@ export const spendItTwice: LessonWords = {
   },
   apply: {
     question:
-      'The bank now stores payments, not balances. What can both sides accept without risking an overdraft?',
+      'A bank stores payments, not balances. What can both sides of a partition accept without risking an overdraft?',
     choices: ['Deposits', 'Withdrawals', 'Both', 'Neither'],
     explains:
       'A deposit can never take a balance below zero, whatever the other side does. A withdrawal depends on knowing about all the others.',

@@ -2,7 +2,8 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const coordinatorDies: LessonWords = {
   title: 'Two-phase commit',
-  question: 'The coordinator is down. What happens to Alice’s next payment?',
+  question:
+    'Both banks voted yes and locked their accounts. The coordinator crashed. What happens to Alice’s next payment?',
   choices: ['Waits, then fails', 'Succeeds after a commit', 'Succeeds after an abort'],
   headline: 'It fails, because the accounts stay locked.',
   term: {
@@ -103,7 +104,7 @@ export const coordinatorDies: LessonWords = {
     summary: { takeaway: 'After voting yes, a participant must wait for the decision.' },
   },
   apply: {
-    question: 'Bank B is cut off before it votes. What may it safely do?',
+    question: 'In two-phase commit, bank B is cut off before it votes. What may it safely do?',
     choices: ['Commit', 'Abort', 'Nothing but wait'],
     explains:
       'The coordinator cannot decide to commit without this participant’s yes. Until it has voted yes, it is free to abort.',

@@ -35,7 +35,7 @@ export const whoHasTheLock: LessonWords = {
       cards: { n3: { button: 'Save draft', prompt: 'You hold the lock. Save your first draft.' } },
     },
     question: {
-      given: 'Leases last 10 s.',
+      given: 'Leases last 10 s. Storage does not check them.',
       say: 'A frozen program does nothing at all, and later continues exactly where it stopped. Think about what each of the four machines knows.',
     },
     freeze: {
@@ -101,10 +101,12 @@ export const whoHasTheLock: LessonWords = {
       outcome: 'It accepts A’s write, although the lease has expired.',
       say: 'Storage compares a token only with those that it has seen. If B had already read the page, it would miss this edit, so a new holder should present its token before it reads.',
     },
+    apply: { given: 'Storage rejects tokens below the highest it has seen.' },
     summary: { takeaway: 'A lease can expire unnoticed, so storage must check tokens.' },
   },
   apply: {
-    question: 'B has token 2, but has not saved. What happens to A’s write?',
+    question:
+      'A’s lease expired while it was frozen. B has token 2, but has not saved. What happens to A’s write, with token 1?',
     choices: ['It is rejected', 'It is accepted', 'It cancels B’s lease'],
     explains:
       'Storage rejects only a token lower than the highest it has seen, and it has not seen 2 yet. A is shut out only from B’s first write on.',

@@ -36,7 +36,7 @@ function feature(id: string, words: FeatureWords): Record<string, SlideWords> {
 
 export const oneShopTwoStores: LessonWords = {
   title: 'Designing a shop',
-  question: 'Ada adds a rug in A, then checks out in B. What does she buy?',
+  question: 'In a partition, Ada adds a rug in A, then checks out in B. What does she buy?',
   choices: ['Nothing: an error', 'Lamp and rug', 'Only the lamp'],
   headline: 'Only the lamp: the CP sale relied on an AP cart.',
   term: {
@@ -192,11 +192,11 @@ export const oneShopTwoStores: LessonWords = {
     basket: {
       caption: 'The cart is AP. Ada adds a lamp.',
       outcome: 'One node is enough to confirm it.',
-      say: 'The cart is the CRDT from “Merging by hand”, in Riak, which hides its tags.',
+      say: 'The cart is in Riak, which merges it after a partition. “Merging by hand” shows how.',
       cards: { n1: { button: 'Add lamp', prompt: 'You are Ada. Start your cart.' } },
     },
     question: {
-      given: 'Checkout buys what it reads.',
+      given: 'The cart is AP, the stock CP. Checkout buys what it reads.',
       say: 'Ada shops on her phone, which reaches side A, and pays on her laptop, which reaches side B. For each step, ask which store it uses.',
     },
     carts: {
@@ -257,7 +257,16 @@ export const oneShopTwoStores: LessonWords = {
       ],
       cards: { n1: { button: 'Buy a ticket' }, n2: { button: 'Buy a ticket' } },
     },
-    summary: { takeaway: 'Choose AP where conflicts cost less overall than refusals, and CP elsewhere.' },
+    summary: {
+      takeaway: 'Choose AP where conflicts cost less overall than refusals, and CP elsewhere.',
+      faq: [
+        {
+          question: 'Can an AP store keep a rule such as “no overdraft”?',
+          answer:
+            'Only for requests that cannot break it. Both sides may accept deposits. Withdrawals need coordination, because each side would pay out the same money.',
+        },
+      ],
+    },
   },
   apply: {
     question:

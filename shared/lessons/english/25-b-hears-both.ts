@@ -80,6 +80,7 @@ export const bHearsBoth: LessonWords = {
       say: 'The same holds for each follower. They would need each other only to elect a new leader.',
       cards: { n4: { button: 'Write orange' } },
     },
+    apply: { given: 'Writes go directly to the leader, which needs a majority.' },
     summary: { takeaway: 'A node can write if it reaches a leader that has a majority.' },
   },
   apply: {

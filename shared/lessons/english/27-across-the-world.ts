@@ -114,6 +114,7 @@ export const acrossTheWorld: LessonWords = {
       outcome: 'The write is confirmed before another region has it.',
       say: 'If the US region failed now, this confirmed write would exist nowhere else.',
     },
+    apply: { given: 'It needs 3 of 5 nodes.' },
     summary: { takeaway: 'A consistent write costs a round trip to the nearest majority.' },
   },
   apply: {

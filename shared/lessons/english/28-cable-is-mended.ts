@@ -95,7 +95,8 @@ export const cableIsMended: LessonWords = {
     summary: { takeaway: 'Replicas converge only if something resends or compares the data.' },
   },
   apply: {
-    question: 'n2 stopped collecting hints during a long outage. What brings n1 fully up to date?',
+    question:
+      'During a long partition, n2 stopped keeping hints: the writes that n1 missed. What brings n1 fully up to date?',
     choices: ['The stored hints', 'A repair', 'Restarting n1'],
     explains:
       'Cassandra collects hints only for the first three hours of an outage, so later writes leave none. Only a repair compares all the data and finds them.',

@@ -96,8 +96,9 @@ export const breakThePromise: LessonWords = {
     },
   },
   apply: {
-    question: 'We measure the same 30 s partition over three minutes. Is the target met?',
-    choices: ['No: still about 80%', 'No: about 87%', 'Yes: just over 90%'],
+    question:
+      'A 30 s partition stops two of five nodes. Measured over three minutes, do 90% of requests succeed?',
+    choices: ['No: about 80%', 'No: about 87%', 'Yes: just over 90%'],
     explains:
       'Two fifths of the requests time out for a sixth of the period, which is about 7%. The same outage can miss or meet a target, depending on the period.',
   },

@@ -122,7 +122,8 @@ export const allThree: LessonWords = {
     summary: { takeaway: 'In a partition, some node must refuse or risk a wrong answer.' },
   },
   apply: {
-    question: 'A vendor promises “linearizable and 99.999% available”. Does that contradict the CAP theorem?',
+    question:
+      'A vendor promises “linearizable and 99.999% available”, although partitions happen. Does that contradict the CAP theorem?',
     choices: ['Yes: it must give one up', 'No: partitions may be rare', 'No: CAP is only for NoSQL'],
     explains:
       'CAP forces a choice only while a partition lasts. A consistent system can be available nearly all the time, if partitions are rare and short.',

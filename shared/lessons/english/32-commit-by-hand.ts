@@ -4,7 +4,8 @@ const RESTART = 'The coordinator restarts and announces its decisions. Does the 
 
 export const commitByHand: LessonWords = {
   title: 'Two-phase commit by hand',
-  question: 'You voted yes, and the coordinator goes silent. Which rule always keeps the total correct?',
+  question:
+    'In two-phase commit, you voted yes, and the coordinator goes silent. Which rule always keeps the total correct?',
   choices: ['Commit after a timeout', 'Abort after a timeout', 'Keep waiting', 'Any shared rule'],
   headline: 'Only waiting is safe, and it blocks the account.',
   term: {
@@ -17,7 +18,7 @@ export const commitByHand: LessonWords = {
     'Three runs by bots with the same transfers. Guessing commit created money, guessing abort destroyed money, and waiting made customers time out.',
   explains:
     'After voting yes, a node cannot tell whether the silent coordinator committed or aborted, so either guess can be wrong. Waiting keeps the transfer atomic, but the account stays locked until the coordinator is back.',
-  hint: 'A guess that turned out right was luck: the phones in doubt showed the same card whether the outcome was commit or abort. Participants cannot ask each other in this lesson; “Two-phase commit” shows that asking does not always help.',
+  hint: 'A guess that turned out right was luck: the phones in doubt showed the same card whether the outcome was commit or abort. Participants cannot ask each other in this lesson.',
   interview: 'A transaction has been in doubt for an hour and is blocking customers. Should you force it?',
   answer:
     'Only after finding the outcome in the coordinator’s log or at another participant. A heuristic commit or abort can contradict the real decision, and the data must then be repaired by hand.',
@@ -106,10 +107,19 @@ export const commitByHand: LessonWords = {
       caption: 'After a no, only abort is possible, so n2 locks nothing. n3 voted yes, and must wait.',
       say: 'Only a participant that voted yes is in doubt.',
     },
-    summary: { takeaway: 'In doubt, waiting blocks, and a guess can be wrong.' },
+    summary: {
+      takeaway: 'In doubt, waiting blocks, and a guess can be wrong.',
+      faq: [
+        {
+          question: 'Could the participants ask each other?',
+          answer:
+            'That helps if one of them has heard the decision, or has not voted yes. If all voted yes and none has heard, they must still wait for the coordinator.',
+        },
+      ],
+    },
   },
   apply: {
-    question: 'You voted no, and then the coordinator goes silent. What may you safely do?',
+    question: 'In two-phase commit, you voted no, and the coordinator goes silent. What may you safely do?',
     choices: ['Abort at once', 'Commit at once', 'Nothing but wait'],
     explains:
       'A coordinator may commit only with every yes, so after your no the outcome can only be abort. Only a participant that voted yes is in doubt.',

@@ -25,7 +25,7 @@ export const quorumsByHand: LessonWords = {
     'No. It makes every read overlap every confirmed write. While a write is unfinished, one read can return it and a later read can miss it. Readers must also write the value back to a quorum before they answer, and versions must be ordered without relying on clocks.',
   slides: {
     lobby: {
-      say: 'Waiting for every copy is slow, and fails if one is missing. You will decide how few are enough, and a classmate will try to prove you wrong.',
+      say: 'In the round you had two choices: your own copy, or a majority. Some stores let you ask any number of copies, and wait for any number when you write. You will decide how few are enough, and a classmate will try to prove you wrong.',
     },
     copies: {
       caption: 'Five copies (N = 5). A write waits for W of them. A read returns the newest of R replies.',
@@ -72,6 +72,7 @@ export const quorumsByHand: LessonWords = {
       say: 'Six picks among five copies must hit one twice. It does not matter which copies you chose, only how many. W and R are the write quorum and the read quorum.',
     },
     question: {
+      given: 'A write needs W copies, and a read R.',
       say: 'Two and four survives every attack. This time the partition stays where it is. In the live class, etcd’s larger side kept working: does that hold here?',
     },
     cost: {
@@ -94,6 +95,7 @@ export const quorumsByHand: LessonWords = {
       say: 'These are Ada, Ben and Cleo from “Could one copy have done this?”. Their cluster had R + W > N all along. For linearizability, a reader must also copy the value to W copies before it answers.',
     },
     summary: {
+      cards: { n5: { button: 'Read (R = 3)' } },
       takeaway: 'R + W > N makes reads overlap confirmed writes. That alone is not CAP’s consistency.',
       say: 'In this run W and R are both three, and n3 is in both sets. The reader takes the newest of the three replies.',
     },

@@ -14,7 +14,8 @@ export const mergingByHand: LessonWords = {
   headline: 'Only #2 stays: a remove cancels only the adds it saw.',
   term: {
     name: 'CRDT',
-    definition: 'Conflict-free replicated data type: copies agree, whichever side’s changes arrive first.',
+    definition:
+      'Conflict-free replicated data type: its operations, here add and remove, have the same effect in any order.',
   },
   runs: {
     main: 'Items with tags',
@@ -32,12 +33,19 @@ export const mergingByHand: LessonWords = {
     'Copies that have received the same updates are equal, in whatever order they arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
   slides: {
     lobby: {
-      say: 'If both sides of a partition accept writes, somebody has to merge them. In the live class, the painters did that cell by cell. Today your team picks the rule, and I try to break it.',
+      say: 'An AP feature of your shop accepts writes on both sides of a partition, so somebody has to merge them afterwards. In the live class, the painters did that cell by cell. A shop cannot ask, so it needs a rule. You pick one for its cart, and I try to break it.',
     },
     versions: {
       caption: 'Vector clocks count the writes that each version has seen.',
       outcome: 'Neither saw the other. Both stay, as in the live class.',
       say: 'Each version carries one counter per node: its vector clock. A version replaces another only if none of its counters is lower. Here each is ahead in one, so they conflict. That is how the live class’s third round found the disputed cells. It detects a conflict, but somebody must still resolve it.',
+      faq: [
+        {
+          question: 'How do I compare two vector clocks?',
+          answer:
+            'Counter by counter. Take n1: 3, n2: 1 and n1: 1, n2: 2. Each is ahead somewhere, so the writes are concurrent and both are kept, as siblings.',
+        },
+      ],
     },
     rule: {
       caption: 'Both sides changed one cart. How should the copies merge?',
@@ -80,7 +88,10 @@ export const mergingByHand: LessonWords = {
         n1: { button: 'Add apples', prompt: 'They get the tag #1.' },
       },
     },
-    question: { say: 'A remove against an add broke plain replay. Work out each node’s cart separately.' },
+    question: {
+      given: 'Each add gets a new tag. A remove names tags.',
+      say: 'A remove against an add broke plain replay. Work out each node’s cart separately.',
+    },
     merge: {
       caption: 'Both change the cart, and the partition heals.',
       outcome: 'The remove names #1, so both copies keep #2.',
@@ -91,8 +102,13 @@ export const mergingByHand: LessonWords = {
       },
     },
     result: {
-      say: 'This CRDT is an observed-remove set. The first two rules make the copies agree too, but lose an item or bring one back. Tags make the add win, although the remove came later. That is a policy, and n1’s shopper may not like it. Other CRDTs let the remove win.',
+      say: 'This CRDT is an observed-remove set. Tags make the add win, although the remove came later. That is a policy, and n1’s shopper may not like it. Other CRDTs let the remove win.',
       faq: [
+        {
+          question: 'The first two rules made the copies agree too. Aren’t they CRDTs?',
+          answer:
+            'They are, but of other data types: a single value that is overwritten, and a set that only grows. A cart has adds and removes, and each of those rules loses one of them.',
+        },
         {
           question: 'Does a CRDT beat the CAP theorem?',
           answer:
@@ -106,7 +122,8 @@ export const mergingByHand: LessonWords = {
       ],
     },
     summary: {
-      takeaway: 'A CRDT makes the copies agree. Who wins a conflict is still a policy: here, the add.',
+      takeaway:
+        'Copies can agree and still lose a change. Choose a CRDT that fits the data: this set keeps adds and removes.',
     },
   },
 };

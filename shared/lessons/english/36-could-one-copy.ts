@@ -30,12 +30,12 @@ export const couldOneCopy: LessonWords = {
     'Those two are about what one client sees: its own writes, and nothing older than it has already read. Linearizability covers all clients together: once a write or read of a value has ended, no read that starts later returns an older one. It implies both, but they do not add up to it.',
   slides: {
     lobby: {
-      say: 'A database keeps several copies, but we would like it to behave as if it had one. That is the C in CAP. Today you check whether it does, using only what its clients saw.',
+      say: 'In the round, a read of your own copy was fast and sometimes stale, and a read of a majority was never stale. But what exactly makes an answer wrong? We would like the database to behave as if it had one copy. That is the C in CAP, and you can check it using only what its clients saw.',
     },
     orange: {
       caption: 'Three people each have a copy. Cleo writes orange.',
-      outcome: 'Writes wait for all three copies. Reads will ask only one.',
-      say: 'Each person is a client with a node of their own. This is Cassandra, writing at level ALL and reading at level ONE. We will come back to this cluster after two puzzles.',
+      outcome: 'Writes wait for all three. Each person reads their own copy.',
+      say: 'Each person is a client with a node of their own. This is Cassandra, writing at level ALL and reading at level ONE. We will come back to this cluster after some practice.',
       cards: { n3: { button: 'Write orange', prompt: 'Store the first value.' } },
     },
     rule: {
@@ -71,11 +71,11 @@ export const couldOneCopy: LessonWords = {
       },
     },
     question: {
-      say: 'Ask what a single copy would be allowed to answer, not what our cluster will. In the first puzzle, Cleo read orange during Ada’s write, and that was fine.',
+      say: 'Ask what a single copy would be allowed to answer, not what our cluster will. In the puzzle with overlapping requests, Cleo read orange during Ada’s write, and that was fine.',
     },
     'second-read': {
       caption: 'Cleo reads her own copy.',
-      outcome: 'She gets orange: blue is still on its way.',
+      outcome: 'She gets orange: blue arrives only after her read.',
       say: 'Ben had his answer before Cleo asked. Every request succeeded, and the copies agree in the end. Can anybody place the dots?',
       cards: { n3: { button: 'Read', prompt: 'What does your copy hold?' } },
     },

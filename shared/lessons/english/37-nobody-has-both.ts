@@ -2,7 +2,7 @@ import type { LessonWords } from '../../teaching/lesson.ts';
 
 export const nobodyHasBoth: LessonWords = {
   title: 'Why nobody can have both',
-  question: 'Suppose n1 is careful. Which promises does this run keep?',
+  question: 'In a partition, n1 is asked to write blue. Then n2 reads. Which promises are kept?',
   choices: ['Both', 'Only consistency', 'Only availability'],
   headline: 'Only consistency: the read is right because the write failed.',
   term: {
@@ -37,16 +37,16 @@ export const nobodyHasBoth: LessonWords = {
     },
     partition: {
       caption:
-        'P is partition tolerance: the promises hold even when the network loses all messages between two sides.',
-      say: 'Every node is still running, and clients can still reach it. C and A are things that a store does. A partition is something that happens to it.',
+        'P is partition tolerance: the store must cope with a network that loses all messages between two sides.',
+      say: 'Every node is still running, and clients can still reach it. C and A are things that a store does. A partition is something that happens to it. The question is whether both promises can survive one.',
     },
     decide: {
-      caption: 'You are n2, cut off by a partition. A client reads: what do you do?',
+      caption: 'Decide for n2, which a partition has cut off. A client reads: what should n2 do?',
       given: 'n1 may have confirmed a write of blue.',
       say: 'Can we keep both C and A if no message gets through, perhaps for ever? Everybody plays n2 now, in a fresh run, and may follow any rule they like. The list is everything that has reached the node. Try to keep both promises. This answer is not graded.',
     },
     'two-worlds': {
-      caption: 'You were in two worlds. Your inputs were identical, so your answer is the same in both.',
+      caption: 'n2 was in two worlds. Its inputs were identical, so your answer is the same in both.',
       say: 'These are two runs of the simulator. In World 2, n1 confirmed blue before the read began, as an available node must. The simulator has compared all of n2’s inputs, including their times and random numbers, and found no difference: the runs are indistinguishable to n2. Each phone shows what its own answer did. Ask who was right in both.',
       faq: [
         {
@@ -155,6 +155,23 @@ export const nobodyHasBoth: LessonWords = {
       caption: 'An AP store stays available in a partition.',
       outcome: 'Some answers are wrong, as in the live class’s second round.',
       say: 'Every node answers alone. These are the same requests, and the same partition. CP and AP are the two best cases: many real databases guarantee neither.',
+    },
+    cap: {
+      caption: 'C, A and P together: two stores in the same partition.',
+      outcome: 'Each copes with it by giving up C or A.',
+      checks: {
+        c: { label: 'C: consistent', yes: 'Right answers', no: 'A stale read' },
+        a: { label: 'A: available', yes: 'Serves all', no: 'An error' },
+        p: { label: 'P: partition tolerant', yes: 'Keeps its promise', no: 'Keeps neither' },
+      },
+      say: 'Read the names off the rows: etcd is CP, and last write wins is AP. The proof says that no store can guarantee a row of three ticks.',
+      faq: [
+        {
+          question: 'A vendor promises “linearizable and 99.999% available”. Is that impossible?',
+          answer:
+            'No. That availability is a percentage, and partitions may be rare. During one, some requests still fail.',
+        },
+      ],
     },
     healthy: {
       caption: 'Without a partition, etcd keeps both.',

@@ -8,7 +8,7 @@ const served = (label: string): { label: string; yes: string; no: string } => ({
 
 export const designProblems: LessonWords = {
   title: 'Five design problems',
-  question: 'Asia is cut off from the primary. What still works there?',
+  question: 'Posts go through the primary, and Asia is cut off from it. What still works there?',
   choices: ['Reading and posting', 'Only reading', 'Only posting', 'Neither'],
   headline: 'Only reading: a fallback does not make a feed AP.',
   term: {
@@ -50,8 +50,8 @@ export const designProblems: LessonWords = {
       say: 'Five systems, as an interviewer would set them. Each runs in the US, Europe and Asia, and each loses its link to Asia. Find the design that meets the requirements, and then its price.',
     },
     cache: {
-      caption: 'Problem 1: a cache. Which design keeps serving pages in Asia?',
-      given: 'A slightly old page is fine.',
+      caption: 'Problem 1: a cache. A partition cuts Asia off. Which design keeps serving pages there?',
+      given: 'An old page is fine. In Redis Cluster, only a master outside Asia has it.',
       options: { redis: 'Redis Cluster', majority: 'A majority store', local: 'A copy per region' },
       checks: { served: served('Page in Asia') },
       say: 'Redis Cluster gives each key one master, which serves its reads and writes. This page’s master is not in Asia.',
@@ -75,7 +75,8 @@ export const designProblems: LessonWords = {
       cards: { n1: { button: 'Update page' }, n3: { button: 'Load page' } },
     },
     shop: {
-      caption: 'Problem 2: a global shop has two lamps. How can both regions sell, but never oversell?',
+      caption:
+        'Problem 2: a shop has two lamps. Asia will be cut off. How can both sides sell, but never oversell?',
       options: { majority: 'Ask a majority', shares: 'Divide the stock', local: 'Sell, merge later' },
       checks: {
         served: served('Order in Asia'),
@@ -95,7 +96,8 @@ export const designProblems: LessonWords = {
       cards: { n1: { button: 'Buy lamp' } },
     },
     chat: {
-      caption: 'Problem 3: a messaging app. Which design always accepts a message, and never loses one?',
+      caption:
+        'Problem 3: a chat. A partition cuts Asia off. Which design always accepts a message, and never loses one?',
       options: { queue: 'Queue and resend', majority: 'Ask a majority', latest: 'Keep the later chat' },
       checks: {
         served: served('Send in Asia'),
@@ -115,7 +117,8 @@ export const designProblems: LessonWords = {
       cards: { n1: { button: 'Send “Call me”' }, n3: { button: 'Send “Landed!”' } },
     },
     bank: {
-      caption: 'Problem 4: a bank. Which design always shows a balance, and never allows an overdraft?',
+      caption:
+        'Problem 4: a bank. A partition cuts Asia off. Which design always shows a balance, and never allows an overdraft?',
       options: { majority: 'All CP', local: 'All AP', mixed: 'CP payments, AP balance' },
       checks: {
         served: served('Balance in Asia'),
@@ -177,7 +180,7 @@ export const designProblems: LessonWords = {
     summary: { takeaway: 'For each request, ask who must answer it, and which mistake you can afford.' },
   },
   apply: {
-    question: 'Asia should be able to post during the partition. Which change allows that?',
+    question: 'Posts go through one primary. Which change lets Asia post during a partition?',
     choices: ['More replicas', 'A larger cache', 'Store posts locally'],
     explains:
       'Replicas and caches only serve reads. To accept a write while it is cut off, a region must be allowed to confirm it alone.',

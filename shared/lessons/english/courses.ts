@@ -21,6 +21,7 @@ export const CORE_CLASS_TITLES = [
 
 export const COURSE_TITLES: Readonly<Record<CourseId, string>> = {
   'core-live': UNIT_TITLES.core,
+  'ten-weeks': 'A semester',
   core: UNIT_TITLES.core,
   semester: 'A semester',
   evening: 'One evening',

@@ -5,13 +5,9 @@ export const homework: readonly string[] = [
   'Set prices for refused and duplicate orders, and choose a system.',
   'Pick an app that you use. Choose CP or AP for three of its features.',
   'Look at three status pages. Do they count running servers or successful requests?',
-  'Find a cause of partitions that these lessons do not cover.',
-  'Describe a cart in which removed items stay removed.',
   'Name one kind of data that may use last write wins, and one that must not.',
   'Make a read stale although W + R > N.',
-  'Lose a like with only two people.',
   'Describe a payment that can safely be sent twice.',
   'Break the lock with a pause of your own.',
-  'Read reports of three real outages. Who noticed, and for how long?',
   'Make a lesson of your own. The class plays the best ones.',
 ];

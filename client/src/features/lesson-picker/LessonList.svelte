@@ -64,12 +64,12 @@
 </div>
 {#if shownOrder === 'semester'}
   <p class="soft">{t.aboutSemester(SEMESTER.length)}</p>
-  <HomeworkLink label={t.share.course} link={courseHomeworkLink(shownOrder)} />
+  <HomeworkLink label={t.share.course} link={courseHomeworkLink('ten-weeks')} />
 {:else if shownOrder === 'topic' && !isSearching}
   <p class="soft">{t.aboutCore}</p>
 {/if}
-{#await catalogue then { CATALOGUE }}
-  {@const found = searchLessons(CATALOGUE, query)}
+{#await catalogue then { CATALOGUE, LISTED }}
+  {@const found = isSearching ? searchLessons(CATALOGUE, query) : LISTED}
   <p class={isSearching ? 'soft' : 'unseen'} aria-live="polite">{isSearching ? t.found(found.length) : ''}</p>
   {#each sectionsOf(found, shownOrder) as section (section.title)}
     {@const coreClass = isSearching ? undefined : section.coreClass}

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { currentEngine } from '../../../../shared/engine/engines.ts';
-import { COURSES } from '../../../../shared/lessons/courses.ts';
+import { COURSES, positionOf } from '../../../../shared/lessons/courses.ts';
 import { english } from '../../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../../shared/lessons/index.ts';
 import { Lesson } from '../../../../shared/teaching/lesson.ts';
@@ -22,7 +22,9 @@ export type CatalogueEntry = {
 /** Students choose among systems in these, so the system of the main run would mislead. */
 const COMPARING_LESSONS = ['35-merging-by-hand', '23-one-shop-two-stores', '38-design-problems'];
 
-const inTeachingOrder = COURSES.semester.flatMap((id) => LESSONS.find((lesson) => lesson.id === id) ?? []);
+const inTeachingOrder = [...new Set([...COURSES['ten-weeks'], ...LESSONS.map(({ id }) => id)])].flatMap(
+  (id) => LESSONS.find((lesson) => lesson.id === id) ?? [],
+);
 
 /** Read from the sources, so that no server is needed. This module is large: import it lazily. */
 export const CATALOGUE: readonly CatalogueEntry[] = inTeachingOrder.map((facts) => {
@@ -37,6 +39,9 @@ export const CATALOGUE: readonly CatalogueEntry[] = inTeachingOrder.map((facts) 
   const systemTitle = COMPARING_LESSONS.includes(id) ? lessonsWords.severalSystems : titleOf(script.system);
   return { id, minutes, file, systemTitle, guide, keywords };
 });
+
+/** What the lists offer. Addresses and searches find the whole catalogue. */
+export const LISTED = CATALOGUE.filter(({ id }) => positionOf(id) !== null);
 
 function titleOf(system: string): string {
   return currentEngine.systems.find(({ id }) => id === system)?.title ?? system;

@@ -75,17 +75,17 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
   '10-saved-by-a-quorum': guide(
     'explain what part clocks play when quorum writes are ordered by timestamp',
     ['Quorum', 'Clocks'],
-    ['05-both-said-yes', '09-ask-one-or-two'],
+    ['05-both-said-yes', '34-quorums-by-hand'],
   ),
   '11-two-quorums': guide(
     'explain what a sloppy quorum gains and what it gives up',
     ['Quorum', 'Hinted handoff'],
-    ['08-who-decides', '09-ask-one-or-two'],
+    ['34-quorums-by-hand', '35-merging-by-hand'],
   ),
   '12-press-like-together': guide(
     'reason about concurrent read-modify-write updates to a counter',
     ['Concurrency', 'Counters'],
-    ['09-ask-one-or-two'],
+    ['34-quorums-by-hand'],
   ),
   '13-press-pay-again': guide('say what a timeout tells a client, and make a retry safe', [
     'Timeouts',
@@ -110,7 +110,7 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
   '17-six-ap-databases': guide(
     'compare how AP databases resolve the same conflict',
     ['Conflicts', 'Eventual consistency'],
-    ['05-both-said-yes', '08-who-decides'],
+    ['05-both-said-yes', '35-merging-by-hand'],
   ),
   '18-one-server-dies': guide('describe what users of a sharded database notice during a failover', [
     'Failover',
@@ -186,13 +186,13 @@ export const GUIDES: Readonly<Record<string, Guide | undefined>> = {
   ),
   '35-merging-by-hand': guide(
     'find the case that breaks a merge rule, and say what a CRDT guarantees',
-    ['Conflicts', 'Eventual consistency'],
+    ['Conflicts', 'Vector clocks', 'CRDT'],
     ['05-both-said-yes'],
   ),
   '32-commit-by-hand': guide(
     'weigh the options of a participant whose coordinator has gone silent',
     ['Transactions', 'Atomic commit'],
-    ['20-coordinator-dies'],
+    ['01-who-may-write'],
   ),
   '33-election-by-hand': guide(
     'explain what each of Raft’s voting rules protects against',

@@ -1,4 +1,4 @@
-import { CORE_CLASSES, SEMESTER, UNIT_IDS, UNITS } from '../../../../shared/lessons/courses.ts';
+import { CORE_CLASSES, positionOf, SEMESTER, UNIT_IDS, UNITS } from '../../../../shared/lessons/courses.ts';
 import { CORE_CLASS_TITLES, UNIT_TITLES } from '../../../../shared/lessons/english/courses.ts';
 import { homework } from '../../../../shared/lessons/english/homework.ts';
 import { lessonsWords as t } from './words.ts';
@@ -42,6 +42,7 @@ export function sectionsOf<Lesson extends Listed>(
         title: UNIT_TITLES[unit],
         lessons: among(UNITS[unit]),
       })),
+      { title: t.unlisted, lessons: lessons.filter(({ id }) => positionOf(id) === null) },
     ],
     time: () =>
       TIMES.map(([least, most]) => ({

@@ -24,8 +24,9 @@ export const lessonsWords = {
   orders: {
     topic: 'By topic',
     time: 'By time',
-    semester: COURSE_TITLES.semester,
+    semester: COURSE_TITLES['ten-weeks'],
   },
+  unlisted: 'Older lessons',
   aboutCore: 'The core course takes three classes. Give its parts in this order.',
   coreClass: (number: number, title: string): string => `Class ${number}: ${title}`,
   classMinutes: (minutes: number): string => `${counted(minutes, MINUTES)}, including time to join`,

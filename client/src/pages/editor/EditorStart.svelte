@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { LessonError } from '../../../../shared/teaching/checks/lesson-error.ts';
-  import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';
+  import { CATALOGUE, LISTED } from '../../features/lesson-picker/catalogue.ts';
   import { readLessonFile } from '../../features/lesson-picker/lesson-file.ts';
   import { freePlayLink, lessonInFragment } from '../../features/lesson-picker/links.ts';
   import PickStatus from '../../features/lesson-picker/PickStatus.svelte';
@@ -22,8 +22,8 @@
   /** More than a lesson may have, so that a draft that was saved too large can be opened and shortened. */
   const DRAFT_KIB_MAX = 256;
 
-  const options = CATALOGUE.map((entry): Option<string> => [entry.id, entry.file.words.title]);
-  let chosen = $state(CATALOGUE[0]?.id ?? '');
+  const options = LISTED.map((entry): Option<string> => [entry.id, entry.file.words.title]);
+  let chosen = $state(LISTED[0]?.id ?? '');
   let refusal = $state<string | null>(null);
 
   function open(draft: string, how: 'push' | 'replace'): void {

@@ -7,7 +7,7 @@
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { isStaticSite } from '../../ui/site.ts';
-  import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';
+  import { CATALOGUE, LISTED } from '../../features/lesson-picker/catalogue.ts';
   import { soloLink } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { sectionsOf } from '../../features/lesson-picker/sections.ts';
@@ -48,7 +48,8 @@
   <p>{t.interviewLead} <Sentence text={room === null ? '' : t.interviewClass(formatRoomCode(room))} /></p>
   {#if failure !== null}<p class="text-fail text-strong" role="alert">{failure}</p>{/if}
   {#await found(room) then tried}
-    {#each sectionsOf(CATALOGUE, 'topic') as section (section.title)}
+    {@const lessons = CATALOGUE.filter((lesson) => LISTED.includes(lesson) || tried.has(lesson.id))}
+    {#each sectionsOf(lessons, 'topic') as section (section.title)}
       <h2>{section.title}</h2>
       {#each section.lessons as { id, file } (id)}
         {@const { title, interview, answer } = file.words}

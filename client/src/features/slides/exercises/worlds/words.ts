@@ -2,7 +2,7 @@ import type { ReaderInput, WorldVerdict } from '../../../../../../shared/teachin
 
 export const worldWords = {
   counts: 'You chose',
-  inputs: 'Everything that has reached you',
+  inputs: 'Everything that has reached n2',
   time: ({ at }: ReaderInput): string => `${Math.floor(at / 1000)} s`,
   input: (input: ReaderInput): string =>
     input.kind === 'read' ? 'A client: “Which colour?”' : `${input.from}: “Store ${input.value}.”`,

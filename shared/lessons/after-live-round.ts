@@ -1,0 +1,41 @@
+import { lookUp } from '../base/table.ts';
+import type { Lesson } from '../teaching/lesson.ts';
+import { minutesOf } from '../teaching/planning/minutes.ts';
+import { slideId, type SlideSpec } from '../teaching/slide-spec.ts';
+import { allSlides } from '../teaching/slides/kinds.ts';
+import { staleReadGoal } from './05-both-said-yes.ts';
+import { wordsAfterLiveRound } from './english/after-live-round.ts';
+
+/** The votes that each round replaces. The full lessons keep them, because homework and slide links need them. */
+const CHANGES: Readonly<Record<string, (slides: SlideSpec[]) => Partial<Lesson>>> = {
+  // The class has already lost a majority, by switching nodes off.
+  '01-who-may-write': () => ({ apply: undefined }),
+  // It has counted its stale reads.
+  '36-could-one-copy': (slides) => ({ slides: slides.filter((spec) => !slideId(spec).startsWith('stale')) }),
+  // It knows what an own copy answers, and now causes that with requests of its own.
+  '05-both-said-yes': () => staleReadGoal,
+  // It has chosen CP or AP for each feature.
+  '23-one-shop-two-stores': (slides) => ({
+    slides: slides.slice(slides.findIndex(({ kind }) => kind === 'scene')),
+  }),
+};
+
+/** A built-in lesson as it is given after the live round that opens its class of the core course. */
+export function afterLiveRound(full: Lesson): Lesson {
+  const lesson = { ...full, ...lookUp(CHANGES, full.id)?.(full.slides ?? []) };
+  const { slides = [], apply } = lesson;
+  const reworded = lookUp(wordsAfterLiveRound, full.id) ?? {};
+  const texts = allSlides(lesson, slides)
+    .map(slideId)
+    .map((id) => [id, { ...full.words.slides?.[id], ...reworded.slides?.[id] }] as const);
+  return {
+    ...lesson,
+    minutes: minutesOf(lesson, slides),
+    words: {
+      ...full.words,
+      ...reworded,
+      slides: Object.fromEntries(texts),
+      apply: apply && full.words.apply,
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import type { LessonWords } from '../../teaching/lesson.ts';
+
+/** By lesson: what reads differently when the class has just played a live round. Slides keep the fields not named here. */
+export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>> = {
+  '36-could-one-copy': {
+    slides: {
+      orange: { outcome: 'Writes wait for all three. Reads use your own copy, as in the round.' },
+      careful: { outcome: 'She gets blue, but waits, as you did for a majority.' },
+    },
+  },
+  '34-quorums-by-hand': {
+    slides: {
+      copies: {
+        caption:
+          'You asked one copy or a majority. Now a read asks any R of N = 5 copies, and a write waits for W.',
+      },
+    },
+  },
+  '05-both-said-yes': {
+    question: 'In this partition, get a stale read: a colour that a confirmed write has already replaced.',
+    choices: [],
+    headline: 'Write on one side, then read on the other, as these bots did.',
+    decides: 'Whether any read in your cluster returned a value that a confirmed write had already replaced.',
+    slides: {
+      partition: {
+        caption: 'A partition begins. Every node still answers from its own copy.',
+        say: 'With etcd you could choose a majority, and only one side could write. This store has no majority to ask.',
+      },
+      question: {
+        say: 'Write and read whatever you like. One person cannot do this alone: work out who must write, who must read, and in which order. Allow about three minutes, and ask two students on different sides what their copies hold. If both sides have written, that is a split brain.',
+      },
+      converge: {
+        caption: 'The partition heals. Watch your copy: the last write wins.',
+        say: 'Every node keeps the value with the latest timestamp, however few nodes had it. Ask whose colour disappeared, and whether they were told.',
+      },
+    },
+  },
+  '23-one-shop-two-stores': {
+    hint: 'Ask who chose CP for the stock in the round. Does that make their whole checkout consistent?',
+    slides: {
+      lobby: {
+        say: 'In your shop, each feature stood alone, and you could price its errors and its wrong answers separately. A real checkout uses several features in one go. Does it inherit their guarantees?',
+      },
+      stores: { caption: 'Your shop’s features stood alone. Now combine two. The stock is CP.' },
+    },
+  },
+};

@@ -27,11 +27,11 @@ export default mergeConfig(
               // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
               {
                 name: 'node-panel',
-                test: /pages.student.(frame.Notices|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
+                test: /pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
               },
               {
                 name: 'canvas-support',
-                test: /(features.canvas.(prediction.texts|vote-texts|round-title.round-title|own-result.result-text|comparison.comparison-text)|shared.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
+                test: /(features.canvas.(prediction.texts|vote-texts|own-result.result-text|comparison.comparison-text)|shared.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
               },
               {
                 name: 'node-screen',

@@ -5,7 +5,7 @@ import type { SlideCue } from '../../shared/wire/slides.ts';
 const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   act: 'Ends the current clusters and starts the next act with the same students, with a cluster for each of `forms`. With `grow`, the forms are repeated until every student has a node.',
   'ready-setup':
-    'Like `act`, with one round of the live class in a cluster that the server sizes for the class. Above 100 students, it has five hubs.',
+    'Like `act`, with a ready set-up in a cluster that the server sizes for the class. Above 100 students, it has five hubs.',
   overflow:
     'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
   ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',
@@ -27,6 +27,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
     'Sets the time for a decision by hand, for the rest of the class and for open decisions. Null removes the limit, for a lesson’s cards too.',
   canvas:
     'Leads the shared canvas. `clear` begins a blank picture, which also ends the lobby, and `predict` one with a prediction. A cut opens painting and the heal closes it; `reveal` is refused while the copies catch up. After `add-rival`, bots wait in each partition for a student’s first stroke, and then one on another side paints the same cell. In `drop-out`, which needs etcd, students switch their own nodes, and `switch-bot-off` and `switch-bot-on` switch one bot. `merge` pairs the painters of disputed cells and, unless it has `pairsOnly`, hands out the remaining cells five seconds after the last pair. `vote-rule` asks the class for a rule, and `auto-merge` applies it to the rest; without a vote, the first painter wins. `hide-names` shows rivals only each other’s nodes. After `compare`, `vote-seats` and `vote-drawing` ask which system the class would use. `picture` is the number of the current picture.',
+  round:
+    'Leads a round on any other board. A cut starts the phase `paint` and the heal `catch-up`; every other phase is started by the move of its name, if the board has it. `reveal` is refused while the copies catch up, and going back to an earlier phase begins the next round. An object is a move that the board defines. `act` and `round` are those of the `round` event.',
   'start-merge':
     'Asks a cluster’s students to propose a merge of `key`. With `lost`, the wall shows instead which of those values the system confirmed and then discarded. Closes an open poll, dismisses a revealed or graded one, and ends a challenge.',
   'end-merge': 'Writes the class’s choice, the students’ own proposals, or nothing.',

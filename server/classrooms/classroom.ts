@@ -27,6 +27,8 @@ import { Grader } from './teaching/grader.ts';
 import { GuideQuestions } from './teaching/guide-questions.ts';
 import { LessonControl } from './teaching/lesson-control.ts';
 import { Polls } from './teaching/polls.ts';
+import { actRounds } from './teaching/round/act-round.ts';
+import { BOARD_REF_PREFIX } from './teaching/round/board.ts';
 import { Consoles } from './views/consoles.ts';
 import { FateNotices } from './views/fate-notices.ts';
 import { ScreenConnections } from './views/screen-connections.ts';
@@ -36,6 +38,14 @@ import { Merges } from './teaching/merges.ts';
 
 /** Commands that students should notice at once. A lesson's own go out with the rest of its step. */
 const URGENT: ReadonlySet<Command['kind']> = new Set(['hold', 'pace', 'end', 'group', 'move', 'heal']);
+
+/** A board's request changes no view: phones, consoles and walls all compute its outcome themselves. */
+function changesViews({ command, ref }: Entry): boolean {
+  return (
+    command.kind !== 'horizon' &&
+    ![STROKE_REF_PREFIX, BOARD_REF_PREFIX].some((prefix) => ref?.startsWith(prefix))
+  );
+}
 
 /** One live class. It creates its components, passes events between them and closes them; sockets and routes call them directly. */
 export class Classroom {
@@ -130,21 +140,25 @@ export class Classroom {
     this.act = act;
     this.screenSessions = screenSessions;
     const merges = new Merges(stored, act);
-    const canvas = new ClassCanvas({
-      stored,
-      history,
-      act,
-      polls,
-      guide,
-      store,
-      jobs: this.#jobs,
-      clock,
-      log,
-      onChange,
-    });
+    const boardDeps = { stored, act, polls, store, jobs: this.#jobs, clock, log, onChange };
+    const canvas = new ClassCanvas({ ...boardDeps, history, guide });
+    const round = actRounds(boardDeps);
     const wallClusters = (): readonly string[] => screenSessions.wallClusters;
     const activities = new Activities(
-      { stored, act, polls, goals, guide, merges, canvas, challenge, lessons, legacyLessons, wallClusters },
+      {
+        stored,
+        act,
+        polls,
+        goals,
+        guide,
+        merges,
+        canvas,
+        round,
+        challenge,
+        lessons,
+        legacyLessons,
+        wallClusters,
+      },
       log,
     );
     this.#activities = activities;
@@ -162,6 +176,7 @@ export class Classroom {
       polls,
       merges,
       canvas,
+      round,
       roster: stored.roster,
     });
     this.cues = new Cues({ stored, act, acts, joinService, nodesMax, activities, screenSessions, screens });
@@ -202,13 +217,7 @@ export class Classroom {
 
   #onApplied(seated: SeatedCluster, entries: readonly Entry[]): void {
     this.#activities.applied(seated.cluster, entries);
-    // A stroke changes no view: phones, consoles and walls all compute its outcome themselves.
-    if (
-      entries.some(
-        ({ command, ref }) => command.kind !== 'horizon' && ref?.startsWith(STROKE_REF_PREFIX) !== true,
-      )
-    )
-      this.#screens.clusterChanged(seated);
+    if (entries.some(changesViews)) this.#screens.clusterChanged(seated);
     const urgent = entries.filter(({ command }) => URGENT.has(command.kind));
     if (urgent.some(({ ref }) => !isLessonRef(ref))) this.#screens.publishCluster(seated);
     else if (urgent.length > 0) this.#screens.publishSoon(seated);
@@ -223,9 +232,10 @@ export class Classroom {
     const { cluster } = seated;
     this.#activities.tick(cluster, now);
     if (cluster.decisions?.takeUpdate() === true) this.#screens.publishSoon(seated);
-    const isFreePlay = this.stored.history.current.lesson === null;
-    // On the canvas, fates wait for the reveal.
-    const sendsFates = isFreePlay && !isCanvas(cluster.sequencer.simulation.header);
+    const { lesson, setup } = this.stored.history.current;
+    // On the canvas and in a ready set-up, fates wait for the reveal.
+    const sendsFates =
+      lesson === null && setup === undefined && !isCanvas(cluster.sequencer.simulation.header);
     if (sendsFates && this.#fateNotices.refresh(cluster, now)) this.#screens.clusterChanged(seated);
     this.#screens.tick(seated, now);
   }

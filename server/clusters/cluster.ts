@@ -1,9 +1,8 @@
-import { studentNodesOf } from '../../shared/canvas/class-size.ts';
+import { isClassSized, studentNodesOf } from '../../shared/round/class-size.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { kindsByHand } from '../../shared/systems/system.ts';
 import type { ClientPayload } from '../../shared/wire/events.ts';
-import { isCanvas } from '../../shared/workloads/canvas.ts';
 import { newSecret } from '../base/secrets.ts';
 import { readText } from '../stores/read-text.ts';
 import type { ClusterHost, ClusterDeps } from './cluster-deps.ts';
@@ -227,7 +226,7 @@ export class Cluster {
     this.#pacer.tick();
     this.bots.tick();
     // Students watch the wall for their strokes, whereas other pictures hide the gaps behind their animation.
-    if (count % 2 === 0 || isCanvas(simulation.header)) this.subscribers.tick(now);
+    if (count % 2 === 0 || isClassSized(simulation.header)) this.subscribers.tick(now);
     this.#feeds.flush();
     this.#host.ticked(now);
   }

@@ -52,6 +52,10 @@ export const HANDLERS: Handlers = {
 
   paint: asStudent(({ classroom }, seat, stroke) => classroom.studentActions.paint(seat, stroke)),
 
+  'round-request': asStudent(({ classroom }, seat, payload) =>
+    classroom.studentActions.requestInRound(seat, payload),
+  ),
+
   'merge-cell': asStudent(({ classroom }, seat, choice) => classroom.studentActions.mergeCell(seat, choice)),
 
   'switch-node': asStudent(({ classroom }, seat, { isOn }) =>

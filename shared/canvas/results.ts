@@ -1,9 +1,10 @@
 import { fatesOf } from '../analysis/fates/fates.ts';
 import type { Fate, Fates } from '../analysis/fates/model.ts';
 import { isRunning, type ClusterStatus } from '../analysis/situation.ts';
-import type { Simulation, World } from '../engine/api.ts';
+import type { Simulation } from '../engine/api.ts';
 import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
+import { CATCH_UP_MAX_MS, hasCut } from '../round/network.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { hubsOf } from '../systems/common/hubs/layout.ts';
 import { cellKey, cellOf, cellsIn, type Cells, type Picture } from './picture.ts';
@@ -29,13 +30,6 @@ export type PictureResult = {
 const SAMPLE_NODES = 3;
 /** Virtual milliseconds. */
 const MERGE_SPREAD_MS = 300;
-/** Some systems repair a copy only when it is read, so a class waits no longer than this. Virtual milliseconds. */
-export const CATCH_UP_MAX_MS = 30_000;
-
-/** A flapping link counts as cut throughout, and a slow one does not count. */
-export function hasCut({ faults }: World): boolean {
-  return faults.some(({ kind }) => kind !== 'link');
-}
 
 /** Whether every node stores every cell. */
 export function hasFullCopies(simulation: Simulation, picture: Picture): boolean {

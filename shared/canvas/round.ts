@@ -1,29 +1,16 @@
 import * as v from 'valibot';
+import { PHASE_ORDER, type Phase } from '../round/phases.ts';
 import { SIZE_MIN, type Sizing } from './sizing.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/**
- * In the order of a round. A cut starts `paint`, and the heal `catch-up`; the teacher starts the others. In the
- * optional `drop-out`, students switch their own nodes off.
- */
-const PHASES = [
-  'lobby',
-  'warm-up',
-  'drop-out',
-  'predict',
-  'paint',
-  'catch-up',
-  'reveal',
-  'merge',
-  'auto-merge',
-  'compare',
-] as const;
-export type Phase = (typeof PHASES)[number];
+/** In the optional `drop-out`, students switch their own nodes off. */
+export type CanvasPhase = Exclude<Phase, 'design'>;
+const CANVAS_PHASES = PHASE_ORDER.filter((phase) => phase !== 'design');
 
 /** Where a class is with its canvas, as it is stored. The strokes themselves are in the recordings. */
 export const CanvasRound = v.strictObject({
-  phase: v.picklist(PHASES),
+  phase: v.picklist(CANVAS_PHASES),
   /** Numbered through the whole class, so that a late stroke never lands in another act. */
   picture: v.strictObject({ number: Whole, size: Whole }),
   /** Strokes per painter. */
@@ -55,7 +42,11 @@ export const LOBBY: CanvasRound = {
 /** Painting goes on for as long as the drop-out step lasts, so its picture needs room. */
 const DROP_OUT_SIZE_MIN = 14;
 
-export function withNewPicture(round: CanvasRound, phase: Phase, { size, budget }: Sizing): CanvasRound {
+export function withNewPicture(
+  round: CanvasRound,
+  phase: CanvasPhase,
+  { size, budget }: Sizing,
+): CanvasRound {
   return {
     ...round,
     phase,
@@ -71,14 +62,6 @@ export function withNewPicture(round: CanvasRound, phase: Phase, { size, budget 
 
 /** In `drop-out`, a node can be switched once in this time, so that the class sees each switch. Real milliseconds. */
 export const SWITCH_EVERY_MS = 3000;
-
-export function takesStrokes(phase: Phase): boolean {
-  return phase === 'warm-up' || phase === 'drop-out' || phase === 'paint';
-}
-
-export function isRevealed(phase: Phase): boolean {
-  return PHASES.indexOf(phase) >= PHASES.indexOf('reveal');
-}
 
 export function isMerging(phase: Phase): boolean {
   return phase === 'merge' || phase === 'auto-merge';

@@ -1,8 +1,9 @@
 import { isRunning } from '../analysis/situation.ts';
 import { lookUp, unorderedKeysOf } from '../base/table.ts';
-import { CATCH_UP_MAX_MS, hasCut, type CatchUp } from '../canvas/results.ts';
+import type { CatchUp } from '../canvas/results.ts';
 import type { Simulation } from '../engine/api.ts';
 import { distinctData } from '../engine/key-snapshot.ts';
+import { CATCH_UP_MAX_MS, hasCut } from '../round/network.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { hubsOf } from '../systems/common/hubs/layout.ts';

@@ -2,6 +2,7 @@ import type { Fact } from '../analysis/narrative/facts.ts';
 import type { Phase } from '../analysis/narrative/model.ts';
 import type { TradeOff } from '../analysis/trade-off.ts';
 import type { Fate } from '../analysis/fates/model.ts';
+import type { Boards, RoundBoardId, SetupId } from '../boards/boards.ts';
 import type { Comparison, StrokeOutcome } from '../canvas/comparison.ts';
 import type { Ruling } from '../canvas/merge/model.ts';
 import type { RuleCost } from '../canvas/merge/rules.ts';
@@ -9,7 +10,7 @@ import type { Picture } from '../canvas/picture.ts';
 import type { DropOutRecord, RoundCut, RoundResult } from '../canvas/round-record.ts';
 import type { Answer } from '../canvas/strokes.ts';
 import type { SystemChoice } from '../canvas/votes.ts';
-import type { ReadySetup } from '../canvas/ready-setups.ts';
+import type { CanvasSetup } from '../canvas/setups.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { NodeId, OperationRecord } from '../sim/operation.ts';
 import type { ActResult } from '../wire/act-result.ts';
@@ -31,7 +32,7 @@ export type Story = {
   readonly hiddenPictures: readonly number[];
 };
 
-export type Chapter = RoundChapter | LessonChapter | FreePlayChapter | ComparisonChapter;
+export type Chapter = RoundChapter | LessonChapter | FreePlayChapter | ComparisonChapter | BoardChapter;
 
 /** `preparing`: it is still being replayed. `gone`: it has expired or was deleted. `damaged`: some or all is lost. */
 export type RecordingState = 'ready' | 'preparing' | 'damaged' | 'gone';
@@ -54,7 +55,7 @@ export type PublicStroke = readonly [number, string, Answer, Fate, number];
 export type RoundChapter = ChapterBase & {
   readonly kind: 'round';
   /** Null for a system that none of the three rounds uses. */
-  readonly setup: ReadySetup['id'] | null;
+  readonly setup: CanvasSetup['id'] | null;
   /** How often its cluster has played a round, this one included. */
   readonly attempt: number;
   /** Null unless its act had several clusters. */
@@ -125,6 +126,14 @@ export type ComparisonChapter = ChapterBase & {
   readonly choices: readonly SystemChoice[];
 };
 
+/** A round on a board that tells its own story. */
+export type BoardChapter<B extends RoundBoardId = RoundBoardId> = ChapterBase & {
+  readonly kind: 'board';
+  readonly board: B;
+  readonly setup: SetupId | null;
+  readonly content: Boards[B]['chapter'];
+};
+
 /** One student's part in a story. Only their seat token or their link gets it. */
 export type OwnStory = {
   /** The class's ID. */
@@ -160,6 +169,8 @@ export type OwnPart = {
     readonly group: string;
     readonly outcomes: readonly StrokeOutcome[];
   }[];
+  /** In a board's chapter. */
+  readonly content?: Boards[RoundBoardId]['ownChapter'];
   /** In free play: their node's latest requests. */
   readonly requests?: readonly NodeRequest[];
 };

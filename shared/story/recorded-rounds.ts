@@ -1,5 +1,6 @@
 import { parseKey, type Picture } from '../canvas/picture.ts';
-import { hasCut, resultOf } from '../canvas/results.ts';
+import { hasCut } from '../round/network.ts';
+import { resultOf } from '../canvas/results.ts';
 import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../canvas/round-record.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Replay } from '../recording/replay.ts';

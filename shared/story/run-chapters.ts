@@ -1,5 +1,5 @@
 import { locationOf } from '../classroom/recording-id.ts';
-import { readySetupOf } from '../canvas/ready-setups.ts';
+import { canvasSetupOf } from '../canvas/setups.ts';
 import { currentEngine } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { isCanvas } from '../workloads/canvas.ts';
@@ -28,7 +28,7 @@ export function unplayedRound(run: RunSource, hasNeighbours: boolean): RoundChap
   return {
     ...chapterBase(run),
     kind: 'round',
-    setup: readySetupOf(run)?.id ?? null,
+    setup: canvasSetupOf(run)?.id ?? null,
     cluster: hasNeighbours ? locationOf(run.recording).cluster : null,
     attempt: 1,
     round: null,

@@ -1,4 +1,4 @@
-import type { Phase } from '../canvas/round.ts';
+import type { Phase } from '../round/phases.ts';
 import type { AskedQuestion } from './questions/asked-question.ts';
 
 export type Foreground = 'poll' | 'challenge' | 'what-if' | 'lesson' | 'merge' | 'comparison' | 'cluster';
@@ -18,6 +18,8 @@ export type ActivityViews = {
   readonly ownPolls?: readonly { readonly number: number }[] | undefined;
   /** A phone has its own view of the canvas, which counts as the cluster. */
   readonly canvas?: { readonly phase: Phase; readonly isPredictionShown: boolean } | null;
+  /** A round on any other board. */
+  readonly round?: { readonly phase: Phase } | null;
 };
 
 /** A phone is never told of a partition, and a console keeps its controls whatever the cluster shows. */
@@ -41,7 +43,7 @@ export function takesVotes(question: ActivityViews['question']): boolean {
 
 /** The activity that a page shows. This is the only order of precedence among them. */
 export function foregroundOf(
-  { question: shown, ownPolls = [], lesson, merge, hasChallenge, canvas }: ActivityViews,
+  { question: shown, ownPolls = [], lesson, merge, hasChallenge, canvas, round }: ActivityViews,
   viewpoint: Viewpoint,
 ): Foreground {
   const question = ownPolls.some(({ number }) => number === shown?.number) ? null : shown;
@@ -63,5 +65,6 @@ export function foregroundOf(
     return 'poll';
   if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
   if (canvas?.phase === 'compare') return 'comparison';
-  return merge === null ? 'cluster' : 'merge';
+  if (merge !== null) return 'merge';
+  return round?.phase === 'compare' ? 'comparison' : 'cluster';
 }

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
+import { SetupIdSchema } from '../boards/setups.ts';
 import { Question } from '../teaching/questions/question.ts';
 import type { Headline } from '../analysis/situation.ts';
 import type { Delta } from '../base/delta.ts';
-import { READY_SETUPS } from '../canvas/ready-setups.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { ClusterSetup } from '../recording/cluster-setup.ts';
 import { Name } from '../sim/operation.ts';
@@ -17,6 +17,7 @@ import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
 import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
+import { ROUND_EVENT, RoundCue } from './round.ts';
 import { SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
@@ -41,8 +42,8 @@ export const Cue = v.variant('kind', [
     forms: v.pipe(v.array(ClusterSetup), v.minLength(1), v.maxLength(FORMS_MAX)),
     overflow: Overflow,
   }),
-  /** Like `act`, with one of the live class's rounds in a cluster of the class's size. */
-  v.strictObject({ kind: v.literal('ready-setup'), setup: v.picklist(READY_SETUPS.map(({ id }) => id)) }),
+  /** Like `act`, with a ready set-up in a cluster of the class's size. */
+  v.strictObject({ kind: v.literal('ready-setup'), setup: SetupIdSchema }),
   v.strictObject({ kind: v.literal('overflow'), overflow: Overflow }),
   /** Asks everyone what will happen. Dismisses any earlier question. */
   v.strictObject({ kind: v.literal('ask'), question: Question }),
@@ -64,6 +65,7 @@ export const Cue = v.variant('kind', [
   ...DECISION_CUES,
   ...MERGE_CUES,
   CanvasCue,
+  RoundCue,
   ...CHALLENGE_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
@@ -155,6 +157,7 @@ const CLASSROOM_EVENTS = {
     'challenge-plot': CHALLENGE_PLOT_EVENT,
     merge: MERGE_EVENT,
     canvas: CANVAS_EVENT,
+    round: ROUND_EVENT,
     ending: ENDING_EVENT,
     language: {
       roles: ['instructor', 'screen'],

@@ -47,7 +47,8 @@ export const REFUSAL_REASONS = {
   'unknown-version': [],
   'no-proposal': [],
 
-  // The canvas
+  // Rounds and the canvas
+  'other-step': [],
   'no-canvas': [],
   'other-picture': [],
   'other-act': [],

@@ -15,6 +15,7 @@ import {
   type Limit,
 } from './event.ts';
 import type { FlatInputs } from './frame.ts';
+import { OWN_ROUND_EVENTS } from './own-round.ts';
 import { PAINTING_EVENTS } from './painting.ts';
 import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
@@ -64,6 +65,7 @@ export const STUDENT_EVENTS = {
     ...DECISION_EVENTS.client,
     ...PROPOSAL_EVENTS.client,
     ...PAINTING_EVENTS.client,
+    ...OWN_ROUND_EVENTS.client,
     answer: {
       roles: ['student'],
       schema: v.strictObject({ question: Count, choice: Count }),
@@ -170,6 +172,7 @@ export const STUDENT_EVENTS = {
     fates: FATES_EVENT,
     ...PROPOSAL_EVENTS.server,
     ...PAINTING_EVENTS.server,
+    ...OWN_ROUND_EVENTS.server,
     challenge: {
       roles: ['student'],
       schema: v.strictObject({ result: v.nullable(uncheckedSchema<OwnResult>()) }),

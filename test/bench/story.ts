@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { launchBrowser } from '../support/chromium.ts';
 import { LiveClass } from './canvas/live-class.ts';
@@ -33,7 +33,7 @@ export const story: Bench = {
       const rows: Row[] = [];
       let order: SaveOrder;
       try {
-        for (const setup of READY_SETUPS) await live.playRound(setup);
+        for (const setup of CANVAS_SETUPS) await live.playRound(setup);
         await live.compare();
         const [code, tokens] = [parseRoomCode(live.code) ?? '', await crowd.do('tokens')];
         order = { url: server.url, id: await classIdOf(server, code), code, tokens };

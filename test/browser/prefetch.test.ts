@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -69,7 +69,7 @@ test('three rounds, a lesson on another system and the ending make a phone downl
     expect(reply).toMatchObject({ ok: true });
     await stage.clock.pass(1000);
   }
-  for (const [round, { system, workload }] of READY_SETUPS.entries()) {
+  for (const [round, { system, workload }] of CANVAS_SETUPS.entries()) {
     const forms = [{ system, workload, nodes: 3, spares: 0, knobs: {} }];
     if (round > 0) await cue({ kind: 'act', forms, overflow: 'share' });
     for (const move of ['remove-bots', 'clear'])

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { quorumCountOf } from '../../shared/canvas/drop-out.ts';
-import { nodesFor, READY_SETUPS, readyForm } from '../../shared/canvas/ready-setups.ts';
+import { nodesFor, readyForm } from '../../shared/round/ready-form.ts';
+import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
@@ -38,7 +39,7 @@ test.each(sweepCases([4, 30, 100], (size) => size < 100))(
     await painting.move('clear');
     await painting.tap(4000);
     await painting.move('predict');
-    for (const [i, setup] of READY_SETUPS.entries()) {
+    for (const [i, setup] of CANVAS_SETUPS.entries()) {
       if (i > 0)
         await room.cue({
           kind: 'act',

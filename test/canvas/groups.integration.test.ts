@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { cellKey } from '../../shared/canvas/picture.ts';
-import { nodesFor, OPENING_NODES } from '../../shared/canvas/ready-setups.ts';
+import { nodesFor, OPENING_NODES } from '../../shared/round/ready-form.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
 import { VirtualClass } from '../teaching/virtual-class.ts';
 import { CUT } from '../support/guided-run.ts';

@@ -3,7 +3,7 @@ import { rivalStrokes, strokesIn } from '../../shared/canvas/strokes.ts';
 import { platform } from '../../server/platform/node.ts';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
 import { cellsIn } from '../../shared/canvas/picture.ts';
-import { OPENING_NODES } from '../../shared/canvas/ready-setups.ts';
+import { OPENING_NODES } from '../../shared/round/ready-form.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { expectedCosts, expectTruePhones, voteOn } from './class-checks.ts';

@@ -2,14 +2,15 @@ import { expect, test } from 'vitest';
 import { dealInGroups } from '../../server/classrooms/seating/dealing.ts';
 import { headerOf, setupFrom } from '../../server/classrooms/setup/class-setup.ts';
 import { groupBy } from '../../shared/checker/history.ts';
-import { studentNodesOf } from '../../shared/canvas/class-size.ts';
-import { OPENING_NODES, READY_SETUPS, readyForm } from '../../shared/canvas/ready-setups.ts';
+import { studentNodesOf } from '../../shared/round/class-size.ts';
+import { OPENING_NODES, readyForm } from '../../shared/round/ready-form.ts';
+import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
 import { hubGroups } from '../../shared/systems/common/hubs/layout.ts';
 import { groupOf, PaintingClass } from './painting-class.ts';
 
 const HUBS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const LIMITS = { cluster: 300, classroom: 1200 };
-const [ETCD] = READY_SETUPS;
+const [ETCD] = CANVAS_SETUPS;
 
 test.each([
   [100, LIMITS, 100, undefined],
@@ -20,7 +21,7 @@ test.each([
   [500, { cluster: 300, classroom: 300 }, 300, 5],
   [500, { cluster: 8, classroom: 8 }, 8, undefined],
 ])('%i students under the limits %j get %i nodes and %s hubs', (students, limits, nodes, hubs) => {
-  for (const setup of READY_SETUPS) {
+  for (const setup of CANVAS_SETUPS) {
     const { header } = setupFrom(readyForm(setup, students, limits), limits, 0);
     expect([header.nodes.length, header.knobs.hubs || undefined]).toEqual([nodes, hubs]);
   }
@@ -65,7 +66,7 @@ test('a class that outgrows 100 keeps its groups, and neither latecomers nor sha
   const painting = await PaintingClass.open('etcd', 101, OPENING_NODES);
   const { room } = painting;
   const places = () => room.students.map(({ person }) => room.classroom.stored.roster.placeOf(person).node);
-  for (const [round, { id }] of READY_SETUPS.slice(0, 2).entries()) {
+  for (const [round, { id }] of CANVAS_SETUPS.slice(0, 2).entries()) {
     const before = room.students.map(groupOf);
     expect(await room.cue({ kind: 'ready-setup', setup: id })).toEqual({ ok: true });
     await room.pass(300);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
 import { sacrificeOf } from '../../shared/canvas/comparison.ts';
-import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
@@ -25,7 +25,7 @@ test('a class plays the three rounds over HTTP and WebSockets, while a phone rec
   const clock = new SteppedClock();
   const { url, journal } = await startApp({ clock });
   const wait = <T>(work: Promise<T>) => clock.during('the server', work);
-  const forms = READY_SETUPS.map(({ system, workload }) => ({ system, workload, nodes: NODES, seed: 5 }));
+  const forms = CANVAS_SETUPS.map(({ system, workload }) => ({ system, workload, nodes: NODES, seed: 5 }));
   const { code, secret } = await wait(openClass(url, forms[0]));
   const teacher = await wait(connectInstructor(url, code, secret));
   const wall = await wait(connectScreen(url, code));

@@ -5,7 +5,7 @@ import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { canvasHeadline } from '../../shared/canvas/headline.ts';
 import { catchUpOf } from '../../shared/canvas/results.ts';
 import { stencilCells, stencilOf } from '../../shared/canvas/stencils.ts';
-import { readyForm } from '../../shared/canvas/ready-setups.ts';
+import { readyForm } from '../../shared/round/ready-form.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 

@@ -4,7 +4,7 @@ import { onQuestion } from '../../client/src/net/on-question.ts';
 import { ruleSentences } from '../../client/src/text/stroke-rule/rule-text.ts';
 import { Reason, StrokeRule } from '../../shared/canvas/prediction.ts';
 import { fullRule } from '../../shared/canvas/rule-statements.ts';
-import { READY_SETUPS } from '../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { canvasQuestion, premiseOf } from '../../shared/teaching/guidance/canvas-question.ts';
@@ -27,7 +27,7 @@ function start(system: string, more = {}) {
 const textsOf = (simulation) =>
   predictionTexts({ ...STORED, prediction: { premise: premiseOf(simulation), reason: null } });
 
-test.each(READY_SETUPS)(
+test.each(CANVAS_SETUPS)(
   'the prediction of $id is short and has no term that the class has yet to meet',
   ({ system }) => {
     const { rule, question, choices } = textsOf(start(system));
@@ -40,7 +40,7 @@ test.each(READY_SETUPS)(
   },
 );
 
-test.each(READY_SETUPS)('the prediction of $id is stored in the words that students see', ({ system }) => {
+test.each(CANVAS_SETUPS)('the prediction of $id is stored in the words that students see', ({ system }) => {
   const { rule, question, choices } = textsOf(start(system));
   const stored = canvasQuestion(start(system), 1);
   expect(stored.text).toBe([...rule, question].join(' '));

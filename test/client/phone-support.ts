@@ -47,11 +47,7 @@ const ACTIVITY: StudentLessonView = {
 
 /** A rendered student page with a real node behind it and a scripted server. */
 export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {
-  await Promise.all([
-    loadRunner(ENGINE_NUMBER, choice(system)),
-    MODES.load('free-play'),
-    MODES.load('lesson'),
-  ]);
+  await Promise.all([loadRunner(ENGINE_NUMBER, choice(system)), MODES.load('plain'), MODES.load('lesson')]);
   const token = new SeatToken('K7M2QD', '');
   token.value = 'a-token-of-twenty-letters';
   const connection = new FakeConnection();

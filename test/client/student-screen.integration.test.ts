@@ -15,7 +15,7 @@ let connection: FakeConnection;
 let student: StudentState;
 
 beforeAll(async () => {
-  await MODES.load('free-play');
+  await MODES.load('plain');
   await Promise.all([
     loadRunner(ENGINE_NUMBER, choice('etcd')),
     loadRunner(ENGINE_NUMBER, choice('dynamo')),

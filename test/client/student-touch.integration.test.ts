@@ -15,7 +15,7 @@ let student: StudentState;
 let cluster: Cluster;
 
 beforeAll(async () => {
-  await MODES.load('free-play');
+  await MODES.load('plain');
   await loadRunner(ENGINE_NUMBER, choice('etcd'));
 });
 

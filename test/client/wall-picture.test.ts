@@ -5,7 +5,7 @@ import { pictureArt } from '../../client/src/diagrams/canvas/picture-art.ts';
 import { arrangeNodes } from '../../client/src/diagrams/stage/picture/node-columns.ts';
 import { NodeFlashes } from '../../client/src/diagrams/stage/picture/node-flashes.ts';
 import { REVEAL_END, revealMomentAt } from '../../client/src/features/wall/canvas/reveal-timeline.ts';
-import { Sounds } from '../../client/src/features/wall/canvas/sound/sounds.svelte.ts';
+import { Sounds } from '../../client/src/features/wall/round/sound/sounds.svelte.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

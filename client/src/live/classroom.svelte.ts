@@ -1,3 +1,5 @@
+import type { BoardId, RoundBoardId, SetupId } from '../../../shared/boards/boards.ts';
+import { canvasSetupOf } from '../../../shared/canvas/setups.ts';
 import type { Plot } from '../../../shared/challenges/class/round.ts';
 import {
   foregroundOf,
@@ -9,6 +11,7 @@ import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
 import type { CanvasView } from '../../../shared/wire/canvas.ts';
 import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { RoundView } from '../../../shared/wire/round.ts';
 import type { Connection } from '../net/connection.ts';
 import { onQuestion } from '../net/on-question.ts';
 import type { QuestionView } from '../text/questions.ts';
@@ -54,6 +57,18 @@ export class ClassroomState {
   readonly canvas: CanvasView | null = $derived(
     this.#canvas?.act === this.summary?.act ? (this.#canvas?.canvas ?? null) : null,
   );
+  #round: ServerPayload<'round'> | null = $state.raw(null);
+  /** Null in a lesson and on the canvas. */
+  readonly round: RoundView | null = $derived(
+    this.#round?.act === this.summary?.act ? (this.#round?.round ?? null) : null,
+  );
+  /** Outside a lesson, the board that the class plays. */
+  readonly board: BoardId = $derived(this.canvas === null ? (this.round?.board ?? 'plain') : 'canvas');
+  /** The ready set-up that every cluster plays, if any. */
+  readonly setup: SetupId | null = $derived.by(() => {
+    const [first = null, ...others] = this.summary?.clusters.map(canvasSetupOf) ?? [];
+    return this.round?.setup ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
+  });
 
   /** Lessons and challenges are not translated. */
   readonly isEnglishOnly: boolean = $derived(
@@ -81,7 +96,13 @@ export class ClassroomState {
       hasChallenge: challengePlot !== null,
       ownPolls: this.canvas?.votes,
       canvas: this.canvas,
+      round: this.round,
     };
+  }
+
+  /** Null unless the class plays this board. */
+  roundOn<B extends RoundBoardId>(board: B): RoundView<B> | null {
+    return this.round?.board === board ? (this.round as RoundView<B>) : null;
   }
 
   /** What the class sees on the wall, or on a console that stands in for it. */
@@ -104,6 +125,7 @@ export class ClassroomState {
       connection.on('challenge-plot', ({ plot }) => (this.challengePlot = plot)),
       connection.on('merge', (merge) => (this.#merge = merge)),
       connection.on('canvas', (canvas) => (this.#canvas = canvas)),
+      connection.on('round', (round) => (this.#round = round)),
       connection.on('ending', (ending) => (this.ending = ending)),
       onQuestion(connection, (question) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {

@@ -1,9 +1,6 @@
-import {
-  READY_SETUPS,
-  readyForm,
-  type NodeLimits,
-  type ReadySetup,
-} from '../../../shared/canvas/ready-setups.ts';
+import { READY_SETUPS, type SetupId } from '../../../shared/boards/boards.ts';
+import { setupForm } from '../../../shared/boards/setups.ts';
+import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import type { Cue } from '../../../shared/wire/classroom.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';
@@ -87,11 +84,11 @@ export class Cues {
     }
   }
 
-  #startReadySetup(id: ReadySetup['id'], ref: string): Promise<RequestResult<object>> {
+  #startReadySetup(id: SetupId, ref: string): Promise<RequestResult<object>> {
     const { stored, acts, joinService, nodesMax } = this.#deps;
     const students = stored.roster.size + joinService.waiting;
     const forms = READY_SETUPS.filter((setup) => setup.id === id).map((setup) =>
-      readyForm(setup, students, nodesMax),
+      setupForm(setup, students, nodesMax),
     );
     return acts.start({ forms, overflow: 'share' }, ref);
   }

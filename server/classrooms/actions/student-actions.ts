@@ -8,6 +8,8 @@ import type { Roster } from '../state/roster.ts';
 import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
+import type { ActRound } from '../teaching/round/act-round.ts';
+import { OTHER_ROUND } from '../teaching/round/refusals.ts';
 import type { Seat, StudentSessions } from './student-sessions.ts';
 import type { Merges } from '../teaching/merges.ts';
 
@@ -17,6 +19,7 @@ export interface StudentActionsDeps {
   readonly polls: Polls;
   readonly merges: Merges;
   readonly canvas: ClassCanvas;
+  readonly round: () => ActRound | null;
   readonly roster: Roster;
 }
 
@@ -34,7 +37,8 @@ export class StudentActions {
   }
 
   operate(seat: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
-    const refused = this.#deps.canvas.refuseRequest(ref, request);
+    const refused =
+      this.#deps.round()?.refuseOperate(request) ?? this.#deps.canvas.refuseRequest(ref, request);
     if (refused !== null) return Promise.resolve(refused);
     return this.#publishAfter(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
   }
@@ -68,6 +72,16 @@ export class StudentActions {
       seat,
       this.#deps.canvas.paint({ ...seat, cluster: seat.seated.cluster }, stroke),
     );
+  }
+
+  async requestInRound(seat: Seat, payload: ClientPayload<'round-request'>): Promise<RequestResult<object>> {
+    const round = this.#deps.round();
+    if (round === null) return OTHER_ROUND;
+    const result = await this.#publishAfter(
+      seat,
+      round.request({ ...seat, cluster: seat.seated.cluster }, payload),
+    );
+    return result.ok ? { ok: true } : result;
   }
 
   mergeCell(seat: Seat, choice: ClientPayload<'merge-cell'>): Promise<RequestResult<object>> {

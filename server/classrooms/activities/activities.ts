@@ -7,16 +7,16 @@ import type { CurrentAct } from '../acts/current-act.ts';
 import type { Message } from '../views/publisher.ts';
 import type { ActivityView } from '../views/viewer.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
-import { canvasActivity } from './canvas.ts';
 import { challengeActivity } from './challenge.ts';
 import { lessonActivity } from './lesson.ts';
 import { markingActivity } from './marking.ts';
 import { mergeActivity } from './merge.ts';
 import { pollActivity } from './poll.ts';
+import { roundActivity } from './round.ts';
 
 /** Their events are sent in this order. A slide refers to the question, so it comes after it. */
 const MODULES = [
-  canvasActivity,
+  roundActivity,
   challengeActivity,
   mergeActivity,
   pollActivity,

@@ -12,6 +12,7 @@ import type { GuideQuestions } from '../teaching/guide-questions.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Merges } from '../teaching/merges.ts';
 import type { Polls } from '../teaching/polls.ts';
+import type { ActRound } from '../teaching/round/act-round.ts';
 import type { ActivityView } from '../views/viewer.ts';
 
 export type CueOf<Kind extends Cue['kind']> = Extract<Cue, { kind: Kind }>;
@@ -53,6 +54,8 @@ export interface ActivityDeps {
   readonly guide: GuideQuestions;
   readonly merges: Merges;
   readonly canvas: ClassCanvas;
+  /** Null in a lesson and on the canvas. */
+  readonly round: () => ActRound | null;
   readonly challenge: ClassChallenge;
   readonly lessons: LessonControl;
   readonly legacyLessons: LegacyLessonAdapter;

@@ -1,10 +1,10 @@
-import { studentNodesOf } from '../../../shared/canvas/class-size.ts';
-import type { NodeLimits } from '../../../shared/canvas/ready-setups.ts';
+import { findSetup } from '../../../shared/boards/setups.ts';
+import { studentNodesOf } from '../../../shared/round/class-size.ts';
+import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import { locationOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
-import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
 import { hasHadFault } from '../../../shared/teaching/grading/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/planning/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '../../../shared/wire/classroom.ts';
@@ -20,7 +20,7 @@ import type { ClassOptions } from '../setup/start-class.ts';
 import { deal, dealInGroups, dealRoles, type Dealt, type Guest, type Table } from '../seating/dealing.ts';
 import type { GroupSizes } from '../setup/canvas-groups.ts';
 import { SetupError } from '../setup/setup-error.ts';
-import { drawSeed, headerOf, nodesMaxFor } from '../setup/class-setup.ts';
+import { drawSeed, hasMinority, headerOf, nodesMaxFor, type ActForm } from '../setup/class-setup.ts';
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
@@ -52,8 +52,8 @@ export interface ActsDeps {
 }
 
 /** What is played next: a cluster for each form, and what else a class can begin with. */
-export type NextAct = Omit<ClassOptions, 'overflow'> & {
-  readonly forms: readonly ClusterSetup[];
+export type NextAct = Omit<ClassOptions, 'overflow' | 'setup'> & {
+  readonly forms: readonly ActForm[];
   readonly overflow: Overflow;
   /** A lesson deals its roles anew unless this is set. */
   readonly keepsSeats?: boolean;
@@ -125,7 +125,8 @@ export class Acts {
   }
 
   async #start(next: NextAct, ref: string): Promise<RequestResult<object>> {
-    const { forms, overflow, lesson = null, commands = [] } = next;
+    const setup = next.forms[0]?.setup;
+    const { forms, overflow, lesson = null, commands = findSetup(setup)?.commands ?? [] } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
     if (history.number >= ACTS_MAX) {
       return refusal(
@@ -141,7 +142,7 @@ export class Acts {
     const students = roster.size;
     const guests = this.#guests();
     const painters: GroupSizes =
-      this.#isPainting && forms.length === 1 && overflow !== 'grow' ? groupSizesOf(guests) : [0, 0];
+      this.#hasMinority && forms.length === 1 && overflow !== 'grow' ? groupSizesOf(guests) : [0, 0];
     const enough = () => headers.reduce((sum, header) => sum + studentNodesOf(header).length, 0) >= students;
     try {
       for (let i = 0; i < forms.length || (overflow === 'grow' && !enough()); i++) {
@@ -166,7 +167,11 @@ export class Acts {
       ...commands,
     ]);
     await this.#orRemove(opened, () =>
-      history.start({ clusters: headers.map(({ id }) => id), overflow, ref }, places, lesson),
+      history.start(
+        { clusters: headers.map(({ id }) => id), overflow, ref, ...(setup && { setup }) },
+        places,
+        lesson,
+      ),
     );
     this.#deps.onStart(opened);
     return { ok: true };
@@ -242,11 +247,12 @@ export class Acts {
     return act;
   }
 
-  get #isPainting(): boolean {
+  get #hasMinority(): boolean {
     const { history, seated } = this.#deps;
     return (
-      history.current.lesson === null &&
-      seated().every(({ cluster }) => isCanvas(cluster.sequencer.simulation.header))
+      history.current.setup !== undefined ||
+      (history.current.lesson === null &&
+        seated().every(({ cluster }) => isCanvas(cluster.sequencer.simulation.header)))
     );
   }
 
@@ -263,7 +269,7 @@ export class Acts {
     });
   }
 
-  /** A lesson rotates its roles, the canvas and the lesson after it keep groups, and other acts keep nodes. */
+  /** A lesson rotates its roles, a round with a minority and the lesson after it keep groups, and other acts keep nodes. */
   #deal(
     guests: readonly Guest[],
     headers: readonly Header[],
@@ -278,12 +284,12 @@ export class Acts {
     let dealt: Dealt[];
     if (lesson !== undefined && keepsSeats !== true) {
       const roles = rolesOf(planOf(lesson));
-      dealt = dealRoles(guests, tables, roles, (person) => this.#prominenceOf(person), this.#isPainting);
+      dealt = dealRoles(guests, tables, roles, (person) => this.#prominenceOf(person), this.#hasMinority);
     } else if (
       lesson === undefined &&
-      forms.every((form) => isCanvas(form) && typeof form.groups !== 'object')
+      forms.every((form) => hasMinority(form) && typeof form.groups !== 'object')
     ) {
-      const hasSameGroups = this.#isPainting && groupNamesOf(before) === groupNamesOf(headers);
+      const hasSameGroups = this.#hasMinority && groupNamesOf(before) === groupNamesOf(headers);
       dealt = dealInGroups(guests, tables, before.length, !hasSameGroups);
     } else dealt = deal(guests, tables, before.length);
     return new Map(

@@ -1,11 +1,10 @@
-import { studentNodesOf } from '../../../shared/canvas/class-size.ts';
+import { isClassSized, studentNodesOf } from '../../../shared/round/class-size.ts';
 import { groupBy } from '../../../shared/checker/history.ts';
 import { isReserved } from '../../../shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '../../../shared/classroom/names-offered.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { drawBelow } from '../../base/secrets.ts';
@@ -223,7 +222,7 @@ function identityOf({ name, studentId = '' }: Applicant): Identity {
 /** On the canvas, students keep their group when the cluster grows, so they must join in the groups' proportion. */
 function shareableNodes(simulation: Simulation, crowdAt: (node: NodeId) => number): readonly NodeId[] {
   const { header } = simulation;
-  if (!isCanvas(header)) return header.nodes;
+  if (!isClassSized(header)) return header.nodes;
   const nodes = studentNodesOf(header);
   const groupOf = groupsOf(simulation);
   const loads = [...new Set(nodes.map((node) => groupOf.get(node)))].map((group) => {

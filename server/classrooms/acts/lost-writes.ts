@@ -1,5 +1,5 @@
 import { countLost } from '../../../shared/analysis/summary.ts';
-import { isCanvas } from '../../../shared/workloads/canvas.ts';
+import { isClassSized } from '../../../shared/round/class-size.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { Jobs } from '../../jobs/pool.ts';
@@ -19,6 +19,6 @@ export function hasShortHistory({ sequencer }: Cluster): boolean {
 export async function countLostWrites(cluster: Cluster, { store, jobs }: LostWritesDeps): Promise<number> {
   const { simulation } = cluster.sequencer;
   // A canvas's fates are cached from its reveal, whereas a job would replay hundreds of nodes.
-  if (hasShortHistory(cluster) || isCanvas(simulation.header)) return countLost(simulation);
+  if (hasShortHistory(cluster) || isClassSized(simulation.header)) return countLost(simulation);
   return jobs.run('countLostAt', await recordedRunOf(store, cluster), [engineOf(cluster)]);
 }

@@ -1,6 +1,10 @@
 import * as v from 'valibot';
 import { formatIssues } from '../../../shared/base/format-issues.ts';
-import type { NodeLimits } from '../../../shared/canvas/ready-setups.ts';
+import { canonical } from '../../../shared/base/json.ts';
+import { keysOf } from '../../../shared/base/table.ts';
+import type { SetupId } from '../../../shared/boards/boards.ts';
+import { findSetup, setupForm, SetupIdSchema } from '../../../shared/boards/setups.ts';
+import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import { currentEngine } from '../../../shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
 import { FORMAT_VERSION } from '../../../shared/recording/codec.ts';
@@ -22,8 +26,15 @@ import { drawBelow } from '../../base/secrets.ts';
 /** What a new recording has that is in no form. */
 export type Drawn = { readonly id: string; readonly seed: number };
 
+/** A cluster's form. `setup`: the ready set-up that it is for, unless that is on the canvas. */
+export type ActForm = ClusterSetup & { readonly setup?: SetupId | undefined };
+
 /** The form of a classroom's first cluster, and what concerns the classroom itself. */
-const ClassroomForm = v.strictObject({ ...ClusterSetup.entries, overflow: v.optional(Overflow) });
+const ClassroomForm = v.strictObject({
+  ...ClusterSetup.entries,
+  setup: v.optional(SetupIdSchema),
+  overflow: v.optional(Overflow),
+});
 /** The header of a new classroom's first recording, and the class's options. */
 export type ClassSetup = { readonly header: Header; readonly classOptions: ClassOptions };
 
@@ -32,7 +43,20 @@ export function setupFrom(body: unknown, limits: NodeLimits, wall: number): Clas
   const parsed = v.safeParse(ClassroomForm, body ?? {});
   if (!parsed.success) throw new SetupError(formatIssues(parsed.issues));
   const { overflow, ...form } = parsed.output;
-  return { header: firstHeader(form, nodesMaxFor(form, limits), wall), classOptions: { overflow } };
+  const ready = findSetup(form.setup);
+  if (ready !== null && kindOf(setupForm(ready, 0)) !== kindOf(form))
+    throw new SetupError(`setup: ${ready.id} needs its own system, workload and stores`);
+  const classOptions = { overflow, ...(ready?.board && { setup: ready.id, commands: ready.commands ?? [] }) };
+  return { header: firstHeader(form, nodesMaxFor(form, limits), wall), classOptions };
+}
+
+function kindOf({ system, workload, stores = {} }: ClusterSetup): string {
+  return canonical([system, workload, keysOf(stores).map((name) => [name, stores[name]?.system ?? null])]);
+}
+
+/** Whether a cluster gets the live class's groups: a clear minority A, and a majority B. */
+export function hasMinority(form: ActForm): boolean {
+  return isCanvas(form) || form.setup !== undefined;
 }
 
 /** Throws SetupError. */
@@ -46,7 +70,7 @@ export function nodesMaxFor({ knobs: { hubs } }: ClusterSetup, { cluster, classr
   return typeof hubs === 'number' && hubs > 0 ? classroom : cluster;
 }
 
-function firstHeader(form: ClusterSetup, nodesMax: number, wall: number): Header {
+function firstHeader(form: ActForm, nodesMax: number, wall: number): Header {
   return headerOf(form, nodesMax, wall, { id: newId(wall), seed: drawSeed() });
 }
 
@@ -59,7 +83,7 @@ export function drawSeed(): number {
  * another canvas. Throws SetupError.
  */
 export function headerOf(
-  form: ClusterSetup,
+  form: ActForm,
   nodesMax: number,
   wall: number,
   drawn: Drawn,
@@ -86,7 +110,7 @@ export function headerOf(
       opened: isoTime(wall),
       system,
       knobs: withMinoritySize(form, settingsOf('', system, knobs, count), students),
-      ...(stores === undefined ? {} : { stores: storesFrom(stores, count) }),
+      ...(stores === undefined ? {} : { stores: storesFrom(form, students) }),
       workload,
       seed,
       nodes,
@@ -94,7 +118,7 @@ export function headerOf(
       groups: {},
       network,
     } as const satisfies Header;
-    const header = v.parse(Header, { ...setup, groups: groupsFrom(groups, setup, students) });
+    const header = v.parse(Header, { ...setup, groups: groupsFrom(form, setup, students) });
     currentEngine.plan(header);
     return header;
   } catch (error) {
@@ -104,20 +128,22 @@ export function headerOf(
   }
 }
 
-/** Groups follow the hubs, so on the canvas A's hubs get as many nodes as its students need. */
-function withMinoritySize(form: ClusterSetup, knobs: Knobs, students: GroupSizes): Knobs {
+/** Groups follow the hubs, so A's hubs get as many nodes as its students need. */
+function withMinoritySize(form: ActForm, knobs: Knobs, students: GroupSizes): Knobs {
   const { hubs = 0, minorityNodes } = knobs;
-  if (!isCanvas(form) || Number(hubs) < 2 || minorityNodes !== 0 || form.groups !== undefined) return knobs;
+  if (!hasMinority(form) || Number(hubs) < 2 || minorityNodes !== 0 || form.groups !== undefined)
+    return knobs;
   return { ...knobs, minorityNodes: minoritySize(form.nodes - Number(hubs), students) };
 }
 
-function storesFrom(
-  given: Readonly<Record<string, { readonly system: string; readonly knobs: unknown }>>,
-  nodes: number,
-): NonNullable<Header['stores']> {
+function storesFrom(form: ActForm, students: GroupSizes): NonNullable<Header['stores']> {
   const stores: NonNullable<Header['stores']> = {};
-  for (const [name, { system, knobs }] of Object.entries(given)) {
-    stores[name] = { system, knobs: settingsOf(`stores.${name}.`, system, knobs, nodes) };
+  for (const [name, { system, knobs }] of Object.entries(form.stores ?? {})) {
+    const settings = settingsOf(`stores.${name}.`, system, knobs, form.nodes);
+    stores[name] = {
+      system,
+      knobs: form.setup === undefined ? settings : withMinoritySize(form, settings, students),
+    };
   }
   return stores;
 }
@@ -134,7 +160,8 @@ function settingsOf(place: string, id: string, knobs: unknown, nodes: number): K
   }
 }
 
-function groupsFrom(given: ClusterSetup['groups'], header: Header, students: GroupSizes): Header['groups'] {
+function groupsFrom(form: ActForm, header: Header, students: GroupSizes): Header['groups'] {
+  const given = form.groups;
   if (given !== undefined && typeof given !== 'number') return given;
   const hubs = hubsOf(header.nodes, header.knobs).length;
   if (given !== undefined)
@@ -144,7 +171,7 @@ function groupsFrom(given: ClusterSetup['groups'], header: Header, students: Gro
   const defaults = initialGroups(system, workload, members, knobs);
   const hasSites = (system.sites?.(members, knobs).length ?? 0) > 1;
   const groups =
-    isCanvas(header) && !hasSites && hubs === 0 && defaults.length === 2
+    hasMinority(form) && !hasSites && hubs === 0 && defaults.length === 2
       ? canvasGroups(members, defaults[0] ?? [], system.voters?.(members, knobs) ?? members, students)
       : defaults;
   const spares = split(header.spares ?? [], groups.length);

@@ -1,3 +1,4 @@
+import type { SetupId } from '../../../shared/boards/boards.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { Command } from '../../../shared/engine/command.ts';
@@ -10,6 +11,7 @@ import { StoredClassroom } from '../state/stored-classroom.ts';
 export type ClassOptions = {
   readonly overflow?: Overflow | undefined;
   readonly lesson?: Lesson | undefined;
+  readonly setup?: SetupId | undefined;
   /** What holds in the cluster from its first moment. */
   readonly commands?: readonly Command[];
 };
@@ -19,9 +21,9 @@ export async function startClass(
   store: Store,
   header: Header,
   code: string,
-  { overflow, lesson, commands }: ClassOptions = {},
+  { overflow, lesson, setup, commands }: ClassOptions = {},
 ): Promise<{ stored: StoredClassroom; opened: ResumedRecording; secret: string }> {
-  const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson);
+  const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson, setup);
   const opened = await createRecording(store, header, commands);
   try {
     await stored.save();

@@ -53,7 +53,7 @@ export class ActHistory {
    * waits for its outcome stays on the screens, unless a lesson begins.
    */
   start(
-    act: Pick<Act, 'clusters' | 'overflow' | 'ref'>,
+    act: Pick<Act, 'clusters' | 'overflow' | 'ref' | 'setup'>,
     places: ReadonlyMap<PersonId, NodeAddress>,
     lesson: Lesson | null,
   ): Promise<void> {

@@ -1,3 +1,5 @@
+import type { SetupId } from '../../../shared/boards/boards.ts';
+import type { Round as BoardRound } from '../../../shared/boards/stored-round.ts';
 import type { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import type { CellMerge } from '../../../shared/canvas/merge/model.ts';
 import type { DropOutRecord, RoundRecord } from '../../../shared/canvas/round-record.ts';
@@ -70,6 +72,10 @@ export type Act = {
   /** Null until the act is over and summed up. */
   readonly results: readonly StoredResult[] | null;
   readonly lesson: ActLesson | null;
+  /** Its ready set-up, which decides the board. Without one, the board is the canvas or the plain one. */
+  readonly setup?: SetupId | undefined;
+  /** Its latest round on any board but the canvas. */
+  readonly round?: BoardRound | undefined;
   /** Its latest merge. */
   readonly merge?: MergeRound | undefined;
   /** The latest round of its canvas, and the latest comparison of a picture on three systems. */

@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { SetupIdSchema } from '../../../shared/boards/setups.ts';
+import { StoredRound } from '../../../shared/boards/stored-round.ts';
 import { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
 import { CellMerge } from '../../../shared/canvas/merge/model.ts';
 import { DropOutRecord, RoundRecord } from '../../../shared/canvas/round-record.ts';
@@ -96,6 +98,8 @@ const Version3 = v.strictObject({
       v.strictObject({
         ...ACT,
         lesson: v.optional(ActLesson),
+        setup: v.optional(SetupIdSchema),
+        round: v.optional(StoredRound),
         merge: v.optional(MergeRound),
         canvas: v.optional(CanvasRound),
         comparison: v.optional(Comparison),

@@ -1,3 +1,4 @@
+import type { SetupId } from '../../../shared/boards/boards.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
@@ -43,6 +44,7 @@ export class StoredClassroom {
     code: string,
     overflow: Overflow = 'refuse',
     lesson: Lesson | null = null,
+    setup?: SetupId,
   ): { stored: StoredClassroom; secret: string } {
     const secret = newSecret(32);
     const { label, position } = lessonState(lesson);
@@ -52,7 +54,7 @@ export class StoredClassroom {
       offered: [],
       namesShown: false,
       joinUrl: null,
-      acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label }],
+      acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label, ...(setup && { setup }) }],
       questions: { asked: [], shown: null },
       lesson: position,
       students: new Map(),

@@ -1,5 +1,6 @@
 import type { PictureResult } from '../../../shared/canvas/results.ts';
-import { isRevealed, type CanvasRound } from '../../../shared/canvas/round.ts';
+import { isRevealed } from '../../../shared/round/phases.ts';
+import type { CanvasRound } from '../../../shared/canvas/round.ts';
 import { isDelayed } from '../../../shared/canvas/strokes.ts';
 import { groupBy } from '../../../shared/checker/history.ts';
 import type { CanvasView } from '../../../shared/wire/canvas.ts';

@@ -3,7 +3,8 @@ import { isBot, painterOf, rivalOf } from '../../../shared/canvas/merge/disputes
 import type { Dispute, MergeStep } from '../../../shared/canvas/merge/model.ts';
 import { costOf, ruledCells } from '../../../shared/canvas/merge/rules.ts';
 import { authorOf } from '../../../shared/canvas/picture.ts';
-import { hasCut, isRepeatConflict, lostStrokes } from '../../../shared/canvas/results.ts';
+import { hasCut } from '../../../shared/round/network.ts';
+import { isRepeatConflict, lostStrokes } from '../../../shared/canvas/results.ts';
 import { isMerging, type CanvasRound } from '../../../shared/canvas/round.ts';
 import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '../../../shared/wire/cell-merge.ts';
 import type { PaintingView } from '../../../shared/wire/painting.ts';

@@ -1,5 +1,5 @@
+import { isClassSized } from '../../../shared/round/class-size.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import { isCanvas } from '../../../shared/workloads/canvas.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
@@ -81,8 +81,8 @@ export class Screens {
   /** Call it on each tick of each cluster. `now`: real milliseconds. */
   tick(seated: SeatedCluster, now: number): void {
     const { simulation, busy } = seated.cluster.sequencer;
-    // The canvas's views do not follow the time, and a console's lists a thousand students.
-    if (this.#times.get(seated) !== simulation.now && !isCanvas(simulation.header)) {
+    // A class-sized round's views do not follow the time, and a console's lists a thousand students.
+    if (this.#times.get(seated) !== simulation.now && !isClassSized(simulation.header)) {
       this.#times.set(seated, simulation.now);
       this.#areScreensStale = true;
     }

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../shared/engine/api.ts';
-import { isCanvas } from '../../../shared/workloads/canvas.ts';
+import { isClassSized } from '../../../shared/round/class-size.ts';
 
 const SMALL_CLUSTER_MAX = 100;
 /** How long a peak outlasts the last request or the heal, and the longest delay. Virtual milliseconds. */
@@ -23,6 +23,6 @@ export class PeakLoadGate {
 }
 
 function isAtPeak({ header, now, world: { wholeSince, operations } }: Simulation): boolean {
-  if (header.nodes.length <= SMALL_CLUSTER_MAX || !isCanvas(header)) return false;
+  if (header.nodes.length <= SMALL_CLUSTER_MAX || !isClassSized(header)) return false;
   return now - Math.max(wholeSince ?? now, operations.at(-1)?.invoked ?? 0) < SETTLE_MS;
 }

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../shared/base/table.ts';
-import { studentNodesOf } from '../../../shared/canvas/class-size.ts';
+import { studentNodesOf } from '../../../shared/round/class-size.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 

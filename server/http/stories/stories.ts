@@ -190,8 +190,10 @@ export function isClassOver(registry: Registry, { id, history }: StoredClassroom
  */
 function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknown[] {
   return [
-    ...history.all.flatMap(({ canvas, rounds = [], comparison, results }) => [
+    ...history.all.flatMap(({ canvas, round, rounds = [], comparison, results }) => [
       canvas,
+      round?.number,
+      round?.phase,
       playedRounds(rounds).length,
       comparison,
       results,

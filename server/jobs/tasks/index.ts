@@ -1,3 +1,4 @@
+import { BOARD_JOBS } from '../../../shared/boards/boards.ts';
 import { replayStrokes } from '../../../shared/canvas/replay-strokes.ts';
 import { reviewRun } from '../../../shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
@@ -22,6 +23,7 @@ export const TASKS = {
   scoreTranscript,
   replayStrokes,
   reviewRun,
+  ...BOARD_JOBS,
 };
 
 export type Tasks = typeof TASKS;

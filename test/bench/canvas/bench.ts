@@ -1,4 +1,4 @@
-import { READY_SETUPS } from '../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../shared/canvas/setups.ts';
 import { median, percentile, row } from '../measure.ts';
 import type { Bench, Row } from '../report.ts';
 import { measureBareRelay } from '../support/bare.ts';
@@ -35,13 +35,13 @@ export const canvas: Bench = {
 
 async function measureClass(options: ClassOptions): Promise<Row[]> {
   const { students } = options;
-  const setups = READY_SETUPS.filter((_, i) => ROUNDS.split(',').includes(String(i + 1)));
+  const setups = CANVAS_SETUPS.filter((_, i) => ROUNDS.split(',').includes(String(i + 1)));
   const rounds: RoundFigures[] = [];
   const classRows = await withServer({}, async (server, crowd) => {
     const live = await LiveClass.open(server, crowd, options);
     try {
       for (const setup of setups) rounds.push(await live.playRound(setup));
-      const isOver = setups.at(-1) === READY_SETUPS.at(-1);
+      const isOver = setups.at(-1) === CANVAS_SETUPS.at(-1);
       return [
         row(`${students} students have joined`, live.joinMs / 1000, 's'),
         ...(isOver ? [row('  the comparison is ready', (await live.compare()) / 1000, 's')] : []),

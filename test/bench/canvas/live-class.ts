@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../shared/canvas/ready-setups.ts';
+import { OPENING_NODES } from '../../../shared/round/ready-form.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from '../../../shared/canvas/setups.ts';
 import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 import { monotonicMs } from '../measure.ts';
@@ -77,7 +78,7 @@ export class LiveClass {
   }
 
   static async open(server: Server, crowd: Crowd, options: ClassOptions): Promise<LiveClass> {
-    const [{ system, workload }] = READY_SETUPS;
+    const [{ system, workload }] = CANVAS_SETUPS;
     const room = await server.openClass({
       system,
       workload,
@@ -124,7 +125,7 @@ export class LiveClass {
     return this.#parts.server.memoryKb(field) - this.#parts.emptyKb;
   }
 
-  async playRound(setup: ReadySetup): Promise<RoundFigures> {
+  async playRound(setup: CanvasSetup): Promise<RoundFigures> {
     const { crowd, options, screen, phones, teacher } = this.#parts;
     const { system } = setup;
     markPhase(`${system} start`);
@@ -197,7 +198,7 @@ export class LiveClass {
   }
 
   /** Gives everybody a node in a new cluster, and lets them predict. */
-  async #startRound({ id }: ReadySetup): Promise<{ nodes: number; seatedMs: number }> {
+  async #startRound({ id }: CanvasSetup): Promise<{ nodes: number; seatedMs: number }> {
     const { crowd, options, teacher } = this.#parts;
     const seated = await crowd.delays('seat', options.students - options.phones, () =>
       cue(teacher.socket, { kind: 'ready-setup', setup: id }),
@@ -210,7 +211,7 @@ export class LiveClass {
   }
 
   /** In the last round, this includes merging in pairs and by the rule. */
-  async #reveal({ id }: ReadySetup): Promise<ServerLoad> {
+  async #reveal({ id }: CanvasSetup): Promise<ServerLoad> {
     const { crowd, teacher } = this.#parts;
     const load = this.#startMeasuring();
     await teacher.move('reveal');

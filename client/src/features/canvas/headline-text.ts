@@ -1,13 +1,6 @@
 import type { CanvasHeadline } from '../../../../shared/canvas/headline.ts';
+import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
-
-/** A plain sentence, then the standard term if there is one, then the reason. */
-export type HeadlineText = {
-  readonly text: string;
-  readonly tone: 'ok' | 'info' | 'fail';
-  readonly term?: string;
-  readonly detail: string;
-};
 
 type Fact<Kind> = CanvasHeadline & { readonly kind: Kind };
 

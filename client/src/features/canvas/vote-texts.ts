@@ -1,6 +1,6 @@
 import { MERGE_RULES } from '../../../../shared/canvas/merge/model.ts';
 import type { VoteSubject } from '../../../../shared/canvas/votes.ts';
-import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
 import { t as comparisonText } from './comparison/messages.ts';
 import { t as mergeText } from './merge/messages.ts';
 
@@ -10,6 +10,6 @@ export function voteTexts(about: VoteSubject): { text: string; choices: string[]
     return { text: mergeText('ruleQuestion'), choices: MERGE_RULES.map((rule) => mergeText(`rule.${rule}`)) };
   return {
     text: comparisonText(`question.${about}`),
-    choices: READY_SETUPS.map(({ system }) => comparisonText(`policy.${system}`)),
+    choices: CANVAS_SETUPS.map(({ system }) => comparisonText(`policy.${system}`)),
   };
 }

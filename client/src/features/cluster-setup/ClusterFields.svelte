@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { FULL_MEMBERS_MAX } from '../../../../shared/canvas/class-size.ts';
+  import { FULL_MEMBERS_MAX } from '../../../../shared/round/class-size.ts';
   import { isCanvas } from '../../../../shared/workloads/canvas.ts';
   import ByHandChoice from './ByHandChoice.svelte';
   import { onCanvas, strokeRuleSentences } from './canvas-systems.ts';

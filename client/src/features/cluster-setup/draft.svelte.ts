@@ -1,4 +1,4 @@
-import { FULL_MEMBERS_MAX, HUBS, STUDENT_NODES_MAX } from '../../../../shared/canvas/class-size.ts';
+import { FULL_MEMBERS_MAX, HUBS, STUDENT_NODES_MAX } from '../../../../shared/round/class-size.ts';
 import type { ClusterSetup } from '../../../../shared/recording/cluster-setup.ts';
 import { DEFAULT_MAX_NODES } from '../../../../shared/teaching/checks/limits.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';

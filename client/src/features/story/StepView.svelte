@@ -36,6 +36,8 @@
     <div class="figure">
       {#if figure.kind === 'votes'}
         <VotesFigure question={figure.question} showsAnswer={figure.showsAnswer} />
+      {:else if figure.kind === 'board'}
+        <figure.Picture {...figure.props} />
       {:else if figure.kind === 'moment'}
         <MomentFigure moment={figure.moment} {isStill} />
       {:else if figure.kind === 'comparison'}

@@ -2,7 +2,8 @@ import { sacrificeOf } from '../../../../shared/canvas/comparison.ts';
 import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/story/model.ts';
 import { shortTitle } from '../../text/format.ts';
 import { t as comparisonText } from '../canvas/comparison/messages.ts';
-import { roundTitle } from '../canvas/round-title/round-title.ts';
+import { roundTitle } from '../round/round-title.ts';
+import { boardSteps } from './board-chapters.ts';
 import { t } from './messages.ts';
 import { questionsOf, scoreOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
@@ -60,6 +61,7 @@ export function chapterTitle(chapter: Chapter): string {
   const system = shortTitle(chapter.system);
   if (chapter.kind === 'lesson') return chapter.title;
   if (chapter.kind === 'comparison') return t('title.comparison');
+  if (chapter.kind === 'board') return chapter.setup === null ? system : roundTitle(chapter.setup);
   if (system === '') return t('title.unknown', { number: chapter.act });
   if (chapter.kind === 'free-play') return t('title.freePlay', { system, workload: chapter.workload });
   const { setup, attempt, cluster } = chapter;
@@ -76,6 +78,8 @@ function stepsOf(
   switch (chapter.kind) {
     case 'round':
       return roundSteps(chapter, own, questions);
+    case 'board':
+      return boardSteps(chapter, own, questions);
     case 'lesson':
       return lessonSteps(chapter, own, questions);
     case 'free-play':

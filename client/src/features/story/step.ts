@@ -1,3 +1,4 @@
+import type { Component } from 'svelte';
 import type { Chapter, ComparisonChapter, Moment, OwnPart, Round } from '../../../../shared/story/model.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
@@ -31,6 +32,7 @@ export type StoryStep = {
 export type Figure =
   | { readonly kind: 'votes'; readonly question: Question; readonly showsAnswer: boolean }
   | { readonly kind: 'cut' | 'result' | 'merge'; readonly round: Round; readonly own: OwnPart | null }
+  | { readonly kind: 'board'; readonly Picture: Component<object>; readonly props: object }
   | { readonly kind: 'moment'; readonly moment: Moment }
   | { readonly kind: 'comparison'; readonly chapter: ComparisonChapter; readonly own: OwnPart | null };
 
@@ -62,6 +64,11 @@ export type Section = {
   readonly outcome: readonly Note[];
   readonly steps: readonly StoryStep[];
 };
+
+/** A board's own picture. A saved story copies its markup, so it must need no script. */
+export function boardFigure<Props extends object>(Picture: Component<Props>, props: Props): Figure {
+  return { kind: 'board', Picture: Picture as Component<object>, props };
+}
 
 export function plain(text: Note['text']): Note {
   return { kind: 'plain', text };

@@ -74,7 +74,7 @@
     {#if view === 'results' && wall.endedClass !== null}
       <Ending id={wall.endedClass} ending={classroom.ending} {origin} />
     {:else if view === 'act' && summary !== null}
-      <NextAct clusters={summary.clusters} />
+      <NextAct clusters={summary.clusters} setup={classroom.setup} />
     {:else if view === 'join' && live.simulation !== null}
       <WholeScreen code={join.code}><JoinCard {join} joined={wall.students} names={live.names} /></WholeScreen
       >

@@ -3,7 +3,7 @@
   import { LIVE_CLASS_ALONE, LIVE_CLASS_MINUTES } from '../../../../shared/lessons/courses.ts';
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
-  import ReadySetups from '../../features/canvas/round-title/ReadySetups.svelte';
+  import ReadySetups from '../../features/round/ReadySetups.svelte';
   import { t as setupText } from '../../features/cluster-setup/messages.ts';
   import { liveClassLink, TEACH_FRAGMENT } from '../../features/lesson-picker/links.ts';
   import Button from '../../ui/Button.svelte';

@@ -1,5 +1,7 @@
-import { OPENING_NODES, READY_SETUPS, type ReadySetup } from '../../../../shared/canvas/ready-setups.ts';
-import { roundName } from '../../features/canvas/round-title/round-title.ts';
+import type { ReadySetup } from '../../../../shared/boards/boards.ts';
+import { setupForm } from '../../../../shared/boards/setups.ts';
+import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
+import { roundName } from '../../features/round/round-title.ts';
 import { t as setupText } from '../../features/cluster-setup/messages.ts';
 import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
 import { saveRecentClassroom } from '../../features/lesson-picker/recent.ts';
@@ -21,11 +23,10 @@ export async function openFreePlay(
   }
 }
 
-export function openRound({ id, system, workload }: ReadySetup): Promise<string | null> {
-  const form = { system, workload, nodes: OPENING_NODES, spares: 0, knobs: {} };
-  return openFreePlay({ ...form, overflow: 'share' }, roundName(id));
+export function openRound(setup: ReadySetup): Promise<string | null> {
+  return openFreePlay({ ...setupForm(setup, 0), overflow: 'share' }, roundName(setup.id));
 }
 
 export function openLiveClass(): Promise<string | null> {
-  return openRound(READY_SETUPS[0]);
+  return openRound(CANVAS_SETUPS[0]);
 }

@@ -1,5 +1,6 @@
 import { digest } from '../../../../shared/base/digest.ts';
-import { READY_SETUPS, readyForm } from '../../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
+import { readyForm } from '../../../../shared/round/ready-form.ts';
 import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
 import { HOMEWORK_KEYS } from '../../features/browser-data/homework-data.ts';
 import type { LessonSource } from '../../features/lesson-picker/links.ts';
@@ -28,7 +29,7 @@ export function rehearsalClass(lesson: LessonSource): ClassSpec {
 export function singlePlayerClass(lesson: LessonSource): ClassSpec {
   const key = `play:${lessonKey(lesson)}`;
   return lesson === LIVE_CLASS_ALONE.id
-    ? { key, opening: readyForm(READY_SETUPS[0], 1), view: 'live-class', isDisposable: true }
+    ? { key, opening: readyForm(CANVAS_SETUPS[0], 1), view: 'live-class', isDisposable: true }
     : { key, opening: { lesson }, view: 'lesson', isDisposable: true };
 }
 

@@ -1,4 +1,4 @@
-import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { isSolo } from '../../ui/site.ts';
 import {
@@ -15,17 +15,17 @@ import { loadRunner } from './parts.ts';
 
 type Load = () => Promise<unknown>;
 
-const roundSystems = READY_SETUPS.map(
+const roundSystems = CANVAS_SETUPS.map(
   (setup): Load =>
     () =>
       loadRunner(ENGINE_NUMBER, { ...setup, knobs: {}, nodes: [] }),
 );
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
-const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
+const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
   canvas: [loadLabels, ...roundSystems, closingScreens, myClass],
   challenge: [myClass],
-  'free-play': [loadLabels, decisionScreen, proposalForm, myClass],
+  plain: [loadLabels, decisionScreen, proposalForm, myClass],
   lesson: [loadLabels, decisionScreen, exerciseCard, myClass],
 };
 
@@ -49,7 +49,7 @@ export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
   };
   const run = async (): Promise<void> => {
     // The menu comes first, because a student must be able to leave without a connection.
-    for (const load of [seatMenu, ...LOADS[mode]]) {
+    for (const load of [seatMenu, ...(LOADS[mode] ?? [loadLabels, myClass])]) {
       if (!(await takeTurn(PAUSE_MIN_MS, PAUSE_SPREAD_MS))) return;
       // Separates these downloads from those that a student waits for.
       performance.mark('prefetch');

@@ -109,4 +109,5 @@ export const t = defineMessages({
   'reason.cell-decided': 'The choices for this cell are already final.',
   'reason.choosing-over': 'The time to choose is over.',
   'reason.rule-decided': 'It is too late to vote: a rule is already being applied.',
+  'reason.other-step': 'That is not possible in this step of the round.',
 });

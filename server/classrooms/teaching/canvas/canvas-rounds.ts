@@ -1,17 +1,16 @@
 import { assess } from '../../../../shared/analysis/situation.ts';
 import { allowsDropOut } from '../../../../shared/canvas/drop-out.ts';
-import { catchUpOf, hasCut } from '../../../../shared/canvas/results.ts';
+import { catchUpOf } from '../../../../shared/canvas/results.ts';
 import {
   isMerging,
-  isRevealed,
   LOBBY,
   withNewPicture,
   type CanvasRound,
-  type Phase,
+  type CanvasPhase,
 } from '../../../../shared/canvas/round.ts';
 import { sizingFor } from '../../../../shared/canvas/sizing.ts';
 import { strokesIn } from '../../../../shared/canvas/strokes.ts';
-import { FULL_MEMBERS_MAX } from '../../../../shared/canvas/class-size.ts';
+import { FULL_MEMBERS_MAX } from '../../../../shared/round/class-size.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import { canvasQuestion } from '../../../../shared/teaching/guidance/canvas-question.ts';
 import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
@@ -23,16 +22,8 @@ import { paintingGroups } from '../../seating/painting-groups.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { GuideQuestions } from '../guide-questions.ts';
 import type { Polls } from '../polls.ts';
-import {
-  CATCHING_UP,
-  NOTHING_TO_MERGE,
-  NOT_REVEALED,
-  NO_MAJORITY_VOTE,
-  OTHER_ACT,
-  OTHER_PICTURE,
-  ROUND_NOT_PLAYED,
-  STILL_PARTITIONED,
-} from './refusals.ts';
+import { Rounds } from '../round/rounds.ts';
+import { NOTHING_TO_MERGE, NO_MAJORITY_VOTE, OTHER_PICTURE } from './refusals.ts';
 
 export interface CanvasRoundDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
@@ -47,17 +38,25 @@ export type RoundMove = Exclude<CanvasCue['move'], 'switch-bot-off' | 'switch-bo
 /** An act remembers this many of its hidden pictures. */
 const HIDDEN_PICTURES_MAX = 1000;
 
-/** The next state, or why there is none. */
-type Transition = (round: CanvasRound) => CanvasRound | Refusal;
-
-/** Owns the phase of a class's canvas. Asynchronous methods throw StoreError. */
+/** The canvas's rounds, which keep their released cue and stored field. Asynchronous methods throw StoreError. */
 export class CanvasRounds {
   readonly #deps: CanvasRoundDeps;
+  readonly #rounds: Rounds<CanvasRound>;
   /** The picture whose prediction has been dealt with. */
   #askedFor: number | null = null;
 
   constructor(deps: CanvasRoundDeps) {
     this.#deps = deps;
+    this.#rounds = new Rounds<CanvasRound>(deps.stored.history, deps.act, {
+      read: ({ canvas }) => canvas ?? this.#opening(),
+      write: (canvas) => ({ canvas }),
+      begin: (round, phase) => this.#nextPicture(round, phase),
+      beginsAtCut: (round) =>
+        ['lobby', 'warm-up', 'drop-out'].includes(round.phase) ||
+        (round.phase === 'reveal' && this.#isBlank(round)),
+      isCatchingUp: ({ picture }) =>
+        this.#simulations.some((one) => catchUpOf(one, assess(one), picture).state === 'running'),
+    });
   }
 
   /** Null unless the act is free play on the canvas. */
@@ -80,7 +79,7 @@ export class CanvasRounds {
     const before = this.current;
     const startsPicture = move === 'clear' || move === 'predict' || move === 'drop-out';
     if (startsPicture) await guide.settle();
-    const result = await this.#change((round) => {
+    const result = await this.#rounds.change((round) => {
       if (picture === round.picture.number) return this.#afterMove(round, move);
       return startsPicture && picture < round.picture.number ? round : OTHER_PICTURE;
     });
@@ -97,7 +96,7 @@ export class CanvasRounds {
 
   /** Replaces a full picture of the phase `drop-out`. */
   async renewPicture(picture: number): Promise<void> {
-    await this.#change((round) =>
+    await this.#rounds.change((round) =>
       round.picture.number === picture && round.phase === 'drop-out'
         ? { ...this.#nextPicture(round, 'drop-out'), isHidden: round.isHidden }
         : round,
@@ -105,31 +104,25 @@ export class CanvasRounds {
   }
 
   async markRestarted(): Promise<void> {
-    await this.#change(({ needsRestart: _, ...round }) => round);
+    await this.#rounds.change(({ needsRestart: _, ...round }) => round);
   }
 
   /** Brings the round in line with the network, however it was cut or healed, and asks a prediction that is due. */
   async reconcile(): Promise<void> {
-    const round = this.current;
-    if (round === null) return;
+    if (this.current === null) return;
     const { stored, act, polls } = this.#deps;
-    if (this.#afterNetwork(round) !== stored.history.current.canvas)
-      await this.#change((now) => this.#afterNetwork(now));
+    await this.#rounds.reconcile(stored.history.current.canvas === undefined);
     const { phase, picture } = this.current ?? LOBBY;
     if (phase !== 'predict' || this.#askedFor === picture.number || stored.roster.size === 0) return;
     const question = canvasQuestion(act.first.cluster.sequencer.simulation, picture.number);
     if (question !== null) await polls.ask(question, `canvas-prediction-${picture.number}`);
     this.#askedFor = picture.number;
     // The teacher may have cut while the question was being stored.
-    if (this.#isCut && this.isPredictionShown) await polls.close();
+    if (this.#rounds.isCut && this.isPredictionShown) await polls.close();
   }
 
   get #simulations(): Simulation[] {
     return this.#deps.act.clusters.map(({ sequencer }) => sequencer.simulation);
-  }
-
-  get #isCut(): boolean {
-    return this.#simulations.some(({ world }) => hasCut(world));
   }
 
   /** A class waits in the lobby once, and warms up unless it has just painted. */
@@ -159,7 +152,7 @@ export class CanvasRounds {
   }
 
   /** Begins a blank picture, and remembers what is left to do about the old one. */
-  #nextPicture(round: CanvasRound, phase: Phase): CanvasRound {
+  #nextPicture(round: CanvasRound, phase: CanvasPhase): CanvasRound {
     const { picture, isHidden, hiddenPictures = [] } = round;
     return {
       ...this.#newPicture(round, phase),
@@ -168,27 +161,18 @@ export class CanvasRounds {
     };
   }
 
-  #newPicture(round: CanvasRound, phase: Phase): CanvasRound {
+  #newPicture(round: CanvasRound, phase: CanvasPhase): CanvasRound {
     const { act, stored } = this.#deps;
     const groups = paintingGroups(act.first.cluster, stored.roster, round.hasBots);
     return withNewPicture(round, phase, sizingFor(groups));
-  }
-
-  #afterNetwork(round: CanvasRound): CanvasRound {
-    const { phase } = round;
-    if (!this.#isCut) return phase === 'paint' ? { ...round, phase: 'catch-up' } : round;
-    const isSecondTry = phase === 'reveal' && this.#isBlank(round);
-    if (phase === 'lobby' || phase === 'warm-up' || phase === 'drop-out' || isSecondTry)
-      return this.#nextPicture(round, 'paint');
-    return phase === 'predict' || phase === 'catch-up' ? { ...round, phase: 'paint' } : round;
   }
 
   #isBlank({ picture }: CanvasRound): boolean {
     return this.#simulations.every(({ world }) => strokesIn(world.operations, picture).length === 0);
   }
 
-  #afterMove(round: CanvasRound, move: RoundMove): ReturnType<Transition> {
-    const { phase, picture } = round;
+  #afterMove(round: CanvasRound, move: RoundMove): CanvasRound | Refusal {
+    const { phase } = round;
     switch (move) {
       case 'hide':
       case 'show':
@@ -205,39 +189,16 @@ export class CanvasRounds {
       case 'play-motion':
         return { ...round, skipsMotion: move === 'skip-motion' };
       case 'clear':
-        if (this.#isCut) return this.#nextPicture(round, 'paint');
-        return this.#nextPicture(round, phase === 'drop-out' ? phase : 'warm-up');
-      case 'predict':
-        return this.#isCut ? STILL_PARTITIONED : this.#nextPicture(round, move);
+        return this.#rounds.afterMove(round, phase === 'drop-out' && !this.#rounds.isCut ? phase : 'warm-up');
       case 'drop-out':
         if (phase === move) return round;
-        if (!this.#simulations.every(allowsDropOut)) return NO_MAJORITY_VOTE;
-        return this.#isCut ? STILL_PARTITIONED : this.#nextPicture(round, move);
-      case 'reveal':
-        if (isRevealed(phase)) return round;
-        if (this.#afterNetwork(round).phase !== 'catch-up') return ROUND_NOT_PLAYED;
-        return this.#simulations.some((one) => catchUpOf(one, assess(one), picture).state === 'running')
-          ? CATCHING_UP
-          : { ...round, phase: move };
-      case 'merge':
-      case 'auto-merge':
-      case 'compare':
+        return this.#simulations.every(allowsDropOut)
+          ? this.#rounds.afterMove(round, move)
+          : NO_MAJORITY_VOTE;
+      default:
         if (isMerging(move) && !this.#simulations.some(({ plan }) => plan.system.canMerge === true))
           return NOTHING_TO_MERGE;
-        return isRevealed(phase) ? { ...round, phase: move } : NOT_REVEALED;
+        return this.#rounds.afterMove(round, move);
     }
-  }
-
-  /** Runs inside the file's write queue, so whatever is acknowledged is also stored. */
-  async #change(transition: Transition): Promise<RequestResult<object>> {
-    const { id } = this.#deps.act.first.cluster;
-    let result: RequestResult<object> = { ok: true };
-    await this.#deps.stored.history.changeCurrent(({ canvas, clusters }) => {
-      const next = clusters.includes(id) ? transition(canvas ?? this.#opening()) : OTHER_ACT;
-      if (!('ok' in next)) return { canvas: next };
-      result = next;
-      return {};
-    });
-    return result;
   }
 }

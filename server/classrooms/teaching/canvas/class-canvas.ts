@@ -1,16 +1,17 @@
-import { isMerging, isRevealed, takesStrokes, type CanvasRound } from '../../../../shared/canvas/round.ts';
+import { isMerging, type CanvasRound } from '../../../../shared/canvas/round.ts';
+import { isRevealed, takesRequests } from '../../../../shared/round/phases.ts';
 import type { Use } from '../../../../shared/canvas/votes.ts';
-import { nextSetupAfter } from '../../../../shared/canvas/ready-setups.ts';
-import type { NodeId, OperationRequest } from '../../../../shared/sim/operation.ts';
+import { nextSetupAfter } from '../../../../shared/canvas/setups.ts';
+import type { OperationRequest } from '../../../../shared/sim/operation.ts';
 import type { CanvasCue } from '../../../../shared/wire/canvas.ts';
 import type { ClientPayload } from '../../../../shared/wire/events.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
-import type { PersonId } from '../../../clusters/seats/connection.ts';
 import { Cancelled } from '../../../jobs/errors.ts';
 import { describeError, type Log } from '../../../monitoring/log.ts';
 import { BackgroundCheck } from '../background-check.ts';
+import type { Student } from '../round/board.ts';
 import { CanvasRounds, type CanvasRoundDeps } from './canvas-rounds.ts';
 import { ClusterPicture } from './cluster-picture.ts';
 import { Comparisons, type ComparisonDeps } from './comparisons.ts';
@@ -19,15 +20,14 @@ import { CellMerges } from './merge/cell-merges.ts';
 import { STROKE_REF_PREFIX } from './painters.ts';
 import { RoundRecorder } from './round-recorder.ts';
 import { systemChoiceQuestion } from './system-choice.ts';
-import { CLUSTER_STARTING, NOT_COMPARED, NOT_PAINTING, NO_CANVAS } from './refusals.ts';
+import { CLUSTER_STARTING } from '../round/refusals.ts';
+import { NOT_COMPARED, NOT_PAINTING, NO_CANVAS } from './refusals.ts';
 
 export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
   readonly log: Log;
   /** Students' views may have changed. */
   readonly onChange: () => void;
 }
-
-type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
 
 /** Virtual milliseconds. */
 const STARTUP_MS = 5000;
@@ -104,7 +104,7 @@ export class ClassCanvas {
     }
     const { painters } = this.pictureIn(cluster, round);
     // A retry gets its acknowledgement even after the round.
-    return takesStrokes(round.phase) || painters.hasPainted(person, cell)
+    return takesRequests(round.phase) || painters.hasPainted(person, cell)
       ? painters.paint(person, node, cell)
       : NOT_PAINTING;
   }
@@ -127,7 +127,7 @@ export class ClassCanvas {
     if (round.needsRestart === true) void this.#logFailure(this.dropOut.finish());
     if (round.phase === 'drop-out')
       void this.#logFailure(this.dropOut.keepPainting(round, this.pictureIn(cluster, round).painters));
-    else if (takesStrokes(round.phase) && round.hasBots)
+    else if (takesRequests(round.phase) && round.hasBots)
       void this.#logFailure(this.pictureIn(cluster, round).painters.paintWithBot(round));
     if (!isRevealed(round.phase)) return;
     this.#refresh(cluster, round);

@@ -1,7 +1,8 @@
 import { fatesOf } from '../../../../shared/analysis/fates/fates.ts';
 import type { Fates } from '../../../../shared/analysis/fates/model.ts';
 import type { Picture } from '../../../../shared/canvas/picture.ts';
-import { hasCut, resultOf, type PictureResult } from '../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../shared/round/network.ts';
+import { resultOf, type PictureResult } from '../../../../shared/canvas/results.ts';
 import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';

@@ -1,7 +1,7 @@
 import type { Comparison, StrokeOutcome } from '../../../../shared/canvas/comparison.ts';
 import type { Picture } from '../../../../shared/canvas/picture.ts';
 import { isStroke, stepsOf } from '../../../../shared/canvas/replay-strokes.ts';
-import { READY_SETUPS } from '../../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { entriesOf } from '../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
@@ -58,7 +58,7 @@ export class Comparisons {
     const runs: Comparison['runs'] = [];
     const byStroke = new Map<string, { painter: string; cell: number; outcomes: StrokeOutcome[] }>();
     // One job per replay keeps a large class within the time limit.
-    for (const { system } of READY_SETUPS) {
+    for (const { system } of CANVAS_SETUPS) {
       if (history.current.canvas?.picture.number !== picture.number) return;
       const replay = await jobs.run('replayStrokes', { header, system, picture, steps }, [header.engine]);
       const control = await jobs.run('replayStrokes', { header, system, picture, steps: strokes }, [
@@ -66,7 +66,7 @@ export class Comparisons {
       ]);
       for (const { painter, cell, outcome } of replay.strokes) {
         const key = `${cell} ${painter}`;
-        const stroke = byStroke.get(key) ?? { painter, cell, outcomes: READY_SETUPS.map(() => 'unclear') };
+        const stroke = byStroke.get(key) ?? { painter, cell, outcomes: CANVAS_SETUPS.map(() => 'unclear') };
         stroke.outcomes[runs.length] = outcome;
         byStroke.set(key, stroke);
       }

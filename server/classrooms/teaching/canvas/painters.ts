@@ -4,7 +4,7 @@ import { cellKey, cellsIn, strokeValue, type Picture } from '../../../../shared/
 import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import { targetCells } from '../../../../shared/canvas/stencils.ts';
 import { strokesIn, type Stroke } from '../../../../shared/canvas/strokes.ts';
-import { studentNodesOf } from '../../../../shared/canvas/class-size.ts';
+import { studentNodesOf } from '../../../../shared/round/class-size.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';

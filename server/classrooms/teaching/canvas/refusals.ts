@@ -6,15 +6,6 @@ export const NO_CANVAS = refusal(
   'no-canvas',
 );
 export const OTHER_PICTURE = refusal('refused', 'picture: the class is at another picture', 'other-picture');
-export const OTHER_ACT = refusal('refused', 'another act has begun', 'other-act');
-export const STILL_PARTITIONED = refusal('refused', 'heal the network first', 'still-partitioned');
-export const ROUND_NOT_PLAYED = refusal('refused', 'cut and heal the network first', 'round-not-played');
-export const CATCHING_UP = refusal(
-  'refused',
-  'the copies are still catching up: try again in a moment',
-  'catching-up',
-);
-export const NOT_REVEALED = refusal('refused', 'reveal the result first', 'not-revealed');
 export const NOT_COMPARED = refusal('refused', 'compare the three systems first', 'not-compared');
 export const NOTHING_TO_MERGE = refusal(
   'refused',
@@ -30,11 +21,6 @@ export const NOT_PAINTING = refusal(
   'refused',
   'Painting is closed for that picture. Wait for the next round.',
   'not-painting',
-);
-export const CLUSTER_STARTING = refusal(
-  'too-fast',
-  'The cluster is still starting. Try again in a moment.',
-  'cluster-starting',
 );
 export const NO_STROKES_LEFT = refusal(
   'refused',

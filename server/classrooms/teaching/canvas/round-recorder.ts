@@ -1,4 +1,5 @@
-import { hasCut, type PictureResult } from '../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../shared/round/network.ts';
+import type { PictureResult } from '../../../../shared/canvas/results.ts';
 import {
   dropOutRecordOf,
   roundCutOf,
@@ -8,7 +9,8 @@ import {
   type DropOutRecord,
   type RoundRecord,
 } from '../../../../shared/canvas/round-record.ts';
-import { isRevealed, type CanvasRound } from '../../../../shared/canvas/round.ts';
+import { isRevealed } from '../../../../shared/round/phases.ts';
+import type { CanvasRound } from '../../../../shared/canvas/round.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { ActHistory } from '../../state/act-history.ts';
 

@@ -21,7 +21,7 @@ import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { Act, ActLesson } from '../../state/classroom-state.ts';
 import { canvasVotes } from '../canvas-votes.ts';
 import { pastQuestions } from '../past-questions.ts';
-import { roundsIn, shownRecordings, type StorySources } from './sources.ts';
+import { boardStoryOf, roundsIn, shownRecordings, type StorySources } from './sources.ts';
 
 /** A class's chapters, from its file and from what is known of its recordings. */
 export function chaptersOf(sources: StorySources): Chapter[] {
@@ -49,6 +49,15 @@ function actChapters(sources: StorySources, number: number, hasQuestions: boolea
     const isUntouched =
       !hasQuestions && (first.review?.isIdle ?? act.results?.every(({ isIdle }) => isIdle === true));
     return isUntouched === true ? [] : [lessonChapter(sources, number, act.lesson, first)];
+  }
+  const story = boardStoryOf(act);
+  if (story !== null) {
+    const { round, setup = null } = act;
+    const contents = round === undefined || first.state === 'gone' ? [] : story.chapters(round);
+    if (round === undefined || contents.length === 0)
+      return hasQuestions ? [freePlayChapter(first, null)] : [];
+    const base = { ...chapterBase(first), kind: 'board', board: round.board, setup } as const;
+    return contents.map((content, i) => ({ ...base, id: `${base.id}-${i + 1}`, content }));
   }
   if (act.canvas !== undefined) {
     const rounds = runs.flatMap((run) => clusterRounds(sources, act, run, runs.length > 1));

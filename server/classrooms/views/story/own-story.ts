@@ -14,7 +14,7 @@ import { freePlayChapter, type RunSource } from '../../../../shared/story/run-ch
 import type { PersonId } from '../../../clusters/seats/connection.ts';
 import type { NodeAddress } from '../../state/classroom-state.ts';
 import { pastQuestions } from '../past-questions.ts';
-import { roundsIn, type StorySources } from './sources.ts';
+import { boardStoryOf, roundsIn, type StorySources } from './sources.ts';
 
 /** Looks up a student's strokes in one chapter. */
 type StrokeIndex = (person: PersonId, node: NodeAddress['node']) => Partial<OwnPart>;
@@ -67,9 +67,20 @@ export class OwnStories {
       const run = runs.get(last.cluster);
       return run !== undefined && this.#chapterFor(run) === chapter ? replayedPart(chapter, last, run) : null;
     }
+    if (chapter.kind === 'board') return this.#boardPart(chapter, person, last);
     const place = places.findLast(({ cluster }) => cluster === chapter.recording);
     if (place === undefined) return chapter.kind === 'round' ? null : seatIn(chapter, last);
     return { ...seatIn(chapter, place), ...this.#indexOf(chapter)(person, place.node) };
+  }
+
+  #boardPart(chapter: Chapter, person: PersonId, place: NodeAddress): OwnPart | null {
+    const act = this.#sources.stored.history.all[chapter.act - 1];
+    if (act?.round === undefined) return null;
+    const index = this.#story.chapters.filter((one) => one.act === chapter.act).indexOf(chapter);
+    return {
+      ...seatIn(chapter, place),
+      content: boardStoryOf(act)?.ownPart(act.round, index, person, place),
+    };
   }
 
   /** Free play that is over has a chapter for each system. Until then, its one chapter stands for all clusters. */

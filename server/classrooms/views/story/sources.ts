@@ -1,8 +1,13 @@
-import { isPictureHidden, isRevealed, LOBBY } from '../../../../shared/canvas/round.ts';
+import type { RoundBoardId } from '../../../../shared/boards/boards.ts';
+import { findSetup } from '../../../../shared/boards/setups.ts';
+import { isPictureHidden, LOBBY } from '../../../../shared/canvas/round.ts';
+import { isRevealed } from '../../../../shared/round/phases.ts';
 import type { RoundSource } from '../../../../shared/story/round.ts';
 import { playedRounds, type RunSource } from '../../../../shared/story/run-chapters.ts';
 import type { Act } from '../../state/classroom-state.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
+import type { BoardStory } from '../../teaching/round/board.ts';
+import { moduleOf } from '../../teaching/round/boards.ts';
 
 /** What a story is made from. */
 export type StorySources = {
@@ -19,8 +24,16 @@ export function shownRecordings({ clusters, canvas, lesson, results }: Act): rea
     : results.map(({ recording }) => recording);
 }
 
+/** Null unless the act's board tells its own story. */
+export function boardStoryOf({ setup }: Act): BoardStory<RoundBoardId> | null {
+  const board = findSetup(setup)?.board;
+  return board === undefined ? null : (moduleOf(board).story ?? null);
+}
+
 /** Whether a recording has to be replayed for its chapters. `isRunning`: its act can still go on. */
-export function needsReview({ canvas, lesson, rounds }: Act, recording: string, isRunning: boolean): boolean {
+export function needsReview(act: Act, recording: string, isRunning: boolean): boolean {
+  const { canvas, lesson, rounds } = act;
+  if (boardStoryOf(act) !== null) return false;
   if (canvas === undefined || lesson !== null || rounds === undefined) return true;
   return rounds.some(
     ({ cluster, picture, result }) =>

@@ -1,5 +1,5 @@
 import { latestPicture, parseKey, type Picture } from '../../../../../shared/canvas/picture.ts';
-import { hasCut } from '../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
 import { LOBBY } from '../../../../../shared/canvas/round.ts';
 import { strokesIn } from '../../../../../shared/canvas/strokes.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';

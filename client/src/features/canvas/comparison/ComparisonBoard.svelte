@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { sacrificeOf } from '../../../../../shared/canvas/comparison.ts';
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
+  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
   import type { SystemChoice, UseVote } from '../../../../../shared/canvas/votes.ts';
   import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import Canvas from '../../slides/Canvas.svelte';
   import VoteChart from '../../../ui/VoteChart.svelte';
-  import { roundTitle } from '../round-title/round-title.ts';
+  import { roundTitle } from '../../round/round-title.ts';
   import { largestCost, policyName, votesForSystem } from './comparison-text.ts';
   import { t } from './messages.ts';
   import { runMarks } from './run-marks.ts';
@@ -50,7 +50,7 @@
       <ul class={{ compact: choices.length > 0 }}>
         {#each comparison.runs as run, place (run.system)}
           {@const { kind, text } = largestCost(run)}
-          {@const setup = readySetupOf({ system: run.system, workload: 'canvas' })}
+          {@const setup = canvasSetupOf({ system: run.system, workload: 'canvas' })}
           <li>
             <hgroup>
               {#if setup}<p class="text-soft">{roundTitle(setup.id)}</p>{/if}

@@ -1,12 +1,12 @@
 import type { SystemRun } from '../../../../../shared/canvas/comparison.ts';
-import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
 import type { SystemChoice } from '../../../../../shared/canvas/votes.ts';
 import type { MarkKind } from '../../../diagrams/canvas/marks.ts';
 import { t } from './messages.ts';
 
 /** Names a system of the ready set-ups by what it does. Null for any other. */
 export function policyName(system: string): string | null {
-  const setup = READY_SETUPS.find((one) => one.system === system);
+  const setup = CANVAS_SETUPS.find((one) => one.system === system);
   return setup === undefined ? null : t(`policy.${setup.system}`);
 }
 

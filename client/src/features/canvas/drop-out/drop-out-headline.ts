@@ -1,5 +1,5 @@
 import type { QuorumCount } from '../../../../../shared/canvas/drop-out.ts';
-import type { HeadlineText } from '../headline-text.ts';
+import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 
 const TONES = { painting: 'ok', electing: 'info', stopped: 'fail' } as const;

@@ -1,8 +1,8 @@
-import { hasCut } from '../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
 import type { MergeBoard } from '../../../../../shared/wire/cell-merge.ts';
-import type { HeadlineText } from '../headline-text.ts';
+import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 import { ruleVoteOf } from './rule-vote.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { sacrificeOf } from '../../../../../shared/canvas/comparison.ts';
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
+  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
   import type { ComparisonChapter, OwnPart } from '../../../../../shared/story/model.ts';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
@@ -8,7 +8,7 @@
   import { t as comparisonText } from '../../canvas/comparison/messages.ts';
   import { runMarks } from '../../canvas/comparison/run-marks.ts';
   import { outcomeLines } from '../../canvas/own-result/result-text.ts';
-  import { roundTitle } from '../../canvas/round-title/round-title.ts';
+  import { roundTitle } from '../../round/round-title.ts';
   import { t } from '../messages.ts';
 
   /** One round's strokes on each system: the class's cost, and what became of the reader's own. */
@@ -25,7 +25,7 @@
 <ul class={{ isWide }}>
   {#each runs as run, place (run.system)}
     {@const name = policyName(run.system) ?? run.system}
-    {@const setup = readySetupOf({ system: run.system, workload: 'canvas' })}
+    {@const setup = canvasSetupOf({ system: run.system, workload: 'canvas' })}
     {@const cost = largestCost(run).text}
     {@const strokes = (own?.outcomes ?? []).map(({ cell, group, outcomes }) => ({
       cell,

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
   import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
-  import { headlineText, type HeadlineText } from '../../canvas/headline-text.ts';
+  import { headlineText } from '../../canvas/headline-text.ts';
+  import type { HeadlineText } from '../../round/headline.ts';
   import RoundStage from '../../canvas/RoundStage.svelte';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import ClusterViews from '../clusters/ClusterViews.svelte';
@@ -9,7 +10,7 @@
   import { PHASE_SCREENS } from './phases.ts';
   import PredictionScreen from './prediction/PredictionScreen.svelte';
   import RoundScreen from './RoundScreen.svelte';
-  import { playClusterSounds } from './sound/cluster-sounds.svelte.ts';
+  import { playClusterSounds } from '../round/sound/cluster-sounds.svelte.ts';
 
   /** The wall while the class paints: the prediction, or else the screen of the round's phase. */
   const { wall, join }: WallModeProps = $props();

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import type { HeadlineText } from '../../canvas/headline-text.ts';
+  import type { HeadlineText } from '../../round/headline.ts';
   import RoundStage from '../../canvas/RoundStage.svelte';
   import { useGestures } from '../state/gestures.ts';
   import type { PhaseProps } from './phase-props.ts';
-  import RoundFrame from './RoundFrame.svelte';
+  import RoundFrame from '../round/RoundFrame.svelte';
 
   /** The picture, as large as it can be, under a phase's headline. */
   type Props = PhaseProps &

@@ -1,15 +1,16 @@
 <script lang="ts">
   import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/canvas/headline.ts';
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
-  import { isRevealed } from '../../../../../shared/canvas/round.ts';
-  import { headlineText, type HeadlineText } from '../../canvas/headline-text.ts';
+  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { headlineText } from '../../canvas/headline-text.ts';
+  import type { HeadlineText } from '../../round/headline.ts';
   import { t as common } from '../../../text/messages.ts';
   import { t } from './messages.ts';
   import type { PhaseProps } from './phase-props.ts';
   import PictureScreen from './PictureScreen.svelte';
   import PredictionResult from './prediction/PredictionResult.svelte';
   import { RevealPlayer } from './reveal-player.svelte.ts';
-  import { SOUND_KEY, sounds } from './sound/sounds.svelte.ts';
+  import { SOUND_KEY, sounds } from '../round/sound/sounds.svelte.ts';
   import StrokeClocks from './vector-clocks/StrokeClocks.svelte';
 
   /** A round from the warm-up to the reveal. A click or a key skips the reveal's motion. */
@@ -54,7 +55,7 @@
   const showsClocks = $derived.by(() => {
     const { simulation } = wall.live;
     if (simulation === null || canvas.phase !== 'paint' || isLookingBack) return false;
-    return readySetupOf(simulation.header)?.system === 'vector-clock';
+    return canvasSetupOf(simulation.header)?.system === 'vector-clock';
   });
 
   $effect(() => {

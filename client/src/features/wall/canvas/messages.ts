@@ -2,11 +2,7 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 export const t = defineMessages({
   suspense: 'What became of your strokes?',
-  systemAt: '{place}: {system}',
   save: 'Save your story now: tap “{button}” on your phone.',
-  sound: 'Sound',
-  'soundHint.on': 'Sound is on. Press S to switch it off.',
-  'soundHint.off': 'Sound is off. Press S to switch it on.',
   predict: 'Predict what will happen.',
   vote: 'Vote on your phone.',
   answered: '{count} of {students} answered',

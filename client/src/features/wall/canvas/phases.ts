@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Phase } from '../../../../../shared/canvas/round.ts';
+import type { CanvasPhase } from '../../../../../shared/canvas/round.ts';
 import ComparisonScreen from './ComparisonScreen.svelte';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import MergeWall from './merge/MergeWall.svelte';
@@ -7,7 +7,7 @@ import type { PhaseProps } from './phase-props.ts';
 import RoundScreen from './RoundScreen.svelte';
 
 /** What the wall shows in each phase. Phases that share a screen keep it, so the picture moves from one to the next. */
-export const PHASE_SCREENS: Readonly<Record<Phase, Component<PhaseProps>>> = {
+export const PHASE_SCREENS: Readonly<Record<CanvasPhase, Component<PhaseProps>>> = {
   lobby: RoundScreen,
   'warm-up': RoundScreen,
   'drop-out': DropOutScreen,

@@ -1,22 +1,23 @@
+import type { BoardId } from '../../../../../shared/boards/boards.ts';
 import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import type { Wall } from '../state/wall-state.svelte.ts';
 import type { WallMode } from './mode.ts';
 
-/** One module for each activity. A wall fetches only those that its class plays. */
-const MODES = new LazyTable({
-  canvas: async (): Promise<WallMode> => (await import('./canvas.ts')).mode,
-  challenge: async (): Promise<WallMode> => (await import('./challenge.ts')).mode,
-  'free-play': async (): Promise<WallMode> => (await import('./free-play.ts')).mode,
-  lesson: async (): Promise<WallMode> => (await import('./lesson.ts')).mode,
+/** One module for each board and each other activity. A wall fetches only those that its class plays. */
+const MODES = new LazyTable<BoardId | 'challenge' | 'lesson', WallMode>({
+  canvas: async () => (await import('./canvas.ts')).mode,
+  plain: async () => (await import('./free-play.ts')).mode,
+  challenge: async () => (await import('./challenge.ts')).mode,
+  lesson: async () => (await import('./lesson.ts')).mode,
 });
 
 /** Null until the class is known and its mode has loaded. Reactive. */
 export function modeOf({ view, classroom, live }: Wall): WallMode | 'failed' | null {
   if (view === 'challenge') return MODES.get('challenge');
   if (classroom.slide !== null) return MODES.get('lesson');
-  if (classroom.canvas !== null) return MODES.get('canvas');
+  if (classroom.canvas !== null || classroom.round !== null) return MODES.get(classroom.board);
   if (live.simulation === null) return null;
   // The recording arrives before the round, which may say that its picture is hidden.
-  return classroom.summary === null && isCanvas(live.simulation.header) ? null : MODES.get('free-play');
+  return classroom.summary === null && isCanvas(live.simulation.header) ? null : MODES.get('plain');
 }

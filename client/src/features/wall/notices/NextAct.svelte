@@ -1,27 +1,26 @@
 <script lang="ts">
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
+  import type { SetupId } from '../../../../../shared/boards/boards.ts';
   import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
-  import { roundTitle } from '../../canvas/round-title/round-title.ts';
+  import { roundTitle } from '../../round/round-title.ts';
   import { systemName } from '../names.ts';
   import { t } from '../messages.ts';
 
   /** For a moment when an act begins: what is played from now on, as large as the wall. */
-  type Props = { readonly clusters: readonly ActClusterSummary[] };
-  let { clusters }: Props = $props();
+  type Props = { readonly clusters: readonly ActClusterSummary[]; readonly setup: SetupId | null };
+  let { clusters, setup }: Props = $props();
   /** Beyond it, names would be too small to read from the last row. */
   const NAMES_MAX = 4;
   const names = $derived([...new Set(clusters.map(({ system }) => systemName(system)))].slice(0, NAMES_MAX));
-  const round = $derived(names.length === 1 && clusters[0] !== undefined ? readySetupOf(clusters[0]) : null);
 </script>
 
 <main>
-  {#if round === null}
+  {#if setup === null}
     <p>{t('now')}</p>
     <h1 class={{ several: names.length > 1 }}>
       {#each names as name (name)}<span lang="en">{name}</span>{/each}
     </h1>
   {:else}
-    <h1 class="several">{roundTitle(round.id)}</h1>
+    <h1 class="several">{roundTitle(setup)}</h1>
   {/if}
 </main>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import ClusterForm from '../../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../../features/cluster-setup/draft.svelte.ts';
-  import ReadySetups from '../../../features/canvas/round-title/ReadySetups.svelte';
+  import ReadySetups from '../../../features/round/ReadySetups.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { seatingPreviewOf, startOf } from './next-act.ts';

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import { STUDENT_NODES_MAX } from '../../../../../shared/canvas/class-size.ts';
+import { STUDENT_NODES_MAX } from '../../../../../shared/round/class-size.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { currentEngine } from '../../../../../shared/engine/engines.ts';
 import type { ClusterSetup } from '../../../../../shared/recording/cluster-setup.ts';

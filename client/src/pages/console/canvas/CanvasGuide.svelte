@@ -1,15 +1,12 @@
 <script lang="ts">
-  import { takesStrokes } from '../../../../../shared/canvas/round.ts';
+  import { takesRequests } from '../../../../../shared/round/phases.ts';
   import { strokesIn } from '../../../../../shared/canvas/strokes.ts';
   import { liveClassLink } from '../../../features/lesson-picker/links.ts';
   import Button from '../../../ui/Button.svelte';
   import { isSolo } from '../../../ui/site.ts';
   import LobbyHint from '../connection-help/LobbyHint.svelte';
-  import MoveButtons from '../controls/MoveButtons.svelte';
-  import { t as guideText } from '../guidance/messages.ts';
   import type { GuideProps } from '../modes/mode.ts';
-  import { ownPollOf } from '../poll/poll-moves.ts';
-  import QuestionBar from '../poll/QuestionBar.svelte';
+  import RoundGuide from '../round/RoundGuide.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import { t } from './messages.ts';
   import PredictionGuide from './PredictionGuide.svelte';
@@ -33,7 +30,6 @@
   });
   const shapeNote = $derived(shapeNoteOf(clusterConsole));
   const vote = $derived(canvas?.votes.find(({ number }) => number === poll?.number));
-  const ownPoll = $derived(ownPollOf(classroom));
   const isPaused = $derived(clusterConsole.class?.held === true);
 </script>
 
@@ -48,33 +44,19 @@
 
 {#if canvas !== null}
   {@const { phase } = canvas}
-  <SideSection title={guideText('next')}>
-    {#if vote?.answered}
-      <p role="status"><b class="tabular">{t('answered', vote.answered)}</b></p>
-    {:else if takesStrokes(phase) && phase !== 'drop-out' && students > 0}
-      <p><b class="tabular">{t('painted', { painters, students: Math.max(painters, students) })}</b></p>
-    {/if}
-    <p class={{ steady: phase === 'drop-out' }}>
-      {isPaused ? guideText('paused') : step.hint}
-    </p>
-    {#if shapeNote !== null}<p class="text-s text-soft">{shapeNote}</p>{/if}
-    {#if ownPoll === null}<MoveButtons {clusterConsole} moves={step.options ?? []} />{/if}
-  </SideSection>
-  {#if poll !== null && canvas.isPredictionShown}
-    <PredictionGuide {poll} />
-  {:else if ownPoll !== null}
-    <QuestionBar {classroom} question={ownPoll} />
-  {/if}
+  <RoundGuide {clusterConsole} {step} note={shapeNote} isSteady={phase === 'drop-out'}>
+    {#snippet status()}
+      {#if vote?.answered}
+        <p role="status"><b class="tabular">{t('answered', vote.answered)}</b></p>
+      {:else if takesRequests(phase) && phase !== 'drop-out' && students > 0}
+        <p><b class="tabular">{t('painted', { painters, students: Math.max(painters, students) })}</b></p>
+      {/if}
+    {/snippet}
+  </RoundGuide>
+  {#if poll !== null && canvas.isPredictionShown}<PredictionGuide {poll} />{/if}
   {#if phase === 'lobby'}
     <LobbyHint {classroom} {joinUrl}>{@render playAlone()}</LobbyHint>
   {:else if !isPaused}
     {@render playAlone()}
   {/if}
 {/if}
-
-<style>
-  /* The buttons below are pressed repeatedly while the hint changes. */
-  .steady {
-    min-height: 6.5em;
-  }
-</style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isRevealed } from '../../../../../shared/canvas/round.ts';
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
   import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';

@@ -1,23 +1,20 @@
 import { allowsDropOut, quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
-import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
+import { catchUpOf, resultOf } from '../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
 import { closingVotesOf, USES } from '../../../../../shared/canvas/votes.ts';
-import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/canvas/class-size.ts';
-import { nextSetupAfter, readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
+import { nextSetupAfter } from '../../../../../shared/canvas/setups.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
-import { roundName } from '../../../features/canvas/round-title/round-title.ts';
+import { roundName } from '../../../features/round/round-title.ts';
 import { t as savingText } from '../../../features/story/saving/messages.ts';
-import { controlsOf } from '../controls/controls.ts';
 import { t as guideText } from '../guidance/messages.ts';
-import type { Move } from '../modes/mode.ts';
-import { t as presenterText } from '../presenter/messages.ts';
+import type { Move, RoundStep } from '../modes/mode.ts';
+import { t as roundText } from '../round/messages.ts';
+import { growCluster, lessonStep, networkStep, retryStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
 import { wordsAlone } from './words-alone.ts';
-
-/** What the large button does on the canvas, what to say before pressing it, and what else the teacher can do now. */
-export type RoundStep = Move & { readonly hint: string; readonly options?: readonly Move[] };
 
 type StepName = Parameters<typeof t>[0] extends infer Key
   ? Key extends `step.${infer Name}.label`
@@ -44,11 +41,11 @@ function classStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { classroom, live } = clusterConsole;
   const { canvas, poll, cues } = classroom;
   const { simulation, situation } = live;
-  if (canvas === null || simulation === null || situation === null) return step('catchingUp');
+  if (canvas === null || simulation === null || situation === null) return revealStep('running');
   const cue: Context['cue'] = (move) => () => cues.canvas(move, canvas.picture.number);
   const context = { clusterConsole, canvas, simulation, cue };
-  const controls = controlsOf(() => clusterConsole);
-  if (hasCut(simulation.world)) return step('heal', controls.heal);
+  const heal = networkStep(clusterConsole, 'heal', t('step.heal.hint'));
+  if (hasCut(simulation.world)) return heal;
 
   switch (canvas.phase) {
     case 'lobby':
@@ -59,14 +56,15 @@ function classStepOf(clusterConsole: ClusterConsole): RoundStep {
     case 'predict':
       return canvas.isPredictionShown && poll?.is === 'open'
         ? step('showPrediction', () => cues.question('reveal'))
-        : step('cut', controls.cut);
+        : networkStep(clusterConsole, 'cut', t('step.cut.hint'));
     case 'paint':
-      return step('heal', controls.heal);
-    case 'catch-up': {
-      const { state } = catchUpOf(simulation, situation, canvas.picture);
-      if (state === 'running') return step('catchingUp');
-      return step(state === 'done' ? 'reveal' : 'revealAnyway', cue('reveal'));
-    }
+      return heal;
+    case 'catch-up':
+      return revealStep(
+        catchUpOf(simulation, situation, canvas.picture).state,
+        t('step.reveal.hint'),
+        cue('reveal'),
+      );
     case 'reveal':
     case 'merge':
     case 'auto-merge':
@@ -80,20 +78,10 @@ function step(name: StepName, press?: Move['press']): RoundStep {
   return { label: t(`step.${name}.label`), hint: t(`step.${name}.hint`), ...(press && { press }) };
 }
 
-function openingStep({
-  clusterConsole: { classroom },
-  canvas,
-  simulation: { header },
-  cue,
-}: Context): RoundStep {
-  const students = classroom.summary?.students ?? 0;
-  const setup = readySetupOf(header);
-  // A new act gives everybody a node, and opens with the same next phase.
-  const needsNodes =
-    setup !== null &&
-    !classroom.isMany &&
-    Math.min(students, STUDENT_NODES_MAX) > studentNodesOf(header).length;
-  const grow = needsNodes ? () => classroom.startSetup(setup) : null;
+function openingStep({ clusterConsole, canvas, cue }: Context): RoundStep {
+  const students = clusterConsole.classroom.summary?.students ?? 0;
+  // The new act opens with the same next phase.
+  const grow = growCluster(clusterConsole);
   if (canvas.phase === 'warm-up') return step('predict', grow ?? cue('predict'));
   return step(students === 0 && canvas.hasBots ? 'startAlone' : 'start', grow ?? cue('clear'));
 }
@@ -116,7 +104,8 @@ function dropOutStep(context: Context): RoundStep {
 function resultStep(context: Context): RoundStep {
   const { canvas, simulation, cue } = context;
   const { strokes, conflicts } = resultOf(simulation, canvas.picture);
-  if (strokes.length === 0) return step('again', cue('predict'));
+  if (strokes.length === 0)
+    return { label: roundText('again'), hint: t('step.again.hint'), press: cue('predict') };
   const merging = mergeStepOf({
     canvas,
     cue,
@@ -134,13 +123,16 @@ function resultStep(context: Context): RoundStep {
 function comparisonStep(context: Context): RoundStep {
   const { clusterConsole, canvas, cue } = context;
   const { classroom } = clusterConsole;
-  if (canvas.comparison === null) return step('comparing');
-  if (canvas.comparison === 'failed') return step('retry', cue('compare'));
+  if (canvas.comparison === null) return { label: roundText('comparing'), hint: t('step.comparing.hint') };
+  if (canvas.comparison === 'failed') return retryStep(cue('compare'));
   if (closingVotesOf(canvas.votes).openVote !== null)
     return step('showChoice', () => classroom.cues.question('reveal'));
   const unasked = USES.filter((use) => !canvas.votes.some(({ about }) => about === use));
   const [use] = classroom.summary?.students === 0 ? [] : unasked;
-  const closing = use === undefined ? lessonStep(context) : step(use, cue(`vote-${use}`));
+  const closing =
+    use === undefined
+      ? lessonStep(clusterConsole, t('lesson.hint', { button: savingText('save') }))
+      : step(use, cue(`vote-${use}`));
   const end = use === undefined ? [{ label: t('end'), press: () => (classroom.overlay = 'end') }] : [];
   const next = nextRound(context);
   if (next === null) return { ...closing, options: end };
@@ -148,19 +140,6 @@ function comparisonStep(context: Context): RoundStep {
   return unasked.length === USES.length
     ? { ...next, options: [closing, ...end] }
     : { ...closing, options: [next, ...end] };
-}
-
-/** The core course continues with a lesson. If the console does not know which, the teacher chooses. */
-function lessonStep({ clusterConsole: { classroom } }: Context): RoundStep {
-  const { next } = classroom.course;
-  const hint = t('lesson.hint', { button: savingText('save') });
-  return next === null
-    ? { label: t('lesson.choose'), hint, press: () => (classroom.overlay = 'lessons') }
-    : {
-        label: presenterText('nextLesson', { title: next.title }),
-        hint,
-        press: () => classroom.startNextLesson(),
-      };
 }
 
 /** Null after the last round, and outside the ready set-ups. */

@@ -3,7 +3,7 @@ import {
   FULL_MEMBERS_MAX,
   STUDENT_NODES_MAX,
   studentNodesOf,
-} from '../../../../../shared/canvas/class-size.ts';
+} from '../../../../../shared/round/class-size.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 

@@ -1,4 +1,5 @@
-import { hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
+import { resultOf } from '../../../../../shared/canvas/results.ts';
 import { premiseStatements } from '../../../../../shared/canvas/rule-statements.ts';
 import { premiseOf } from '../../../../../shared/teaching/guidance/canvas-question.ts';
 import { ruleSentences } from '../../../text/stroke-rule/rule-text.ts';

@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
-  import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
+  import { roundTitle } from '../../../features/round/round-title.ts';
   import { hasActivityStarted } from '../../../features/wall/modes/lobby.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -40,7 +39,7 @@
   let { clusterConsole, wall, joinUrl }: Props = $props();
 
   const { classroom, live } = $derived(clusterConsole);
-  const { lesson, drawer } = $derived(classroom);
+  const { lesson, drawer, setup } = $derived(classroom);
   const controls = controlsOf(() => clusterConsole);
   // The wall has its own join card on the same key.
   const shortcuts = consoleKeys({ ...controls, join: () => void (wall === null && controls.join()) });
@@ -48,7 +47,6 @@
   const hasShortcuts = $derived(wall === null || lesson === null);
   const loaded = $derived(modeOf(clusterConsole));
   const mode = $derived(loaded === 'failed' ? null : loaded);
-  const setup = $derived(live.simulation === null ? null : readySetupOf(live.simulation.header));
   const isLobby = $derived.by(() => {
     void live.situation;
     return !hasActivityStarted(classroom, live);
@@ -66,7 +64,7 @@
   <PresentedCluster {clusterConsole} {wall} mode={loaded} {controls} {shortcuts} {joinUrl} />
 {:else}
   <Layout
-    title={lesson?.slide.lesson.title ?? (setup === null ? t('freePlay') : roundTitle(setup.id))}
+    title={lesson?.slide.lesson.title ?? (setup === null ? t('freePlay') : roundTitle(setup))}
     setupNames={setupNamesOf(clusterConsole)}
     facts={factsOf(clusterConsole)}
     sideWidth={drawer.panel === null ? 'narrow' : drawer.panel === 'diagram' ? 'full' : 'wide'}

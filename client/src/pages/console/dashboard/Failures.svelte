@@ -15,6 +15,6 @@
 <HealthAlerts {clusterConsole} />
 <Refused {commands} control={CONTROL} />
 <Refused commands={cues} control="merge" />
-<Refused commands={cues} control="canvas" />
+<Refused commands={cues} control="round" />
 <Refused commands={classroom.course} control={NEXT_LESSON} />
 {#if classroom.overlay !== 'act'}<Refused commands={cues} control="act" />{/if}

@@ -9,16 +9,18 @@
     $props();
 
   /** The controls through which it sends its cues. */
-  const STEP_CUES = ['act', 'merge', 'canvas', 'question'];
+  const STEP_CUES = ['act', 'merge', 'round', 'question'];
 
   const { classroom, commands } = $derived(clusterConsole);
   const { lesson, cues, isPresenting } = $derived(classroom);
-  const move = $derived(mode.mainMove(clusterConsole));
+  const move = $derived(mode.stepOf(clusterConsole));
 
   /** The button changes its meaning with each press, so the second half of a double click is ignored. */
   function makeMove({ detail }: MouseEvent): void {
-    if (detail <= 1 && !commands.isPending(CONTROL) && !STEP_CUES.some((cue) => cues.isPending(cue)))
-      move.press?.();
+    if (detail > 1 || commands.isPending(CONTROL) || STEP_CUES.some((cue) => cues.isPending(cue))) return;
+    // The wall returns to the live picture, so that the class sees the step.
+    clusterConsole.rewinder.show(null);
+    move.press?.();
   }
 </script>
 

@@ -6,6 +6,7 @@
   import type { ConsoleMode } from '../modes/mode.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ClusterGestures from './ClusterGestures.svelte';
+  import Headline from './Headline.svelte';
   import LookBack from './LookBack.svelte';
 
   /** The activity's picture under its headline. Gestures on it become commands. */
@@ -25,7 +26,7 @@
 {#snippet gestures(layout: Layout)}<ClusterGestures {clusterConsole} {layout} {names} />{/snippet}
 
 <div class="picture v-stack gap-1">
-  <div class="headline"><mode.Headline {clusterConsole} /></div>
+  <div class="headline"><Headline {clusterConsole} {mode} /></div>
   <section aria-label={t('picture')}>
     <mode.Picture {clusterConsole} {join} {labels} {gestures} />
   </section>

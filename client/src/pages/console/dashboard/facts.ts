@@ -1,13 +1,12 @@
-import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
 import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
 import { paceText } from '../../../text/format.ts';
 import { isSolo } from '../../../ui/site.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 
-/** The start of the line beside the title: the engine's English names. A round of the live class has only its title. */
-export function setupNamesOf({ system, workload, live }: ClusterConsole): string[] {
-  if (live.simulation !== null && readySetupOf(live.simulation.header) !== null) return [];
+/** The start of the line beside the title: the engine's English names. A ready set-up has only its title. */
+export function setupNamesOf({ system, workload, classroom }: ClusterConsole): string[] {
+  if (classroom.setup !== null) return [];
   return [system, workload].flatMap((part) => part?.title ?? []);
 }
 

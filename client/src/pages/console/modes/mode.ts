@@ -1,5 +1,6 @@
 import type { Component, Snippet } from 'svelte';
 import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+import type { HeadlineText } from '../../../features/round/headline.ts';
 import type { JoinDetails } from '../../../features/slides/join-details.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
@@ -18,9 +19,13 @@ export type PictureProps = ModeProps & {
 /** What a button does. Without `press`, it is disabled. */
 export type Move = { readonly label: string; readonly press?: () => unknown };
 
-/** An activity's parts of the dashboard. */
+/** What the large button does, what to say before pressing it, and what else the teacher can do now, most useful first. */
+export type RoundStep = Move & { readonly hint: string; readonly options?: readonly Move[] };
+
+/** A board's parts of the dashboard. */
 export type ConsoleMode = {
-  readonly Headline: Component<ModeProps>;
+  /** The wall's headline; null where the picture has its own. Without it, the cluster's status is shown. */
+  readonly headlineOf?: (clusterConsole: ClusterConsole) => HeadlineText | null;
   readonly Picture: Component<PictureProps>;
   /** The column beside the picture. */
   readonly Guide: Component<GuideProps>;
@@ -28,10 +33,7 @@ export type ConsoleMode = {
   readonly Controls?: Component<ModeProps>;
   /** The setting for bots, under People. */
   readonly Bots: Component<ModeProps>;
-  /** The large button. */
-  readonly mainMove: (clusterConsole: ClusterConsole) => Move;
-  /** The guide's buttons, for a screen that does not show the guide. The most useful come first. */
-  readonly options: (clusterConsole: ClusterConsole) => readonly Move[];
+  readonly stepOf: (clusterConsole: ClusterConsole) => RoundStep;
   /** Whether the class is still joining, so that the guide shows the room code. */
   readonly awaitsStudents: (clusterConsole: ClusterConsole) => boolean;
 };

@@ -52,7 +52,7 @@
     return [
       ...(isPaused ? [{ label: t('resume'), press: controls.hold }] : []),
       ...(poll === null ? [] : pollMovesOf(poll, cues)),
-      ...(lesson === null ? (mode?.options(clusterConsole) ?? []) : []),
+      ...(lesson === null ? (mode?.stepOf(clusterConsole).options ?? []) : []),
     ];
   });
   const inBar = $derived(lesson === null ? OPTIONS_IN_BAR : 0);

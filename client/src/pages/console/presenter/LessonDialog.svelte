@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
+  import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
@@ -14,8 +14,8 @@
   const { course } = $derived(classroom);
   const isOpen = $derived(classroom.overlay === 'lessons');
   const currentLesson = $derived(classroom.slide?.lesson.id ?? null);
-  /** The live class offers the next lesson after its comparison. */
-  const offersLesson = $derived(isOpen || classroom.canvas?.phase === 'compare');
+  /** A round may offer the next lesson after its comparison. */
+  const offersLesson = $derived(isOpen || (classroom.canvas ?? classroom.round)?.phase === 'compare');
 
   $effect(() => {
     if (offersLesson) void course.refresh(currentLesson);
@@ -27,7 +27,7 @@
   }
 
   async function startLiveClass(): Promise<string | null> {
-    if (!(await classroom.startSetup(READY_SETUPS[0]))) return classroom.cues.refusal('act');
+    if (!(await classroom.startSetup(CANVAS_SETUPS[0]))) return classroom.cues.refusal('act');
     classroom.setOverlay('lessons', false);
     return null;
   }

@@ -1,4 +1,4 @@
-import type { ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
+import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
 import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';

@@ -1,7 +1,8 @@
-import type { ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
+import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
 import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
 import type { ChallengeCue } from '../../../../../shared/wire/challenge.ts';
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
+import type { RoundCue } from '../../../../../shared/wire/round.ts';
 import type { SlideCue, WhatIfCue } from '../../../../../shared/wire/slides.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
@@ -76,12 +77,17 @@ export class Cues extends ControlStatuses {
   }
 
   canvas(move: CanvasCue['move'], picture: number): Promise<boolean> {
-    return this.#send('canvas', {
+    return this.#send('round', {
       kind: 'canvas',
       move,
       picture,
       ...(move === 'merge' && { pairsOnly: true }),
     });
+  }
+
+  /** Leads the round of this number on any other board. */
+  round(move: RoundCue['move'], round: number): Promise<boolean> {
+    return this.#send('round', { kind: 'round', act: this.#currentAct ?? 0, round, move });
   }
 
   merge(cue: MergeCue): Promise<boolean> {

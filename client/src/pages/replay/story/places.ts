@@ -35,5 +35,5 @@ export function nextLabel(current: StoryPosition, next: StoryPosition | undefine
   if (next === undefined) return t('restart');
   if (next.section === current.section) return t(`next.${next.step.entrance}`);
   const kind = next.section.chapter?.kind;
-  return t(kind === undefined || kind === 'free-play' ? 'next.step' : `next.${kind}`);
+  return t(kind === undefined || kind === 'free-play' || kind === 'board' ? 'next.step' : `next.${kind}`);
 }

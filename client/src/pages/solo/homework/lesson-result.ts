@@ -1,5 +1,5 @@
 import { digest } from '../../../../../shared/base/digest.ts';
-import { READY_SETUPS } from '../../../../../shared/canvas/ready-setups.ts';
+import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
 import { LIVE_CLASS_ALONE } from '../../../../../shared/lessons/courses.ts';
 import { LIVE_CLASS_TITLE } from '../../../../../shared/lessons/english/courses.ts';
 import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';
@@ -25,7 +25,7 @@ export function liveClassResultOf(questions: readonly PastQuestion[], isFinished
   return {
     id: LIVE_CLASS_ALONE.id,
     title: LIVE_CLASS_TITLE,
-    version: digest(JSON.stringify(READY_SETUPS)),
+    version: digest(JSON.stringify(CANVAS_SETUPS)),
     isFinished,
     questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),
   };

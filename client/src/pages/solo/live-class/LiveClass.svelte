@@ -2,8 +2,8 @@
   import Languages from '@lucide/svelte/icons/languages';
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
-  import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
+  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
+  import { roundTitle } from '../../../features/round/round-title.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { t as common } from '../../../text/messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
@@ -39,7 +39,7 @@
   const { node, cluster } = $derived(driver);
   const prompt = $derived(driver.step?.prompt);
   const header = $derived(cluster?.live.simulation?.header);
-  const setup = $derived(header === undefined ? null : readySetupOf(header));
+  const setup = $derived(header === undefined ? null : canvasSetupOf(header));
   const title = $derived(setup === null || prompt === 'welcome' ? t('title') : roundTitle(setup.id));
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
 

@@ -1,6 +1,7 @@
 import type { ClusterStatus } from '../../../../../shared/analysis/situation.ts';
-import { nextSetupAfter, type ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
-import { catchUpOf, hasCut, resultOf } from '../../../../../shared/canvas/results.ts';
+import { nextSetupAfter, type CanvasSetup } from '../../../../../shared/canvas/setups.ts';
+import { catchUpOf, resultOf } from '../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
 import { strokesIn, type Stroke } from '../../../../../shared/canvas/strokes.ts';
 import { verdictOn } from '../../../../../shared/canvas/verdict.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
@@ -37,7 +38,7 @@ export type Action =
       readonly kind:
         'start' | 'predict' | 'cut' | 'heal' | 'reveal' | 'merge' | 'vote-rule' | 'auto-merge' | 'compare';
     }
-  | { readonly kind: 'round'; readonly setup: ReadySetup };
+  | { readonly kind: 'round'; readonly setup: CanvasSetup };
 
 /** What to tell the player, and what the large button does. It has no action while they or the nodes are busy. */
 export type GuideStep = { readonly prompt: Prompt; readonly action: Action | null };

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { streamSeed } from '../../../../../shared/base/random.ts';
-  import { takesStrokes } from '../../../../../shared/canvas/round.ts';
+  import { takesRequests } from '../../../../../shared/round/phases.ts';
   import {
     stencilCells,
     stencilOf,
@@ -15,7 +15,7 @@
   import { formatList } from '../../../text/lists.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import Button from '../../../ui/Button.svelte';
-  import CanvasFrame from './CanvasFrame.svelte';
+  import RoundFrame from '../round/RoundFrame.svelte';
   import CellButtons from './CellButtons.svelte';
   import { t } from './messages.ts';
   import StrokePanel from './node/StrokePanel.svelte';
@@ -44,7 +44,7 @@
   const colours = $derived(coloursOf(cells));
   const isEarly = $derived(phase === 'lobby' || phase === 'predict');
   const isStopped = $derived(role === 'down' || role === 'paused');
-  const hasStrokesLeft = $derived(takesStrokes(phase) && strokes.length < budget && !isPast);
+  const hasStrokesLeft = $derived(takesRequests(phase) && strokes.length < budget && !isPast);
   const targets = $derived(
     hasStrokesLeft && !isStopped
       ? targetCells(
@@ -134,7 +134,7 @@
   }
 </script>
 
-<CanvasFrame {heading} tapKey="{phase} {viewport?.row} {viewport?.column}">
+<RoundFrame {heading} tapKey="{phase} {viewport?.row} {viewport?.column}">
   {#snippet picture()}
     <CanvasGrid {size} colours={view.isHidden ? [] : colours} {marks} {viewport} />
     {#if viewport !== null}
@@ -158,4 +158,4 @@
     {@render control?.()}
     {@render inside()}
   {/snippet}
-</CanvasFrame>
+</RoundFrame>

@@ -7,7 +7,7 @@
   import { announce } from '../../../ui/announce.svelte.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
-  import CanvasFrame from './CanvasFrame.svelte';
+  import RoundFrame from '../round/RoundFrame.svelte';
   import { t } from './messages.ts';
   import { memoryOf } from './node/round-memory.ts';
   import PredictionResult from './PredictionResult.svelte';
@@ -45,7 +45,7 @@
   });
 </script>
 
-<CanvasFrame {heading} tone={verdict.tone} buttons={inside}>
+<RoundFrame {heading} tone={verdict.tone} buttons={inside}>
   {#snippet picture()}
     <CanvasGrid
       size={view.picture.size}
@@ -68,7 +68,7 @@
       <FreePlayQuestion {student} />
     {/if}
   </div>
-</CanvasFrame>
+</RoundFrame>
 
 <style>
   div {

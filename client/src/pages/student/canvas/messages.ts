@@ -2,22 +2,6 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 /** The canvas on a phone: painting, the prediction and the result. */
 export const t = defineMessages({
-  'phase.lobby': 'Lobby',
-  'phase.warm-up': 'Warm-up',
-  'phase.drop-out': 'Switching off',
-  'phase.predict': 'Predict',
-  'phase.paint': 'Network cut',
-  'phase.catch-up': 'Network healed',
-  'phase.reveal': 'Result',
-  'phase.merge': 'Merge',
-  'phase.auto-merge': 'Merge',
-  'phase.compare': 'Comparison',
-  'notice.past': 'Your node as it was at {time}',
-  'notice.held': 'Your teacher has paused time',
-  'notice.hidden': 'Your teacher has hidden the picture',
-  'notice.pace': 'Time runs at {pace} speed',
-  inside: 'Inside your node',
-
   'heading.ready': 'Get ready to paint',
   'heading.paint.house': 'Paint the house: {left, number} left',
   'heading.paint.heart': 'Paint the heart: {left, number} left',

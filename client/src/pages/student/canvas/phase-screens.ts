@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { Phase } from '../../../../../shared/canvas/round.ts';
+import type { CanvasPhase } from '../../../../../shared/canvas/round.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { closingScreens } from '../node/cards.ts';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
@@ -15,7 +15,7 @@ const CLOSING_SCREENS = new LazyTable<'merge' | 'comparison', Screen>({
 });
 
 /** Phases that share a screen keep it mounted. */
-const PHASE_SCREENS: Readonly<Record<Phase, Screen | 'merge' | 'comparison'>> = {
+const PHASE_SCREENS: Readonly<Record<CanvasPhase, Screen | 'merge' | 'comparison'>> = {
   lobby: PaintScreen,
   'warm-up': PaintScreen,
   'drop-out': DropOutScreen,
@@ -29,7 +29,7 @@ const PHASE_SCREENS: Readonly<Record<Phase, Screen | 'merge' | 'comparison'>> = 
 };
 
 /** The round's result stays until a later screen has loaded. Reactive. */
-export function screenOf(phase: Phase): Screen | 'failed' {
+export function screenOf(phase: CanvasPhase): Screen | 'failed' {
   const screen = PHASE_SCREENS[phase];
   return typeof screen === 'string' ? (CLOSING_SCREENS.get(screen) ?? ResultScreen) : screen;
 }

@@ -11,6 +11,7 @@ import { Painting } from '../canvas/painting.svelte.ts';
 import { Turns } from '../decision/turns.svelte.ts';
 import { LessonActivity } from '../lesson/lesson-activity.svelte.ts';
 import { Voting } from '../question/voting.svelte.ts';
+import { OwnRound } from './own-round.svelte.ts';
 import { LocalNode } from './seat.svelte.ts';
 import { PastNodeView } from './past-node-view.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
@@ -42,6 +43,7 @@ export class StudentState {
   readonly turns: Turns;
   readonly merging: Merging;
   readonly painting: Painting;
+  readonly round: OwnRound;
   /** Null unless the class is doing a programming challenge. */
   challenge: OwnResult | null = $state.raw(null);
   readonly #connection: Connection;
@@ -89,6 +91,7 @@ export class StudentState {
     this.lesson = new LessonActivity(this.#connection, this.seat);
     this.merging = new Merging(this.#connection);
     this.painting = new Painting(this.#connection);
+    this.round = new OwnRound(this.#connection);
     this.turns = new Turns(this.#connection);
     this.#connection.on('challenge', ({ result }) => (this.challenge = result));
     this.#connection.on('seat', () => {
@@ -229,6 +232,7 @@ export class StudentState {
     this.voting.stop();
     this.merging.stop();
     this.painting.stop();
+    this.round.stop();
     this.lesson.stop();
     this.#connection.close();
     this.#tab?.stop();

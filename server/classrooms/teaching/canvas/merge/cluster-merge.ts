@@ -12,7 +12,8 @@ import type { Absence, Dispute, Rival, Ruling } from '../../../../../shared/canv
 import { pairRivals, type Attendance } from '../../../../../shared/canvas/merge/pairing.ts';
 import { isLeftToRule, winnerBy } from '../../../../../shared/canvas/merge/rules.ts';
 import type { Picture } from '../../../../../shared/canvas/picture.ts';
-import { hasCut, type CellConflict, type PictureResult } from '../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
+import type { CellConflict, PictureResult } from '../../../../../shared/canvas/results.ts';
 import type { World } from '../../../../../shared/engine/api.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';

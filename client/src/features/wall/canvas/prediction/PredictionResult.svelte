@@ -4,7 +4,7 @@
   import Fitted from '../../../slides/Fitted.svelte';
   import { rightIndexes, type QuestionView } from '../../../../text/questions.ts';
   import { t } from '../messages.ts';
-  import { sounds } from '../sound/sounds.svelte.ts';
+  import { sounds } from '../../round/sound/sounds.svelte.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';
 
   /** Beside the revealed picture: how the class voted, and at last the right answer with its reason. */

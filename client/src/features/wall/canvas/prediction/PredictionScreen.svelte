@@ -4,7 +4,7 @@
   import type { QuestionView } from '../../../../text/questions.ts';
   import type { WallModeProps } from '../../modes/mode.ts';
   import { t } from '../messages.ts';
-  import RoundFrame from '../RoundFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
 
   /** Before the cut: the system's rule and the question, and then how the class voted. */

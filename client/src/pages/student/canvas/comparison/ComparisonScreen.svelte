@@ -7,7 +7,7 @@
   import { loadForSeat } from '../../../../features/story/story-loader.svelte.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import { vibrate } from '../../state/attention.ts';
-  import CanvasFrame from '../CanvasFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
   import { t } from './messages.ts';
   import SystemCard from './SystemCard.svelte';
@@ -46,7 +46,7 @@
   });
 </script>
 
-<CanvasFrame {heading} tapKey={voteNumber}>
+<RoundFrame {heading} tapKey={voteNumber}>
   {#if comparison !== null}
     {@const { size } = comparison.picture}
     <ul>
@@ -75,7 +75,7 @@
       <div class="save"><SaveButton request={() => loadForSeat(student.storedSeat)} size="m" /></div>
     {/if}
   {/if}
-</CanvasFrame>
+</RoundFrame>
 
 <style>
   ul {

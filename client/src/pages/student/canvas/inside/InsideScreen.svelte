@@ -8,7 +8,7 @@
   import LeadershipNotice from '../node/LeadershipNotice.svelte';
   import { ownStrokesOf } from '../node/own-strokes.ts';
   import MessageList from '../../node/panel/MessageList.svelte';
-  import RoundLine from '../RoundLine.svelte';
+  import RoundLine from '../../round/RoundLine.svelte';
   import { contentText, painterTextFor, placeText } from './inside-text.ts';
   import { t } from './messages.ts';
 

@@ -4,7 +4,7 @@
   import { isolate } from '../../../../text/lists.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';
   import Sentence from '../../../../ui/Sentence.svelte';
-  import CanvasFrame from '../CanvasFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import Card from './Card.svelte';
   import ChoiceButtons from './ChoiceButtons.svelte';
   import type { MergeProps } from './merge-props.ts';
@@ -40,7 +40,7 @@
   }
 </script>
 
-<CanvasFrame {heading}>
+<RoundFrame {heading}>
   {#snippet picture()}<MergePicture {student} {view} {cells} {cell} />{/snippet}
   <Card>
     {#each others as rival (rival.value)}<p><Sentence parts={timingText(own, rival)} /></p>{/each}
@@ -61,7 +61,7 @@
     {:else if merge.isCut}{t('status.cut')}
     {:else}<Sentence parts={waitingText(pair)} />{/if}
   </p>
-</CanvasFrame>
+</RoundFrame>
 
 <style>
   .aside {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Sentence from '../../../../ui/Sentence.svelte';
-  import CanvasFrame from '../CanvasFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import Card from './Card.svelte';
   import type { MergeProps } from './merge-props.ts';
   import MergePicture from './MergePicture.svelte';
@@ -21,7 +21,7 @@
   );
 </script>
 
-<CanvasFrame {heading} {tone} buttons={inside}>
+<RoundFrame {heading} {tone} buttons={inside}>
   {#snippet picture()}<MergePicture {student} {view} {cells} cell={pair?.cell} />{/snippet}
   {#if guess !== undefined}
     {@render guess()}
@@ -29,7 +29,7 @@
     <Card><p><Sentence parts={joinSentences(sentences)} /></p></Card>
   {/if}
   <p class="next text-soft">{merge.isCut ? t('status.cut') : t('next', { count: merge.cost.open })}</p>
-</CanvasFrame>
+</RoundFrame>
 
 <style>
   .next {

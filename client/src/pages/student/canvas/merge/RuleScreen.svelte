@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Ruling } from '../../../../../../shared/canvas/merge/model.ts';
   import { t as mergeText } from '../../../../features/canvas/merge/messages.ts';
-  import CanvasFrame from '../CanvasFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import Card from './Card.svelte';
   import type { MergeProps } from './merge-props.ts';
   import MergePicture from './MergePicture.svelte';
@@ -19,7 +19,7 @@
   });
 </script>
 
-<CanvasFrame {...verdict}>
+<RoundFrame {...verdict}>
   {#snippet picture()}<MergePicture {student} {view} {cells} />{/snippet}
   <Card>
     <p><b>{mergeText(`ruling.${ruling.rule}`)}</b> {mergeText(`basis.${ruling.basis}`)}</p>
@@ -29,4 +29,4 @@
   </Card>
   <!-- The rule has taken over from a pair that settled nothing. -->
   {#if pair?.stage === 'settled'}<OutcomeCard {pair} />{/if}
-</CanvasFrame>
+</RoundFrame>

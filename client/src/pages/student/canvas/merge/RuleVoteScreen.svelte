@@ -2,7 +2,7 @@
   import { MERGE_RULES } from '../../../../../../shared/canvas/merge/model.ts';
   import { t as mergeText } from '../../../../features/canvas/merge/messages.ts';
   import { ruleVoteOf } from '../../../../features/canvas/merge/rule-vote.ts';
-  import CanvasFrame from '../CanvasFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import type { MergeProps } from './merge-props.ts';
   import { t } from './messages.ts';
   import OutcomeCard from './OutcomeCard.svelte';
@@ -21,7 +21,7 @@
   });
 </script>
 
-<CanvasFrame heading={mergeText('ruleQuestion')}>
+<RoundFrame heading={mergeText('ruleQuestion')}>
   <div class="rules">
     {#each MERGE_RULES as rule, place (rule)}
       <button
@@ -42,7 +42,7 @@
   {#if pair !== null}<OutcomeCard
       {pair}
     />{:else if merge.otherPairs?.agreed !== null}{@render guess?.()}{/if}
-</CanvasFrame>
+</RoundFrame>
 
 <style>
   .rules {

@@ -3,7 +3,7 @@
   import type { MergeTask } from '../../../../../../shared/wire/cell-merge.ts';
   import type { SendFailure } from '../../../../net/send-with-retry.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';
-  import CanvasFrame from '../CanvasFrame.svelte';
+  import RoundFrame from '../../round/RoundFrame.svelte';
   import type { PhaseScreenProps } from '../screen.ts';
   import ChoiceButtons from './ChoiceButtons.svelte';
   import MergePicture from './MergePicture.svelte';
@@ -30,7 +30,7 @@
   }
 </script>
 
-<CanvasFrame heading={t('task')}>
+<RoundFrame heading={t('task')}>
   {#snippet picture()}<MergePicture {student} {view} {cells} cell={task.cell} />{/snippet}
   <ChoiceButtons
     options={task.versions.map((value) => {
@@ -48,4 +48,4 @@
     onchoose={choose}
   />
   <p class="text-soft" role="status">{failure === null ? '' : failureText(failure)}</p>
-</CanvasFrame>
+</RoundFrame>

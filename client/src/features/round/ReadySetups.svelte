@@ -1,7 +1,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { READY_SETUPS, type ReadySetup } from '../../../../../shared/canvas/ready-setups.ts';
-  import { t } from '../../cluster-setup/messages.ts';
+  import { READY_SETUPS, type ReadySetup } from '../../../../shared/boards/boards.ts';
+  import { t } from '../cluster-setup/messages.ts';
   import { roundName } from './round-title.ts';
 
   /** One button for each ready set-up. */

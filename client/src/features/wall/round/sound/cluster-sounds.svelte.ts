@@ -1,4 +1,4 @@
-import { hasCut } from '../../../../../../shared/canvas/results.ts';
+import { hasCut } from '../../../../../../shared/round/network.ts';
 import { AnswerWatcher } from '../../../../diagrams/canvas/answer-watcher.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
 import { everyFrame } from '../../../../ui/frames.ts';

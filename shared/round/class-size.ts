@@ -10,9 +10,17 @@ export const HUBS = 5;
 /** Further students share nodes. */
 export const STUDENT_NODES_MAX = 1000;
 
-/** The nodes at which students can sit. On the canvas, bots run the hubs: their traffic would swamp a phone. */
+/**
+ * Whether a cluster is laid out for a whole class to act at once: the canvas, or a large ready set-up, for which the
+ * server sets `minorityNodes`.
+ */
+export function isClassSized(header: Pick<Header, 'workload' | 'knobs'>): boolean {
+  return isCanvas(header) || Number(header.knobs['minorityNodes'] ?? 0) > 0;
+}
+
+/** The nodes at which students can sit. In a class-sized cluster, bots run the hubs: their traffic would swamp a phone. */
 export function studentNodesOf(header: Pick<Header, 'workload' | 'nodes' | 'knobs'>): readonly NodeId[] {
   const { nodes, knobs } = header;
-  const hubs = new Set(isCanvas(header) ? hubsOf(nodes, knobs) : []);
+  const hubs = new Set(isClassSized(header) ? hubsOf(nodes, knobs) : []);
   return hubs.size === 0 || hubs.size === nodes.length ? nodes : nodes.filter((node) => !hubs.has(node));
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
-  import type { HeadlineText } from '../../canvas/headline-text.ts';
-  import { roundTitle } from '../../canvas/round-title/round-title.ts';
+  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
+  import type { HeadlineText } from '../../round/headline.ts';
+  import { roundTitle } from '../../round/round-title.ts';
   import Fitted from '../../slides/Fitted.svelte';
   import { typedAddress } from '../../slides/join-details.ts';
   import QrCode from '../../../ui/QrCode.svelte';
@@ -23,8 +23,8 @@
   const system = $derived.by(() => {
     const { simulation } = wall.live;
     if (simulation === null) return '';
-    const setup = readySetupOf(simulation.header);
-    const name = setup === null ? simulation.plan.system.title : roundTitle(setup.id);
+    const setup = wall.classroom.round?.setup ?? canvasSetupOf(simulation.header)?.id ?? null;
+    const name = setup === null ? simulation.plan.system.title : roundTitle(setup);
     return wall.place === null
       ? name
       : t('systemAt', { place: wallText('clusterOf', wall.place), system: name });

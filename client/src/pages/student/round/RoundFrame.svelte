@@ -3,7 +3,7 @@
   import { guardTaps } from '../../../ui/tap-guard.ts';
 
   /**
-   * The layout of every canvas screen. The picture takes the room that the rest leaves, and moves beside it on a wide
+   * The layout of every screen of a round. The picture takes the room that the rest leaves, and moves beside it on a wide
    * screen. Picture, status and buttons ignore taps for a moment after they appear or move.
    */
   type Props = {

@@ -1,3 +1,4 @@
+import { OTHER_ROUND } from '../teaching/round/refusals.ts';
 import { canvasView, paintingView } from '../views/canvas-view.ts';
 import { canvasVotes } from '../views/canvas-votes.ts';
 import { mergeOverview, ownMergeView } from '../views/cell-merge-view.ts';
@@ -6,16 +7,19 @@ import { ownComparisonMessages } from '../views/own-comparison.ts';
 import { message } from '../views/publisher.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
-/** The rounds of the shared canvas. They are a view of the cluster, so every other activity can cover them. */
-export function canvasActivity({
+/** The rounds, on any board. They are a view of the cluster, so every other activity can cover them. */
+export function roundActivity({
   stored,
   act: currentAct,
   canvas,
-}: ActivityDeps): ClassActivity<CueOf<'canvas'>> {
+  round: actRound,
+}: ActivityDeps): ClassActivity<CueOf<'canvas' | 'round'>> {
   const { rounds } = canvas;
+  const reconcile = (): Promise<void> => (actRound() ?? rounds).reconcile();
   return {
-    cues: ['canvas'],
-    run: (cue, ref) => canvas.run(cue, ref),
+    cues: ['canvas', 'round'],
+    run: async (cue, ref) =>
+      cue.kind === 'canvas' ? canvas.run(cue, ref) : (actRound()?.run(cue) ?? OTHER_ROUND),
     claimOf({ move }) {
       // The result of the round's own prediction is part of the reveal.
       const needsWall =
@@ -24,11 +28,19 @@ export function canvasActivity({
           : move === 'merge' || move === 'compare' || move === 'drop-out';
       return needsWall ? 'cluster' : null;
     },
-    resume: () => rounds.reconcile(),
-    partitionChanged: () => rounds.reconcile(),
-    tick: (cluster, now) => canvas.tick(cluster, now),
+    resume: reconcile,
+    partitionChanged: reconcile,
+    tick: (cluster, now) => (actRound() ?? canvas).tick(cluster, now),
     view() {
-      const [round, act] = [rounds.current, stored.history.number];
+      const [onBoard, act] = [actRound(), stored.history.number];
+      if (onBoard !== null) {
+        const shared = once(() => [message('round', { act, round: onBoard.view() })]);
+        return (viewer) =>
+          viewer.role === 'student'
+            ? [message('own-round', { act, round: onBoard.ownView(viewer) })]
+            : shared();
+      }
+      const round = rounds.current;
       if (round === null) return () => [];
       const votesFor = canvasVotes(stored, round.picture.number);
       const sources = { canvas, round, stored };

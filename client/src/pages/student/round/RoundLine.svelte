@@ -1,21 +1,27 @@
 <script lang="ts">
-  import { readySetupOf } from '../../../../../shared/canvas/ready-setups.ts';
-  import { roundTitle } from '../../../features/canvas/round-title/round-title.ts';
+  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
+  import type { Phase } from '../../../../../shared/round/phases.ts';
+  import { roundTitle } from '../../../features/round/round-title.ts';
   import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
+  import type { ScreenProps } from '../modes/mode.ts';
   import { t } from './messages.ts';
-  import type { PhaseScreenProps } from './screen.ts';
 
   /** Names the round and its phase. A notice takes the round's place on this one line, so nothing below it moves. */
-  const { student, nodeView, view }: Pick<PhaseScreenProps, 'student' | 'nodeView' | 'view'> = $props();
+  type Props = Pick<ScreenProps, 'student' | 'nodeView'> & {
+    readonly view: { readonly phase: Phase; readonly isHidden?: boolean };
+  };
+  const { student, nodeView, view }: Props = $props();
 
   const { system, workload } = $derived(nodeView);
-  const setup = $derived(readySetupOf({ system: system.id, workload: workload.id }));
+  const setup = $derived(
+    student.round.view?.setup ?? canvasSetupOf({ system: system.id, workload: workload.id })?.id ?? null,
+  );
   const notice = $derived.by(() => {
     const { held = false, pacePerMille = 1000 } = student.seat.summary ?? {};
     const past = student.pastView.shown;
     if (past !== null) return t('notice.past', { time: clockTime(past.at) });
     if (held) return t('notice.held');
-    if (view.isHidden) return t('notice.hidden');
+    if (view.isHidden === true) return t('notice.hidden');
     return pacePerMille === 1000 ? null : t('notice.pace', { pace: paceText(pacePerMille) });
   });
 </script>
@@ -27,7 +33,7 @@
     {#if setup === null}
       <p class="truncate" lang="en">{shortTitle(system.title)}</p>
     {:else}
-      <p class="truncate">{roundTitle(setup.id)}</p>
+      <p class="truncate">{roundTitle(setup)}</p>
     {/if}
     <p class={['phase truncate', view.phase]}>{t(`phase.${view.phase}`)}</p>
   {/if}

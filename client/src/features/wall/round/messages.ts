@@ -1,0 +1,9 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The header of every round. */
+export const t = defineMessages({
+  systemAt: '{place}: {system}',
+  sound: 'Sound',
+  'soundHint.on': 'Sound is on. Press S to switch it off.',
+  'soundHint.off': 'Sound is off. Press S to switch it on.',
+});

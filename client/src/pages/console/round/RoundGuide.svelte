@@ -1,0 +1,33 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import MoveButtons from '../controls/MoveButtons.svelte';
+  import { t } from '../guidance/messages.ts';
+  import type { ModeProps, RoundStep } from '../modes/mode.ts';
+  import { ownPollOf } from '../poll/poll-moves.ts';
+  import QuestionBar from '../poll/QuestionBar.svelte';
+  import SideSection from '../shell/SideSection.svelte';
+
+  /** Beside a board: what to say before the next press, the other moves, and the teacher's own poll. */
+  type Props = ModeProps & {
+    readonly step: RoundStep;
+    /** How far the class is. */
+    readonly status?: Snippet;
+    readonly note?: string | null;
+    /** Keeps the buttons in place while the hint changes. */
+    readonly isSteady?: boolean;
+  };
+  const { clusterConsole, step, status, note = null, isSteady = false }: Props = $props();
+
+  const { classroom } = $derived(clusterConsole);
+  const ownPoll = $derived(ownPollOf(classroom));
+</script>
+
+<SideSection title={t('next')}>
+  {@render status?.()}
+  <p style:min-height={isSteady ? '6.5em' : null}>
+    {clusterConsole.class?.held === true ? t('paused') : step.hint}
+  </p>
+  {#if note !== null}<p class="text-s text-soft">{note}</p>{/if}
+  {#if ownPoll === null}<MoveButtons {clusterConsole} moves={step.options ?? []} />{/if}
+</SideSection>
+{#if ownPoll !== null}<QuestionBar {classroom} question={ownPoll} />{/if}

@@ -1,0 +1,18 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The large button’s steps that every board has. */
+export const t = defineMessages({
+  'lesson.choose': 'Choose a lesson',
+  cut: 'Cut the network',
+  heal: 'Heal the network',
+  catchingUp: 'Catching up…',
+  'catchingUp.hint': 'The nodes are exchanging what they missed.',
+  reveal: 'Reveal',
+  revealAnyway: 'Reveal anyway',
+  'revealAnyway.hint': 'Some systems repair a copy only when somebody reads it.',
+  again: 'Another round',
+  comparing: 'Replaying…',
+  retry: 'Try again',
+  'retry.hint': 'The server could not finish the replays.',
+  bots: 'Bots play at the empty nodes',
+});

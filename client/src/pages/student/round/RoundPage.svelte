@@ -1,0 +1,79 @@
+<script lang="ts">
+  import { untrack, type ComponentProps, type Snippet } from 'svelte';
+  import { isRevealed, takesRequests } from '../../../../../shared/round/phases.ts';
+  import type { QuestionView } from '../../../text/questions.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Notices from '../frame/Notices.svelte';
+  import type { ScreenProps } from '../modes/mode.ts';
+  import QuestionCard from '../question/QuestionCard.svelte';
+  import { vibrate } from '../state/attention.ts';
+  import { t } from './messages.ts';
+  import RoundLine from './RoundLine.svelte';
+
+  /** A round on a phone: its name and phase, and under them an open vote or else the board's screen. */
+  type Props = Omit<ScreenProps, 'onclass'> & {
+    readonly view: ComponentProps<typeof RoundLine>['view'] | null;
+    /** Lies over the page. */
+    readonly overlay?: Snippet;
+    readonly vote?: Snippet<[QuestionView]>;
+    /** Gets the button that opens "Inside your node". */
+    readonly screen: Snippet<[Snippet]>;
+  };
+  const { student, nodeView, onnode, view, overlay, vote, screen }: Props = $props();
+
+  const phase = $derived(view?.phase ?? 'lobby');
+  const question = $derived(student.foreground === 'poll' ? student.voting.question : null);
+
+  $effect(() => {
+    if (takesRequests(phase) || phase === 'design' || phase === 'reveal' || phase === 'merge')
+      untrack(vibrate);
+  });
+</script>
+
+{#snippet inside()}<Button tone="quiet" onclick={onnode}>{t('inside')}</Button>{/snippet}
+
+<div class="page">
+  {@render overlay?.()}
+  <main class:concealed={view?.isHidden}>
+    {#if student.ended}
+      <Notices seat={student.seat} {nodeView} code={student.code} ended lookingAt={null} showsPace={false} />
+    {/if}
+    {#if view !== null && (!student.ended || isRevealed(phase))}
+      <RoundLine {student} {nodeView} {view} />
+      {#if question === null}
+        {@render screen(inside)}
+      {:else if vote === undefined}
+        <QuestionCard {question} voting={student.voting} />
+      {:else}
+        {@render vote(question)}
+      {/if}
+    {/if}
+  </main>
+</div>
+
+<style>
+  .page {
+    position: relative;
+    display: flex;
+    flex: 1;
+    justify-content: center;
+  }
+  main {
+    --gap: min(8px, 1vh);
+    display: flex;
+    flex-direction: column;
+    gap: 3px;
+    width: 100%;
+    min-width: 0;
+    max-width: 32rem;
+    padding: var(--gap) 12px max(var(--gap), env(safe-area-inset-bottom));
+  }
+  @media (min-aspect-ratio: 5/4) {
+    main {
+      max-width: 64rem;
+    }
+  }
+  .concealed :global([data-cell]) {
+    display: none;
+  }
+</style>

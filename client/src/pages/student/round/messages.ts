@@ -1,0 +1,21 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The frame of every round on a phone. */
+export const t = defineMessages({
+  'phase.lobby': 'Lobby',
+  'phase.design': 'Design',
+  'phase.warm-up': 'Warm-up',
+  'phase.drop-out': 'Switching off',
+  'phase.predict': 'Predict',
+  'phase.paint': 'Network cut',
+  'phase.catch-up': 'Network healed',
+  'phase.reveal': 'Result',
+  'phase.merge': 'Merge',
+  'phase.auto-merge': 'Merge',
+  'phase.compare': 'Comparison',
+  'notice.past': 'Your node as it was at {time}',
+  'notice.held': 'Your teacher has paused time',
+  'notice.hidden': 'Your teacher has hidden the picture',
+  'notice.pace': 'Time runs at {pace} speed',
+  inside: 'Inside your node',
+});

@@ -1,0 +1,23 @@
+import { CANVAS_SETUPS, type CanvasSetup } from '../canvas/setups.ts';
+import type { Board, Setup } from './board.ts';
+import { plainBoard, type PlainData } from './plain/model.ts';
+
+/** The data of each board. The canvas is not listed, because it keeps its released events and stored fields. */
+export type Boards = {
+  readonly plain: PlainData;
+};
+export type RoundBoardId = keyof Boards;
+export type BoardId = RoundBoardId | 'canvas';
+
+export const BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = {
+  plain: plainBoard,
+};
+
+const BOARD_SETUPS = [] as const satisfies readonly Setup<string, RoundBoardId>[];
+
+/** The boards' tasks for the server's job pool: pure functions on plain data. */
+export const BOARD_JOBS = {};
+
+export type SetupId = CanvasSetup['id'] | (typeof BOARD_SETUPS)[number]['id'];
+export type ReadySetup = Setup<SetupId, RoundBoardId>;
+export const READY_SETUPS: readonly ReadySetup[] = [...CANVAS_SETUPS, ...BOARD_SETUPS];

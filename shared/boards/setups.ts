@@ -1,0 +1,18 @@
+import * as v from 'valibot';
+import { readyForm, type NodeLimits, type ReadyForm } from '../round/ready-form.ts';
+import { READY_SETUPS, type ReadySetup, type SetupId } from './boards.ts';
+
+export const SetupIdSchema = v.picklist(READY_SETUPS.map(({ id }) => id));
+
+export function findSetup(id: SetupId | null | undefined): ReadySetup | null {
+  return READY_SETUPS.find((setup) => setup.id === id) ?? null;
+}
+
+/** The form that starts a ready set-up. It names the set-up unless the workload does, as the canvas's does. */
+export function setupForm(
+  setup: ReadySetup,
+  students: number,
+  limits?: NodeLimits,
+): ReadyForm & { readonly setup?: SetupId } {
+  return { ...readyForm(setup, students, limits), ...(setup.board !== undefined && { setup: setup.id }) };
+}

@@ -1,0 +1,27 @@
+import * as v from 'valibot';
+import { keysOf } from '../base/table.ts';
+import type { Phase } from '../round/phases.ts';
+import { BOARDS, type Boards, type RoundBoardId } from './boards.ts';
+
+/** Where a class is on a board, as it is stored with the act. The requests themselves are in the recordings. */
+export type Round<B extends RoundBoardId = RoundBoardId> = {
+  readonly board: B;
+  /** From 1 in each act. */
+  readonly number: number;
+  readonly phase: Phase;
+  /** Bots act at the nodes that have no student. */
+  readonly hasBots: boolean;
+  readonly state: Boards[B]['state'];
+};
+
+export const StoredRound: v.GenericSchema<unknown, Round> = v.union(
+  (keysOf(BOARDS) as RoundBoardId[]).map((board) =>
+    v.strictObject({
+      board: v.literal(board),
+      number: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+      phase: v.picklist(BOARDS[board].phases),
+      hasBots: v.boolean(),
+      state: BOARDS[board].State,
+    }),
+  ),
+);

@@ -1,0 +1,9 @@
+import type { World } from '../engine/api.ts';
+
+/** Some systems repair a copy only when it is read, so a class waits no longer than this. Virtual milliseconds. */
+export const CATCH_UP_MAX_MS = 30_000;
+
+/** A flapping link counts as cut throughout, and a slow one does not count. */
+export function hasCut({ faults }: World): boolean {
+  return faults.some(({ kind }) => kind !== 'link');
+}

@@ -1,0 +1,26 @@
+import * as v from 'valibot';
+import type { Boards, RoundBoardId } from '../boards/boards.ts';
+import { PHASE_MOVES } from '../round/phases.ts';
+import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
+import type { RoundInfo } from './own-round.ts';
+
+/** Leads a round on any board but the canvas. `act` and `round` are those that the teacher saw. */
+export const RoundCue = v.strictObject({
+  kind: v.literal('round'),
+  act: Count,
+  round: Count,
+  /** An object is one of the board's own moves. */
+  move: v.union([v.picklist([...PHASE_MOVES, 'add-bots', 'remove-bots']), uncheckedSchema<object>()]),
+});
+export type RoundCue = v.InferOutput<typeof RoundCue>;
+
+export type RoundView<B extends RoundBoardId = RoundBoardId> = RoundInfo<B> & {
+  readonly hasBots: boolean;
+  readonly content: Boards[B]['view'];
+};
+
+export const ROUND_EVENT = {
+  roles: ['instructor', 'screen'],
+  schema: v.strictObject({ act: Count, round: uncheckedSchema<RoundView>() }),
+  text: "In an act without a lesson or the canvas: the round's board, number and phase, and the board's `content`, whose types are in `shared/boards`.",
+} as const satisfies ServerEvent;

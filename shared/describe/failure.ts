@@ -31,7 +31,10 @@ const PATTERNS: readonly (readonly [FailureCause, RegExp])[] = [
   ['sold-out', /^sold out: /],
   ['insufficient-funds', /^insufficient funds: /],
   ['disconnected', /^KeeperErrorCode = ConnectionLoss/],
-  ['conflict', /^(KeeperErrorCode = BadVersion|E11000|Unresolved versions)|others were faster \d+ times$/],
+  [
+    'conflict',
+    /^(KeeperErrorCode = BadVersion|(Plan [\w :]+:: )?E11000|Unresolved versions)|others were faster \d+ times$/,
+  ],
   ['refused', /^(KeeperErrorCode|You do not own|Plan executor|\{precondition)|is not a whole number$/],
 
   // Despite their wording, these timeouts are replies: the server gave up and rolled back.

@@ -18,16 +18,17 @@ import { isCanvas } from '../workloads/canvas.ts';
 import { definitionOf } from '../workloads/definition.ts';
 import { driverFor } from '../workloads/driver.ts';
 import { findWorkload, WORKLOADS } from '../workloads/index.ts';
+import { isLiveShop } from '../workloads/shop.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Choice, Plan } from './api.ts';
 import { Header, HeaderError } from './header.ts';
 import { planWith, type NodeComponents } from './seated.ts';
 
 /**
- * Linux's `net.ipv4.tcp_rto_max_ms` on the canvas's machines. With the default, a class could wait as long after the
+ * Linux's `net.ipv4.tcp_rto_max_ms` in the canvas and the shop. With the default, a class could wait as long after the
  * heal as the partition had lasted.
  */
-const CANVAS_RTO_MAX_MS = 5000;
+const LIVE_RTO_MAX_MS = 5000;
 
 /** Resolves a header. Throws HeaderError, including for a field that only a later engine knows. */
 export function planOf(header: Header): Plan {
@@ -48,7 +49,7 @@ export function setupOf(header: Header): Setup {
     ...definitionOf(system, driver, knobs, header),
     groups: header.groups,
     network: header.network,
-    ...(isCanvas(header) ? { rtoMaxMs: CANVAS_RTO_MAX_MS } : {}),
+    ...(isCanvas(header) || isLiveShop(header) ? { rtoMaxMs: LIVE_RTO_MAX_MS } : {}),
     seed: header.seed,
   };
 }

@@ -41,6 +41,10 @@ export class ConnectionRules {
     return this.#streams?.lifetime?.(body.message, this.#knobs) ?? Infinity;
   }
 
+  redialEvery(lane: number): number | undefined {
+    return this.#streams?.redialEvery?.(lane);
+  }
+
   isOneWay(lane: number): boolean {
     return this.#streams?.rule?.(lane)?.oneWay === true;
   }
@@ -60,6 +64,7 @@ export class ConnectionRules {
   beatAfter(now: number, lane: number): number | null {
     const beat = this.#streams?.beat?.(lane);
     if (beat === undefined) return null;
+    if (beat.first === undefined) return now + Math.floor(beat.every / 2);
     return beat.first + Math.max(0, Math.ceil((now - beat.first) / beat.every)) * beat.every;
   }
 }

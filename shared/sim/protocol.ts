@@ -245,9 +245,9 @@ export type LaneRule = {
 
 /**
  * A keepalive schedule: periodic writes that let TCP notice a partition on an idle connection. In milliseconds from the
- * cluster's start.
+ * cluster's start. Without `first` the phase is unknown, and the next write is always half an interval away.
  */
-export type ConnectionBeat = { readonly first: number; readonly every: number };
+export type ConnectionBeat = { readonly first?: number; readonly every: number };
 
 /** The TCP connections between each pair of replicas. Messages sent during a partition arrive after it heals. */
 export interface StreamsOf<P extends ProtocolTypes> {
@@ -261,6 +261,11 @@ export interface StreamsOf<P extends ProtocolTypes> {
   repeats?(message: P['message'], earlier: P['message']): boolean;
   /** The age in milliseconds at which the receiver discards a message. Absent: messages never expire. */
   lifetime?(message: P['message'], knobs: P['knobs']): number;
+  /**
+   * The interval in milliseconds at which a restarted replica and its unreachable peers dial each other. Absent: the
+   * old connections' retransmissions find out about the restart.
+   */
+  redialEvery?(lane: number): number | undefined;
   /** Absent: connections have no keepalives. */
   beat?(lane: number): ConnectionBeat | undefined;
   /** Absent: a connection lasts until a replica closes it, which closes both directions. */

@@ -19,6 +19,8 @@ export type Backoff = {
   attempts: number;
   /** True while the connection is being established. */
   readonly isNew: boolean;
+  /** Present if attempts come at this fixed interval, without backoff. */
+  every?: number;
 };
 
 /**
@@ -106,7 +108,7 @@ export class Streams {
   postpone(stalled: Backoff, now: number, latest: number): void {
     stalled.attempts++;
     const waited = now - stalled.since + (stalled.isNew ? CONNECT_RTO_MS : 0);
-    stalled.retryAt = Math.min(now + Math.min(this.#rtoMaxMs, waited), latest);
+    stalled.retryAt = Math.min(now + (stalled.every ?? Math.min(this.#rtoMaxMs, waited)), latest);
   }
 
   /** Forgets a stall, because the stream has recovered or closed. */

@@ -181,10 +181,18 @@ export class Transport {
   /** A restarted process connects to its peers, which ends their connections to its previous incarnation. */
   started(node: number, now: number): void {
     for (const stalled of this.#streams.stalled) {
-      if (stalled.to !== node || !stalled.isDead || !this.#network.isConnected(node, stalled.from, now))
-        continue;
+      const { from, to, lane, isDead } = stalled;
+      const redials = this.#rules.redialEvery(lane) !== undefined;
+      const isObsolete = redials ? from === node || to === node : to === node && isDead;
+      if (!isObsolete || !this.#network.isConnected(from, to, now)) continue;
       this.#drop(stalled, now);
-      this.#notifyClosed(node, stalled.from, stalled.lane, now);
+      this.#notifyClosed(to, from, lane, now);
+    }
+    if (!this.#network.isPartitioned || !this.#rules.isHub(node)) return;
+    for (let peer = 0; peer < this.#setup.nodes.length; peer++) {
+      if (!this.#rules.isHub(peer) || this.#network.isConnected(node, peer, now)) continue;
+      this.#redial(node, peer, now);
+      this.#redial(peer, node, now);
     }
   }
 
@@ -241,6 +249,16 @@ export class Transport {
     stalled.attempts = idle.attempts;
     this.#schedule(stalled);
     return stalled;
+  }
+
+  /** Replaces a link's streams with ones that carry nothing until a dial gets through. */
+  #redial(from: number, to: number, now: number): void {
+    for (let lane = 0; lane < this.#rules.lanes; lane++) {
+      const every = this.#rules.redialEvery(lane);
+      if (every === undefined) continue;
+      const stalled = this.#stall(from, to, lane, now, now);
+      this.#schedule(Object.assign(stalled, { isDead: true, every, retryAt: now + every }));
+    }
   }
 
   /** Whether a stream is open, and not stalled. */

@@ -38,7 +38,7 @@ test('phones that are cut off from every member cannot paint, however many they 
   give(cut(nodes.slice(0, 5), nodes.slice(5)), 5000);
   give(
     { kind: 'operate', node: 'n6', operation: { kind: 'reserve', key: cellKey(PICTURE, 0), value: 'A p1' } },
-    500,
+    4000,
   );
   expect(headline('paint').detail).toMatch(/reaches none of the 5 members\.$/);
 });

@@ -65,7 +65,7 @@ test.runIf(process.platform === 'linux')(
     vi.stubEnv('PATH', '');
     try {
       await expect(measure(script([]), 1, () => {})).rejects.toThrow(
-        /^ip, nft, .*etcd, etcdctl: not installed\. On Debian: apt-get install iproute2 .*etcd-server etcd-client$/,
+        /^ip, nft, .*etcd, etcdctl, curl: not installed\. On Debian: apt-get install iproute2 .*etcd-server etcd-client curl$/,
       );
       await expect(measure(script([], { system: 'couchdb' }), 1, () => {})).rejects.toThrow(
         /, couchdb: not installed\. On Debian: apt-get install [^.]*util-linux\. couchdb is not in Debian: install it from conda-forge/,

@@ -64,8 +64,9 @@ export function differenceOf(real: readonly Answer[], simulated: Answer | null):
   return isNear ? null : 'time';
 }
 
-/** The text of what was read: some clients print numbers and texts alike. */
-function valueOf(answer: Answer): string | null {
+/** The text of what was read, because some clients print numbers and texts alike, or whether a `cas` wrote. */
+function valueOf(answer: Answer): string | boolean | null {
+  if (answer.ok && answer.applied !== undefined) return answer.applied;
   if (!answer.ok || answer.value === undefined || answer.value === null) return null;
   return typeof answer.value === 'string' ? answer.value : canonical(answer.value);
 }
@@ -132,7 +133,8 @@ export function describeAnswer(answer: Answer | null): string {
 
 function describeRest(answer: Answer): string {
   if (!answer.ok) return answer.error ?? 'the client gave up';
-  const { value, status = 'ok', conflicts = 0 } = answer;
+  const { value, applied, status = 'ok', conflicts = 0 } = answer;
+  if (applied !== undefined) return `${status}, ${applied ? 'applied' : 'not applied'}`;
   const found = value === undefined ? '' : `, ${canonical(value)}`;
   return `${status}${found}${conflicts === 0 ? '' : `, in conflict with ${conflicts} more`}`;
 }

@@ -126,7 +126,9 @@ const TUNING = `**The models were tuned on these scripts.** Where an answer diff
 - 24 new scripts: 196 of 209 answers (94 %) were equal.
 - 13 scripts in which servers crash and lose their disk or their memory: 70 of 87 answers (80 %) were equal.
 
-Neither figure takes account of durations or client-side errors for Redis. The models have since been tuned on the second set and on five scripts that reproduce differences from the first. There is no such independent figure for the current models.`;
+Neither figure takes account of durations or client-side errors for Redis. The models have since been tuned on the second set and on five scripts that reproduce differences from the first.
+
+Six scripts with conditional writes, restarts during a partition and one-way partitions were first compared after the current models of etcd and MongoDB were finished: 48 of 48 answers were equal. The same author wrote the scripts and the models. The other current models have no such figure.`;
 
 const BASELINE = `The **baseline** is the simulator with every fault removed from the script: no partition, crash or pause. It is right most of the time, because most requests are not affected by a fault. The last column counts only the answers that the baseline gets wrong, and is the better measure of how well faults are modelled.`;
 

@@ -15,13 +15,14 @@ const Found = v.union([Value, v.pipe(v.array(Value), v.readonly())]);
 
 /**
  * The answer of one run of the real system to a step. `error: null`: the client gave up without an answer. `status` and
- * `conflicts`, the number of other versions, are there where the system says so.
+ * `conflicts`, the number of other versions, are there where the system says so. `applied`: whether a `cas` wrote.
  */
 const Answer = v.variant('ok', [
   v.strictObject({
     ok: v.literal(true),
     took: Milliseconds,
     value: v.optional(Found),
+    applied: v.optional(v.boolean()),
     status: v.optional(v.pipe(v.number(), v.safeInteger())),
     conflicts: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   }),

@@ -51,6 +51,7 @@ function answerOf(
   const took = returned - step.at;
   if (outcome !== 'ok') return { ok: false, took, error };
   const status = result?.status === undefined ? {} : { status: result.status };
+  if (step.do === 'cas') return { ok: true, took, ...status, applied: result?.applied === true };
   if (step.do !== 'read') return { ok: true, took, ...status };
   return {
     ok: true,

@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { OperationRequest } from '../../../shared/sim/operation.ts';
+import { compareAndSetWithLeader, DEADLINE_EXCEEDED } from './etcd-gateway.ts';
 import { ended, mustRun, run, start, until } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem, Reply, Site } from './real-system.ts';
 
@@ -8,8 +9,9 @@ export const etcd: RealSystem = {
   programs: [
     { name: 'etcd', package: 'etcd-server' },
     { name: 'etcdctl', package: 'etcd-client' },
+    { name: 'curl', package: 'curl' },
   ],
-  kinds: ['read', 'write', 'delete', 'lock', 'unlock', 'join', 'leave', 'lead'],
+  kinds: ['read', 'write', 'delete', 'cas', 'lock', 'unlock', 'join', 'leave', 'lead'],
   knobs: ['heartbeatMs', 'electionMs', 'preVote', 'strictReconfigCheck', 'deadlineMs', 'lockTtlMs'],
   async source(knobs) {
     const versionOf = async (program: string, argument: string) =>
@@ -93,6 +95,8 @@ class EtcdCluster implements RealCluster {
         return bare(await this.#client(node, ['put', '--', key, String(value)]));
       case 'delete':
         return bare(await this.#client(node, ['del', key]));
+      case 'cas':
+        return this.#compareAndSet(node, operation);
       case 'lock':
         return this.#lock(node, key);
       case 'unlock':
@@ -106,6 +110,22 @@ class EtcdCluster implements RealCluster {
       default:
         throw new Error(`etcd: ${kind} cannot be measured`);
     }
+  }
+
+  /** A transaction that compares the key's value, or checks that the key does not exist. */
+  async #compareAndSet(node: RealNode, operation: OperationRequest): Promise<Reply> {
+    const { key, value, expected = null, options } = operation;
+    const deadlineMs = Number(this.#site.knobs['deadlineMs']);
+    if (options?.['requireLeader'] === true)
+      return compareAndSetWithLeader(node.place, clientUrl(node), operation, deadlineMs);
+    const quote = (text: unknown) => JSON.stringify(String(text));
+    const condition =
+      expected === null ? `create(${quote(key)}) = "0"` : `value(${quote(key)}) = ${quote(expected)}`;
+    const input = `${condition}\n\nput -- ${quote(key)} ${quote(value)}\n\n\n`;
+    // `etcdctl txn` ignores --command-timeout.
+    const { code, out, err } = await run(node.place, [...this.#command(node), 'txn'], input, deadlineMs);
+    if (code === 0) return { ok: true, applied: out.startsWith('SUCCESS') };
+    return code === null ? DEADLINE_EXCEEDED : { ok: false, error: errorIn(err) };
   }
 
   async #join(at: RealNode, name: string, how: unknown): Promise<Reply> {

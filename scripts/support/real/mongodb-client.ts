@@ -60,7 +60,7 @@ function serve(client: MongoClient): Promise<void> {
   });
 }
 
-/** A document has the key as its `_id` and one field, `value`. Resolves with what a read found. */
+/** A document has the key as its `_id` and one field, `value`. Resolves with what a read found, or whether a `cas` wrote. */
 async function sendRequest(
   documents: Collection<Document>,
   { kind, key, value = null, expected = null, options = {} }: MongoOperation,
@@ -88,11 +88,9 @@ async function sendRequest(
     case 'cas': {
       // With nothing expected it inserts, and fails where there is something.
       const filter = { ...one, value: expected };
-      await documents.findOneAndUpdate(filter, changeOf('$set', value), {
-        ...how,
-        upsert: expected === null,
-      });
-      return null;
+      const upsert = expected === null;
+      const before = await documents.findOneAndUpdate(filter, changeOf('$set', value), { ...how, upsert });
+      return upsert || before !== null;
     }
     default: {
       const operator = OPERATORS[kind];

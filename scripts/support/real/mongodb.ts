@@ -104,6 +104,7 @@ class MongoCluster implements RealCluster {
       },
     });
     if (!reply.ok) return { ok: false, error: this.#nameServers(reply.error) };
+    if (kind === 'cas') return { ok: true, applied: reply.found === true };
     if (kind !== 'read') return { ok: true };
     const { found } = reply;
     return { ok: true, value: found === null || typeof found === 'string' ? found : canonical(found) };

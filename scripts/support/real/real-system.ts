@@ -25,12 +25,13 @@ export type Site = {
 
 /**
  * The answer that a client got. `error: null`: it gave up without a word of the server. `status` and `conflicts`, the
- * number of other versions that wait unseen, are for systems that say so.
+ * number of other versions that wait unseen, are for systems that say so. `applied`: whether a `cas` wrote.
  */
 export type Reply =
   | {
       readonly ok: true;
       readonly value?: string | null;
+      readonly applied?: boolean;
       readonly status?: number;
       readonly conflicts?: number;
     }

@@ -29,6 +29,7 @@ export function changeMembers(state: RaftState, index: number, change: MemberCha
   const refusal = validateChange(state, change);
   if (refusal !== null) return refusal;
   const { kind, node } = change;
+  if (kind === 'member-publish' && state.membership === undefined) return null;
   const membership = (state.membership ??= createMembership());
   membership.unstarted = membership.unstarted.filter((other) => other !== node);
   if (kind === 'member-publish') return null;

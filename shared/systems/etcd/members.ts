@@ -50,13 +50,18 @@ export function stopRemoved(ctx: StepContext): void {
   if (!isMember(ctx.state)) stop(ctx);
 }
 
-/** A new member proposes that it has started, and retries until that is applied. */
+/** A new or restarted member proposes that it has started, and retries until that is applied (etcdserver, publish). */
 export function publish(ctx: StepContext): void {
   const { state } = ctx;
-  if (state.membership?.unstarted.includes(state.self) !== true) return;
+  const { self, startup, membership } = state;
+  if (!isMember(state) || (startup === undefined && membership?.unstarted.includes(self) !== true)) return;
   setTimer(ctx, 'publish', requestTimeout(state));
-  const command = { kind: 'member-publish', node: state.self } as const;
-  propose(ctx, state.self, { id: nextProposalId(state), command });
+  const id = nextProposalId(state);
+  if (startup !== undefined) {
+    state.waiting = state.waiting.filter((proposal) => proposal.id !== startup.proposal);
+    startup.proposal = id;
+  }
+  propose(ctx, self, { id, command: { kind: 'member-publish', node: self } });
 }
 
 /**

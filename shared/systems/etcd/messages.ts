@@ -74,8 +74,8 @@ export type Reply =
     };
 
 /**
- * Membership entries in the log: etcd's conf changes, and `member-publish`, which a new member proposes once it has
- * started. A change takes effect at a member when that member applies it (etcd-io/raft, node.ApplyConfChange).
+ * Membership entries in the log: etcd's conf changes, and `member-publish`, which a member proposes when it has joined
+ * or restarted. A change takes effect at a member when that member applies it (etcd-io/raft, node.ApplyConfChange).
  */
 export type MemberChange =
   | { readonly kind: 'member-add'; readonly node: NodeId; readonly learner: boolean }

@@ -35,11 +35,14 @@ export const raft: Protocol<Raft> = {
   // A silent stream stays open. The read timeout of 5 s has no effect in etcd 3.5, because NewTransport sets
   // `DialContext`, which Go prefers to the `Dial` of NewTimeoutTransport.
   streams: {
-    lanes: 1,
-    lane: () => 0,
+    lanes: 2,
+    // Appends have a stream of their own (msgappv2), which heartbeats do not stall.
+    lane: ({ kind }) => (kind === 'append' ? 1 : 0),
+    // A dial sends a SYN at once and after 1 s, times out after 2 s, and is repeated (streamReader.run).
+    redialEvery: () => 1000,
     repeats,
     // rafthttp's link heartbeats: every third of ConnReadTimeout, starting once the members have connected.
-    beat: () => ({ first: 500, every: 1667 }),
+    beat: (lane) => (lane === 0 ? { first: 500, every: 1667 } : { every: 1667 }),
     // These forward a client's request.
     asks: ({ kind }) => kind === 'propose' || kind === 'read-index',
   },
@@ -79,6 +82,8 @@ function init(config: Config<RaftKnobs>, durable: RaftDurable | null): RaftState
     ...(nodes.length === config.nodes.length ? {} : { membership: createMembership() }),
     ...(knobs.strictReconfigCheck ? {} : { laxReconfig: true }),
     ...(hasLostDisk && nodes.includes(self) ? { isBootstrapping: true } : {}),
+    // Without the no-op this models the bare Raft library, in which a restart appends nothing.
+    ...(incarnation > 1 && knobs.electionNoOp ? { startup: { proposal: '', requests: [] } } : {}),
     incarnation,
     heartbeatMs: knobs.heartbeatMs,
     electionTicks,
@@ -163,7 +168,7 @@ function onStart(ctx: StepContext): void {
   // A random offset, because real processes do not tick in step.
   setTimer(ctx, 'tick', 1 + randomBelow(ctx.random >>> 8, state.heartbeatMs));
   if (state.isBootstrapping === true) startBootstrap(ctx);
-  if (state.membership !== undefined) publish(ctx);
+  publish(ctx);
 }
 
 function onTimer(ctx: StepContext, timer: RaftTimer): void {

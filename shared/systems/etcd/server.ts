@@ -28,7 +28,7 @@ import type {
 } from './messages.ts';
 
 /** gRPC reports Unavailable, but the request is never proposed (v3rpc/interceptor.go), so it has no effect. */
-export const NO_LEADER: Reply = {
+const NO_LEADER: Reply = {
   kind: 'error',
   code: 'failed-precondition',
   error: 'etcdserver: no leader',
@@ -40,6 +40,12 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
   if (ctx.now >= until) return;
   if (!isMember(ctx.state)) {
     reply(ctx, from, id, { kind: 'error', code: 'refused', error: CONNECTION_REFUSED });
+    return;
+  }
+  const { startup } = ctx.state;
+  if (startup !== undefined) {
+    startup.requests = startup.requests.filter(([, , held]) => (held.until ?? 0) > ctx.now);
+    startup.requests.push([from, id, timed]);
     return;
   }
   if (!isVoter(ctx.state, ctx.state.self) && !isForLearners(request)) {
@@ -186,6 +192,11 @@ function applyNext(ctx: StepContext): void {
     const request = takePending(state, id);
     if (request !== null) reply(ctx, request.to, request.request, memberChangeReply(state, error));
     if (error === null) afterChange(ctx, command);
+    if (id === state.startup?.proposal) {
+      const { requests } = state.startup;
+      delete state.startup;
+      for (const held of requests) onRequest(ctx, ...held);
+    }
     return;
   }
   const answer = applyCommand(state.store, command, proposerOf(id));

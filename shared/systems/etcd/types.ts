@@ -1,7 +1,7 @@
 import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Store } from './store.ts';
-import type { Entry, Proposal, RaftMessage, Reply, Request } from './messages.ts';
+import type { Entry, Proposal, RaftMessage, Reply, Request, TimedRequest } from './messages.ts';
 
 export type Raft = {
   readonly knobs: RaftKnobs;
@@ -93,6 +93,8 @@ export type ReadWaiter = { readonly to: NodeId; readonly request: number; readon
 /** A client's change that is waiting at its member. `start`: the node's clock when it arrived. */
 export type PendingRequest = { readonly to: NodeId; readonly request: number; readonly start: number };
 
+export type HeldRequest = readonly [from: NodeId, id: number, request: TimedRequest];
+
 export type RaftState = {
   readonly self: NodeId;
   /** The members in the last applied configuration, which need not include this node. */
@@ -107,6 +109,8 @@ export type RaftState = {
   readonly laxReconfig?: true;
   /** Present while a member that lost its disk asks whether it may start. */
   isBootstrapping?: true;
+  /** Present from a restart until the member applies its `member-publish` proposal. Client requests wait for that. */
+  startup?: { proposal: string; requests: HeldRequest[] };
   readonly incarnation: number;
   readonly heartbeatMs: number;
   readonly electionTicks: number;

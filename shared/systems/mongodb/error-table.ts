@@ -84,8 +84,9 @@ export const MONGODB_ERRORS: readonly ErrorEntry[] = [
     class: 'info',
   },
   {
-    error: 'E11000 duplicate key error collection: test.class index: _id_ dup key: { _id: "x" }',
-    when: 'A write that expected no document under the key found one (code 11000).',
+    error:
+      'Plan executor error during findAndModify :: caused by :: E11000 duplicate key error collection: test.class index: _id_ dup key: { _id: "x" }',
+    when: 'A write that expected no document under the key found one (code 11000). Like a success, this is reported only after the wait for the write concern.',
     class: 'fail',
   },
   {

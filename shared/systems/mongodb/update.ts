@@ -6,7 +6,7 @@ import type { Document } from './types.ts';
 import type { Change, Written } from './entries.ts';
 
 /** Counters are changed with findOneAndUpdate, which returns the new value; lists with updateOne. */
-const IN_FIND_AND_MODIFY = 'Plan executor error during findAndModify :: caused by :: ';
+export const IN_FIND_AND_MODIFY = 'Plan executor error during findAndModify :: caused by :: ';
 const IN_UPDATE = 'Plan executor error during update :: caused by :: ';
 
 /** The effect of an update on a document. `after` is null if it is deleted. */
@@ -96,7 +96,7 @@ function findAndModify(
 ): UpdateOutcome {
   if (expected === null && found !== undefined && found.value !== null) {
     const duplicate = 'E11000 duplicate key error collection: test.class index: _id_ dup key:';
-    return fail(11000, `${duplicate} { _id: "${key}" }`);
+    return fail(11000, `${IN_FIND_AND_MODIFY}${duplicate} { _id: "${key}" }`);
   }
   if (expected === null || (found !== undefined && equal(found.value, expected))) {
     return setValue(found, value, { applied: true });

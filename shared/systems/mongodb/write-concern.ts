@@ -4,6 +4,7 @@ import { TIME_LIMIT, type ServerError } from './requests.ts';
 import { cancelTimer, reply, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MemberState, Waiter } from './types.ts';
+import { IN_FIND_AND_MODIFY } from './update.ts';
 import type { OpTime } from './entries.ts';
 
 const TIMED_OUT: ServerError = { code: 64, message: 'waiting for replication timed out', retryable: false };
@@ -89,5 +90,9 @@ function countReached(state: MemberState, at: OpTime): number {
 }
 
 function withError(answer: Waiter['answer'], error: ServerError): Waiter['answer'] {
+  // A failed findAndModify reports its own error, but is retried if the write concern error allows it.
+  if (answer.kind === 'error' && answer.error.message.startsWith(IN_FIND_AND_MODIFY)) {
+    return { kind: 'error', error: { ...answer.error, retryable: error.retryable } };
+  }
   return answer.kind === 'written' ? { ...answer, concern: error } : { kind: 'error', error };
 }

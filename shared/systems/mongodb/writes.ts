@@ -36,11 +36,13 @@ export function onWrite(ctx: StepContext, from: NodeId, id: number, request: Wri
   }
   const outcome = evaluate(lookUp(state.data.documents, request.key), request);
   switch (outcome.kind) {
-    case 'error':
-      reply(ctx, from, id, { kind: 'error', error: outcome.error });
+    // An error or a no-op may depend on uncommitted data, so both wait for the write concern on the latest entry.
+    case 'error': {
+      const { w, wtimeout } = request.concern;
+      awaitWriteConcern(ctx, { to: from, id, at: lastOpTime(state), w, answer: outcome }, wtimeout);
       return;
+    }
     case 'unchanged':
-      // The result may depend on uncommitted data, so wait for the write concern on the latest entry.
       acknowledge(ctx, from, id, lastOpTime(state), outcome.result, request.concern);
       return;
     case 'changed':

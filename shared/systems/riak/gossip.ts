@@ -160,5 +160,5 @@ function stop(ctx: StepContext): void {
   for (const peer of keysOf(state.silent)) delete state.silent[peer];
   delete state.transfers;
   delete state.staged;
-  logEvent(ctx, 'members', `${state.self} is no member any more and stops`);
+  logEvent(ctx, 'members', `${state.self} is no longer a member and stops`);
 }

@@ -38,6 +38,10 @@ export function sharedStreams(stores: Stores, lanes: Lanes): StreamsOf<ProtocolT
       const [store, lane] = lanes.untag(tagged);
       return streamsOf(store)?.beat?.(lane);
     },
+    redialEvery: (tagged) => {
+      const [store, lane] = lanes.untag(tagged);
+      return streamsOf(store)?.redialEvery?.(lane);
+    },
     rule: (tagged) => {
       const [store, lane] = lanes.untag(tagged);
       return streamsOf(store)?.rule?.(lane);

@@ -179,12 +179,33 @@ describe('etcd with caches', () => {
     expect(ask(world, 'n6', stroke('cell', 'ada')).class).toBe('ok');
   });
 
-  test('a stroke in flight to a lost member is unknown, and later ones fail at once', () => {
+  test('a cache that reaches no member invents no error: strokes wait for their deadline', () => {
     const world = hubWorld(etcd);
     world.apply({ kind: 'isolate', node: 'n6' });
-    expect(ask(world, 'n6', stroke('cell', 'ada'), 3100).class).toBe('info');
+    const inFlight = ask(world, 'n6', stroke('cell', 'ada'), 3100);
     expect(world.view('n6')).toMatchObject({ leader: null, hub: { isAnswering: false } });
-    expect(ask(world, 'n6', stroke('cell', 'ada'), 0).class).toBe('fail');
+    const unsent = ask(world, 'n6', stroke('cell', 'ada'), 10_000);
+    const error = 'context deadline exceeded';
+    expect(inFlight).toMatchObject({ class: 'info', error });
+    expect(unsent).toMatchObject({ class: 'fail', error });
+  });
+
+  test('a stroke in flight is unknown as soon as the cache has found another member', () => {
+    const world = hubWorld(etcd);
+    world.apply(cut(['n6'], ['n1']));
+    expect(ask(world, 'n6', stroke('cell', 'ada'), 3500).error).toMatch(/EOF$/);
+  });
+
+  test('a member that restarts without a quorum serves no cache', () => {
+    const world = hubWorld(etcd);
+    world.apply(CUT);
+    world.apply({ kind: 'crash', node: 'n1', disk: 'kept' });
+    world.apply({ kind: 'restart', node: 'n1' });
+    wait(world, 6000);
+    expect(world.view('n6').hub).toEqual({ node: 'n2', isAnswering: true });
+    world.apply(HEAL);
+    wait(world, 20_000);
+    expect(world.view('n6').hub).toEqual({ node: 'n1', isAnswering: true });
   });
 
   test('a watch resumes at another member', () => {

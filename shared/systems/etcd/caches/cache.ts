@@ -37,7 +37,6 @@ import { viewOfKey } from '../describe.ts';
 import { END_OF_FILE } from '../driver-attempts.ts';
 import { CONNECTION_REFUSED } from '../member-change.ts';
 import type { Reply, TimedRequest } from '../messages.ts';
-import { NO_LEADER } from '../server.ts';
 import { FIRST_REVISION, type StoreEvent } from '../store.ts';
 import type { Answer, Forward } from './messages.ts';
 
@@ -68,16 +67,18 @@ const handlers: Handlers<CacheShape, Context> = {
   start: (ctx) => startAttachment(ctx, ctx.state.attachment, () => ctx.state.disk.revision),
   message: (ctx, from, message) => {
     const { attachment, disk } = ctx.state;
+    const silent = isAnswering(attachment) ? null : attachment.hub;
     if (message.kind === 'batch') onBatch(ctx, from, message);
     else if (message.kind === 'offer') onOffer(ctx, attachment, from, message, () => disk.revision);
     else if (message.kind === 'answer') onAnswer(ctx, message);
+    // Silence alone fails no request. The old connection is given up only when there is a new one.
+    if (silent !== null && isAnswering(attachment)) interruptRequests(ctx, silent);
   },
   timer: (ctx, timer) => {
     const { state } = ctx;
     onAttachmentTimer(ctx, state.attachment, timer, () => state.disk.revision);
     if (state.forwarded.length === 0) return;
     state.forwarded = state.forwarded.filter(({ until }) => until > ctx.now);
-    if (!isAnswering(state.attachment)) interruptRequests(ctx, state.attachment.hub);
   },
   request: (ctx, _, id, request) => onRequest(ctx, id, request),
   disconnected: (ctx, from) => {
@@ -154,7 +155,7 @@ function onRequest(ctx: Context, id: number, { until, ...request }: TimedRequest
     reply(ctx, self, id, { kind: 'range', value, modified, revision: disk.revision });
   } else if (!isAnswering(attachment)) {
     // Nothing was sent, so the client can safely retry.
-    reply(ctx, self, id, request.requireLeader === true ? NO_LEADER : NOT_CONNECTED);
+    reply(ctx, self, id, NOT_CONNECTED);
   } else if (until === undefined) send(ctx, hub, { kind: 'forward', id, request });
   else if (until > ctx.now) {
     forwarded.push({ id, member: hub, until });

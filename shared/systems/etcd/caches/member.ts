@@ -57,8 +57,9 @@ const handlers: Handlers<MemberShape, Context> = {
   message: (ctx, from, message) => {
     const { feed, raft: state } = ctx.state;
     if (message.kind === 'forward') onForward(ctx, from, message);
-    else if (isHubMessage(message)) onFeedMessage(ctx, feed, { leader: state.leader }, from, message);
-    else if (message.kind !== 'answer') stepRaft(ctx, { kind: 'message', from, message });
+    else if (isHubMessage(message)) {
+      if (state.startup === undefined) onFeedMessage(ctx, feed, { leader: state.leader }, from, message);
+    } else if (message.kind !== 'answer') stepRaft(ctx, { kind: 'message', from, message });
   },
   timer: (ctx, timer) => {
     if (timer === FEED_TIMER) tickFeed(ctx, ctx.state.feed, feedSourceOf(ctx.state.raft));

@@ -263,7 +263,7 @@ function groupsOf(world: World, nodes: readonly NodeId[]): string[] {
 /** The keys that the workload begins with and those that some replica stores. */
 function keysInUse(offered: readonly string[], views: readonly ReplicaView[]): string[] {
   const stored: Table<true> = {};
-  for (const { data } of views) for (const key of keysOf(data)) stored[key] = true;
+  for (const data of distinctData(views)) for (const key of unorderedKeysOf(data)) stored[key] = true;
   return [...new Set([...offered, ...keysOf(stored)])];
 }
 

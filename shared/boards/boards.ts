@@ -1,22 +1,26 @@
 import { CANVAS_SETUPS, type CanvasSetup } from '../canvas/setups.ts';
 import type { Board, Setup } from './board.ts';
 import { plainBoard, type PlainData } from './plain/model.ts';
+import { SHOP_SETUP, shopBoard, type ShopData } from './shop/model.ts';
+import { replayErrands } from './shop/replay.ts';
 
 /** The data of each board. The canvas is not listed, because it keeps its released events and stored fields. */
 export type Boards = {
   readonly plain: PlainData;
+  readonly shop: ShopData;
 };
 export type RoundBoardId = keyof Boards;
 export type BoardId = RoundBoardId | 'canvas';
 
 export const BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = {
   plain: plainBoard,
+  shop: shopBoard,
 };
 
-const BOARD_SETUPS = [] as const satisfies readonly Setup<string, RoundBoardId>[];
+const BOARD_SETUPS = [SHOP_SETUP] as const satisfies readonly Setup<string, RoundBoardId>[];
 
 /** The boards' tasks for the server's job pool: pure functions on plain data. */
-export const BOARD_JOBS = {};
+export const BOARD_JOBS = { replayErrands };
 
 export type SetupId = CanvasSetup['id'] | (typeof BOARD_SETUPS)[number]['id'];
 export type ReadySetup = Setup<SetupId, RoundBoardId>;

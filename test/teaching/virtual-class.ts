@@ -32,6 +32,8 @@ const VIEWS = [
   'canvas',
   'own-comparison',
   'painting',
+  'round',
+  'own-round',
   'ending',
   'class',
 ];

@@ -184,6 +184,8 @@ export class Acts {
     // One that begins after a cut would have lived through something else than the others.
     if (simulations.some(({ world }) => hasHadFault(world)) || history.current.overflow !== 'grow')
       return full;
+    // A ready set-up is one round for the whole class, so latecomers share nodes.
+    if (history.current.setup !== undefined) return full;
     const { position } = lesson;
     // It catches up with a lesson's set-up, but the class should not have to wait for more than that.
     if (position !== null && position.reached > planOf(position.lesson).questionSlide) return full;

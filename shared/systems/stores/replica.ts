@@ -123,7 +123,7 @@ function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaV
     ...(leading.roleName === undefined ? {} : { roleName: leading.roleName }),
     term: leading.term,
     leader: leading.leader,
-    data: Object.assign({}, ...views.map(({ data }) => data)) as ReplicaView['data'],
+    data: mergeData(views),
     facts: names.flatMap((name) =>
       partOf(parts, name).facts.map(([label, text]) => [withStoreName(name, label), text] as const),
     ),
@@ -132,4 +132,21 @@ function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaV
     prepared: views.flatMap(({ prepared = [] }) => prepared),
     parts,
   };
+}
+
+type Data = ReplicaView['data'];
+
+/** By the first table, then by the second. */
+const mergedTables = new WeakMap<Data, WeakMap<Data, Data>>();
+
+/** Nodes that are attached to hubs share immutable tables, so they can share the merged one too. */
+function mergeData(views: readonly ReplicaView[]): Data {
+  const tables = views.map(({ data }) => data);
+  if (views.some(({ hub }) => hub === undefined)) return Object.assign({}, ...tables) as Data;
+  return tables.reduce((first, second) => {
+    const bySecond = mergedTables.get(first) ?? new WeakMap<Data, Data>();
+    const merged = bySecond.get(second) ?? { ...first, ...second };
+    mergedTables.set(first, bySecond.set(second, merged));
+    return merged;
+  });
 }

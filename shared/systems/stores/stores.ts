@@ -2,6 +2,7 @@
 // the stores' protocols, clients and connections, using the tags in parts.ts.
 
 import { assert } from '../../base/assert.ts';
+import { memoizeLast } from '../../base/memoize.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { isAboutNode, type NodeId } from '../../sim/operation.ts';
 import { storesDriver } from './driver.ts';
@@ -30,6 +31,8 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
   };
   const storeFor = (key: string): string => storeName(stores, key);
   const systems = all.names.map((name) => all.system(name));
+  // A side is judged for every key in turn, and a large class has thousands.
+  const statusesOn = memoizeLast((_: readonly SideMember[]) => new Map<string, SideStatus>());
   return {
     ...main,
     // Membership and leadership operations name only a node, so their store would be ambiguous.
@@ -52,10 +55,13 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
     judgeKey: (key, members, nodes, knobs): KeyService => {
       const name = storeFor(key);
       const system = all.system(name);
-      const inStore = membersIn(name, members);
       const storeKnobs = all.knobs(name, knobs) as Knobs;
-      if (system.judgeKey !== undefined) return system.judgeKey(key, inStore, nodes, storeKnobs);
-      return isAvailable(system.judge(inStore, nodes, storeKnobs)) ? 'read-write' : 'none';
+      if (system.judgeKey !== undefined)
+        return system.judgeKey(key, membersIn(name, members), nodes, storeKnobs);
+      const statuses = statusesOn(members);
+      const status = statuses.get(name) ?? system.judge(membersIn(name, members), nodes, storeKnobs);
+      statuses.set(name, status);
+      return isAvailable(status) ? 'read-write' : 'none';
     },
   };
 }

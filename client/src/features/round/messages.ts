@@ -5,4 +5,5 @@ export const t = defineMessages({
   'round.quorum-loss': 'Losing the quorum',
   'round.split-brain': 'Split brain',
   'round.merge': 'Merging a conflict',
+  'round.shop': 'The shop',
 });

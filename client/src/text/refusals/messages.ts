@@ -98,7 +98,7 @@ export const t = defineMessages({
   'reason.not-painting': 'Painting is closed for that picture. Wait for the next round.',
   'reason.cluster-starting': 'The cluster is still starting. Try again in a moment.',
   'reason.no-strokes-left': 'You have used all your strokes. Wait for the next round.',
-  'reason.node-down': 'Your node is down. Paint again when it is back.',
+  'reason.node-down': 'Your node is down. Try again when it is back.',
   'reason.not-switching': 'Nodes can be switched only while the class tries to lose the quorum.',
   'reason.just-switched': 'Your node was switched a moment ago. Try again in a few seconds.',
   'reason.no-bot-left': 'No bot is left to switch.',

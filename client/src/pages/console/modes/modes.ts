@@ -7,6 +7,7 @@ import type { ConsoleMode } from './mode.ts';
 const MODES = new LazyTable<BoardId, ConsoleMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./free-play.ts')).mode,
+  shop: async () => (await import('./free-play.ts')).mode,
 });
 
 /** Null while it loads. Reactive. */

@@ -1,8 +1,8 @@
-import { disjointGroups, sideName } from '../analysis/sides.ts';
-import { findSides } from '../analysis/situation.ts';
-import type { Simulation } from '../engine/api.ts';
-import type { NodeId, OperationRecord } from '../sim/operation.ts';
-import { copyAt, hasMajority } from './copies.ts';
+import { disjointGroups, sideName } from '../../analysis/sides.ts';
+import { findSides } from '../../analysis/situation.ts';
+import type { Simulation } from '../../engine/api.ts';
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { copyAt, hasMajority, witnessAmong, type Copy } from './copies.ts';
 import { byFeature, type ByFeature } from './design.ts';
 import { answerTo, isError } from './errands.ts';
 import {
@@ -65,44 +65,43 @@ export function shopSidesOf(simulation: Simulation, trip: Trip, retried: readonl
     .map(({ nodes }) => {
       const members = new Set(nodes);
       const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
+      const copy = copyAt(simulation, witnessAmong(simulation, nodes));
+      const stars = [...new Set(requests.review.map(({ key }) => key))].map(copy);
       return {
         name: found.length > 1 ? sideName({ nodes }, groups, found) : '',
         group: groups.find((group) => group.nodes.includes(nodes[0] ?? ''))?.name ?? '',
         nodes,
         hasMajority: hasMajority(simulation, nodes),
-        ...shopAt(simulation, nodes, trip, [...own.stock, ...own.card]),
+        price: priceOf(copy(keyOf(trip, 'price'))),
+        reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
+        ...countersIn(copy, trip, cardsOf(simulation.header).holders.length, [...own.stock, ...own.card]),
         errands: byFeature((feature) => countAnswers(own[feature])),
       };
     });
 }
 
-function shopAt(
-  simulation: Simulation,
-  nodes: readonly NodeId[],
+function countersIn(
+  copy: Copy,
   trip: Trip,
+  cards: number,
   checkouts: readonly OperationRecord[],
-): Pick<ShopSide, 'price' | 'reviews' | 'products' | 'cards'> {
-  const copy = copyAt(simulation, nodes, trip);
+): Pick<ShopSide, 'products' | 'cards'> {
   const sales = new Map<string, number>();
   for (const operation of checkouts)
     if (answerTo(operation) === 'ok') sales.set(operation.key, (sales.get(operation.key) ?? 0) + 1);
-  const reviewKey = keyOf(trip, 'review');
-  const stars = [...copy].filter(([key]) => key.startsWith(reviewKey)).map(([, value]) => value);
   return {
-    price: priceOf(copy.get(keyOf(trip, 'price'))),
-    reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
     products: PRODUCTS.map((product) => {
       const keys = Array.from({ length: trip.shelves }, (_, shelf) => keyOf(trip, 'stock', shelf, product));
       return {
         product,
         stock: trip.stock * trip.shelves,
-        left: keys.reduce((sum, key) => sum + countLeft(trip, 'stock', copy.get(key)), 0),
+        left: keys.reduce((sum, key) => sum + countLeft(trip, 'stock', copy(key)), 0),
         sold: keys.reduce((sum, key) => sum + (sales.get(key) ?? 0), 0),
       };
     }),
-    cards: cardsOf(simulation.header).holders.map((_, card) => {
+    cards: Array.from({ length: cards }, (_, card) => {
       const key = keyOf(trip, 'card', card);
-      return { left: countLeft(trip, 'card', copy.get(key)), spent: (sales.get(key) ?? 0) * PURCHASE_COINS };
+      return { left: countLeft(trip, 'card', copy(key)), spent: (sales.get(key) ?? 0) * PURCHASE_COINS };
     }),
   };
 }

@@ -1,8 +1,8 @@
-import { applyIfValid, isClassCommand } from '../canvas/replay-strokes.ts';
-import type { Command, Entry } from '../engine/command.ts';
-import { createSimulation } from '../engine/engines.ts';
-import type { Header } from '../engine/header.ts';
-import { operationId, type NodeId } from '../sim/operation.ts';
+import { applyIfValid, isClassCommand } from '../../canvas/replay-strokes.ts';
+import type { Command, Entry } from '../../engine/command.ts';
+import { createSimulation } from '../../engine/engines.ts';
+import type { Header } from '../../engine/header.ts';
+import { operationId, type NodeId } from '../../sim/operation.ts';
 import type { ChoiceHarm, ShopComparison } from './costs.ts';
 import { byFeature, FEATURES, type Choice, type Design } from './design.ts';
 import { attemptOf, ErrandLog, type Attempt } from './errands.ts';

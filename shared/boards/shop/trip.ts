@@ -1,13 +1,14 @@
 import * as v from 'valibot';
-import { disjointGroups } from '../analysis/sides.ts';
-import { lookUp } from '../base/table.ts';
-import type { Header } from '../engine/header.ts';
-import type { NodeId, OperationRequest } from '../sim/operation.ts';
-import type { ReplicaView } from '../sim/protocol.ts';
-import { hubsOf } from '../systems/common/hubs/layout.ts';
-import { MAIN_STORE } from '../systems/stores/parts.ts';
-import { OPENING_STOCK } from '../workloads/programs.ts';
-import { Design, type Choice, type Feature } from './design.ts';
+import { disjointGroups } from '../../analysis/sides.ts';
+import { memoizeLast } from '../../base/memoize.ts';
+import { lookUp } from '../../base/table.ts';
+import type { Header } from '../../engine/header.ts';
+import type { NodeId, OperationRequest } from '../../sim/operation.ts';
+import type { ReplicaView } from '../../sim/protocol.ts';
+import { hubsOf } from '../../systems/common/hubs/layout.ts';
+import { MAIN_STORE } from '../../systems/stores/parts.ts';
+import { OPENING_STOCK } from '../../workloads/programs.ts';
+import { byFeature, Design, FEATURES, type Choice, type Feature } from './design.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -87,12 +88,12 @@ export function keyOf({ number, design }: Trip, feature: Feature, ...parts: (str
   return [`${design[feature]}/trip${number}`, feature, ...parts].join('-');
 }
 
-const KEY = /^[ca]p\/trip(\d+)-(price|review|stock|card)(?:-|$)/;
+const prefixesOf = memoizeLast((trip: Trip) => byFeature((feature) => keyOf(trip, feature)));
 
 /** Null if the key is not part of this trip. */
-export function featureOfKey(key: string, { number }: Trip): Feature | null {
-  const [, trip, feature] = KEY.exec(key) ?? [];
-  return Number(trip) === number ? (feature as Feature) : null;
+export function featureOfKey(key: string, trip: Trip): Feature | null {
+  const prefixes = prefixesOf(trip);
+  return FEATURES.find((feature) => key.startsWith(prefixes[feature])) ?? null;
 }
 
 /**

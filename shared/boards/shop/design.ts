@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { randomAt, streamSeed } from '../base/random.ts';
+import { randomAt, streamSeed } from '../../base/random.ts';
 
 /** Each feature has one errand. They are independent, so the harm to one never depends on another's choice. */
 export const FEATURES = ['price', 'review', 'stock', 'card'] as const;
@@ -37,21 +37,26 @@ export function indexOfDesign(design: Design): number {
 /** Decides a tie. It is a mix, so that a class that sends no design still sees both kinds of harm. */
 const FALLBACK: Design = { price: 'ap', review: 'cp', stock: 'cp', card: 'ap' };
 
-export type FeatureTally = Readonly<Record<Choice, number>> & {
-  readonly choice: Choice;
-  readonly decidedBy: 'majority' | 'tie' | 'no-designs' | 'teacher';
-};
+const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+export const FeatureTally = v.strictObject({
+  cp: Whole,
+  ap: Whole,
+  choice: Choice,
+  decidedBy: v.picklist(['majority', 'tie', 'no-designs', 'teacher']),
+});
+export type FeatureTally = v.InferOutput<typeof FeatureTally>;
 
 /** Each feature's majority makes the class's design, unless the teacher has overruled it. */
 export function tallyDesigns(
   designs: readonly Design[],
-  overruled: { readonly [F in Feature]?: Choice | undefined },
+  overruled: ByFeature<Choice | null>,
 ): ByFeature<FeatureTally> {
   return byFeature((feature) => {
     const cp = designs.filter((design) => design[feature] === 'cp').length;
     const votes = { cp, ap: designs.length - cp };
     const ruling = overruled[feature];
-    if (ruling !== undefined) return { ...votes, choice: ruling, decidedBy: 'teacher' };
+    if (ruling !== null) return { ...votes, choice: ruling, decidedBy: 'teacher' };
     if (votes.cp !== votes.ap)
       return { ...votes, choice: cp > votes.ap ? 'cp' : 'ap', decidedBy: 'majority' };
     return { ...votes, choice: FALLBACK[feature], decidedBy: cp === 0 ? 'no-designs' : 'tie' };

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { isCorrectRefusal, outcomeOf } from '../describe/outcome.ts';
-import type { Entry } from '../engine/command.ts';
-import { operationId, type NodeId, type OperationRecord } from '../sim/operation.ts';
+import { isCorrectRefusal } from '../../describe/outcome.ts';
+import type { Entry } from '../../engine/command.ts';
+import { operationId, type NodeId, type OperationRecord } from '../../sim/operation.ts';
 import { Feature } from './design.ts';
 import { countLeft, orderOf, priceOf, type Order, type Trip } from './trip.ts';
 
@@ -12,7 +12,8 @@ export type Answer = (typeof ANSWERS)[number];
 /** The first request and two retries. */
 export const ATTEMPTS_MAX = 3;
 
-export const SHOP_REF_PREFIX = 'shop-';
+/** As on every board, so that a tap republishes only its sender's view. */
+export const SHOP_REF_PREFIX = 'board-';
 
 /** One request for an errand. `shopper`: a person's ID, or a bot's node. `attempt` counts from 1. */
 export type Attempt = { readonly shopper: string; readonly feature: Feature; readonly attempt: number };
@@ -39,11 +40,15 @@ export type OwnErrand = {
   readonly operation: string;
 };
 
+/** A wall counts thousands of answers many times a second, and telling an error's cause is slow. */
+const failures = new WeakMap<OperationRecord, Answer>();
+
 export function answerTo(operation: OperationRecord): Answer {
   if (operation.returned === null) return 'waiting';
-  if (operation.class === 'ok') return 'ok';
-  if (isCorrectRefusal(operation)) return 'refused';
-  return outcomeOf(operation).kind === 'failed' ? 'failed' : 'unknown';
+  if (operation.class !== 'fail') return operation.class === 'ok' ? 'ok' : 'unknown';
+  const answer = failures.get(operation) ?? (isCorrectRefusal(operation) ? 'refused' : 'failed');
+  failures.set(operation, answer);
+  return answer;
 }
 
 export function isError(answer: Answer): boolean {
@@ -98,7 +103,7 @@ export function refOf({ number }: Trip, { shopper, feature, attempt }: Attempt):
 
 /** Null unless the request ID belongs to an errand of this trip. */
 export function attemptOf(ref: string | null, { number }: Trip): Attempt | null {
-  const [, trip, feature, attempt, shopper = ''] = /^shop-(\d+)-(\w+)-(\d)-(.+)$/.exec(ref ?? '') ?? [];
+  const [, trip, feature, attempt, shopper = ''] = /^board-(\d+)-(\w+)-(\d)-(.+)$/.exec(ref ?? '') ?? [];
   return Number(trip) === number && v.is(Feature, feature)
     ? { shopper, feature, attempt: Number(attempt) }
     : null;
@@ -111,6 +116,8 @@ export class ErrandLog {
   readonly #history: readonly OperationRecord[];
   readonly #records = new Map<string, OperationRecord>();
   #indexed = 0;
+  /** The IDs of the operations that a retry has replaced. */
+  readonly retried = new Set<string>();
 
   /** `history`: the cluster's operations, which go on growing. */
   constructor(history: readonly OperationRecord[]) {
@@ -134,6 +141,7 @@ export class ErrandLog {
     const own = this.#attempts.get(shopper) ?? new Map<Feature, string[]>();
     const ids = own.get(feature) ?? [];
     ids[attempt - 1] = id;
+    for (const earlier of ids.slice(0, attempt - 1)) this.retried.add(earlier);
     this.#attempts.set(shopper, own.set(feature, ids));
   }
 

@@ -1,7 +1,7 @@
-import { findSides } from '../analysis/situation.ts';
-import type { Simulation } from '../engine/api.ts';
-import type { Command } from '../engine/command.ts';
-import type { OperationRecord } from '../sim/operation.ts';
+import { findSides } from '../../analysis/situation.ts';
+import type { Simulation } from '../../engine/api.ts';
+import type { Command } from '../../engine/command.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
 import { hasMajority } from './copies.ts';
 import { SHOP_REF_PREFIX } from './errands.ts';
 import { keyOf, SALE_PRICE, storeView, type Trip } from './trip.ts';

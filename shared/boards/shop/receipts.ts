@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { groupBy } from '../checker/history.ts';
-import type { Simulation } from '../engine/api.ts';
-import { copyAt } from './copies.ts';
+import { groupBy } from '../../checker/history.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { copyAt, witnessAmong, type Copy } from './copies.ts';
 import { Harm } from './costs.ts';
 import { byFeature, type Feature } from './design.ts';
 import { answerTo, ownErrandOf, type Errand } from './errands.ts';
@@ -77,7 +77,7 @@ export function isHarmed({ verdict }: ReceiptLine): boolean {
 /** What is known about a trip beyond a single key. */
 type Facts = {
   readonly trip: Trip;
-  readonly copy: ReadonlyMap<string, number>;
+  readonly copy: Copy;
   readonly droppedAt: number | null;
   readonly healedAt: number;
 };
@@ -94,7 +94,7 @@ export function judgeErrands(
   const { world } = simulation;
   const facts: Facts = {
     trip,
-    copy: copyAt(simulation, world.nodes, trip),
+    copy: copyAt(simulation, world.leader ?? witnessAmong(simulation, world.nodes)),
     droppedAt: priceDroppedAt(world.operations, trip),
     healedAt: world.wholeSince ?? Infinity,
   };
@@ -140,10 +140,10 @@ function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyRes
   const excess = isCheckout ? Math.max(0, promised - supply) : 0;
 
   const unknownVerdict = (): Verdict => {
-    if (!isCheckout) return feature === 'review' && copy.has(key) ? 'took-effect' : 'error';
+    if (!isCheckout) return feature === 'review' && copy(key) !== null ? 'took-effect' : 'error';
     if (trip.design[feature] === 'ap') return 'unclear';
     // The CP counter is exact, so whatever else has left it went to the checkouts that timed out.
-    const unexplained = supply - countLeft(trip, feature, copy.get(key)) - promised;
+    const unexplained = supply - countLeft(trip, feature, copy(key)) - promised;
     const open = errands.filter(({ operation }) => ['unknown', 'waiting'].includes(answerTo(operation)));
     if (unexplained <= 0) return 'error';
     return unexplained === open.length * each ? 'took-effect' : 'unclear';

@@ -1,0 +1,254 @@
+import * as v from 'valibot';
+import { formatIssues } from '../../../../../shared/base/format-issues.ts';
+import { lookUp } from '../../../../../shared/base/table.ts';
+import { shopCatchUpOf } from '../../../../../shared/boards/shop/copies.ts';
+import { DEFAULT_COSTS } from '../../../../../shared/boards/shop/costs.ts';
+import {
+  botDesign,
+  byFeature,
+  DESIGNS,
+  indexOfDesign,
+  tallyDesigns,
+} from '../../../../../shared/boards/shop/design.ts';
+import { ownErrandOf } from '../../../../../shared/boards/shop/errands.ts';
+import {
+  ShopMove,
+  ShopRequest,
+  type DesignVote,
+  type OwnShopView,
+  type ShopState,
+  type ShopView,
+} from '../../../../../shared/boards/shop/model.ts';
+import { compareChoices, harmedWithoutCut } from '../../../../../shared/boards/shop/replay.ts';
+import { cardsOf, tripFor, type Trip } from '../../../../../shared/boards/shop/trip.ts';
+import type { Round } from '../../../../../shared/boards/stored-round.ts';
+import { studentNodesOf } from '../../../../../shared/round/class-size.ts';
+import { isRevealed, takesRequests } from '../../../../../shared/round/phases.ts';
+import type { Refusal } from '../../../../../shared/wire/refusals.ts';
+import { entriesOf } from '../../../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
+import { paintingGroups } from '../../../seating/painting-groups.ts';
+import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
+import { currentRecord, ownPartOf, shopStory, withRecord } from './records.ts';
+import { NOT_DESIGNING, ONLY_ERRANDS, SHOP_CLOSED } from './refusals.ts';
+import { ShopBots } from './shop-bots.ts';
+import { Shoppers } from './shoppers.ts';
+import { TripReplays } from './trip-replays.ts';
+
+type ShopRound = Round<'shop'>;
+
+/** What the server keeps in memory for the trip that is open. */
+type TripParts = { readonly shoppers: Shoppers; readonly bots: ShopBots; readonly replays: TripReplays };
+
+/** Phones get answers from their own replicas, so the views that repeat them can wait. Real milliseconds. */
+const ANSWERS_EVERY_MS = { min: 250, perStudent: 2 };
+
+/** The shop during one act, which has one cluster. Asynchronous methods throw StoreError and OutcomeUnknown. */
+class ShopBoard implements ServerBoard<'shop'> {
+  readonly #context: BoardContext<'shop'>;
+  readonly #cluster: Cluster;
+  #parts: TripParts | null = null;
+  #published = { answers: 0, dueAt: -Infinity };
+  #isStoringReplays = false;
+
+  constructor(context: BoardContext<'shop'>) {
+    this.#context = context;
+    this.#cluster = context.act.first.cluster;
+  }
+
+  open(): ShopState {
+    const overruled = byFeature(() => null);
+    return { designs: {}, overruled, costs: DEFAULT_COSTS, trips: 0, opened: null, records: [] };
+  }
+
+  enter(round: ShopRound, before: ShopRound): ShopState {
+    const { phase, number, state } = round;
+    if (phase === 'design') return { ...state, opened: null };
+    // A second partition before the reveal continues the trip.
+    const isContinued = phase === 'paint' && before.phase === 'catch-up' && before.number === number;
+    if (takesRequests(phase) && !isContinued) return this.#withNewTrip(round);
+    if (!isRevealed(phase) || state.opened === null) return state;
+    return withRecord(
+      state,
+      this.#cluster.sequencer.simulation,
+      this.#partsOf(state.opened.trip).shoppers.log.all,
+    );
+  }
+
+  isCatchingUp({ state: { opened } }: ShopRound): boolean {
+    if (opened === null) return false;
+    const { state } = shopCatchUpOf(this.#cluster.sequencer.simulation, opened.trip);
+    return state === 'running' || !this.#partsOf(opened.trip).shoppers.isLoaded;
+  }
+
+  async move({ number }: ShopRound, unchecked: object): Promise<RequestResult<object>> {
+    const parsed = v.safeParse(ShopMove, unchecked);
+    if (!parsed.success) return refusal('refused', `move: ${formatIssues(parsed.issues)}`);
+    return this.#context.update(number, ({ state }) => afterMove(state, parsed.output));
+  }
+
+  async request(
+    round: ShopRound,
+    { person, node }: Student,
+    unchecked: object,
+  ): Promise<RequestResult<object>> {
+    const parsed = v.safeParse(ShopRequest, unchecked);
+    if (!parsed.success) return refusal('refused', `request: ${formatIssues(parsed.issues)}`);
+    const request = parsed.output;
+    if (request.kind === 'design') {
+      const index = indexOfDesign(request.design);
+      return this.#context.update(round.number, ({ phase, state }) => {
+        if (lookUp(state.designs, person) === index) return state;
+        return phase === 'design'
+          ? { ...state, designs: { ...state.designs, [person]: index } }
+          : NOT_DESIGNING;
+      });
+    }
+    const { order, attempt } = request;
+    const trip = round.state.opened?.trip;
+    if (trip?.number !== request.trip) return SHOP_CLOSED;
+    const { shoppers } = this.#partsOf(trip);
+    await shoppers.load();
+    // A resent message gets its acknowledgement even after the shop has closed.
+    if (shoppers.hasSent({ shopper: person, feature: order.feature, attempt })) return { ok: true };
+    return takesRequests(round.phase) ? shoppers.send(person, node, order, attempt) : SHOP_CLOSED;
+  }
+
+  refuseOperate(): Refusal {
+    return ONLY_ERRANDS;
+  }
+
+  async tick(round: ShopRound): Promise<void> {
+    const { phase, hasBots, state } = round;
+    if (state.opened === null) return;
+    const { shoppers, bots, replays } = this.#partsOf(state.opened.trip);
+    if (!shoppers.isLoaded) return shoppers.load().then(this.#context.onChange);
+    this.#publishAnswers();
+    if (takesRequests(phase))
+      await Promise.all([phase === 'paint' && shoppers.dropPrice(), hasBots && bots.shop()]);
+    else if ((currentRecord(state)?.replays ?? null) === null) await this.#compare(round, replays);
+  }
+
+  view(round: ShopRound): ShopView {
+    const { opened, costs } = round.state;
+    const parts = opened && this.#partsOf(opened.trip);
+    const record = currentRecord(round.state);
+    const failure = parts?.replays.hasFailed === true ? 'failed' : null;
+    return {
+      ...(opened?.vote ?? this.#countDesigns(round)),
+      trip: opened?.trip ?? null,
+      retried: [...(parts?.shoppers.log.retried ?? [])],
+      result: record?.result ?? null,
+      comparison: record && (record.replays?.comparison ?? failure),
+      costs,
+    };
+  }
+
+  ownView({ phase, hasBots, state }: ShopRound, { person, node }: Student): OwnShopView {
+    const { header, class: seating } = this.#cluster.sequencer.simulation;
+    const { holders, byNode } = cardsOf(header);
+    const trip = state.opened?.trip ?? null;
+    const record = currentRecord(state);
+    const harms = phase === 'compare' ? record?.replays?.comparison : undefined;
+    return {
+      design: DESIGNS[lookUp(state.designs, person) ?? -1] ?? null,
+      trip,
+      cardPartners: (holders[byNode.get(node) ?? -1] ?? []).filter(
+        (other) => other !== node && (hasBots || seating.seats[other]?.by === 'student'),
+      ),
+      errands: byFeature((feature) => {
+        const errand = trip && this.#partsOf(trip).shoppers.log.find(person, feature);
+        return trip && errand && ownErrandOf(trip, feature, errand.operation, errand.attempts.length);
+      }),
+      receipt: record && ownPartOf(record, person).receipt,
+      comparison: harms === undefined ? null : { harms, costs: state.costs },
+    };
+  }
+
+  #partsOf(trip: Trip): TripParts {
+    if (this.#parts?.shoppers.trip.number === trip.number) return this.#parts;
+    const [{ store, clock }, cluster] = [this.#context, this.#cluster];
+    const shoppers = new Shoppers(cluster, trip, () => entriesOf(store, cluster, clock));
+    const replays = new TripReplays(this.#context, cluster, trip);
+    return (this.#parts = { shoppers, bots: new ShopBots(cluster, shoppers), replays });
+  }
+
+  #countDesigns({ hasBots, state }: ShopRound): DesignVote {
+    const { header } = this.#cluster.sequencer.simulation;
+    const sent = Object.values(state.designs).flatMap((index) => DESIGNS[index] ?? []);
+    const isClassOfBots = hasBots && sent.length + this.#context.stored.roster.size === 0;
+    const designs = isClassOfBots ? studentNodesOf(header).map((bot) => botDesign(header.seed, bot)) : sent;
+    const indexes = designs.map(indexOfDesign);
+    return {
+      designs: designs.length,
+      designCounts: DESIGNS.map((_, index) => indexes.filter((one) => one === index).length),
+      tally: tallyDesigns(designs, state.overruled),
+    };
+  }
+
+  /** The design stays from the shop's opening until the class designs again. */
+  #withNewTrip(round: ShopRound): ShopState {
+    const { state, hasBots } = round;
+    const vote = state.opened?.vote ?? this.#countDesigns(round);
+    const groups = paintingGroups(this.#cluster, this.#context.stored.roster, hasBots);
+    const shoppers = groups.reduce((sum, { painters }) => sum + painters, 0);
+    const design = byFeature((feature) => vote.tally[feature].choice);
+    const trip = tripFor(state.trips + 1, design, shoppers);
+    return { ...state, trips: trip.number, opened: { trip, vote } };
+  }
+
+  #publishAnswers(): void {
+    const { clock, onChange, stored } = this.#context;
+    if (clock.now() < this.#published.dueAt) return;
+    const { operations } = this.#cluster.sequencer.simulation.world;
+    const answers = operations.filter(({ returned }) => returned !== null).length;
+    if (answers !== this.#published.answers) onChange();
+    const restMs = Math.max(ANSWERS_EVERY_MS.min, ANSWERS_EVERY_MS.perStudent * stored.roster.size);
+    this.#published = { answers, dueAt: clock.now() + restMs };
+  }
+
+  /** The replays begin at the heal, so that the reveal seldom has to wait for them. */
+  async #compare({ number, state }: ShopRound, replays: TripReplays): Promise<void> {
+    await replays.prepare();
+    const [record, replayed] = [currentRecord(state), replays.result];
+    if (record === null || replayed === null || this.#isStoringReplays) return;
+    const { design } = record.trip;
+    const compared = {
+      comparison: compareChoices(design, record.result, replayed.untried, replayed.controls),
+      harmedWithoutCut: harmedWithoutCut(design, replayed.controls),
+    };
+    this.#isStoringReplays = true;
+    await this.#context
+      .update(number, ({ state: now }) => ({
+        ...now,
+        records: now.records.map((one) =>
+          one.trip.number === record.trip.number ? { ...one, replays: compared } : one,
+        ),
+      }))
+      .finally(() => (this.#isStoringReplays = false));
+  }
+}
+
+function afterMove(state: ShopState, move: ShopMove): ShopState | Refusal {
+  const { costs, overruled, opened } = state;
+  switch (move.kind) {
+    case 'overrule':
+      if (overruled[move.feature] === move.choice) return state;
+      return opened === null
+        ? { ...state, overruled: { ...overruled, [move.feature]: move.choice } }
+        : NOT_DESIGNING;
+    case 'cost':
+      return {
+        ...state,
+        costs: { ...costs, [move.feature]: { ...costs[move.feature], [move.harm]: move.cost } },
+      };
+    case 'reset-costs':
+      return { ...state, costs: DEFAULT_COSTS };
+  }
+}
+
+export const shopModule: BoardModule<'shop'> = {
+  create: (context) => new ShopBoard(context),
+  story: shopStory,
+};

@@ -1,0 +1,84 @@
+import type { Choice } from '../../../../../shared/boards/shop/design.ts';
+import {
+  shopStepsOf,
+  untriedSteps,
+  type ShopReplayResult,
+  type ShopStep,
+} from '../../../../../shared/boards/shop/replay.ts';
+import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+import { entriesOf } from '../../../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import type { BoardDeps } from '../board.ts';
+
+type ByChoice = Readonly<Record<Choice, ShopReplayResult>>;
+
+/** `untried`: each feature on the choice that the class did not make. `controls`: all of them without the faults. */
+export type Replayed = { readonly untried: ByChoice; readonly controls: ByChoice };
+
+const TRIES_MAX = 3;
+/** Real milliseconds. */
+const RETRY_AFTER_MS = 3000;
+
+/** Replays one trip's errands in the job pool. */
+export class TripReplays {
+  readonly #deps: Pick<BoardDeps, 'store' | 'jobs' | 'clock'>;
+  readonly #cluster: Cluster;
+  readonly #trip: Trip;
+  /** `operations`: how many the cluster had, because a second partition brings more errands. */
+  #last: { readonly operations: number; readonly replayed: Replayed } | null = null;
+  #isRunning = false;
+  #failures = 0;
+  #dueAt = -Infinity;
+
+  constructor(deps: Pick<BoardDeps, 'store' | 'jobs' | 'clock'>, cluster: Cluster, trip: Trip) {
+    this.#deps = deps;
+    this.#cluster = cluster;
+    this.#trip = trip;
+  }
+
+  get hasFailed(): boolean {
+    return this.#failures >= TRIES_MAX;
+  }
+
+  /** Null until `prepare` has replayed all errands so far. */
+  get result(): Replayed | null {
+    return this.#last?.operations === this.#operations ? this.#last.replayed : null;
+  }
+
+  /** Starts the replays if they are due. Throws StoreError, and what `Jobs.run` throws. */
+  async prepare(): Promise<void> {
+    const { clock } = this.#deps;
+    if (this.#isRunning || this.hasFailed || this.result !== null || clock.now() < this.#dueAt) return;
+    this.#isRunning = true;
+    try {
+      this.#last = { operations: this.#operations, replayed: await this.#replayAll() };
+    } catch (error) {
+      this.#failures++;
+      this.#dueAt = clock.now() + RETRY_AFTER_MS;
+      throw error;
+    } finally {
+      this.#isRunning = false;
+    }
+  }
+
+  get #operations(): number {
+    return this.#cluster.sequencer.simulation.world.operations.length;
+  }
+
+  /** One job for each replay keeps a large class within the time limit. */
+  async #replayAll(): Promise<Replayed> {
+    const { store, jobs, clock } = this.#deps;
+    const [{ header }, trip] = [this.#cluster.sequencer.simulation, this.#trip];
+    const steps = shopStepsOf(await entriesOf(store, this.#cluster, clock), trip);
+    const replay = (choice: Choice, some: readonly ShopStep[]): Promise<ShopReplayResult> =>
+      jobs.run('replayErrands', { header, trip, choice, steps: some }, [header.engine]);
+    const onBoth = async (stepsFor: (choice: Choice) => readonly ShopStep[]): Promise<ByChoice> => ({
+      cp: await replay('cp', stepsFor('cp')),
+      ap: await replay('ap', stepsFor('ap')),
+    });
+    return {
+      untried: await onBoth((choice) => untriedSteps(steps, trip.design, choice)),
+      controls: await onBoth(() => steps.filter(({ kind }) => kind !== 'fault')),
+    };
+  }
+}

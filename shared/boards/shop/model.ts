@@ -1,0 +1,131 @@
+import * as v from 'valibot';
+import type { Board, Setup } from '../board.ts';
+import { Cost, Costs, HARM_KINDS, ShopComparison } from './costs.ts';
+import { byFeature, Choice, Design, DESIGNS, Feature, FeatureTally, type ByFeature } from './design.ts';
+import { ATTEMPTS_MAX, type OwnErrand } from './errands.ts';
+import { ReceiptLine, ShopResult } from './receipts.ts';
+import { Order, Trip } from './trip.ts';
+
+const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/** The teacher changes the class's design before the shop opens, or a cost at any time. */
+export const ShopMove = v.variant('kind', [
+  /** A null `choice` gives the feature back to the class's majority. */
+  v.strictObject({ kind: v.literal('overrule'), feature: Feature, choice: v.nullable(Choice) }),
+  v.strictObject({ kind: v.literal('cost'), feature: Feature, harm: v.picklist(HARM_KINDS), cost: Cost }),
+  v.strictObject({ kind: v.literal('reset-costs') }),
+]);
+export type ShopMove = v.InferOutput<typeof ShopMove>;
+
+/** A later design replaces an earlier one. `attempt` is 1, or the next number for a retry after an error. */
+export const ShopRequest = v.variant('kind', [
+  v.strictObject({ kind: v.literal('design'), design: Design }),
+  v.strictObject({
+    kind: v.literal('errand'),
+    trip: Whole,
+    order: Order,
+    attempt: v.pipe(Whole, v.minValue(1), v.maxValue(ATTEMPTS_MAX)),
+  }),
+]);
+export type ShopRequest = v.InferOutput<typeof ShopRequest>;
+
+/** How the class's design came about. Bots design only in a class without students. */
+const DesignVote = v.strictObject({
+  designs: Whole,
+  /** How often each of `DESIGNS` was sent. */
+  designCounts: v.array(Whole),
+  tally: v.strictObject(byFeature(() => FeatureTally)),
+});
+export type DesignVote = v.InferOutput<typeof DesignVote>;
+
+/** By person: an index into `DESIGNS`. */
+const StudentDesigns = v.record(v.string(), v.pipe(Whole, v.maxValue(DESIGNS.length - 1)));
+
+/** A trip as it was revealed. It is stored because replaying a large class takes longer than a student would wait. */
+const ShopRecord = v.strictObject({
+  trip: Trip,
+  vote: DesignVote,
+  designs: StudentDesigns,
+  result: ShopResult,
+  /** By person. */
+  receipts: v.record(v.string(), v.array(ReceiptLine)),
+  /** Null until the replays have ended. `harmedWithoutCut`: errands, by `errandId`. */
+  replays: v.nullable(v.strictObject({ comparison: ShopComparison, harmedWithoutCut: v.array(v.string()) })),
+});
+export type ShopRecord = v.InferOutput<typeof ShopRecord>;
+
+const ShopState = v.strictObject({
+  designs: StudentDesigns,
+  overruled: v.strictObject(byFeature(() => v.nullable(Choice))),
+  costs: Costs,
+  /** How many trips this act has begun. */
+  trips: Whole,
+  /** Null while the class designs. */
+  opened: v.nullable(v.strictObject({ trip: Trip, vote: DesignVote })),
+  records: v.array(ShopRecord),
+});
+export type ShopState = v.InferOutput<typeof ShopState>;
+
+/** Walls and consoles compute the sides' shelves themselves, with `shopSidesOf`. */
+export type ShopView = DesignVote & {
+  /** Null until the shop opens. */
+  readonly trip: Trip | null;
+  /** The IDs of the operations that a retry has replaced. */
+  readonly retried: readonly string[];
+  /** Null until the reveal. */
+  readonly result: ShopResult | null;
+  /** From the reveal on, once the replays have ended. */
+  readonly comparison: ShopComparison | 'failed' | null;
+  readonly costs: Costs;
+};
+
+/** `isDueToCut`: the errand was harmed, and is not in a replay without faults. Null until that replay has ended. */
+export type OwnReceiptLine = ReceiptLine & { readonly isDueToCut: boolean | null };
+
+/** Before the reveal, it has only what the student's own node knows. */
+export type OwnShopView = {
+  /** The student's own; null if they have sent none. */
+  readonly design: Design | null;
+  /** Null until the shop opens. It has the class's design. */
+  readonly trip: Trip | null;
+  /** The other nodes that hold the student's gift card. */
+  readonly cardPartners: readonly string[];
+  /** Null for an errand that the student has not begun. */
+  readonly errands: ByFeature<OwnErrand | null>;
+  /** Null until the reveal. It has a line for each errand that the student began, in the order of `FEATURES`. */
+  readonly receipt: readonly OwnReceiptLine[] | null;
+  /** In the phase `compare`, once the replays have ended. Score designs with `scoresOf`. */
+  readonly comparison: { readonly harms: ShopComparison; readonly costs: Costs } | null;
+};
+
+/** One revealed trip. */
+export type ShopChapter = DesignVote & {
+  readonly trip: Trip;
+  readonly result: ShopResult;
+  readonly comparison: ShopComparison | null;
+  readonly costs: Costs;
+};
+
+export type OwnShopChapter = { readonly design: Design | null; readonly receipt: readonly OwnReceiptLine[] };
+
+export type ShopData = {
+  readonly state: ShopState;
+  readonly view: ShopView;
+  readonly ownView: OwnShopView;
+  readonly chapter: ShopChapter;
+  readonly ownChapter: OwnShopChapter;
+};
+
+/** The class designs a shop, shops in it during a partition, and compares its design with the others. */
+export const shopBoard: Board<ShopData> = {
+  phases: ['lobby', 'design', 'warm-up', 'paint', 'catch-up', 'reveal', 'compare'],
+  State: ShopState,
+};
+
+export const SHOP_SETUP = {
+  id: 'shop',
+  board: 'shop',
+  system: 'etcd',
+  workload: 'shop',
+  stores: { ap: 'last-write-wins' },
+} as const satisfies Setup<string, string>;

@@ -162,6 +162,9 @@
     .answers {
       break-after: page;
     }
+    li b {
+      display: inline;
+    }
     dd {
       margin: 0;
     }

@@ -87,7 +87,7 @@
       display: none;
     }
     .statements li {
-      padding: 0.2rem 0;
+      padding: 0.1rem 0;
     }
     .boxes i {
       display: inline-block;

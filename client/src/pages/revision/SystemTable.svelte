@@ -77,6 +77,9 @@
     }
   }
   @media print {
+    table {
+      font-size: var(--text-s);
+    }
     th,
     td {
       padding-block: 0.2rem;

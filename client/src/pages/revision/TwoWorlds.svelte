@@ -20,9 +20,14 @@
   figure {
     margin-inline: 0;
   }
+  /* A picture is not laid out again for printing, so it has the same size in pixels on screen and on paper. */
   .picture {
-    --world-height: 15em;
+    --world-height: 200px;
+    max-width: 690px;
     min-height: var(--world-height);
-    font-size: var(--text-s);
+    font-size: 14px;
+  }
+  .picture :global(section) {
+    max-width: 342px;
   }
 </style>

@@ -32,11 +32,14 @@ export const oneCopy: LessonDefinition = {
     bank: {
       nodes: 2,
       groups: { office: ['n1'], branch: ['n2'] },
-      until: 12000,
+      until: 17000,
       steps: [
         { at: 2000, do: 'write', node: 'n1', key: 'balance', value: 100 },
         { at: 4000, do: 'cut', between: ['office', 'branch'] },
+        { at: 5000, do: 'write', node: 'n1', key: 'balance', value: 20 },
         { at: 6000, do: 'read', node: 'n2', key: 'balance' },
+        { at: 13000, do: 'heal' },
+        { at: 16000, do: 'read', node: 'n2', key: 'balance' },
       ],
     },
   },
@@ -85,8 +88,13 @@ export const oneCopy: LessonDefinition = {
       id: 'branch',
       run: 'bank',
       from: 4000,
-      view: sequence(['n2', 'n1']),
-      when: { ops: { kind: 'read' }, are: { class: 'fail' } },
+      view: { kind: 'timeline', nodes: ['n1', 'n2'], from: 4000 },
+      when: {
+        all: [
+          { ops: { phase: 'during', kind: 'read' }, are: { class: 'fail' } },
+          { ops: { kind: 'read' }, last: { got: 20 } },
+        ],
+      },
     },
   },
 };

@@ -76,6 +76,8 @@ export const cableIsMended: LessonDefinition = {
       kind: 'scene',
       id: 'write',
       until: 30000,
+      view: { ...copies, kind: 'quorum' },
+      focus: ['n1', 'n2'],
       when: {
         all: [
           { ops: { value: 'blue' }, are: { class: 'ok' } },

@@ -34,6 +34,7 @@ function markedQuestions(lesson) {
       text:
         { question: lesson.words.question, apply: lesson.words.apply?.question }[spec.kind] ?? words.caption,
       faults: [...active, ...announced],
+      commands: compileRun(lesson, run).entries.map(({ command }) => command.kind),
       // This exercise draws its own history.
       hasPicture: isPictured || spec.task?.kind === 'moments',
     };
@@ -49,6 +50,14 @@ test('every marked question states its faults', () => {
   const silent = questions.filter(({ text, faults }) => faults.some((kind) => !FAULTS[kind][1].test(text)));
   expect(silent.map(({ place, faults, text }) => `${place} (${faults.join()}): ${text}`)).toEqual([]);
   expect(questions.find(({ place }) => place === '38-design-problems/cache').faults).toEqual(['cut']);
+});
+
+test('a question that names a partition is about a run that has one', () => {
+  const invented = questions.filter(
+    ({ text, commands }) =>
+      /partition|cut off/i.test(text) && !commands.some((kind) => FAULTS[kind]?.[1] === NETWORK),
+  );
+  expect(invented.map(({ place }) => place)).toEqual([]);
 });
 
 test('every marked question has a picture', () => {

@@ -83,8 +83,8 @@ export const oneCopy: LessonWords = {
       say: 'The same requests and the same partition, but each node answers on its own. A single copy chose consistency; this design chooses availability.',
     },
     branch: {
-      caption: 'The branch asks for a balance.',
-      outcome: 'It gets no answer, but never a wrong one.',
+      caption: 'The balance changes while the branch is cut off.',
+      outcome: 'It gets no answer, then the new balance. Never the old one.',
       say: 'No answer is a loss of availability. A wrong answer would be a loss of consistency.',
     },
     summary: { takeaway: 'One copy stays consistent, but is unavailable across a partition.' },

@@ -117,7 +117,7 @@ export const twoQuorums: LessonWords = {
   },
   apply: {
     question:
-      'In a partition, only stand-ins confirmed blue. Before they hand it over, a read asks the home nodes. What does it return?',
+      'While the homes were down, only stand-ins confirmed blue. Before any handoff, a read asks the restarted homes. What does it return?',
     choices: ['Blue', 'Grey', 'An error'],
     explains:
       'Two home nodes answer, so the read succeeds. Neither has blue yet, so the value is stale until the stand-ins hand it over.',

@@ -33,7 +33,7 @@ export const redisNeither: LessonWords = {
       cards: { n1: { button: 'Read', prompt: 'Your read goes to the master for this key.' } },
     },
     question: {
-      given: 'A master confirms alone. Cut off for 15 s, it stops and is replaced.',
+      given: 'A master confirms alone. Cut off for 15\u00a0s, it stops and is replaced.',
       say: 'For each write, ask whether the master has noticed the partition yet, and whether the replica can hear it.',
     },
     early: {
@@ -107,8 +107,8 @@ export const redisNeither: LessonWords = {
     },
     'still-lost': {
       caption: 'The master has not noticed yet, so it confirms blue.',
-      outcome: 'Blue is still lost. The window is only shorter.',
-      say: 'Only waiting for the replica before confirming would tell the client the truth. A very short timeout also causes needless failovers.',
+      outcome: 'Its replica takes over without blue, and overwrites it.',
+      say: 'The window for lost writes is only shorter. Only waiting for the replica before confirming would tell the client the truth. A very short timeout also causes needless failovers.',
     },
     summary: {
       takeaway: 'Redis Cluster can both lose confirmed writes and refuse new ones.',

@@ -114,7 +114,7 @@ export const sixApDatabases: LessonWords = {
         shown: { label: 'A read returns', yes: 'Both values', no: 'One value' },
       },
     },
-    apply: { given: 'The last write wins.' },
+    apply: { given: 'For each item, the last write wins.' },
     'per-item': {
       caption: 'Each item is resolved on its own.',
       outcome: 'B’s later colour and A’s size both remain.',

@@ -36,7 +36,7 @@ export const oneServerDies: LessonWords = {
       cards: { n4: { button: 'Set juice', prompt: 'Put ten bottles of juice in stock.' } },
     },
     question: {
-      given: 'Each row has one server. Takeover needs 40 s of silence.',
+      given: 'Each row has one server. Takeover needs 40 seconds of silence.',
       say: 'For each row, ask which server the write needs, and when that server will be there.',
     },
     apple: {
@@ -90,7 +90,7 @@ export const oneServerDies: LessonWords = {
       say: 'With 100 servers and one of them down, about 40% of the pages that need 50 random rows stall.',
       cards: { n2: { button: 'Read apple' }, n3: { button: 'Read juice' } },
     },
-    apply: { given: 'Only n4 serves juice. Takeover needs 40 s of silence.' },
+    apply: { given: 'Only n4 serves juice. Takeover needs 40 seconds of silence.' },
     summary: { takeaway: 'A crash stalls only that server’s rows, until the failover is done.' },
   },
   apply: {

@@ -39,7 +39,7 @@ export const acrossTheWorld: LessonWords = {
       say: 'This is etcd. Spreading the nodes like this lets the data survive the loss of any one region. The leader sends each write to all nodes at once, and counts itself towards the majority.',
     },
     question: {
-      given: 'It needs 3 of 5 nodes. Delays are one way.',
+      given: 'It needs 3 of 5 nodes. Europe is 40\u00a0ms away, one way.',
       say: 'Put the five nodes in the order in which their acknowledgements arrive.',
     },
     'at-leader': {
@@ -50,7 +50,7 @@ export const acrossTheWorld: LessonWords = {
     },
     'from-asia': {
       caption: 'Asia writes blue.',
-      outcome: 'It pays twice: to reach the leader, and for the leader’s majority.',
+      outcome: 'About 160 ms to the leader and back, plus 80 for its majority.',
       say: 'The other nodes have had their turns before it. Five such writes in a row would take more than a second.',
       faq: [
         {

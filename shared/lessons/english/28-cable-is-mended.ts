@@ -43,7 +43,7 @@ export const cableIsMended: LessonWords = {
     },
     write: {
       caption: 'n2 writes blue.',
-      outcome: 'The write succeeds, and nothing is sent to n1.',
+      outcome: 'One copy is enough to confirm it. n1 is left with grey.',
       say: 'One acknowledgement is enough, so the client has no idea that a replica was left out.',
       cards: { n2: { button: 'Write blue', prompt: 'n1 is unreachable, but one replica is enough.' } },
     },

@@ -4,7 +4,8 @@ const check = { button: 'Read', prompt: 'You are a customer. Is the service work
 
 export const breakThePromise: LessonWords = {
   title: 'Measuring availability',
-  question: 'n1 and n2 are cut off for half the minute. What percentage of all requests are confirmed?',
+  question:
+    'n1 and n2 are cut off for half of one minute. What percentage of that minute’s requests are confirmed?',
   unit: '%',
   headline: 'About 80%: the target is missed, with every node up.',
   term: {

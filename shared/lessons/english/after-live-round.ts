@@ -12,7 +12,7 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     slides: {
       copies: {
         caption:
-          'You asked one copy or a majority. Now a read asks any R of N = 5 copies, and a write waits for W.',
+          'You asked one copy or a majority. Now, of N copies, a read asks any R, and a write waits for W.',
       },
     },
   },

@@ -31,7 +31,7 @@ type Feature = {
   readonly steps: readonly ScriptStep[];
   /** What the AP choice puts at risk. */
   readonly isCorrect: RunPredicate;
-  /** The choice whose cost the wall shows. Each phone shows that of its team's choice. */
+  /** The choice whose cost the wall shows. Each phone shows that of its student's choice. */
   readonly shown: Choice;
 };
 
@@ -127,7 +127,7 @@ function runOf({ workload = 'shop', apSystem, steps }: Feature, choice: Choice):
   };
 }
 
-/** The teams' choice, both choices' results, and the cost of one in its run. */
+/** The students' choice, both choices' results, and the cost of one in its run. */
 function slidesOf({ id, key, isCorrect, shown }: Feature): SlideSpec[] {
   const refusal = { from: FIRST, until: HEAL, view: quorum(key) };
   const anomaly = { from: FIRST, until: HEAL, view: copies(key) };
@@ -139,7 +139,8 @@ function slidesOf({ id, key, isCorrect, shown }: Feature): SlideSpec[] {
       preview: [CUT, FIRST, SECOND],
       view: copies(key),
       task: {
-        kind: 'team-trial',
+        kind: 'trial',
+        marked: false,
         options: CHOICES.map((choice) => ({ id: choice, runs: [`${id}-${choice}`, `${id}-${choice}`] })),
         cases: [
           { id: 'served', when: servesA, ...refusal },
@@ -147,7 +148,7 @@ function slidesOf({ id, key, isCorrect, shown }: Feature): SlideSpec[] {
         ],
       },
     },
-    { kind: 'reveal', id: `${id}-results`, show: 'all' },
+    { kind: 'reveal', id: `${id}-results` },
     {
       kind: 'recap',
       id: `${id}-cost`,

@@ -131,12 +131,13 @@ export const mergingByHand: LessonDefinition = {
       view: merging,
       preview: [],
       task: {
-        kind: 'team-trial',
+        kind: 'trial',
+        marked: false,
         options: RULES.map((rule) => ({ id: rule.id, runs: CASES.map(({ id }) => `${rule.id}-${id}`) })),
         cases: CASES.map(({ id, when }) => ({ id, when, from: HEAL_AT, until: END, view: merging })),
       },
     },
-    { kind: 'reveal', id: 'results', show: 'all' },
+    { kind: 'reveal', id: 'results' },
     healed('lost', 'latest-add', holds('apples', 'eggs', 'milk'), {
       ...carts,
       messages: { hide: ['ok'], from: HEAL_AT },

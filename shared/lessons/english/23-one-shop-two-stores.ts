@@ -67,13 +67,13 @@ export const oneShopTwoStores: LessonWords = {
   decides: 'The checkout on side B: its read of the cart missed the rug, and its sale succeeded.',
   explains:
     'The cart is AP, so side A confirmed the rug without telling side B. Checkout read B’s copy, and correctly sold what it found there. A CP store protects its own data, and cannot make up for a stale read elsewhere.',
-  hint: 'The six choices earn no marks: each has a cost, and the business decides which is lower. Ask a team from each camp for its reason. If time is short, take the last two by a show of hands.',
+  hint: 'The six choices earn no marks: each has a cost, and the business decides which is lower. Ask a student from each camp for their reason. If time is short, take the last two by a show of hands.',
   interview: 'Should an online shop use a CP or an AP database?',
   answer:
     'Go through its parts and ask what a mistake costs in each. Carts can diverge and be merged, but the last item can be sold only once.',
   slides: {
     lobby: {
-      say: 'In the live class you chose one system for concert seats and another for a drawing. A real application makes that choice for each feature. Your team will design a shop with six, and each meets the same partition: one server is cut off from the other two.',
+      say: 'In the live class you chose one system for concert seats and another for a drawing. A real application makes that choice for each feature. You will design a shop with six, and each meets the same partition: one server is cut off from the other two.',
     },
     ...feature('catalogue', {
       requests: ['View price', 'Raise to €25'],
@@ -81,11 +81,11 @@ export const oneShopTwoStores: LessonWords = {
       vote: {
         caption: 'Feature 1 of 6: should the catalogue be CP or AP?',
         given: 'A price changes during a partition.',
-        say: 'CP asks a majority, which side A does not have. AP answers from the nearest copy. Ask two questions each time: what does an error cost, and what does a wrong answer cost? Your team’s majority decides, and a tie goes to CP.',
+        say: 'CP asks a majority, which side A does not have. AP answers from the nearest copy. Ask two questions each time: what does an error cost, and what does a wrong answer cost? Your own choice is played.',
       },
       results: {
         caption: 'Most shops choose AP: an old price costs less than an error page.',
-        say: 'Each phone shows what its team’s choice cost in the run. Neither row is free.',
+        say: 'Each phone shows what its student’s choice cost in the run. Neither row is free.',
       },
       cost: {
         caption: 'What AP costs the catalogue:',
@@ -103,7 +103,7 @@ export const oneShopTwoStores: LessonWords = {
       },
       results: {
         caption: 'CP is the usual choice: no merge can produce a second lamp.',
-        say: 'Ask a team that chose AP what it would tell the second buyer. A shop that can restock tomorrow may well prefer that apology.',
+        say: 'Ask a student who chose AP what they would tell the second buyer. A shop that can restock tomorrow may well prefer that apology.',
       },
       cost: {
         caption: 'What CP costs the stock:',
@@ -175,7 +175,7 @@ export const oneShopTwoStores: LessonWords = {
       },
       results: {
         caption: 'AP is the usual choice: yesterday’s suggestion is nearly as good.',
-        say: 'That makes four AP features and two CP features in the usual design. Ask which team differs, and why.',
+        say: 'That makes four AP features and two CP features in the usual design. Ask whose design differs, and why.',
       },
       cost: {
         caption: 'What CP would cost recommendations:',

@@ -27,7 +27,7 @@ export const mergingByHand: LessonWords = {
   decides: 'The cart on both nodes after the heal.',
   explains:
     'A remove cancels only the adds that its node has seen. n1 had seen #1 and not #2, so #2 stays on both nodes, although the remove came later.',
-  hint: 'A team is a pair, and a tie goes to the first of its two rules. The choice earns no mark: every rule fails some case.',
+  hint: 'Each student’s own rule is played. The choice earns no mark: every rule fails some case.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
     'Copies that have received the same updates are equal, in whatever order they arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
@@ -64,7 +64,7 @@ export const mergingByHand: LessonWords = {
     },
     results: {
       caption: 'Each rule meets three partitions, and fails at least one.',
-      say: 'Each phone shows the first case that breaks its team’s rule. Without the partition, every rule passes every case.',
+      say: 'Each phone shows the first case that breaks its student’s rule. Without the partition, every rule passes every case.',
     },
     lost: {
       caption: 'Keep the later cart: n2’s cart replaces n1’s.',

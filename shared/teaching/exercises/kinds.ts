@@ -2,7 +2,7 @@ import type { ExerciseKind } from './kind.ts';
 import { moments } from './moments.ts';
 import { quorumAttack, quorumDesign } from './quorums.ts';
 import type { ExerciseSpec } from './specs.ts';
-import { teamTrial, trial } from './trial.ts';
+import { teamTrial, trial, unmarkedTrial } from './trial.ts';
 import { worlds } from './worlds.ts';
 
 const KINDS = {
@@ -34,8 +34,6 @@ export type PhoneDisplay = {
 }[keyof Kinds];
 
 /** Callers only hand a kind's own values back to it, so they need not know their types. */
-export function kindOf({
-  kind,
-}: ExerciseSpec): ExerciseKind<ExerciseSpec, unknown, unknown, unknown, unknown> {
-  return KINDS[kind];
+export function kindOf(spec: ExerciseSpec): ExerciseKind<ExerciseSpec, unknown, unknown, unknown, unknown> {
+  return spec.kind === 'trial' && spec.marked === false ? unmarkedTrial : KINDS[spec.kind];
 }

@@ -45,8 +45,8 @@ const TRIAL = {
 
 /** The `task` of an exercise slide. */
 export const ExerciseSpec = v.variant('kind', [
-  /** Each student picks the option that passes every case. */
-  v.strictObject({ kind: v.literal('trial'), ...TRIAL }),
+  /** Each student's own option is tried. Unless `marked` is false, exactly one must pass every case. */
+  v.strictObject({ kind: v.literal('trial'), marked: v.optional(v.boolean()), ...TRIAL }),
   /** Each team's most popular option is tried on every case. */
   v.strictObject({ kind: v.literal('team-trial'), ...TRIAL }),
   /** Each student chooses the copies that a write reaches, and how many a read needs. */

@@ -10,7 +10,7 @@ type Spec = SpecOf<'trial' | 'team-trial'>;
 
 export type CaseResult = { readonly label: string; readonly passes: boolean; readonly text: string };
 
-type TriedOption = {
+export type TriedOption = {
   readonly text: string;
   readonly cases: readonly CaseResult[];
   /** The first case that it fails, or else the last. */
@@ -96,18 +96,23 @@ const common: Pick<Trial, 'runs' | 'form'> = {
   form: ({ options }, texts) => ({ choices: options.map(({ id }) => lookUp(texts, id) ?? id), details: [] }),
 };
 
-export const trial: Trial = {
+export const unmarkedTrial: Trial = {
   ...common,
+  prepare: tryOptions,
+  outcome: (tried, { answer }) => ({ option: tried[answer?.[0] ?? -1] ?? null, team: null }),
+  task: () => null,
+  results: tableOf,
+  shows: () => [],
+};
+
+export const trial: Trial = {
+  ...unmarkedTrial,
   prepare(spec, rehearsed, form) {
     const tried = tryOptions(spec, rehearsed, form);
     const { length } = tried.filter(passesAll);
     if (length !== 1) throw new LessonError('options', `exactly one must pass every case, but ${length} do`);
     return tried;
   },
-  outcome: (tried, { answer }) => ({ option: tried[answer?.[0] ?? -1] ?? null, team: null }),
-  task: () => null,
-  results: tableOf,
-  shows: () => [],
   marking: {
     rightChoice: (tried) => tried.findIndex(passesAll),
     isRight: (tried, [choice]) => choice === tried.findIndex(passesAll),

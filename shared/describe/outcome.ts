@@ -63,3 +63,8 @@ export const OUTCOME_MARKS: Readonly<Record<OutcomeKind, OutcomeClass>> = {
   failed: 'fail',
   unknown: 'info',
 };
+
+/** Whether a request belongs to a step that began at virtual time `since`. The wall and phones show only those that do. */
+export function isInStep({ invoked, returned }: OperationRecord, since: number): boolean {
+  return invoked >= since || returned === null || returned > since;
+}

@@ -2,7 +2,7 @@ import { fatesOf } from '../analysis/fates/fates.ts';
 import { idsWith } from '../analysis/fates/model.ts';
 import { equal } from '../base/json.ts';
 import type { FailureCause } from '../describe/failure.ts';
-import { outcomeOf, type RequestOutcome } from '../describe/outcome.ts';
+import { isInStep, outcomeOf, type RequestOutcome } from '../describe/outcome.ts';
 import { outcomeLabel } from '../describe/outcome-words.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../sim/operation.ts';
@@ -78,12 +78,10 @@ export function pastRequests(subject: SceneContext, overlay: Overlay): Sent[] {
           (operation) => storyLabelOf(subject, operation.node, operation, []) !== undefined,
         )
       : simulation.world.operations);
-  const isCurrent = ({ invoked, returned }: OperationRecord): boolean =>
-    invoked >= options.since || returned === null || returned > options.since;
   const isLive = options.isLive === true;
   const current = candidates
     .slice(-CANDIDATES_MAX)
-    .filter((operation) => operation.kind !== 'lead' && isCurrent(operation));
+    .filter((operation) => operation.kind !== 'lead' && isInStep(operation, options.since));
   const hasUpdates = (isLive ? subject.history : current).some(
     ({ kind, class: outcome }) => kind !== 'read' && outcome === 'ok',
   );

@@ -94,12 +94,30 @@ export type Moment = { readonly at: number; readonly scene: Scene } & (
   | { readonly kind: 'fact'; readonly phase: Phase; readonly fact: Fact }
 );
 
+/** A slide that the class has seen and that is the same for every cluster: a question's premise, or a run of bots. */
+export type LessonStill = {
+  readonly slide: number;
+  /** How many of the chapter's moments come before it; null if it follows the result. */
+  readonly after: number | null;
+  /** The number of the question that it asks. */
+  readonly question: number | null;
+  /** The name of its run, in a lesson that has several. */
+  readonly run: string | null;
+  readonly caption: string;
+  /** A question's given fact, or the rows of a table. */
+  readonly lines: readonly string[];
+  readonly outcome: string | null;
+  readonly scene: Scene | null;
+};
+
 export type LessonChapter = ChapterBase & {
   readonly kind: 'lesson';
   /** The lesson's ID. */
   readonly lesson: string;
   readonly title: string;
   readonly moments: readonly Moment[];
+  /** Missing, or empty, for a lesson that ended under release 0.6.0 or earlier. */
+  readonly stills?: readonly LessonStill[];
   /** The number of the question that the lesson began with. */
   readonly prediction: number | null;
   /** Null unless the class reached the lesson's result. */

@@ -336,6 +336,47 @@ export type PresenterNotes = {
   readonly canVoteAgain: boolean;
 };
 
+/** A graded question, with the student's answer. */
+export type StudentResult = {
+  readonly question: string;
+  readonly headline: string;
+  /** The student's answer as text; null if they did not vote. */
+  readonly mine: string | null;
+  readonly isRight: boolean | null;
+  readonly explanation: string;
+  readonly term: Term | null;
+  /** Extra requests or faults led to another outcome in the student's cluster. */
+  readonly changed: boolean;
+};
+
+/** What the wall draws, for a phone whose node has no part in it. */
+export type PhoneFigure =
+  | { readonly kind: 'scene'; readonly scene: Scene; readonly run: string | null }
+  | { readonly kind: 'reveal'; readonly display: WallDisplay }
+  | { readonly kind: 'table'; readonly checks: readonly string[]; readonly runs: readonly ComparedRun[] };
+
+/** A phone's part in the slide on the wall. After Back, an open vote or goal keeps its own slide. */
+export type PhoneStep = {
+  readonly slide: number;
+  readonly isReview: boolean;
+  /** The slide's caption, its question, or the summary's takeaway. */
+  readonly heading: string | null;
+  readonly given: string | null;
+  readonly outcome: string | null;
+  readonly term: Term | null;
+  readonly figure: PhoneFigure | null;
+  /** The phone shows its node, with the requests and messages since this virtual time. Null if the wall is about something else. */
+  readonly nodeSince: number | null;
+  /** The phone shows the student's own answer to the exercise, or its outcome. */
+  readonly showsExercise: boolean;
+  /** Only on the slide that answers a question. */
+  readonly result: StudentResult | null;
+  /** The result would give the figure's run away, so it waits until that has played. */
+  readonly isResultDelayed: boolean;
+  /** Only while a team votes: how many others it has, and some of their names if the wall shows names. */
+  readonly teammates: { readonly count: number; readonly names: readonly string[] } | null;
+};
+
 /** What a student's phone shows. The `question` event has the open question and the student's own answer. */
 export type StudentLessonView = {
   readonly lesson: LessonLabel;
@@ -357,24 +398,16 @@ export type StudentLessonView = {
   readonly exercise?: ExerciseActivity;
   /** The `question` event has a question of the teacher's own, on top of the lesson. */
   readonly hasPoll: boolean;
-  /** The keys that the lesson is about, with their names in the story. */
-  readonly keys: readonly { readonly key: string; readonly label: string }[];
+  /** The keys that the lesson is about, with their names in the story. `opening`: what this node's copy counts as until the first write. */
+  readonly keys: readonly { readonly key: string; readonly label: string; readonly opening?: number }[];
   /** The student's cluster is paused by the lesson. */
   readonly isPaused: boolean;
   /** The phone may offer requests other than its card. */
   readonly allowsFreePlay: boolean;
   /** The latest graded question of the lesson. */
-  readonly result: {
-    readonly question: string;
-    readonly headline: string;
-    /** The student's answer as text; null if they did not vote. */
-    readonly mine: string | null;
-    readonly isRight: boolean | null;
-    readonly explanation: string;
-    readonly term: Term | null;
-    /** Extra requests or faults led to another outcome in the student's cluster. */
-    readonly changed: boolean;
-  } | null;
+  readonly result: StudentResult | null;
+  /** Missing up to release 0.6.0. */
+  readonly step?: PhoneStep;
   /** The student's graded answers in this class so far. */
   readonly score: { readonly right: number; readonly of: number };
 };

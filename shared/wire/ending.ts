@@ -8,7 +8,11 @@ const Score = v.object({ right: Count, voters: Count });
 /** A lesson that the class has taken as far as its result. */
 const LearnedLesson = v.object({
   title: v.string(),
+  /** The prediction's question, and its answer. The question is missing up to release 0.6.0. */
+  question: v.optional(v.string()),
   answer: v.string(),
+  /** The sentence to remember. Null or missing if the lesson has none, or release 0.5.0 or earlier gave it. */
+  takeaway: v.nullish(v.string()),
   term: v.nullable(v.string()),
   /** The first vote, and the one after discussion if there was one. */
   prediction: v.array(Score),

@@ -54,6 +54,7 @@ const picture = { run: null, caption: null, outcome: null };
 const learned = {
   title: 'Leaders and network partitions',
   answer: 'Only green succeeds: B has three of the five nodes.',
+  takeaway: 'During a partition, only a side with a majority can elect a leader and accept writes.',
   term: 'Quorum',
   prediction: [...votes],
   apply: votes[1] ?? null,
@@ -164,7 +165,7 @@ const longChecks = times(4, () => text(120));
 const LONGEST: Record<string, Shown> = {
   ending: {
     ending: {
-      lessons: times(30, () => ({ ...learned, title: text(120), answer: text(120), term: text(40) })),
+      lessons: times(30, () => ({ ...learned, title: text(120), takeaway: text(160), term: text(40) })),
       podium: podium.map(({ right }) => ({ right, names: times(40, () => text(24)) })),
     },
   },

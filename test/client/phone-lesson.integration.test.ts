@@ -1,7 +1,7 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ScreenWakeLock } from '../../client/src/ui/wake-lock.svelte.ts';
-import { openPhone } from './phone-support.ts';
+import { openPhone, stepOf } from './phone-support.ts';
 import { summary } from './student-support.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -166,13 +166,13 @@ test('a step shows nothing of the script’s set-up, or of the step before it', 
   await phone.activity({ section: 'lobby', task: 'wait' });
   cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'lead', key: leader } });
   await phone.runUntil(4000);
-  await phone.activity({ caption: 'First' });
+  await phone.activity({ step: stepOf({ nodeSince: 4000 }) });
   expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain('No value');
   expect(text()).not.toMatch(/take over|request|Latest messages/);
   cluster.command({ kind: 'operate', node: 'n2', operation: write('red') });
   await phone.runUntil(4500);
   expect(text()).toMatch(new RegExp(`“red” was saved.*To ${leader}\\s+write colour: red`, 's'));
-  await phone.activity({ caption: 'Second' });
+  await phone.activity({ step: stepOf({ slide: 2, nodeSince: 4500 }) });
   expect(text()).not.toMatch(/was saved|Latest messages/);
 });
 
@@ -185,6 +185,65 @@ test('a read that differs from the copy says that the copy’s value came later'
   phone.cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'read', key: 'colour' } });
   await phone.runUntil(5000);
   expect(text()).toMatch(/You got: orange.*“blue” reached your node after this read/s);
+});
+
+test('a read that differs from the copy is explained even if the phone did not see why', async () => {
+  const phone = await openPhone('last-write-wins');
+  await phone.activity({});
+  phone.cluster.command({ kind: 'operate', node: 'n2', operation: write('orange') });
+  await phone.runUntil(4000);
+  phone.cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'read', key: 'colour' } });
+  await phone.runUntil(4500);
+  expect(text()).not.toContain('Your copy differs');
+  phone.cluster.command({ kind: 'operate', node: 'n1', operation: write('blue') });
+  phone.cluster.frame(5000);
+  phone.connection.say('seat', phone.cluster.seat());
+  await vi.waitFor(() => expect(text()).toMatch(/You got: orange.*blue.*Your copy differs/s));
+});
+
+test('a key that nobody has written has its opening value, as on the wall', async () => {
+  const phone = await openPhone();
+  await phone.activity({ keys: [{ key: 'alice', label: 'Alice', opening: 100 }] });
+  expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toMatch(/Alice.*100/s);
+});
+
+test('a vote on the class’s cluster has the node under it, and a teacher’s poll does not', async () => {
+  const phone = await openPhone();
+  const step = stepOf({
+    nodeSince: 3000,
+    given: 'n3 is down.',
+    teammates: { count: 3, names: ['Ada', 'Ben'] },
+  });
+  await phone.question({});
+  await phone.activity({ task: 'vote', step });
+  expect(text()).toMatch(
+    /with Ada, Ben,? and 1 more.*Which colour wins\?.*n3 is down\..*paused for the vote/s,
+  );
+  expect(screen.getByRole('region', { name: 'Your node at work' })).toBeDefined();
+  await phone.question({ number: 2, text: 'Ready?' });
+  await phone.activity({ task: 'vote', step, hasPoll: true });
+  expect(text()).not.toMatch(/Ada|n3 is down|paused for the vote/);
+});
+
+test('a mark gives way to the next slide’s figure, and then to the takeaway', async () => {
+  const phone = await openPhone();
+  const wrong = { ...result, mine: 'Red', isRight: false };
+  const show = (step, changes = {}) =>
+    phone.activity({ task: 'result', result: wrong, step: stepOf(step), ...changes });
+  await show({ result: wrong });
+  expect(text()).toContain('Not this time.');
+  const runs = [{ label: 'etcd', scene: null, cells: [{ holds: true, text: 'Kept' }], requests: {} }];
+  const figure = { kind: 'table', checks: ['Blue'], runs };
+  await show({ slide: 2, heading: 'Two systems', outcome: 'One keeps it.', figure });
+  expect((await screen.findByRole('table', {}, { timeout: 20_000 })).textContent).toMatch(/etcd.*Kept/s);
+  expect(text()).toMatch(/Two systems.*One keeps it/s);
+  expect(text()).not.toContain('Not this time.');
+  await show({ slide: 3, heading: 'The run', figure, result: wrong, isResultDelayed: true });
+  await screen.findByRole('heading', { name: 'Not this time.' });
+  await show({ slide: 4, heading: 'Clocks decide.', term: result.term }, { section: 'summary' });
+  expect(text()).toMatch(/What to remember.*Clocks decide\..*Last write wins/s);
+  expect(text()).not.toContain('Not this time.');
+  expect(screen.getByRole('link', { name: 'Revision page' }).getAttribute('href')).toBe('/revision');
 });
 
 test.each([

@@ -8,7 +8,7 @@ import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
 import { SeatToken } from '../../client/src/pages/student/state/token.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { StudentLessonView } from '../../shared/teaching/slide.ts';
+import type { PhoneStep, StudentLessonView } from '../../shared/teaching/slide.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 
 export const QUESTION: QuestionView = {
@@ -44,6 +44,14 @@ const ACTIVITY: StudentLessonView = {
   result: null,
   score: { right: 0, of: 0 },
 };
+
+export function stepOf(changes: Partial<PhoneStep>): PhoneStep {
+  return {
+    ...{ slide: 1, isReview: false, heading: null, given: null, outcome: null, term: null, figure: null },
+    ...{ nodeSince: null, showsExercise: false, result: null, isResultDelayed: false, teammates: null },
+    ...changes,
+  };
+}
 
 /** A rendered student page with a real node behind it and a scripted server. */
 export async function openPhone(system = 'etcd', node = 'n2', knobs = {}) {

@@ -13,12 +13,22 @@ const score = (right: number) => ({ right, voters: 10 });
 const LESSONS: LearnedLesson[] = [
   {
     title: 'Leaders',
+    question: 'Who wins?',
     answer: 'Green wins.',
+    takeaway: 'Only a majority may write.',
     term: 'Quorum',
     prediction: [score(2), score(7)],
     apply: score(9),
   },
-  { title: 'Locks', answer: 'The edit is lost.', term: null, prediction: [score(4)], apply: null },
+  {
+    title: 'Locks',
+    question: 'Is it safe?',
+    takeaway: null,
+    answer: 'The edit is lost.',
+    term: null,
+    prediction: [score(4)],
+    apply: null,
+  },
 ];
 const textOf = (element: Element) => element.textContent.replace(/\s+/g, ' ').trim();
 
@@ -28,17 +38,18 @@ function show(lessons: LearnedLesson[], podium: PodiumPlace[] | null): string {
   );
 }
 
-test('the ending lists each lesson, and adds up the votes of all', () => {
+test('the ending lists each lesson’s takeaway, or else its question and answer, and adds up the votes of all', () => {
   const text = show(LESSONS, null);
   expect(screen.getAllByRole('listitem').map(textOf)).toEqual([
-    'Leaders Quorum Green wins.',
-    'Locks The edit is lost.',
+    'Leaders Quorum Only a majority may write.',
+    'Locks Is it safe? The edit is lost.',
     'Right at first 6 of 20',
     'After discussion 11 of 20',
     'Right on a new case 9 of 10',
   ]);
   expect(text).toMatch(/Right at first 6 of 20.*After discussion 11 of 20.*Right on a new case 9 of 10/);
   expect(screen.queryByRole('list', { name: 'Podium' })).toBeNull();
+  expect(textOf(screen.getByRole('link', { name: /^Revision/ }))).toBe('Revision page: class.test/revision');
 });
 
 test('a place that many share names a few and counts the rest', () => {

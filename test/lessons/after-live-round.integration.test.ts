@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { PhoneCheck } from '../../scripts/support/storyboard/check-phones.ts';
 import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
 import { UNITS } from '../../shared/lessons/courses.ts';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { startApp } from '../support/app.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 import { Instructor, openRoom } from '../upgrade/client.ts';
@@ -40,6 +42,8 @@ test('only a request that asks for it starts the shop at its second half', async
 
 test('students get a stale read with requests of their own, also across a restart', async () => {
   const room = await VirtualClass.open(inClass('05-both-said-yes'), 10);
+  const phones = new PhoneCheck(planOf(inClass('05-both-said-yes')));
+  room.onSlideEnd = () => expect(phones.problems(room.wall.slide, room.phones)).toEqual([]);
   await room.playTo('predict');
   await room.restart('kill');
   const send = async (node: string, cluster: number, request: object) => {

@@ -45,12 +45,23 @@ test('the ending counts a lesson once, and has names only while the teacher show
   const teacher = await clock.during('the console', connectInstructor(origin, code, secret));
   const wall = await clock.during('the wall', connectScreen(origin, code));
   await simulated.end();
-  const { title, headline, term } = english[ID] ?? {};
+  const { title, question, headline, term, slides } = english[ID] ?? {};
   const prediction = [
     { right: 1, voters: 4 },
     { right: 3, voters: 4 },
   ];
-  const lessons = [{ title, answer: headline, term: term?.name, prediction, apply: { right: 1, voters: 4 } }];
+  const takeaway = slides?.['summary']?.takeaway;
+  const lessons = [
+    {
+      title,
+      question,
+      answer: headline,
+      takeaway,
+      term: term?.name,
+      prediction,
+      apply: { right: 1, voters: 4 },
+    },
+  ];
   expect(await wall.next('ending')).toEqual({ lessons, podium: null });
 
   const cue = (shown: boolean) => ({ ref: newRef(), cue: { kind: 'podium', shown } }) as const;

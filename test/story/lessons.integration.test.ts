@@ -30,17 +30,47 @@ test('a lesson’s chapter has the prediction, the scenes with their outcomes, t
   const [{ title, steps, questions }, ending] = sections;
   const result = steps.find(({ key }) => key === 'result');
   const { headline, term, question, slides } = english[ID];
-  expect([title, steps[0].heading, result.heading]).toEqual([english[ID].title, question, headline]);
+  expect([title, steps.find(({ key }) => key === 'question').heading, result.heading]).toEqual([
+    english[ID].title,
+    question,
+    headline,
+  ]);
   expect(questions[0]).toMatchObject({
     mine: expect.arrayContaining([1]),
     isRight: room.pastQuestions(second)[0].isRight,
   });
   expect(questions[0].votes[0].counts.slice(0, 2)).toEqual([1, 1]);
-  expect(textOf(steps[1])).toContain(`You played node ${own.parts[0].node}.`);
+  expect(textOf(steps.find(({ key }) => key === 'moment-1'))).toContain(
+    `You played node ${own.parts[0].node}.`,
+  );
   const outcomes = steps.flatMap(({ figure }) => figure?.moment?.outcome ?? []);
   expect(outcomes.length).toBeGreaterThan(0);
-  expect(textOf(result)).toContain(`${slides.summary.takeaway} ${term.name}: ${term.definition}`);
+  expect(steps.at(-1).heading).toBe(slides.summary.takeaway);
+  expect(textOf(steps.at(-1))).toContain(`${term.name}: ${term.definition}`);
+  expect(sections[0].outcome.map(({ text }) => text)).toEqual([slides.summary.takeaway]);
   expect(textOf(ending.steps[0])).toContain('cannot be both consistent and available');
+});
+
+test('a lesson’s chapter has every run and premise that the wall has shown, in its order, also in a later act', async () => {
+  const room = await VirtualClass.open('35-merging-by-hand', 3);
+  const shown = new Map<number, string>();
+  room.onSlideEnd = () => {
+    const { index, content } = room.wall.slide;
+    if (content.kind === 'scene') shown.set(index, content.caption);
+    if (content.kind === 'question') shown.set(index, content.question.text);
+  };
+  const headings = async () => {
+    const { sections } = await (await ServedClass.of(room)).read(room.students[2].token);
+    const steps = sections[0].steps.filter(({ key }) => /^(slide|moment)-/.test(key));
+    return steps.map(({ heading }) => heading);
+  };
+  await room.playTo('predict');
+  // The open question is not in the story yet, and neither is anything after it.
+  expect(await headings()).toEqual([...shown.values()].slice(0, -1));
+  await room.playTo('summary');
+  await room.give(ID);
+  await room.restart('stop');
+  expect(await headings()).toEqual([...shown.values()]);
 });
 
 test('in free play, each student gets their own system and cluster, and the public story has one of each system', async () => {
@@ -109,6 +139,8 @@ test.each(FIXTURES)('a class that %s stored has a story: %s', async (version, na
   const listed = sections.flatMap(({ questions }) => questions.map(({ number }) => number));
   expect(listed).toEqual(expect.arrayContaining(own.questions.map(({ number }) => number)));
   expect(sections.flatMap(({ steps }) => steps.map(textOf)).join()).not.toMatch(/undefined|NaN|pic\d/);
+  for (const { chapter, outcome } of sections.filter((section) => section.chapter?.learned))
+    expect(outcome.at(-1).text).toContain(chapter.learned.takeaway ?? chapter.learned.question);
   if (name !== 'canvas-ended') return;
   expect(story.chapters.map(({ kind }) => kind)).toContain('comparison');
   expect(own.parts.flatMap(({ strokes = [] }) => strokes).length).toBeGreaterThan(0);

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
+import { nodeMinutes } from '../../scripts/support/storyboard/check-phones.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { releasedLesson } from '../lessons/support.ts';
+import { STAGED } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';
 
 test('a phone is told while a poll is on top of the lesson', async () => {
@@ -16,7 +20,7 @@ test('a phone is told while a poll is on top of the lesson', async () => {
   expect(seen).toEqual([false, true, false]);
 });
 
-test('a phone points to the wall while it shows a run that the student’s node has no part in', async () => {
+test('a phone gets the wall’s table while it shows runs that the student’s node has no part in', async () => {
   const file = releasedLesson('05-both-said-yes');
   const slides = file.slides.filter(({ kind }) => kind !== 'result' && kind !== 'term');
   const ending = [{ kind: 'result' }, ...file.slides.filter(({ kind }) => kind === 'term')];
@@ -26,4 +30,33 @@ test('a phone points to the wall while it shows a run that the student’s node 
   await room.playTo('run', 'compare');
   await room.pass(300);
   expect(room.students[0].activity).toMatchObject({ task: 'wait', caption: room.wall.slide.content.caption });
+  expect(room.students[0].activity.step).toMatchObject({
+    nodeSince: null,
+    figure: { kind: 'table', checks: room.wall.slide.content.checks },
+  });
+});
+
+test('a phone follows the wall back, but not away from an open vote', async () => {
+  const room = await VirtualClass.open(STAGED, 1);
+  const [student] = room.students;
+  await room.playTo('predict');
+  const question = room.wall.slide.index;
+  await room.press('back');
+  expect(student.activity.step).toMatchObject({ slide: question, isReview: false, figure: null });
+  await room.playTo('result');
+  expect(student.activity.step.result.question).toBe(STAGED.words.question);
+  await room.press('back');
+  const { index, content } = room.wall.slide;
+  expect(student.activity.step).toMatchObject({
+    ...{ slide: index, isReview: true, heading: content.caption, nodeSince: null, result: null },
+    figure: { scene: content.scene },
+  });
+});
+
+test('the node is on screen in the class’s own scenes, and for the five minutes of the prediction', () => {
+  const plan = planOf(parseLesson(STAGED));
+  const { all, shown, running } = nodeMinutes(plan);
+  const scenes = STAGED.slides.filter(({ kind, run }) => kind === 'scene' && run === undefined).length;
+  expect([running, shown]).toEqual([scenes / 2, scenes / 2 + 5]);
+  expect(all).toBeGreaterThan(shown);
 });

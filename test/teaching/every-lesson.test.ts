@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { PhoneCheck } from '../../scripts/support/storyboard/check-phones.ts';
 import { isRight } from '../../shared/teaching/questions/answers.ts';
 import { ballotOfStep, withOption } from '../../shared/teaching/questions/ballots.ts';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
@@ -8,11 +9,14 @@ import { BUILT_IN } from '../lessons/support.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
 test.each(BUILT_IN.map((file) => [file.id, file] as const))(
-  '%s is given to two clusters, and grades them as expected',
+  '%s is given to two clusters, grades them as expected, and has no phone that contradicts the wall',
   async (id, file) => {
     const lesson = parseLesson(file);
     const plan = planOf(lesson);
     const room = await VirtualClass.open(id, Number(lesson.script.nodes) + 1);
+    const check = new PhoneCheck(plan);
+    room.onSlideEnd = () =>
+      expect.soft(check.problems(room.wall.slide, room.phones), `slide ${room.wall.slide.index}`).toEqual([]);
     await room.playTo('predict');
     if (lesson.goal !== undefined) return reachGoal(room, lesson);
 

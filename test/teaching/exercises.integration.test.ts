@@ -145,6 +145,38 @@ test('merging by hand: a team plays its most popular rule, and only tags pass ev
   ]);
 });
 
+test('a team is told how large it is, and its names only while the wall shows names', async () => {
+  const room = await VirtualClass.open(MERGING, 6);
+  await goTo(room, 'second');
+  const { step } = room.at('n1').activity;
+  const team = room.students.filter(({ latest }) => latest['part'].cluster === 1);
+  expect(step.teammates).toEqual({ count: team.length - 1, names: [] });
+  await room.settle(room.teacher.send('people', { kind: 'names', shown: true }));
+  await room.pass(300);
+  const others = team.filter((student) => student !== room.at('n1'));
+  expect(room.at('n1').activity.step.teammates.names.toSorted()).toEqual(
+    others.map((student) => `Student ${room.students.indexOf(student) + 1}`),
+  );
+});
+
+test('an unmarked trial plays each student’s own choice, and marks nobody', async () => {
+  const file = structuredClone(MERGING);
+  for (const slide of file.slides) {
+    if (slide.task?.kind === 'team-trial') Object.assign(slide.task, { kind: 'trial', marked: false });
+    delete slide.show;
+  }
+  const room = await VirtualClass.open(file, 3);
+  await goTo(room, 'second');
+  for (const [i, rule] of [0, 1, 1].entries()) await room.vote(room.students[i], rule);
+  await goTo(room, 'second-results');
+  const [first, second] = resultsIn(room).options;
+  expect([first.votes, second.votes]).toEqual([1, 2]);
+  expect(room.students.map((student) => displayOf(student).outcome.option.text)).toEqual(
+    [first, second, second].map(({ text }) => text),
+  );
+  expect(room.students[0].activity).toMatchObject({ exercise: { isRight: null }, score: { of: 0 } });
+});
+
 test.each([
   ['slides[1]: needs a slide of kind reveal', (slides) => slides.splice(2, 1)],
   ['slides[1]: must directly follow an exercise', (slides) => slides.splice(1, 1)],

@@ -153,6 +153,8 @@ export class VirtualClass {
   /** Moves the date on, without running timers. */
   hoursLater = 0;
   classroom: Classroom;
+  /** Called whenever `playTo` finds a slide over. */
+  onSlideEnd: () => void = nothing;
   #store;
   #registry: Registry;
   #pool: JobPool;
@@ -191,6 +193,14 @@ export class VirtualClass {
     const id = this.classroom.act.clusters[cluster - 1].id;
     const [person] = this.classroom.stored.roster.at(id, node);
     return this.students.find((student) => student.person === person);
+  }
+
+  get phones() {
+    return this.students.map(({ person, activity }) => {
+      const { cluster, node } = this.classroom.stored.roster.placeOf(person);
+      const { simulation } = this.classroom.act.clusters.find(({ id }) => id === cluster).sequencer;
+      return { node, activity, simulation };
+    });
   }
 
   /** Opens a screen's page afresh. */
@@ -244,6 +254,7 @@ export class VirtualClass {
   async playTo(section: string, kind?: string): Promise<void> {
     for (;;) {
       await this.until(() => ['slide', 'end'].includes(this.teacher.notes.next.does));
+      this.onSlideEnd();
       const { slide, notes } = this.teacher;
       if (slide.section === section && (kind === undefined || slide.content.kind === kind)) return;
       if (notes.next.does === 'end') throw new Error(`the lesson has no ${section}`);

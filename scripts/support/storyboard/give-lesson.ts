@@ -9,32 +9,41 @@ import { compileRun, MAIN_RUN } from '../../../shared/teaching/planning/scripts.
 import type { Slide, SlideQuestion } from '../../../shared/teaching/slide.ts';
 import { stepsOf } from '../../../shared/teaching/planning/steps.ts';
 import type { Camera } from './camera.ts';
+import { PhoneCheck } from './check-phones.ts';
 import type { Server } from './server.ts';
 import { SimulatedClass } from './simulated-class.ts';
 
 /** Views are sent four times a second, and the server takes two presses a second. */
 const SETTLE_MS = 500;
 
-/** Gives a lesson from its lobby to its summary, and yields each slide at its end, with its ID. Every branch of a fork is played. The caller may stop early. */
+/** Gives a lesson from its lobby to its summary, and yields each slide at its end, with its ID and what is wrong on the phones. Every branch of a fork is played. The caller may stop early. */
 export async function* giveLesson(
   server: Server,
   camera: Camera,
   file: unknown,
   students: number,
-): AsyncGenerator<{ readonly slide: Slide; readonly id: string }> {
+): AsyncGenerator<{ readonly slide: Slide; readonly id: string; readonly phoneProblems: readonly string[] }> {
   const { clock, origin } = server;
   const simulated = await SimulatedClass.open(server, file);
   try {
     const lesson = v.parse(Lesson, file);
+    const check = new PhoneCheck(planOf(lesson));
     await simulated.admit(students);
     await clock.during('the wall', camera.openWall(origin + simulated.room.screenUrl));
     for (;;) {
       await clock.pass(SETTLE_MS);
       await clock.until(`the end of slide ${simulated.view.slide.index}`, () => isOver(simulated));
       await answer(server, simulated, lesson);
+      await clock.until('the phones', () =>
+        simulated.phones.every(({ activity }) => activity?.step?.slide === simulated.view.slide.index),
+      );
       const { slide, notes } = simulated.view;
       const { spec = slide.content } = planOf(lesson).slides[slide.index] ?? {};
-      yield { slide, id: 'id' in spec ? spec.id : spec.kind };
+      yield {
+        slide,
+        id: 'id' in spec ? spec.id : spec.kind,
+        phoneProblems: check.problems(slide, simulated.phones),
+      };
       if (notes.next.does === 'end') break;
       const unplayed =
         slide.fork?.at === 'branch' ? -1 : (slide.fork?.options.findIndex(({ isPlayed }) => !isPlayed) ?? -1);

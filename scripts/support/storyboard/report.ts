@@ -33,6 +33,7 @@ export function rowOf(
   name: string,
   { texts, clipped, overlapping, stage }: Inspection,
   isPhone: boolean,
+  phoneProblems: readonly string[],
 ): Row {
   const words = countWords(texts.map(({ text }) => text).join(' '));
   const [smallest = { text: '', size: 0 }] = texts.toSorted((a, b) => a.size - b.size);
@@ -46,6 +47,7 @@ export function rowOf(
     ...listed('client across the partition', stage?.misplacedClients ?? []),
     ...listed('clipped', clipped),
     ...listed('overlap', overlapping),
+    ...listed('against the wall', phoneProblems),
   ];
   const figures =
     stage === null

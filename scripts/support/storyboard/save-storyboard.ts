@@ -1,6 +1,10 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import * as v from 'valibot';
+import { Lesson } from '../../../shared/teaching/lesson.ts';
+import { planOf } from '../../../shared/teaching/planning/plan.ts';
 import { FRAMES_PER_SHEET, type Camera, type CameraOptions, type Frame } from './camera.ts';
+import { nodeMinutes } from './check-phones.ts';
 import { giveLesson } from './give-lesson.ts';
 import { HEADING, rowOf, type Row } from './report.ts';
 import type { Server } from './server.ts';
@@ -27,14 +31,14 @@ export async function saveStoryboard(
   const last = Math.max(...options.slides.map(([, to]) => to));
   const rows: Row[] = [];
   const stills: Frame[] = [];
-  for await (const { slide, id } of giveLesson(server, camera, job.file, options.students)) {
+  for await (const { slide, id, phoneProblems } of giveLesson(server, camera, job.file, options.students)) {
     const { index, content } = slide;
     if (!options.slides.some(([from, to]) => from <= index && index <= to)) continue;
     const stem = `${String(index).padStart(2, '0')}-${content.kind}`;
     const label = id === content.kind ? stem : `${stem} ${id}`;
     await camera.catchUp(slide);
     const frames = options.hasMotion ? await camera.film() : [];
-    rows.push(rowOf(label, await camera.inspect(), options.isPhone));
+    rows.push(rowOf(label, await camera.inspect(), options.isPhone, phoneProblems));
     if (folder !== null) {
       const png = await camera.shoot();
       // An ID can say as much as a caption.
@@ -48,7 +52,9 @@ export async function saveStoryboard(
     if (index >= last) break;
   }
   if (rows.length === 0) throw new Error('it has none of the slides in --slides');
-  console.log([job.name, HEADING, ...rows.map(({ text }) => text)].join('\n'));
+  const { all, shown, running } = nodeMinutes(planOf(v.parse(Lesson, job.file)));
+  const share = `Node on screen: ${shown} of ${all} minutes (${Math.round((100 * shown) / all)}%), running in ${running}`;
+  console.log([job.name, HEADING, ...rows.map(({ text }) => text), share].join('\n'));
   if (folder !== null) await saveSheets(camera, folder, stills);
   return rows;
 }

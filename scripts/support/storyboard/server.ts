@@ -5,6 +5,7 @@ import { createApp } from '../../../server/app.ts';
 import { readConfig } from '../../../server/config.ts';
 import { createLog } from '../../../server/monitoring/create-log.ts';
 import { startInlineThread } from '../../../server/jobs/inline-thread.ts';
+import type { Registry } from '../../../server/registry/registry.ts';
 import { openFileStore } from '../../../server/stores/file.ts';
 import { SteppedClock } from './stepped-clock.ts';
 
@@ -12,6 +13,7 @@ export type Server = {
   readonly origin: string;
   readonly dataDir: string;
   readonly clock: SteppedClock;
+  readonly registry: Registry;
   stop(): Promise<void>;
 };
 
@@ -45,6 +47,7 @@ export async function startServer(
     origin: `http://127.0.0.1:${await app.listen()}`,
     dataDir: folder,
     clock,
+    registry: app.registry,
     async stop() {
       await clock.during('the server to stop', app.close());
       await rm(folder, { recursive: true, force: true });

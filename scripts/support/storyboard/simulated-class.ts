@@ -1,22 +1,30 @@
 import { randomUUID } from 'node:crypto';
 import { io, type Socket } from 'socket.io-client';
 import { randomAt } from '../../../shared/base/random.ts';
+import { classroomOf } from '../../../shared/classroom/recording-id.ts';
 import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
 import type { OperationRequest } from '../../../shared/sim/operation.ts';
 import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientEventName, ClientPayload, ServerPayload } from '../../../shared/wire/events.ts';
 import type { SlideCue } from '../../../shared/wire/slides.ts';
+import type { Phone } from './check-phones.ts';
 import type { Server } from './server.ts';
 
 type Room = {
+  readonly id: string;
   readonly code: string;
   readonly secret: string;
   readonly screenUrl: string;
   readonly consoleUrl: string;
 };
-type Reply = { readonly ok: boolean; readonly message?: string; readonly node?: string };
-type Student = { readonly socket: Socket; readonly node: string };
+type Reply = {
+  readonly ok: boolean;
+  readonly message?: string;
+  readonly node?: string;
+  readonly token?: string;
+};
+type Student = { readonly socket: Socket; readonly node: string; readonly token: string };
 
 /** A teacher and students on real sockets. Students play each card as soon as they get it, and make each decision at once. */
 export class SimulatedClass {
@@ -25,6 +33,7 @@ export class SimulatedClass {
   readonly #teacher: Socket;
   readonly #students: Student[] = [];
   readonly #sockets: Socket[] = [];
+  readonly #activities = new Map<Socket, Phone['activity']>();
   #view: ServerPayload<'slide'> = { slide: null, notes: null };
   #question = 0;
 
@@ -62,12 +71,26 @@ export class SimulatedClass {
     return { slide, notes };
   }
 
+  /** A lesson's act may begin again with new seats, so these are looked up on the server. */
+  get phones(): Phone[] {
+    const classroom = this.#server.registry.classroomOf(classroomOf(this.room.id));
+    return this.#students.flatMap(({ socket, token }) => {
+      const place = classroom?.stored.roster.placeOf(classroom.stored.roster.find(token) ?? '');
+      const activity = this.#activities.get(socket) ?? null;
+      const cluster = classroom?.act.clusters.find(({ id }) => id === place?.cluster);
+      return place && cluster
+        ? [{ node: place.node, activity, simulation: cluster.sequencer.simulation }]
+        : [];
+    });
+  }
+
   async admit(count: number): Promise<void> {
     const joins = Array.from({ length: count }, async (_, index) => {
       const socket = this.#connect({ role: 'student', token: null, resume: null });
       let played = '';
       let moves = 0;
       socket.on('activity', ({ activity }: ServerPayload<'activity'>) => {
+        this.#activities.set(socket, activity);
         const card = activity?.card ?? null;
         if (card === null || card.ref === played) return;
         played = card.ref;
@@ -81,12 +104,12 @@ export class SimulatedClass {
         const option = open.options[[1, 2][randomAt(index, ++moves) % 5] ?? 0] ?? open.options[0];
         socket.emit('decide', { ref: randomUUID(), decision: open.id, option });
       });
-      const { node = '' } = await sendRequest(socket, 'join', {
+      const { node = '', token = '' } = await sendRequest(socket, 'join', {
         ref: randomUUID(),
         name: `Student ${index + 1}`,
       });
       await sendRequest(socket, 'confirm', {});
-      this.#students.push({ socket, node });
+      this.#students.push({ socket, node, token });
     });
     await this.#server.clock.during('students to join', Promise.all(joins));
   }

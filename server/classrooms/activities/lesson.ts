@@ -1,4 +1,4 @@
-import { activityView } from '../views/activity-view.ts';
+import { activityMessages } from '../views/activity-view.ts';
 import { once } from '../views/once.ts';
 import { presenterNotes } from '../views/presenter-view.ts';
 import { message, type Message } from '../views/publisher.ts';
@@ -38,13 +38,13 @@ function lessonView({ stored, act, lessons, wallClusters }: ActivityDeps): Activ
   const slide = once(
     () => driver && slideView({ driver, roster, hasPoll, chosen: wallClusters()[0] ?? null }),
   );
+  const activityOf = once(() => driver && activityMessages(driver, stored, hasPoll));
 
   function studentMessages({ cluster, person, node }: StudentViewer): Message[] {
     const player = driver?.playerOf(cluster.id) ?? null;
     const student = player && { person, node, player, clusters: roster.clustersOf(person) };
-    const activity =
-      driver && student && activityView(driver, roster, questions.current.asked, student, hasPoll);
-    return [message('activity', { activity }), ...turnMessages(stored, lessons.driver, cluster, node)];
+    const activity = (student && activityOf()?.(student)) ?? message('activity', { activity: null });
+    return [activity, ...turnMessages(stored, lessons.driver, cluster, node)];
   }
 
   return (viewer) => {

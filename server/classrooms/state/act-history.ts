@@ -48,6 +48,11 @@ export class ActHistory {
     return withCaptions(this.#file.state)[act - 1]?.lesson?.captions ?? null;
   }
 
+  /** The lesson of an act, and how far the class got in it. */
+  positionOf(act: number): NonNullable<ActLesson['position']> | null {
+    return (act === this.number ? this.#file.state.lesson : this.lessonOf(act)?.position) ?? null;
+  }
+
   /**
    * Begins the next act in one write: everybody moves to their new place, and whoever has none is absent or has left. A poll that still
    * waits for its outcome stays on the screens, unless a lesson begins.
@@ -95,11 +100,13 @@ export class ActHistory {
   }
 }
 
-/** The acts, with the captions of the current one. */
+/** The acts, with what the class has seen of the current one's lesson. */
 function withCaptions({ acts, lesson: position }: ClassroomState): readonly Act[] {
   const current = acts.at(-1);
   if (position === null || !current?.lesson) return acts;
-  return acts.with(-1, { ...current, lesson: { ...current.lesson, captions: captionsOf(position) } });
+  const { lesson, reached } = position;
+  const seen = { captions: captionsOf(position), ...(reached > 0 && { position: { lesson, reached } }) };
+  return acts.with(-1, { ...current, lesson: { ...current.lesson, ...seen } });
 }
 
 /** What is stored when an act begins with a lesson, or without one. */

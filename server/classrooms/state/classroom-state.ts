@@ -61,6 +61,8 @@ export type ActLesson = {
   readonly roles: readonly NodeId[];
   /** Kept for replays once the act is over. */
   readonly captions?: Captions;
+  /** Kept for the story's pictures once the act is over. Missing up to release 0.6.0. */
+  readonly position?: Pick<LessonPosition, 'lesson' | 'reached'>;
 };
 
 /** The clusters that are played at the same time. */

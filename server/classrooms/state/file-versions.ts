@@ -81,6 +81,7 @@ const ActLesson = v.strictObject({
   takeaway: v.optional(v.string()),
   roles: v.array(Node),
   captions: v.optional(Captions),
+  position: v.optional(v.pick(LessonPosition, ['lesson', 'reached'])),
 });
 
 const STUDENT_DETAILS = {

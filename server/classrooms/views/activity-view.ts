@@ -1,7 +1,10 @@
+import { openingValue } from '../../../shared/analysis/copies.ts';
+import type { SceneNode } from '../../../shared/scene/model.ts';
 import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import { cardRef } from '../../../shared/teaching/progress/cluster-progress.ts';
+import { isGoalOpen } from '../../../shared/teaching/planning/node-slides.ts';
 import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 import {
   answerOf,
   answerText,
@@ -9,17 +12,22 @@ import {
   isAnswerRight,
 } from '../../../shared/teaching/questions/question-results.ts';
 import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
-import type { StudentLessonView } from '../../../shared/teaching/slide.ts';
+import type { PhoneStep, StudentLessonView, StudentResult } from '../../../shared/teaching/slide.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { Roster } from '../state/roster.ts';
+import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
 import { exerciseActivity } from './exercise-view.ts';
+import { message, type Message } from './publisher.ts';
+import { classStep, type ClassStep } from './step-view.ts';
 
 /** Keys of which a phone shows its node's copy. */
 const KEYS_MAX = 3;
+const TEAMMATES_NAMED_MAX = 6;
+
+type Stored = Pick<StoredClassroom, 'roster' | 'questions' | 'wall'>;
 
 export type Participant = {
   readonly person: PersonId;
@@ -29,11 +37,45 @@ export type Participant = {
   readonly clusters: readonly string[];
 };
 
-/** What a lesson asks of one student. It follows the furthest slide, so Back never takes a card or a vote away. */
-export function activityView(
+/** Builds the students' messages for one update. The figure is large and the same for all, so it is in no message's key. */
+export function activityMessages(
   driver: LessonDriver,
-  roster: Roster,
-  history: readonly AskedQuestion[],
+  stored: Stored,
+  hasPoll: boolean,
+): (student: Participant) => Message {
+  const common = classStep(driver, stored.roster, ['vote', 'goal'].includes(taskOf(driver)));
+  return (student) => {
+    const view = activityView(driver, stored, student, hasPoll);
+    const step = common && ownStep(common, driver, stored, student);
+    const key = JSON.stringify([view, step && { ...step, figure: step.figure?.kind }]);
+    return message('activity', { activity: step === undefined ? view : { ...view, step } }, key);
+  };
+}
+
+function ownStep(
+  { answers, isTeamVote, ...step }: ClassStep,
+  driver: LessonDriver,
+  stored: Stored,
+  student: Participant,
+): PhoneStep {
+  return {
+    ...step,
+    nodeSince: step.nodeSince === null ? null : step.nodeSince + (student.player.timeline?.offset ?? 0),
+    result: answers && resultOf(driver, student, [answers]),
+    teammates: isTeamVote ? teammatesOf(stored, student) : null,
+  };
+}
+
+function teammatesOf({ roster, wall }: Stored, { person, player }: Participant): PhoneStep['teammates'] {
+  const others = roster.at(player.cluster.id).filter((other) => other !== person);
+  const named = wall.current.namesShown ? others.slice(0, TEAMMATES_NAMED_MAX) : [];
+  return { count: others.length, names: named.flatMap((other) => roster.nameOf(other) ?? []) };
+}
+
+/** What a lesson asks of one student. It follows the furthest slide, so Back never takes a card or a vote away. */
+function activityView(
+  driver: LessonDriver,
+  { roster, questions }: Stored,
   student: Participant,
   hasPoll: boolean,
 ): StudentLessonView {
@@ -45,7 +87,7 @@ export function activityView(
   const exercise = exerciseActivity(driver, roster, student.person);
   const next = player.progress?.next ?? 0;
   const role = storyName(plan.lesson, node);
-  const marks = history.flatMap(
+  const marks = questions.current.asked.flatMap(
     (asked) => isAnswerRight(asked, answerOf(asked, student.person), student.clusters) ?? [],
   );
   return {
@@ -68,10 +110,10 @@ export function activityView(
     }),
     ...(exercise === null ? {} : { exercise }),
     hasPoll,
-    keys: labelledKeysOf(plan),
+    keys: labelledKeysOf(plan).map((key) => withOpening(key, driver, student)),
     isPaused: player.isPaused,
     allowsFreePlay: slide?.isFree === true,
-    result: task === 'result' ? resultOf(driver, student) : null,
+    result: task === 'result' ? resultOf(driver, student, ['apply', 'prediction']) : null,
     score: { right: marks.filter(Boolean).length, of: marks.length },
   };
 }
@@ -80,20 +122,21 @@ function taskOf(driver: LessonDriver): StudentLessonView['task'] {
   const { plan, position } = driver;
   const { spec = { kind: 'lobby' } } = plan.slides[position.reached] ?? {};
   const isGraded = position.reached >= plan.resultSlide;
-  if (plan.lesson.goal !== undefined && position.reached >= plan.questionSlide && !isGraded) return 'goal';
+  if (isGoalOpen(plan, position.reached)) return 'goal';
   if (driver.isAtQuestion) return 'vote';
   // Another run is on the wall only: the student's node takes no part in it.
   if (isOwnScene(spec)) return 'watch';
   return isGraded && slideKind(spec).keepsPhonesWaiting?.(spec) !== true ? 'result' : 'wait';
 }
 
+/** The first of these questions that is graded. */
 function resultOf(
   driver: LessonDriver,
   { person, clusters, player }: Participant,
-): StudentLessonView['result'] {
+  roles: readonly ('prediction' | 'apply')[],
+): StudentResult | null {
   const { lesson } = driver.plan;
-  const asked =
-    [driver.asked('apply'), driver.asked('prediction')].find((one) => one?.is === 'graded') ?? null;
+  const asked = roles.map((role) => driver.asked(role)).find((one) => one?.is === 'graded') ?? null;
   if (asked === null) return null;
   const { question } = asked;
   const mine = answerOf(asked, person);
@@ -117,6 +160,22 @@ function labelledKeysOf(plan: LessonPlan): StudentLessonView['keys'] {
     labelledKeys.get(plan) ?? keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) }));
   labelledKeys.set(plan, keys);
   return keys;
+}
+
+/** The rehearsal's pictures say whether a node keeps a copy of the key at all. */
+function withOpening(
+  labelled: StudentLessonView['keys'][number],
+  { rehearsal }: LessonDriver,
+  { node, player }: Participant,
+): StudentLessonView['keys'][number] {
+  const opening = openingValue(player.cluster.sequencer.simulation.plan.workload, labelled.key);
+  if (opening === null) return labelled;
+  const keepsCopy = ({ ids, holdings }: SceneNode): boolean =>
+    ids.includes(node) && holdings.some(({ key, values }) => key === labelled.key && values.length > 0);
+  const isKept = rehearsal?.stills.some(({ scenes }) =>
+    scenes.get(MAIN_RUN)?.groups.some(({ nodes }) => nodes.some(keepsCopy)),
+  );
+  return isKept === true ? { ...labelled, opening } : labelled;
 }
 
 function keysOf({ lesson, cards }: LessonPlan): string[] {

@@ -22,7 +22,7 @@ export function endingView(stored: Sections, withPodium: boolean): Ending {
   const lessons = new Map<string, LearnedLesson>();
   for (const chapter of chapters) {
     if (chapter.kind !== 'lesson' || chapter.learned === null) continue;
-    const { definition: _definition, takeaway: _takeaway, ...learned } = chapter.learned;
+    const { definition: _definition, ...learned } = chapter.learned;
     lessons.set(lessonKey({ id: chapter.lesson, title: chapter.title }), learned);
   }
   const last = chapters.at(-1);

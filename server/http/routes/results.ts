@@ -56,7 +56,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Summarises a class. The summary contains no names.',
       response:
-        "Returns `{lessons, podium: null}`: each lesson that reached its result, with `title`, `answer`, `term`, and the class's scores in `prediction` and `apply`. After a live class, it can also have `comparison` and `choices`, as in the socket's `ending` event.",
+        "Returns `{lessons, podium: null}`: each lesson that reached its result, with `title`, `takeaway` (or null), `term`, the prediction's `question` and `answer`, and the class's scores in `prediction` and `apply`. After a live class, it can also have `comparison` and `choices`, as in the socket's `ending` event.",
       errors: '404 `no-room`',
     },
     async handle(context, request) {

@@ -1,10 +1,12 @@
 import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { stillsOf, type SeenSlides } from '../../../shared/story/lesson-stills.ts';
+import type { LessonStill } from '../../../shared/story/model.ts';
 import { UNREADABLE_RUN, type RunReview } from '../../../shared/story/review-run.ts';
 import type { Captions } from '../../../shared/teaching/planning/captions.ts';
 import type { Clock } from '../../base/clock.ts';
 import { RecentMap } from '../../base/recent-map.ts';
-import { Cancelled, QueueFull } from '../../jobs/errors.ts';
-import type { JobPool } from '../../jobs/pool.ts';
+import { Cancelled, JobAborted, QueueFull } from '../../jobs/errors.ts';
+import type { JobPool, Jobs } from '../../jobs/pool.ts';
 import { describeError, type Log } from '../../monitoring/log.ts';
 import { readText } from '../../stores/read-text.ts';
 import type { Store } from '../../stores/store.ts';
@@ -21,6 +23,8 @@ export type ReviewRequest = {
   readonly recording: string;
   readonly engine: number;
   readonly captions: Captions | null;
+  /** Null except for the first cluster of a lesson. */
+  readonly seen: SeenSlides | null;
   readonly version: string;
   /** The recording may still grow. */
   readonly isRunning: boolean;
@@ -72,18 +76,35 @@ export class RunReviews {
     return work;
   }
 
-  async #review({ recording, engine, captions, version, isRunning }: ReviewRequest): Promise<void> {
+  async #review(request: ReviewRequest): Promise<void> {
+    const { recording, engine, captions, version, isRunning } = request;
     const { store, pool, clock, log } = this.#deps;
     // Its own owner, so that a class's grading never waits for a story.
     const jobs = pool.jobsFor({ kind: 'class', id: `story ${classroomOf(recording)}` });
     try {
       const text = (await readText(store, recording)) ?? '';
-      const review = await jobs.run('reviewRun', { text, captions }, [engine]);
+      const replayed = await jobs.run('reviewRun', { text, captions }, [engine]);
+      const review = {
+        ...replayed,
+        stills: this.get(request)?.stills ?? (await rehearseStills(request, jobs)),
+      };
       this.#done.set(recording, { review, version, staleAt: isRunning ? clock.now() + FRESH_MS : Infinity });
     } catch (error) {
       if (error instanceof Cancelled || error instanceof QueueFull) return;
       log.warn(describeError(error), 'failed to replay a recording for its story');
       this.#done.set(recording, { review: UNREADABLE_RUN, version, staleAt: clock.now() + FRESH_MS });
     }
+  }
+}
+
+/** A lesson that is too much work to rehearse still has the class's own run. */
+async function rehearseStills({ seen, engine }: ReviewRequest, jobs: Jobs): Promise<LessonStill[]> {
+  if (seen === null) return [];
+  try {
+    const rehearsal = await jobs.run('rehearseLesson', { lesson: seen.lesson, engine }, [engine]);
+    return rehearsal === null ? [] : stillsOf(seen, rehearsal);
+  } catch (error) {
+    if (error instanceof JobAborted) return [];
+    throw error;
   }
 }

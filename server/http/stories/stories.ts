@@ -3,6 +3,7 @@ import { hiddenPicturesOf } from '../../../shared/canvas/round.ts';
 import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { readHeader } from '../../../shared/recording/read.ts';
+import { seenSlides } from '../../../shared/story/lesson-stills.ts';
 import type { Story } from '../../../shared/story/model.ts';
 import { playedRounds, type RunSource } from '../../../shared/story/run-chapters.ts';
 import { RecentMap } from '../../base/recent-map.ts';
@@ -209,13 +210,16 @@ function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
 
 /** Null where the classroom file has all that the story needs, or there is nothing to replay. */
 function requestFor(
-  { history }: StoredClassroom,
+  { history, questions }: StoredClassroom,
   { act, number, id, header }: Lookup,
   isOver: boolean,
 ): ReviewRequest | null {
   const isRunning = number === history.number && !isOver;
   if (!header || !needsReview(act, id, isRunning)) return null;
   const captions = history.captionsOf(number);
-  const version = `${isRunning} ${captions?.scenes.length ?? 0} ${act.canvas?.picture.number ?? 0}`;
-  return { recording: id, engine: header.engine, captions, version, isRunning };
+  const position = id === act.clusters[0] ? history.positionOf(number) : null;
+  const seen = position && seenSlides(position, questions.current, number);
+  const slides = seen?.slides.map(({ index }) => index).join() ?? captions?.scenes.length ?? 0;
+  const version = `${isRunning} ${slides} ${act.canvas?.picture.number ?? 0}`;
+  return { recording: id, engine: header.engine, captions, seen, version, isRunning };
 }

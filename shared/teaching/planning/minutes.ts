@@ -1,27 +1,25 @@
 import type { LessonDefinition } from '../lesson.ts';
 import { isByHand } from './scripts.ts';
-import type { SlideSpec } from '../slide-spec.ts';
+import type { PlannedSpec, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene } from '../slides/builder.ts';
 import { allSlides, slideKind } from '../slides/kinds.ts';
 
 const MINUTES = { slide: 0.5, vote: 1.5, round: 2, discussion: 2, secondVote: 1 };
 
-/**
- * Estimates a lesson's time in class, rounded up. It allows for the lobby, every branch, and a discussion of the
- * prediction with a second vote.
- */
+/** Estimates a lesson's time in class, rounded up. It allows for the lobby and every branch. */
 export function minutesOf(
   lesson: Pick<LessonDefinition, 'script' | 'apply'>,
   staged: readonly SlideSpec[],
 ): number {
-  const slides = allSlides(lesson, staged);
-  const votes = slides.filter((spec) => slideKind(spec).takesVotes).length;
-  const rounds = isByHand(lesson.script) ? slides.filter(isOwnScene).length : 0;
-  return Math.ceil(
-    slides.length * MINUTES.slide +
-      votes * MINUTES.vote +
-      rounds * MINUTES.round +
-      MINUTES.discussion +
-      MINUTES.secondVote,
+  return Math.ceil(allSlides(lesson, staged).reduce((sum, spec) => sum + slideMinutes(lesson, spec), 0));
+}
+
+/** The prediction includes a discussion and a second vote. */
+export function slideMinutes({ script }: Pick<LessonDefinition, 'script'>, spec: PlannedSpec): number {
+  return (
+    MINUTES.slide +
+    (slideKind(spec).takesVotes ? MINUTES.vote : 0) +
+    (isByHand(script) && isOwnScene(spec) ? MINUTES.round : 0) +
+    (spec.kind === 'question' ? MINUTES.discussion + MINUTES.secondVote : 0)
   );
 }

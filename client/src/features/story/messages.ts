@@ -124,6 +124,7 @@ export const t = defineMessages({
   'prediction.wrong': 'Not what you predicted.',
   'prediction.unmarked': 'The prediction',
 
+  'lesson.answers': 'How the class answered',
   'lesson.questions': 'More questions',
   'lesson.unfinished': 'The class did not reach this lesson’s result.',
   'lesson.term': '<b>{term}:</b> {definition}',

@@ -1,4 +1,4 @@
-import type { FreePlayChapter, LessonChapter, Moment, OwnPart } from '../../../../shared/story/model.ts';
+import type { FreePlayChapter, Moment, OwnPart } from '../../../../shared/story/model.ts';
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
@@ -6,63 +6,6 @@ import { plain, type Note, type Question, type Section, type StoryStep } from '.
 import { guaranteeLines } from './trade-off-text.ts';
 
 type Steps = Pick<Section, 'steps' | 'outcome'>;
-
-/** A lesson: the prediction, each scene with its outcome, and the result. */
-export function lessonSteps(
-  chapter: LessonChapter,
-  own: OwnPart | null,
-  questions: readonly Question[],
-): Steps {
-  const { learned, moments } = chapter;
-  const prediction = questions.find(({ number }) => number === chapter.prediction);
-  const { term = null, definition = null, takeaway = null } = learned ?? {};
-  const takeaways = [
-    takeaway,
-    term === null || definition === null ? term : t.parts('lesson.term', { term, definition }),
-  ];
-  const result: StoryStep = {
-    key: 'result',
-    entrance: 'result',
-    heading: learned?.answer ?? t('lesson.unfinished'),
-    isQuoted: learned !== null,
-    lang: learned === null ? undefined : 'en',
-    notes: takeaways.flatMap((text): Note[] =>
-      text === null ? [] : [{ kind: 'takeaway', text, lang: 'en' }],
-    ),
-    // The prediction's own step has shown its votes.
-    questions: prediction === undefined ? questions : [{ ...prediction, votes: null }],
-    at: moments.at(-1)?.at,
-  };
-  const others = prediction === undefined ? [] : questions.filter((question) => question !== prediction);
-  const more: StoryStep = {
-    key: 'questions',
-    entrance: 'step',
-    heading: t('lesson.questions'),
-    notes: [],
-    questions: others,
-  };
-  return {
-    steps: [
-      ...(prediction === undefined || prediction.kind === 'goal' ? [] : [predictionStep(prediction)]),
-      ...momentSteps(moments, own),
-      result,
-      ...(others.length === 0 ? [] : [more]),
-    ],
-    outcome: learned === null ? [] : [{ kind: 'plain', text: learned.answer, lang: 'en' }],
-  };
-}
-
-function predictionStep(question: Question): StoryStep {
-  return {
-    key: 'question',
-    entrance: 'question',
-    heading: question.text,
-    isQuoted: true,
-    lang: question.lang,
-    figure: { kind: 'votes', question, showsAnswer: false },
-    notes: [],
-  };
-}
 
 /** Free play: the narrator's turns, and what the system kept and paid. */
 export function freePlaySteps(
@@ -88,7 +31,7 @@ export function freePlaySteps(
   return { steps: [...momentSteps(moments, own), ...(isEmpty ? [] : [result])], outcome };
 }
 
-function momentSteps(moments: readonly Moment[], own: OwnPart | null): StoryStep[] {
+export function momentSteps(moments: readonly Moment[], own: OwnPart | null): StoryStep[] {
   return moments.map((moment, i): StoryStep => {
     const seat: Note[] =
       i === 0 && own !== null ? [{ kind: 'own', text: t.parts('seat', { node: own.node }) }] : [];

@@ -4,10 +4,11 @@ import { shortTitle } from '../../text/format.ts';
 import { t as comparisonText } from '../canvas/comparison/messages.ts';
 import { roundTitle } from '../round/round-title.ts';
 import { boardSteps } from './board-chapters.ts';
+import { lessonSteps } from './lesson-steps.ts';
 import { t } from './messages.ts';
 import { questionsOf, scoreOf } from './questions.ts';
 import { roundSteps } from './round-steps.ts';
-import { freePlaySteps, lessonSteps } from './run-steps.ts';
+import { freePlaySteps } from './run-steps.ts';
 import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
 import type { LoadedStory } from './story-loader.svelte.ts';
 

@@ -8,6 +8,7 @@ import {
   myClass,
   proposalForm,
   seatMenu,
+  wallFigure,
 } from './node/cards.ts';
 import { loadLabels } from './node/message-labels.ts';
 import type { ModeName } from './modes/modes.ts';
@@ -26,7 +27,7 @@ const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
   canvas: [loadLabels, ...roundSystems, closingScreens, myClass],
   challenge: [myClass],
   plain: [loadLabels, decisionScreen, proposalForm, myClass],
-  lesson: [loadLabels, decisionScreen, exerciseCard, myClass],
+  lesson: [loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],
 };
 
 const PAUSE_MIN_MS = 500;

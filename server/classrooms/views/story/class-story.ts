@@ -113,12 +113,14 @@ function lessonChapter(
     lesson: id,
     title,
     moments: run.review?.moments ?? [],
+    stills: run.review?.stills ?? [],
     prediction: prediction === undefined ? null : asked.indexOf(prediction) + 1,
     learned:
       prediction === undefined
         ? null
         : {
             title,
+            question: prediction.question.text,
             answer: headlineOf({ words: lesson }, prediction),
             term,
             definition,

@@ -29,7 +29,7 @@
 
 <main>
   {#if ending !== null && ending.lessons.length > 0}
-    <Learned {ending} {replays} />
+    <Learned {ending} {origin} {replays} />
   {:else if ending?.comparison !== undefined}
     <h1 class="unseen">{t('over')}</h1>
     <ComparisonBoard comparison={ending.comparison} choices={ending.choices ?? []}>

@@ -1,39 +1,51 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Ending } from '../../../../../shared/wire/ending.ts';
+  import { pathOf } from '../../../ui/router.ts';
+  import { isSolo } from '../../../ui/site.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
   import Canvas from '../../slides/Canvas.svelte';
   import Fitted from '../../slides/Fitted.svelte';
+  import { t as storyText } from '../../story/messages.ts';
   import { overallShares } from './learned.ts';
   import Podium from './Podium.svelte';
   import { t } from '../messages.ts';
 
   /** The end of a class with lessons: what each one taught, and how the predictions improved. */
-  type Props = { readonly ending: Ending; readonly replays: Snippet };
-  const { ending, replays }: Props = $props();
+  type Props = { readonly ending: Ending; readonly origin: string; readonly replays: Snippet };
+  const { ending, origin, replays }: Props = $props();
 
-  /** With more lessons, the answers would be too small to read. Titles and terms remain. */
-  const ANSWERS_MAX = 10;
+  /** With more lessons, the takeaways would be too small to read. Titles and terms remain. */
+  const TAKEAWAYS_MAX = 10;
   /** More lessons than this stand in two columns. */
   const ONE_COLUMN_MAX = 5;
   const { lessons, podium } = $derived(ending);
+  const revision = pathOf({ name: 'revision' });
   const shares = $derived(overallShares(lessons));
   const hasPodium = $derived(podium !== null && podium.length > 0);
 </script>
 
 <Canvas>
   <div class={['learned', { hasPodium, several: lessons.length > 3 }]}>
-    <h1>{t('learned')}</h1>
+    <header>
+      <h1>{t('learned')}</h1>
+      <a class="text-strong break-anywhere" href={revision} target="_blank" rel="noopener">
+        {storyText('revision')}{#if !isSolo}: {origin.replace(/^http:\/\//, '')}{revision}{/if}
+      </a>
+    </header>
     <div class="lessons">
       <Fitted>
         <ol class={{ columns: lessons.length > ONE_COLUMN_MAX }}>
-          {#each lessons as { title, answer, term }, index (index)}
+          {#each lessons as { title, question, answer, takeaway, term }, index (index)}
             <li>
               <p class="topic">
                 <bdi>{title}</bdi>
                 {#if term !== null}<b class="text-accent" dir="auto">{term}</b>{/if}
               </p>
-              {#if lessons.length <= ANSWERS_MAX}<p class="answer" dir="auto">{answer}</p>{/if}
+              {#if lessons.length <= TAKEAWAYS_MAX && (takeaway ?? question) !== undefined}
+                {#if !takeaway}<p class="topic" dir="auto">{question}</p>{/if}
+                <p class="takeaway" dir="auto">{takeaway ?? answer}</p>
+              {/if}
             </li>
           {/each}
         </ol>
@@ -63,8 +75,15 @@
   .hasPodium {
     grid-template-areas: 'title podium' 'lessons podium' 'shares replays';
   }
-  h1 {
+  header {
+    display: flex;
+    flex-wrap: wrap;
     grid-area: title;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 1em;
+  }
+  h1 {
     font-size: var(--type-3xl);
     font-weight: 780;
     letter-spacing: -0.025em;
@@ -106,7 +125,7 @@
     color: var(--ink-soft);
     font-size: var(--type-s);
   }
-  .answer {
+  .takeaway {
     font-size: var(--type-m);
     font-weight: 650;
     letter-spacing: -0.01em;

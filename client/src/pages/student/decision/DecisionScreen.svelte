@@ -4,6 +4,7 @@
   import { spokenDecision } from '../../../text/decisions.ts';
   import Button from '../../../ui/Button.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
+  import NodeOverview from '../node/overview/NodeOverview.svelte';
   import { showTopOfPage, vibrate } from '../state/attention.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import DecisionCard from './DecisionCard.svelte';
@@ -27,7 +28,8 @@
   const { turn } = $derived(turns);
   const open = $derived(turn?.open ?? null);
   const isAsking = $derived(student.foreground === 'poll' || student.voting.openQuestion !== null);
-  const stage = $derived(student.foreground === 'lesson' && !isAsking ? (turn?.stage ?? null) : null);
+  const isAtStage = $derived(student.foreground === 'lesson' && lesson.activity?.step?.isReview !== true);
+  const stage = $derived(isAtStage && !isAsking ? (turn?.stage ?? null) : null);
   const [latest, ...earlier] = $derived([...turns.rounds].reverse());
   let hasRejoinFailed = $state(false);
   let isRejoining = false;
@@ -127,10 +129,11 @@
   <main>
     {@render status()}
     <h2>{stage === 'played' ? t.played : t.ready}</h2>
-    <p class="soft">
-      {stage === 'played' ? t.playedText : turn?.isWaiting === true ? t.waiting : t.readyText}
-    </p>
+    {#if stage === 'playing'}<p class="soft">{turn?.isWaiting === true ? t.waiting : t.readyText}</p>{/if}
     {#if caption !== null}<p dir="auto">{caption}</p>{/if}
+    {#if stage === 'played' && student.seat.nodeView !== null}
+      <NodeOverview nodeView={student.seat.nodeView} />
+    {/if}
     {#if made.length > 0}
       <section class="card">
         <h3 class="eyebrow">{t.yourMoves}</h3>

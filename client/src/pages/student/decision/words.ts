@@ -12,7 +12,6 @@ export const turnWords = {
   readyText: 'Your next decision will appear here.',
   waiting: 'Waiting for the others in your team to decide.',
   played: 'You’re done for now.',
-  playedText: 'Look at the wall.',
   problems: {
     late: 'Too late: that decision had already been made.',
     missed: 'That decision was made without you.',

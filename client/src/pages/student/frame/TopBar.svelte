@@ -37,7 +37,7 @@
   const group = $derived(student.group);
   const activity = $derived(student.lesson.activity);
   const place = $derived(activity?.role ?? (group === null ? null : groupName(group)));
-  const isTeam = $derived(activity !== null && student.turns.turn !== null);
+  const isTeam = $derived(activity !== null && Boolean(student.turns.turn ?? activity.step?.teammates));
   const places = $derived([
     ...(badge === null ? [] : [badge.label]),
     ...(place !== null ? [place] : activity === null ? [common('noGroup')] : []),

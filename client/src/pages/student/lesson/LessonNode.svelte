@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { valuesOf, valuesText } from '../../../../../shared/describe/values.ts';
   import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
+  import { ownCopy } from '../../../../../shared/describe/own-copy.ts';
   import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
   import { sentence } from '../../../text/format.ts';
   import { keyValuesOf } from '../node/copy/key-values.ts';
@@ -10,7 +12,7 @@
   import MessageList from '../node/panel/MessageList.svelte';
   import RequestOutcome from '../node/RequestOutcome.svelte';
   import type { LessonActivity } from './lesson-activity.svelte.ts';
-  import { lessonWords as t } from './words.ts';
+  import { screenWords as t } from './screen-words.ts';
 
   /** The student's node during a step: its request, its copy, its work and the step's messages. */
   type Props = {
@@ -19,20 +21,34 @@
     readonly keys: StudentLessonView['keys'];
     readonly showsRequest: boolean;
   };
-  const { lesson, nodeView, keys, showsRequest }: Props = $props();
+  const { lesson, nodeView: wholeNode, keys, showsRequest }: Props = $props();
 
   const KEYS_MAX = 4;
+  const nodeView = $derived(lesson.duringStep(wholeNode));
   const { now } = $derived(nodeView);
   const request = $derived(showsRequest && lesson.progress === null ? lesson.latestRequest : null);
   /** The lesson's keys, and then whatever else the node holds. */
   const copies = $derived.by(() => {
     const held = keyValuesOf(nodeView).filter(({ fromRead }) => !fromRead);
-    const named = keys.map(({ key, label }) => ({
-      ...(held.find((copy) => copy.key === key) ?? { key, values: [], version: '', fromRead: false }),
-      label,
-    }));
+    const named = keys.map(({ key, label, opening }) => {
+      const { values, keptFor } = ownCopy(nodeView.view, key, opening);
+      return {
+        key,
+        label: keptFor === null ? label : t.keptFor(label, keptFor),
+        values,
+        version: '',
+        fromRead: false,
+      };
+    });
     const others = held.filter((copy) => !keys.some(({ key }) => key === copy.key));
     return [...named, ...others.slice(0, Math.max(0, KEYS_MAX - named.length))];
+  });
+  /** A read that differs from the copy, where the node has no more exact reason to give. */
+  const isReadUnexplained = $derived.by(() => {
+    const record = request?.record;
+    if (record?.kind !== 'read' || record.class !== 'ok' || record.since !== '') return false;
+    const held = copies.find(({ key }) => key === record.key)?.values ?? [];
+    return held.length > 0 && valuesText(held) !== valuesText(valuesOf(record.result));
   });
   const messages = $derived(nodeView.messages.filter((entry) => !isUpkeep(entry)));
 </script>
@@ -49,6 +65,9 @@
     {/if}
   </section>
 {/if}
-{#if keys.length > 0 && nodeView.view.role !== 'client'}<NodeCopy {copies} />{/if}
+{#if keys.length > 0 && nodeView.view.role !== 'client'}
+  <NodeCopy {copies} />
+  {#if isReadUnexplained}<p class="text-s text-soft">{t.readDiffers}</p>{/if}
+{/if}
 <NodeOverview {nodeView} />
 {#if messages.length > 0}<MessageList entries={messages} {now} />{/if}

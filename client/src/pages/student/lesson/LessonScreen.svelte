@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { teamName } from '../../../../../shared/classroom/teams.ts';
   import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
+  import { pathOf } from '../../../ui/router.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import Dock from '../frame/Dock.svelte';
   import { exerciseCard } from '../node/cards.ts';
@@ -14,7 +16,9 @@
   import CardButton from './CardButton.svelte';
   import LessonNode from './LessonNode.svelte';
   import type { Focus } from './focus.ts';
-  import { lessonWords as t } from './words.ts';
+  import { screenWords as t } from './screen-words.ts';
+  import StepFigure from './StepFigure.svelte';
+  import { lessonWords } from './words.ts';
 
   /** A lesson on a phone, one thing at a time. */
   type Props = {
@@ -28,7 +32,19 @@
   let { student, nodeView, activity, focus, onnode, onclass }: Props = $props();
 
   const { seat, lesson, voting } = $derived(student);
-  const tone = $derived(focus.kind === 'result' ? verdictOf(focus.result) : focus.kind);
+  /** A teacher's poll has nothing to do with the slide under it. */
+  const step = $derived(student.foreground === 'poll' ? undefined : activity.step);
+  const slide = $derived(step?.slide);
+  const isSummary = $derived(activity.section === 'summary' && step?.isReview !== true);
+  /** The slide whose figure has come to rest. Until then, its outcome would run ahead of the wall. */
+  let restedSlide = $state<number>();
+  const hasRested = $derived(step?.figure === null || restedSlide === slide);
+  const delayedResult = $derived(focus.kind === 'slide' && hasRested ? (step?.result ?? null) : null);
+  const result = $derived(focus.kind === 'result' ? focus.result : delayedResult);
+  const tone = $derived(result === null ? focus.kind : verdictOf(result));
+  const team = $derived(seat.part !== null && seat.part.clusters > 1 ? teamName(seat.part.cluster) : null);
+  /** An exercise with details, or its outcome, has a picture of its own. */
+  const showsFigure = $derived(focus.kind !== 'exercise' || focus.exercise.sizes.length === 1);
   const offersFreePlay = $derived(
     activity.allowsFreePlay && voting.openQuestion === null && focus.kind !== 'turn' && focus.kind !== 'goal',
   );
@@ -42,18 +58,21 @@
 {#snippet node()}
   <Notices {seat} {nodeView} code={student.code} ended={false} lookingAt={null} showsPace={false} />
   <!-- The request form shows outcomes itself. -->
-  <LessonNode
-    {lesson}
-    nodeView={lesson.duringStep(nodeView)}
-    keys={activity.keys}
-    showsRequest={focus.kind !== 'goal'}
-  />
+  <LessonNode {lesson} {nodeView} keys={activity.keys} showsRequest={focus.kind !== 'goal'} />
 {/snippet}
 
 <main class={tone} use:guardTaps={focus.id ?? ''}>
   <div class="content v-stack contained gap-3 break-anywhere">
+    {#if step?.teammates}
+      <p class="callout" dir="auto">{t.teammates(step.teammates.count, step.teammates.names, team)}</p>
+    {/if}
     {#if focus.kind === 'question'}
       <QuestionCard question={focus.question} {voting} />
+      {#if step?.given}<p class="caption" dir="auto">{step.given}</p>{/if}
+      {#if typeof step?.nodeSince === 'number'}
+        <h3 class="eyebrow">{t.pausedNode}</h3>
+        <LessonNode {lesson} {nodeView} keys={activity.keys} showsRequest />
+      {/if}
     {:else if focus.kind === 'exercise'}
       {#await exerciseCard()}
         <p class="caption">{voteText('loading')}</p>
@@ -63,10 +82,12 @@
         <!-- The choice alone is a valid answer. -->
         {#if voting.openQuestion !== null}<QuestionCard question={voting.openQuestion} {voting} />{/if}
       {/await}
-    {:else if focus.kind === 'result'}
-      <ResultCard result={focus.result} takesVotes={focus.takesVotes} />
+    {:else if result !== null}
+      <div role={delayedResult === null ? undefined : 'status'}>
+        <ResultCard {result} takesVotes={focus.kind !== 'result' || focus.takesVotes} />
+      </div>
     {:else if focus.kind === 'turn'}
-      {@render heading(t.yourTurn, focus.card.prompt ?? t.defaultPrompt)}
+      {@render heading(lessonWords.yourTurn, focus.card.prompt ?? lessonWords.defaultPrompt)}
       {@render node()}
     {:else if focus.kind === 'goal'}
       {@render heading(voteText('goal'), focus.text)}
@@ -85,8 +106,30 @@
         <p class="caption">{t.nodeText(nodeView.id, nodeView.peers.length + 1)}</p>
       </section>
     {:else}
-      {@render heading(activity.lesson.title, t.lookUp)}
-      {#if activity.caption !== null}<p class="caption" dir="auto">{activity.caption}</p>{/if}
+      {@const { title } = activity.lesson}
+      {@const label = step?.isReview === true ? t.review : isSummary ? t.takeaway : title}
+      <div class="slide-text v-stack contained gap-1">
+        {@render heading(label, step?.heading ?? activity.caption ?? title)}
+        {#if step?.given}<p class="caption" dir="auto">{step.given}</p>{/if}
+        {#if step?.outcome}
+          <!-- Its room is kept, so that the figure does not move when it appears. -->
+          <p class="text-accent text-strong" style:visibility={hasRested ? null : 'hidden'} dir="auto">
+            {step.outcome}
+          </p>
+        {/if}
+      </div>
+      {#if step?.term}
+        <dl class="card v-stack gap-1">
+          <dt class="text-l text-accent text-strong" dir="auto">{step.term.name}</dt>
+          <dd dir="auto">{step.term.definition}</dd>
+        </dl>
+      {/if}
+      {#if isSummary}
+        <Button wide href={pathOf({ name: 'revision' })} target="_blank">{t.revision}</Button>
+      {/if}
+    {/if}
+    {#if step?.figure && showsFigure && focus.kind !== 'turn'}
+      {#key slide}<StepFigure figure={step.figure} onrest={() => (restedSlide = slide)} />{/key}
     {/if}
   </div>
   <div class={['actions', { pinned: focus.kind === 'turn' || focus.kind === 'goal' }]}>
@@ -147,6 +190,9 @@
   .long {
     font-size: var(--text-xl);
     text-wrap: pretty;
+  }
+  .slide-text h2 {
+    font-size: var(--text-l);
   }
   .seat {
     margin: var(--space-1) 0;

@@ -9,7 +9,7 @@ export type LessonCard = NonNullable<StudentLessonView['card']>;
 
 /** The one thing that a phone shows. A new `id` interrupts whatever the student is looking at; null never does. */
 export type Focus = { readonly id: string | null } & (
-  | { readonly kind: 'wait' | 'watch' }
+  | { readonly kind: 'slide' | 'watch' }
   | { readonly kind: 'question'; readonly question: QuestionView }
   | { readonly kind: 'exercise'; readonly exercise: ExerciseActivity }
   | { readonly kind: 'turn'; readonly card: LessonCard }
@@ -23,21 +23,24 @@ export function focusOf(
   question: QuestionView | null,
   foreground: Foreground,
 ): Focus | null {
-  if (activity?.exercise !== undefined && foreground !== 'poll' && activity.card === null) {
+  const step = activity?.step;
+  const showsExercise = foreground !== 'poll' && step?.showsExercise !== false;
+  if (activity?.exercise !== undefined && activity.card === null && showsExercise) {
     const { exercise } = activity;
     return { kind: 'exercise', id: `exercise ${exercise.question} ${exercise.isRevealed}`, exercise };
   }
   if (takesVotes(question) || activity === null) return question === null ? null : questionFocus(question);
-  const { card, task, result, caption } = activity;
+  const { card, task, caption } = activity;
   if (card !== null) return { kind: 'turn', id: card.ref, card };
   if ((task === 'vote' || foreground === 'poll') && question !== null) return questionFocus(question);
   if (task === 'goal') {
     return { kind: 'goal', id: 'goal', text: question?.kind === 'goal' ? question.text : (caption ?? '') };
   }
-  if (task === 'result' && result !== null) {
+  const { result } = step ?? activity;
+  if (result !== null && step?.isResultDelayed !== true) {
     return { kind: 'result', id: `result ${result.question}`, result, takesVotes: question?.kind !== 'goal' };
   }
-  return { kind: task === 'wait' ? 'wait' : 'watch', id: null };
+  return { kind: task === 'watch' && step?.isReview !== true ? 'watch' : 'slide', id: null };
 }
 
 function questionFocus(question: QuestionView): Focus {
@@ -62,6 +65,6 @@ export function headlineOf(focus: Focus): string {
     case 'result':
       return `${focus.takesVotes ? voteText(`verdict.${verdictOf(focus.result)}`) : ''} ${focus.result.headline}`;
     default:
-      return lessonWords.lookUp;
+      return '';
   }
 }

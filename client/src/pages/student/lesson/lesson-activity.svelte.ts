@@ -1,3 +1,4 @@
+import { isInStep } from '../../../../../shared/describe/outcome.ts';
 import {
   isAdministration,
   type OperationRecord,
@@ -18,6 +19,7 @@ type Tap = {
   readonly card: LessonCard;
   /** The node's latest operation before the tap. The same request may be played twice in a row. */
   readonly previous: string | undefined;
+  readonly slide: number | undefined;
   readonly state: 'sending' | 'retrying' | 'accepted';
 };
 
@@ -30,17 +32,11 @@ export type LatestRequest = {
   readonly record: SeenOperation | null;
 };
 
-/** The virtual time at which a step began, and the node's latest message and finished operation by then. */
-type StepStart = { readonly at: number; readonly message: number; readonly operation: string | null };
-
-const NO_STEP: StepStart = { at: 0, message: 0, operation: null };
-
 /** What the lesson asks of this student, and the card that they have tapped. */
 export class LessonActivity {
   #activity: StudentLessonView | null = $state.raw(null);
   #lastCard: LessonCard | null = $state.raw(null);
   #tap: Tap | null = $state.raw(null);
-  #stepStart: StepStart = $state.raw(NO_STEP);
   #act: number | null = null;
   readonly #sync: SyncState;
   readonly #connection: Connection;
@@ -54,10 +50,7 @@ export class LessonActivity {
     this.#stops = [
       connection.on('activity', ({ activity }) => this.#onActivity(activity)),
       connection.on('part', ({ act }) => {
-        if (act !== this.#act) {
-          this.#tap = this.#lastCard = null;
-          this.#stepStart = NO_STEP;
-        }
+        if (act !== this.#act) this.#tap = this.#lastCard = null;
         this.#act = act;
       }),
     ];
@@ -81,29 +74,34 @@ export class LessonActivity {
   get latestRequest(): LatestRequest | null {
     const record = this.#seat.nodeView?.operations[0];
     const tap = this.#tap;
-    if (tap !== null && tap.state !== 'retrying' && record?.id === tap.previous) {
+    const step = this.#activity?.step;
+    if (
+      tap !== null &&
+      tap.slide === step?.slide &&
+      tap.state !== 'retrying' &&
+      record?.id === tap.previous
+    ) {
       return { label: tap.card.button, isMine: true, record: null };
     }
-    if (record === undefined || record.id === this.#stepStart.operation) return null;
+    if (record === undefined || !isInStep(record, step?.nodeSince ?? 0)) return null;
     const card = [this.#lastCard, tap?.card].find((known) => known && isSameRequest(known.request, record));
     if (card === undefined && isAdministration(record.kind)) return null;
     const isMine = card !== undefined && card?.ref === tap?.card.ref;
     return { label: card?.button ?? operationText(record), isMine, record };
   }
 
-  /** The node without the messages of earlier steps. Time may be paused between steps, so it cannot tell them apart alone. */
+  /** The node without the messages of earlier steps. */
   duringStep(nodeView: OwnNodeView): OwnNodeView {
-    const { at, message } = this.#stepStart;
-    const messages = nodeView.messages.filter(
-      (entry) => isUpkeep(entry) || entry.id > message || entry.lastAt > at,
-    );
+    const since = this.#activity?.step?.nodeSince ?? 0;
+    const messages = nodeView.messages.filter((entry) => isUpkeep(entry) || entry.lastAt >= since);
     return { ...nodeView, messages };
   }
 
   playCard(): void {
     const { card } = this;
     if (card === null || this.progress !== null) return;
-    this.#tap = { card, previous: this.#seat.nodeView?.operations[0]?.id, state: 'sending' };
+    const previous = this.#seat.nodeView?.operations[0]?.id;
+    this.#tap = { card, previous, slide: this.#activity?.step?.slide, state: 'sending' };
     void this.#send(this.#tap);
   }
 
@@ -115,15 +113,6 @@ export class LessonActivity {
 
   #onActivity(activity: StudentLessonView | null): void {
     const wasOffered = this.progress !== null;
-    const { nodeView } = this.#seat;
-    if (nodeView !== null && this.#activity !== null && stepOf(activity) !== stepOf(this.#activity)) {
-      const latest = nodeView.operations[0];
-      this.#stepStart = {
-        at: nodeView.now,
-        message: nodeView.messages[0]?.id ?? 0,
-        operation: latest?.returned === null ? null : (latest?.id ?? null),
-      };
-    }
     this.#activity = activity;
     this.#lastCard = activity?.card ?? this.#lastCard;
     // Retries stopped when the card was withdrawn, so a card that comes back needs a new tap.
@@ -145,11 +134,6 @@ export class LessonActivity {
     await this.#sync.nextResync();
     if (!shouldGiveUp()) void this.#send(tap);
   }
-}
-
-/** A phone is not told the slide's number, but each step has its own task or caption. */
-function stepOf(activity: StudentLessonView | null): string {
-  return `${activity?.task} ${activity?.caption}`;
 }
 
 function isSameRequest(request: OperationRequest, record: OperationRecord): boolean {

@@ -6,6 +6,8 @@ export const decisionScreen = () => retryLoad(() => import('../decision/Decision
 
 export const exerciseCard = () => retryLoad(() => import('../exercise/ExerciseCard.svelte'));
 
+export const wallFigure = () => retryLoad(() => import('../lesson/WallFigure.svelte'));
+
 export const myClass = () => retryLoad(() => import('../frame/MyClass.svelte'));
 
 export const seatMenu = () => import('../frame/SeatMenu.svelte');

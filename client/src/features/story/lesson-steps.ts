@@ -1,0 +1,112 @@
+import type { LessonChapter, LessonStill, OwnPart } from '../../../../shared/story/model.ts';
+import { t } from './messages.ts';
+import { momentSteps } from './run-steps.ts';
+import type { Note, Question, Section, StoryStep } from './step.ts';
+
+const QUOTED = { isQuoted: true, lang: 'en' } as const;
+
+/** A lesson in the order in which the class saw it: its runs, each question with its premise, and the takeaway. */
+export function lessonSteps(
+  chapter: LessonChapter,
+  own: OwnPart | null,
+  questions: readonly Question[],
+): Pick<Section, 'steps' | 'outcome'> {
+  const { learned, moments, stills = [] } = chapter;
+  const prediction = questions.find(({ number }) => number === chapter.prediction);
+  const isPlaced = ({ number }: Question): boolean => stills.some(({ question }) => question === number);
+  const stillsAfter = (matches: (after: number | null) => boolean): StoryStep[] =>
+    stills.filter(({ after }) => matches(after)).flatMap((still) => stillSteps(still, questions, prediction));
+  const others = questions.filter((question) => question !== prediction && !isPlaced(question));
+  const result: StoryStep = {
+    key: 'result',
+    entrance: 'result',
+    ...(learned === null ? { heading: t('lesson.unfinished') } : { heading: learned.answer, ...QUOTED }),
+    notes: [],
+    // The prediction's own step has shown its votes.
+    questions: prediction === undefined ? others : [{ ...prediction, votes: null }],
+    at: moments.at(-1)?.at,
+  };
+  const more: StoryStep = {
+    key: 'questions',
+    entrance: 'step',
+    heading: t('lesson.questions'),
+    notes: [],
+    questions: others,
+  };
+  return {
+    steps: [
+      ...(prediction === undefined || isPlaced(prediction) ? [] : votesSteps(prediction, 'question')),
+      ...momentSteps(moments, own).flatMap((step, i) => [...stillsAfter((after) => after === i), step]),
+      ...stillsAfter((after) => after !== null && after >= moments.length),
+      result,
+      ...stillsAfter((after) => after === null),
+      ...(prediction === undefined || others.length === 0 ? [] : [more]),
+      ...(learned === null ? [] : takeawaySteps(learned)),
+    ],
+    outcome: learned === null ? [] : [quoted('takeaway', takeawayOf(learned))],
+  };
+}
+
+type Learned = NonNullable<LessonChapter['learned']>;
+
+/** Without a takeaway, the prediction's answer stands in, with its question. */
+function takeawayOf({ takeaway, question = '', answer }: Learned): string {
+  return takeaway ?? `${question} ${answer}`.trim();
+}
+
+function takeawaySteps(learned: Learned): StoryStep[] {
+  const { takeaway, term, definition } = learned;
+  if (takeaway === null && term === null) return [];
+  const terms =
+    term === null ? [] : [definition === null ? term : t.parts('lesson.term', { term, definition })];
+  const notes = terms.map((text) => quoted('takeaway', text));
+  return [{ key: 'takeaway', entrance: 'step', heading: takeawayOf(learned), ...QUOTED, notes }];
+}
+
+function stillSteps(
+  still: LessonStill,
+  questions: readonly Question[],
+  prediction: Question | undefined,
+): StoryStep[] {
+  const { slide, run, caption, lines, outcome, scene } = still;
+  const step: StoryStep = {
+    key: `slide-${slide}`,
+    entrance: 'step',
+    heading: caption,
+    ...QUOTED,
+    ...(run !== null && { label: run }),
+    ...(scene !== null && {
+      figure: { kind: 'moment', moment: { kind: 'scene', at: 0, scene, caption, outcome } },
+    }),
+    notes: [
+      ...lines.map((line) => quoted('plain', line)),
+      ...(outcome === null ? [] : [quoted('takeaway', outcome)]),
+    ],
+  };
+  if (still.question === null) return [step];
+  // A question is in the story only once it has closed.
+  const question = questions.find(({ number }) => number === still.question);
+  if (question === undefined) return [];
+  const hasPremise = scene !== null || lines.length > 0;
+  const premise: StoryStep[] = hasPremise ? [{ ...step, entrance: 'question', heading: question.text }] : [];
+  if (question === prediction) return [...premise, ...votesSteps(question, hasPremise ? 'step' : 'question')];
+  const answer: StoryStep = {
+    key: `answer-${slide}`,
+    entrance: 'step',
+    heading: t('lesson.answers'),
+    notes: [],
+    questions: [question],
+  };
+  return [...premise, answer];
+}
+
+/** The votes on the prediction, without its answer. A goal takes none. */
+function votesSteps(question: Question, entrance: StoryStep['entrance']): StoryStep[] {
+  if (question.kind === 'goal') return [];
+  const figure = { kind: 'votes', question, showsAnswer: false } as const;
+  return [{ key: 'question', entrance, heading: question.text, ...QUOTED, figure, notes: [] }];
+}
+
+function quoted(kind: Note['kind'], text: Note['text']): Note {
+  return { kind, text, lang: 'en' };
+}

@@ -1,0 +1,38 @@
+<script lang="ts">
+  import type { PhoneFigure } from '../../../../../shared/teaching/slide.ts';
+  import Canvas from '../../../features/slides/Canvas.svelte';
+  import CompareTable from '../../../features/slides/CompareTable.svelte';
+  import { columnsOf } from '../../../features/slides/comparison.ts';
+  import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
+  import Fitted from '../../../features/slides/Fitted.svelte';
+  import Picture from '../../../features/slides/Picture.svelte';
+
+  /** The slide's picture, drawn by the wall's own components. `onrest` is called once its motion has ended. */
+  const { figure, onrest }: { readonly figure: PhoneFigure; readonly onrest: () => void } = $props();
+
+  $effect(() => {
+    if (figure.kind !== 'scene') onrest();
+  });
+</script>
+
+<div>
+  <Canvas>
+    {#if figure.kind === 'scene'}
+      <Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} />
+    {:else if figure.kind === 'reveal'}
+      <ExerciseWall display={figure.display} />
+    {:else}
+      <Fitted><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted>
+    {/if}
+  </Canvas>
+</div>
+
+<style>
+  div {
+    height: 29rem;
+    margin-inline: calc(-1 * var(--space-2));
+    overflow: hidden;
+    border-radius: var(--radius-m);
+    overflow-wrap: normal;
+  }
+</style>

@@ -1,0 +1,43 @@
+import { formatList } from '../../../text/lists.ts';
+
+/** Text of a lesson's own screen on a phone. */
+export const screenWords = {
+  joined: 'You’re in.',
+  lobby: 'The lesson starts soon. Keep this page open.',
+  youAre: 'You are',
+  node: (node: string): string => `Node ${node}`,
+  nodeText: (node: string, nodes: number): string =>
+    nodes === 1
+      ? `Your phone plays ${node}, the only server.`
+      : `Your phone plays ${node}, one of ${nodes} nodes in a cluster.`,
+
+  watch: 'Watch your node.',
+  turnAhead: 'Your turn is coming up.',
+  pausedNode: 'Your node, paused for the vote',
+  yourRequest: 'Your request',
+  lastRequest: 'Last request at your node',
+  keptFor: (key: string, node: string): string => `${key}, kept for ${node}`,
+  readDiffers:
+    'Your copy differs from the answer: the read asked other nodes, or the copy has changed since.',
+
+  review: 'Looking back',
+  takeaway: 'What to remember',
+  revision: 'Revision page',
+  onWall: (run: string | null): string => (run === null ? 'On the wall' : `On the wall: ${run}`),
+
+  /** `team`: its name; null if the class has only one. */
+  teammates(count: number, names: readonly string[], team: string | null): string {
+    if (count === 0) return 'You are the only student in your team, so your vote decides.';
+    const unnamed = count - names.length;
+    if (names.length > 0)
+      return `You decide with ${formatList([...names, ...(unnamed > 0 ? [`${unnamed} more`] : [])])}.`;
+    if (team === null) return 'The whole class is one team.';
+    const others = count === 1 ? 'one other student, whose phone says' : `${count} others, whose phones say`;
+    return `You decide with ${others} “${team}” at the top.`;
+  },
+
+  inside: 'Inside your node',
+  freePlay: 'Try things yourself',
+  predictions: 'Predictions',
+  score: (right: number, of: number): string => `${right}/${of}`,
+} as const;

@@ -1,0 +1,84 @@
+import { showsNodes } from '../../../shared/teaching/planning/node-slides.ts';
+import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
+import { compareContent, stillContent } from '../../../shared/teaching/rehearsal/rehearsed-content.ts';
+import { headlineOf, termAt } from '../../../shared/teaching/slide-text.ts';
+import type { PhoneFigure, PhoneStep } from '../../../shared/teaching/slide.ts';
+import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
+import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
+import type { Roster } from '../state/roster.ts';
+import type { LessonDriver } from '../teaching/lesson-driver.ts';
+import { exerciseView } from './exercise-view.ts';
+
+/** The part of a step that is the same on every phone. `nodeSince` is in script time. */
+export type ClassStep = Omit<PhoneStep, 'result' | 'teammates'> & {
+  /** The question that the slide answers. */
+  readonly answers: 'prediction' | 'apply' | null;
+  readonly isTeamVote: boolean;
+};
+
+/** `isAsking`: the furthest slide waits for the students, so phones stay there when the teacher goes back. */
+export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolean): ClassStep | undefined {
+  const { plan, position } = driver;
+  const index = isAsking ? position.reached : position.shown;
+  const slide = plan.slides[index];
+  if (slide === undefined) return undefined;
+  const { spec, words } = slide;
+  const isReview = index < position.reached;
+  const hasNode = !isReview && showsNodes(plan, index);
+  const showsExercise = !isReview && [spec, plan.slides[index - 1]?.spec].some(isExercise);
+  const hasFigure = !hasNode && !(showsExercise && spec.kind === 'reveal');
+  const figure = hasFigure ? figureOf(driver, roster, slide, index) : null;
+  const holds = !hasNode && driver.rehearsal?.stills[index]?.holds === true;
+  return {
+    slide: index,
+    isReview,
+    heading: headingOf(driver, slide),
+    given: words.given ?? null,
+    outcome: holds && !(plan.isByHand && isOwnScene(spec)) ? (words.outcome ?? null) : null,
+    term: spec.kind === 'term' || spec.kind === 'summary' ? termAt(plan, index) : null,
+    figure,
+    nodeSince: hasNode ? Math.max(slide.picture.since, plan.slides[index - 1]?.until ?? 0) : null,
+    showsExercise,
+    answers: spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null,
+    isResultDelayed: figure !== null && slideKind(spec).keepsPhonesWaiting?.(spec) === true,
+    isTeamVote:
+      !isReview && (spec.kind === 'ballot' || (spec.kind === 'exercise' && spec.task.kind === 'team-trial')),
+  };
+}
+
+function isExercise(spec: PlannedSlide['spec'] | undefined): boolean {
+  return spec?.kind === 'exercise';
+}
+
+function headingOf(driver: LessonDriver, { spec, words }: PlannedSlide): string | null {
+  const { lesson } = driver.plan;
+  if (spec.kind === 'question') return lesson.words.question;
+  if (spec.kind === 'apply') return lesson.words.apply?.question ?? null;
+  if (spec.kind !== 'summary') return words.caption ?? null;
+  const asked = driver.asked('prediction');
+  return words.takeaway ?? (asked && `${asked.question.text} ${headlineOf(lesson, asked)}`);
+}
+
+function figureOf(
+  driver: LessonDriver,
+  roster: Roster,
+  slide: PlannedSlide,
+  index: number,
+): PhoneFigure | null {
+  const { plan, rehearsal } = driver;
+  const { spec } = slide;
+  const rehearsed = { plan, slide, still: rehearsal?.stills[index] };
+  if (rehearsed.still === undefined || spec.kind === 'lobby') return null;
+  if (spec.kind === 'reveal') {
+    const display = exerciseView(driver, roster)?.display ?? null;
+    return display && { kind: 'reveal', display };
+  }
+  if (spec.kind === 'compare') {
+    const { checks, runs } = compareContent(rehearsed, spec, rehearsal?.requests);
+    return { kind: 'table', checks, runs: runs.map((run) => ({ ...run, scene: null })) };
+  }
+  // The rehearsal lacks the students' moves, so the wall does not show these pictures either.
+  if (plan.isByHand && (isOwnScene(spec) || (spec.kind === 'result' && !slide.isExcerpt))) return null;
+  const { scene, run } = stillContent(rehearsed);
+  return scene && { kind: 'scene', scene, run };
+}

@@ -37,7 +37,7 @@
   const send = (request: OperationRequest): void => seat.pendingRequests.press(request);
 </script>
 
-{#if seat.changedAct}<NextAct {nodeView} onseen={() => seat.seeAct()} />{/if}
+{#if seat.changedAct && !student.ended}<NextAct {nodeView} onseen={() => seat.seeAct()} />{/if}
 <main use:guardTaps={`${seat.changedAct} ${foreground}`}>
   {#if merge === null}<FreePlayQuestion {student} />{/if}
   <Notices {seat} {nodeView} code={student.code} {ended} {lookingAt} showsPace />

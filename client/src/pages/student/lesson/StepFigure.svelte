@@ -16,7 +16,9 @@
 </script>
 
 <figure class="v-stack contained gap-1">
-  <figcaption class="eyebrow" dir="auto">{t.onWall(figure.kind === 'scene' ? figure.run : null)}</figcaption>
+  <figcaption class="text-xs text-soft text-strong" dir="auto">
+    {t.onWall(figure.kind === 'scene' ? figure.run : null)}
+  </figcaption>
   {#await loading}
     <p class="text-soft">{common('loading')}</p>
   {:then { default: WallFigure }}

@@ -15,20 +15,27 @@
   });
 </script>
 
-<div>
+<div class="figure">
   <Canvas>
     {#if figure.kind === 'scene'}
       <Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} />
     {:else if figure.kind === 'reveal'}
       <ExerciseWall display={figure.display} />
     {:else}
-      <Fitted><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted>
+      <div class="table">
+        <Fitted maxHeight="28rem"
+          ><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted
+        >
+      </div>
     {/if}
   </Canvas>
 </div>
 
 <style>
-  div {
+  .table {
+    align-self: start;
+  }
+  .figure {
     height: 29rem;
     margin-inline: calc(-1 * var(--space-2));
     overflow: hidden;

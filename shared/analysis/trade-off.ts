@@ -35,13 +35,7 @@ const IN_FLIGHT_MS = 1000;
 
 /** Null if the run had no partition, or tested neither guarantee. */
 export function tradeOffOf(run: JudgedRun): TradeOff | null {
-  const cuts = cutsOf(run.intervals).map((cut) => serviceDuring(cut, run));
-  const unserved = cuts.reduce((sum, cut) => sum + cut.unserved, 0);
-  const requests = cuts.reduce((sum, cut) => sum + cut.served, unserved);
-  const availability = resultOf(
-    unserved > 0,
-    cuts.some((cut) => cut.hasEverySideWritten),
-  );
+  const { availability, requests, unserved } = serviceOf(run);
   const { verdicts, gap, scorecard } = run.judgement;
   const { stale, lost } = scorecard.everybody;
   const conflicts = scorecard.conflicts.opened;
@@ -52,7 +46,19 @@ export function tradeOffOf(run: JudgedRun): TradeOff | null {
     verdict === 'ok' && gap === null && scorecard.splitBrain.length === 0,
   );
   if (requests === 0 || (availability === 'untested' && consistency === 'untested')) return null;
-  return { availability, requests, unserved, consistency, stale, lost, conflicts };
+  return { availability, requests, unserved: unserved.length, consistency, stale, lost, conflicts };
+}
+
+/** The requests during a run's partitions, and the IDs of those that were not served. `isExcused`: it does not count. */
+export function serviceOf(
+  run: JudgedRun,
+  isExcused: (id: string) => boolean = () => false,
+): { availability: GuaranteeResult; requests: number; unserved: string[] } {
+  const cuts = cutsOf(run.intervals).map((cut) => serviceDuring(cut, run));
+  const unserved = cuts.flatMap((cut) => cut.unserved).filter((id) => !isExcused(id));
+  const isTested = cuts.some((cut) => cut.hasEverySideWritten);
+  const requests = cuts.reduce((sum, cut) => sum + cut.served, unserved.length);
+  return { availability: resultOf(unserved.length > 0, isTested), requests, unserved };
 }
 
 /** Null unless some run kept one guarantee and gave up the other, and none kept both. */
@@ -64,7 +70,7 @@ export function capEvidenceOf(runs: readonly TradeOff[]): CapEvidence | null {
   return has('given-up', 'kept') ? 'availability' : null;
 }
 
-function resultOf(isViolated: boolean, isTested: boolean): GuaranteeResult {
+export function resultOf(isViolated: boolean, isTested: boolean): GuaranteeResult {
   if (isViolated) return 'given-up';
   return isTested ? 'kept' : 'untested';
 }
@@ -72,7 +78,7 @@ function resultOf(isViolated: boolean, isTested: boolean): GuaranteeResult {
 function serviceDuring(
   { from, until, sides }: Cut,
   { operations, judgement }: JudgedRun,
-): { served: number; unserved: number; hasEverySideWritten: boolean } {
+): { served: number; unserved: string[]; hasEverySideWritten: boolean } {
   const end = until ?? Infinity;
   const down = new Set(judgement.down);
   const late = new Set(judgement.late);
@@ -80,17 +86,17 @@ function serviceDuring(
     if (invoked < from || invoked >= end || down.has(id)) return false;
     return (returned ?? Infinity) <= end || (end - invoked >= IN_FLIGHT_MS && !PATIENT.includes(kind));
   });
-  const served = counted.filter(
-    (one) => (one.returned ?? Infinity) <= end && !late.has(one.id) && isAnswered(one),
-  );
+  const isServed = (one: OperationRecord): boolean =>
+    (one.returned ?? Infinity) <= end && !late.has(one.id) && isAnswered(one);
+  const served = counted.filter(isServed);
   const writers = new Set(served.filter(isWrite).map(({ node }) => node));
   return {
     served: served.length,
-    unserved: counted.length - served.length,
+    unserved: counted.filter((one) => !isServed(one)).map(({ id }) => id),
     hasEverySideWritten: sides.every((side) => side.some((node) => writers.has(String(node)))),
   };
 }
 
-function isAnswered({ class: outcome, error }: OperationRecord): boolean {
+export function isAnswered({ class: outcome, error }: OperationRecord): boolean {
   return outcome === 'ok' || (outcome === 'fail' && ANSWERS.includes(failureOf(error ?? '').cause));
 }

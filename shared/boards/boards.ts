@@ -1,5 +1,6 @@
 import { CANVAS_SETUPS, type CanvasSetup } from '../canvas/setups.ts';
 import type { Board, Setup } from './board.ts';
+import { judgeRound } from './plain/judge-round.ts';
 import { plainBoard, type PlainData } from './plain/model.ts';
 import { SHOP_SETUP, shopBoard, type ShopData } from './shop/model.ts';
 import { replayErrands } from './shop/replay.ts';
@@ -20,7 +21,7 @@ export const BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = {
 const BOARD_SETUPS = [SHOP_SETUP] as const satisfies readonly Setup<string, RoundBoardId>[];
 
 /** The boards' tasks for the server's job pool: pure functions on plain data. */
-export const BOARD_JOBS = { replayErrands };
+export const BOARD_JOBS = { judgeRound, replayErrands };
 
 export type SetupId = CanvasSetup['id'] | (typeof BOARD_SETUPS)[number]['id'];
 export type ReadySetup = Setup<SetupId, RoundBoardId>;

@@ -1,4 +1,5 @@
-import { lookUp, type Table } from '../base/table.ts';
+import { lookUp } from '../base/table.ts';
+import type { SystemId } from '../describe/system-id.ts';
 import type { Knobs, System } from '../systems/system.ts';
 import type { StrokeRule } from './prediction.ts';
 
@@ -74,7 +75,7 @@ function primaryReplica({ mode, acks, failover }: Knobs): StrokeRule {
   return failover === 'automatic' ? { ...rule, heal: 'keeps-one', exception: 'failover' } : rule;
 }
 
-const RULES: Readonly<Table<(knobs: Knobs, system: ConfiguredSystem['system']) => StrokeRule>> = {
+const RULES: Readonly<Record<SystemId, (knobs: Knobs, system: ConfiguredSystem['system']) => StrokeRule>> = {
   etcd,
   zookeeper: () => conditional({ kind: 'majority' }),
   mongodb: () => conditional({ kind: 'voters' }),

@@ -158,7 +158,10 @@ function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command
   }
 }
 
-function changedHeader(header: Header, { system = header.system, knobs }: Change): Header {
+export function changedHeader(
+  header: Header,
+  { system = header.system, knobs }: Pick<Change, 'system' | 'knobs'>,
+): Header {
   const inheritedKnobs = system === header.system ? header.knobs : {};
   const chosen = engineOf(header).systems.find(({ id }) => id === system);
   // A cluster with hubs may be far too large to run without them.

@@ -106,7 +106,7 @@ export const sceneWords = {
     stamped: (value: string, time: string): string => `${value} (${time})`,
   },
   siblings: {
-    conflict: (count: number): string => `${count} siblings: concurrent versions, kept side by side`,
+    conflict: (count: number): string => `${count} conflicting versions, kept side by side`,
     clocks: (key: string | null): string => (key === null ? 'Writes seen from' : `${key}: writes seen from`),
     concurrent: 'concurrent',
     outdated: 'outdated',

@@ -3,6 +3,7 @@ import type { Phase } from '../analysis/narrative/model.ts';
 import type { TradeOff } from '../analysis/trade-off.ts';
 import type { Fate } from '../analysis/fates/model.ts';
 import type { Boards, RoundBoardId, SetupId } from '../boards/boards.ts';
+import type { RequestTruth, Verdict } from '../boards/plain/model.ts';
 import type { Comparison, StrokeOutcome } from '../canvas/comparison.ts';
 import type { Ruling } from '../canvas/merge/model.ts';
 import type { RuleCost } from '../canvas/merge/rules.ts';
@@ -132,6 +133,8 @@ export type FreePlayChapter = ChapterBase & {
   readonly moments: readonly Moment[];
   /** Of the cluster shown. Null if it met no partition, or tested nothing. */
   readonly tradeOff: TradeOff | null;
+  /** What each reveal of that cluster said. Missing if there was none. */
+  readonly verdicts?: readonly Verdict[];
   /** Of all clusters that played this system. Null until the act is over. */
   readonly totals: Pick<ActResult, 'clusters' | 'writes' | 'conflicts'> | null;
 };
@@ -175,7 +178,10 @@ export type OwnPart = {
   readonly recording: string;
   readonly node: NodeId;
   /** In a lesson or free play that shows another cluster: what this student sees instead. */
-  readonly cluster?: Pick<FreePlayChapter, 'state' | 'system' | 'workload' | 'moments' | 'tradeOff'>;
+  readonly cluster?: Pick<
+    FreePlayChapter,
+    'state' | 'system' | 'workload' | 'moments' | 'tradeOff' | 'verdicts'
+  >;
   /** In a round. `index`: among the round's strokes. */
   readonly strokes?: readonly (OwnStroke & { readonly index: number })[];
   readonly merge?: OwnMerge;
@@ -208,4 +214,7 @@ export type OwnMerge = RuleCost & {
 };
 
 /** `fate` is null for a read. */
-export type NodeRequest = { readonly operation: OperationRecord; readonly fate: Fate | null };
+export type NodeRequest = { readonly operation: OperationRecord; readonly fate: Fate | null } & Pick<
+  RequestTruth,
+  'truth' | 'cause'
+>;

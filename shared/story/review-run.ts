@@ -6,6 +6,7 @@ import { narrate } from '../analysis/narrative/narrate.ts';
 import { observe } from '../analysis/observation.ts';
 import { promisedIn } from '../analysis/targets.ts';
 import { tradeOffOf, type TradeOff } from '../analysis/trade-off.ts';
+import { truthsIn } from '../boards/plain/truths.ts';
 import type { RoundRecord } from '../canvas/round-record.ts';
 import { createSimulation } from '../engine/engines.ts';
 import { readRecording } from '../recording/read.ts';
@@ -101,13 +102,15 @@ function reviewFreePlay(recording: Recording): Omit<RunReview, 'isDamaged' | 'ro
     return { kind: 'fact', at, scene: sceneOf(replay.seek(at, Infinity), options), phase, fact };
   });
 
+  const truthOf = truthsIn(run.operations, judgement);
   const counts = new Map<string, number>();
   const requests: NodeRequest[] = [];
   for (const operation of dataOperations(run.operations).toReversed()) {
     const count = counts.get(operation.node) ?? 0;
     counts.set(operation.node, count + 1);
-    if (count < REQUESTS_PER_NODE)
-      requests.push({ operation, fate: run.fates.get(operation.id)?.fate ?? null });
+    if (count >= REQUESTS_PER_NODE) continue;
+    const { id, ...truth } = truthOf(operation);
+    requests.push({ operation, fate: run.fates.get(id)?.fate ?? null, ...truth });
   }
   return {
     isIdle: isIdleRun(simulation.world),

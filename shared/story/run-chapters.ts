@@ -1,7 +1,10 @@
+import type { TradeOff } from '../analysis/trade-off.ts';
+import type { Round } from '../boards/stored-round.ts';
 import { locationOf } from '../classroom/recording-id.ts';
 import { canvasSetupOf } from '../canvas/setups.ts';
 import { currentEngine } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
+import { isRevealed } from '../round/phases.ts';
 import { isCanvas } from '../workloads/canvas.ts';
 import type { Story, ChapterBase, FreePlayChapter, RecordingState, RoundChapter } from './model.ts';
 import type { RunReview } from './review-run.ts';
@@ -51,15 +54,28 @@ export function roundChapters(
   }));
 }
 
-export function freePlayChapter(run: RunSource, totals: FreePlayChapter['totals']): FreePlayChapter {
+/** `round`: its act's latest. What was revealed in class counts for more than a replay of the whole act. */
+export function freePlayChapter(
+  run: RunSource,
+  totals: FreePlayChapter['totals'],
+  round?: Round,
+): FreePlayChapter {
+  const all = round?.board === 'plain' ? (round as Round<'plain'>).state.verdicts : [];
+  const verdicts = all.flatMap(({ cluster, verdict }) => (cluster === run.recording ? verdict : []));
+  const isAllRevealed = round !== undefined && verdicts.length > 0 && isRevealed(round.phase);
   return {
     ...chapterBase(run),
     kind: 'free-play',
     workload: currentEngine.workloads.find(({ id }) => id === run.workload)?.title ?? run.workload,
     moments: run.review?.moments ?? [],
-    tradeOff: run.review?.tradeOff ?? null,
+    tradeOff: verdicts.findLast(testsEither) ?? (isAllRevealed ? null : (run.review?.tradeOff ?? null)),
+    ...(verdicts.length > 0 && { verdicts }),
     totals,
   };
+}
+
+function testsEither({ requests, availability, consistency }: TradeOff): boolean {
+  return requests > 0 && (availability !== 'untested' || consistency !== 'untested');
 }
 
 /** The rounds in which somebody painted and that have a result. */

@@ -124,7 +124,7 @@ test.each([
     await teacher.tapCut();
     await says(page, 'CONFLICTS');
     await stage.until('every node to hold both carts', async () => {
-      return (await page.getByRole('button', { name: /holds 2 conflicting values/ }).count()) === size;
+      return (await page.getByRole('button', { name: /holds 2 conflicting versions/ }).count()) === size;
     });
     await phone.getByText('The class will merge it together.').waitFor();
 
@@ -152,12 +152,16 @@ test.each([
       .getByText(/merged, and 1 confirmed write was lost: “Add cheese”/)
       .first()
       .waitFor();
-    if (await phone.getByRole('banner').getByText('Group B').isVisible()) {
-      await phone.getByText('“Add cheese” was confirmed, then lost. The merge undid it.').waitFor();
-      await button(phone, 'Back to your copy').tap();
-    } else await phone.getByText('“Add bread” was kept.').waitFor();
+    await teacher.press(button(page, 'Reveal'));
+    await wall.getByRole('heading', { name: 'This system gave up consistency.' }).waitFor();
+    const isInB = await phone.getByRole('banner').getByText('Group B').isVisible();
+    await phone
+      .getByText(isInB ? 'It was confirmed, then lost. The merge undid it.' : 'It was kept.')
+      .waitFor();
+    for (const screen of [phone, wall]) await expectAccessible(screen);
+    await button(phone, 'Back to your copy').tap();
     await button(phone, 'Add cheese').waitFor();
-    expect(teacher.presses).toBe(8);
+    expect(teacher.presses).toBe(9);
     expect(opened.errors).toEqual([]);
   },
 );
@@ -227,7 +231,12 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await button(page, 'Write on both sides').click();
   await guideSays(/^Split brain: A confirmed 1 write to cart/);
   await healNetwork(page);
+  await button(page, 'Reveal').click();
   await guideSays(/^Start a merge: /);
+  await button(page, 'Compare other systems').click();
+  await wall.getByRole('region', { name: 'etcd' }).getByText('Gave up availability').waitFor();
+  await button(page, 'Another round').click();
+  await button(page, 'Cut the network').waitFor();
   expect(opened.errors).toEqual([]);
 });
 

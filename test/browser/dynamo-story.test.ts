@@ -74,7 +74,7 @@ describe('Dynamo: both sides fill the cart', () => {
       .waitFor();
     await expectAccessible(wall);
     await readUntil(stage.clock, studentIn('A'), /read cart.*OK(?=.*bread)(?=.*cheese)/s);
-    await studentIn('A').getByText('2 conflicting values').first().waitFor();
+    await studentIn('A').getByText('2 conflicting versions').first().waitFor();
     await expectAccessible(studentIn('A'));
   });
 

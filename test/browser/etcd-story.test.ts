@@ -119,10 +119,18 @@ describe('etcd: two of five are cut off', () => {
 
   test('everybody stops and looks up, and goes on', async () => {
     await consolePage.keyboard.press('Space');
-    for (const page of students) await page.getByText('Paused: eyes up').first().waitFor();
+    for (const page of students)
+      await page
+        .getByText(/Your teacher has paused time|Paused: eyes up$/)
+        .first()
+        .waitFor();
     await expectAccessible(studentIn('B'));
     await consolePage.keyboard.press('Space');
-    for (const page of students) await page.getByText('Paused: eyes up').first().waitFor({ state: 'hidden' });
+    for (const page of students)
+      await page
+        .getByText(/Your teacher has paused time|Paused: eyes up$/)
+        .first()
+        .waitFor({ state: 'hidden' });
   });
 
   test('the recording replays the whole story', async () => {

@@ -7,22 +7,32 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 
 type Command = ClientPayload<'command'>['command'];
 
-/** The instructor's deed before each reload, and the words that stand then on the wall and on the student's page. */
+/** The instructor's deed before each reload, and the lasting words on the wall and on the student's page. */
 const phases: readonly {
   readonly name: string;
   readonly commands: readonly Command[];
   readonly wall: RegExp;
   readonly student: RegExp;
 }[] = [
-  { name: 'running', commands: [], wall: /QUORUM/, student: /n\d/ },
+  { name: 'running', commands: [], wall: /Everybody can write/, student: /n\d/ },
   {
     name: 'partition',
     commands: [{ kind: 'isolate', node: 'n2' }],
     wall: /NO QUORUM|majority/,
     student: /n\d/,
   },
-  { name: 'healed', commands: [{ kind: 'heal', between: null }], wall: /QUORUM/, student: /n\d/ },
-  { name: 'a node paused', commands: [{ kind: 'pause', node: 'n1' }], wall: /QUORUM/, student: /paused/i },
+  {
+    name: 'healed',
+    commands: [{ kind: 'heal', between: null }],
+    wall: /Healed\. Nothing was tested/,
+    student: /n\d/,
+  },
+  {
+    name: 'a node paused',
+    commands: [{ kind: 'pause', node: 'n1' }],
+    wall: /All but n1 can write/,
+    student: /paused/i,
+  },
   {
     name: 'held',
     commands: [
@@ -30,7 +40,7 @@ const phases: readonly {
       { kind: 'hold', held: true },
     ],
     wall: /EYES UP/,
-    student: /Paused: eyes up/,
+    student: /Your teacher has paused time|Paused: eyes up$/,
   },
 ];
 

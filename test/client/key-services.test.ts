@@ -1,8 +1,7 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svelte';
-import { LiveNarrative } from '../../client/src/live/live-narrative.svelte.ts';
-import Wall from '../../client/src/features/wall/free-play/Wall.svelte';
+import Sides from '../../client/src/features/wall/plain/Sides.svelte';
 import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
 import { t } from '../../client/src/diagrams/status/messages.ts';
 import { assess, type ClusterStatus } from '../../shared/analysis/situation.ts';
@@ -52,17 +51,8 @@ test('what each side can do with which key is in words on the console and on the
     expect(screen.getAllByText(t(`keyServices.${service}`)).length).toBeGreaterThan(0);
   }
   cleanup();
-  const live = {
-    simulation,
-    situation,
-    networkView: networkViewOf(simulation),
-    narrative: new LiveNarrative(),
-    pastView: null,
-    trace: null,
-    names: {},
-  };
-  const join = { code: 'K7M-2QD', url: 'http://a.test/j/K7M-2QD', address: 'a.test', isNew: false };
-  render(Wall, { live: live as never, simulation, place: null, ...join });
+  const live = { simulation, situation, networkView: networkViewOf(simulation), pastView: null };
+  render(Sides, { live: live as never });
   const shut = situation.sides.filter(({ keys }) => Object.values(keys).includes('none'));
   expect(shut.length).toBeGreaterThan(0);
   expect(screen.getAllByText(t('keyServices.none')).length).toBeGreaterThanOrEqual(shut.length);

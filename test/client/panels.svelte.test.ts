@@ -184,8 +184,8 @@ test('the situation is told in words: headline, sentence, every side', () => {
   if (situation === null) throw new Error('there is no situation');
   render(SituationStrip, { situation });
   expect(screen.getAllByText('QUORUM').length).toBeGreaterThan(0);
-  expect(screen.getByText('NO QUORUM')).toBeTruthy();
-  expect(screen.getByText('MINORITY CUT OFF')).toBeTruthy();
+  // The headline and the minority's side use the same name.
+  expect(screen.getAllByText('NO QUORUM')).toHaveLength(2);
 });
 
 test('a pace pressed twice before the server answered goes two stops', async () => {

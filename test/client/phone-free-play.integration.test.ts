@@ -42,7 +42,7 @@ test('the phone leads with the copy in its colour, and keeps the internals one t
   await screen.findByRole('region', { name: 'Your copy' });
 });
 
-test('the phone follows only its student’s own requests, and a loss fills it until it is dismissed', async () => {
+test('the phone follows only its student’s own requests, and learns their truth only at the reveal', async () => {
   const phone = await openPhone('last-write-wins');
   const write = (value) =>
     phone.cluster.command({
@@ -58,19 +58,36 @@ test('the phone follows only its student’s own requests, and a loss fills it u
   write('blue');
   phone.connection.say('operation', { ref: phone.sent('operate')[0].payload['ref'], id: 'n2-2' });
   await phone.runUntil(5000);
-  const writes = [
-    { id: 'n2-1', invoked: 4000, fate: 'lost', text: 'Gold is gone.' },
-    { id: 'n2-2', invoked: 4500, fate: 'lost', text: 'Blue is gone.' },
+  phone.connection.say('fates', {
+    act: 1,
+    writes: [{ id: 'n2-2', invoked: 4500, fate: 'lost', text: 'Gone.' }],
+  });
+  await tick();
+  expect(document.body.textContent).not.toMatch(/lost|Gone/);
+  screen.getByRole('heading', { name: 'Make everyone read your colour' });
+
+  const cause = { node: 'n1', request: { kind: 'write', key: 'colour', value: 'red' } };
+  const truths = [
+    { id: 'n2-1', truth: 'kept' },
+    { id: 'n2-2', truth: 'lost', cause },
   ];
-  phone.connection.say('fates', { act: 1, writes });
-  await screen.findByRole('heading', { name: 'Your write was lost' });
+  const verdict = {
+    ...{ system: 'last-write-wins', title: 'LWW', availability: 'kept', requests: 2, unserved: 0 },
+    ...{ consistency: 'given-up', stale: 0, lost: 1, conflicts: 0, unrelated: 0 },
+  };
+  const content = { truths, runs: [{ verdict, tally: null }] };
+  phone.connection.say('own-round', {
+    act: 1,
+    round: { board: 'plain', setup: null, number: 1, phase: 'reveal', content },
+  });
+  await screen.findByRole('heading', { name: 'You were told OK, but a write was lost' }, { timeout: 30_000 });
+  expect(document.body.textContent).toMatch(
+    /gave up consistency.*1 confirmed write lost.*write colour = blue.*OK.*confirmed, then lost\. “write colour = red” at n1 took/s,
+  );
+  expect(document.body.textContent).not.toContain('gold');
   expect(button('Write blue')).toBeNull();
   button('Back to your copy').click();
-  write('blue');
-  await phone.runUntil(6000);
-  expect(button('Write blue')).not.toBeNull();
-  expect(document.body.textContent).toContain('Blue is gone.');
-  expect(document.body.textContent).not.toMatch(/was saved|Gold is gone/);
+  await screen.findByRole('button', { name: 'Write blue' });
 });
 
 test('a conflict that is left for the class offers no write', async () => {

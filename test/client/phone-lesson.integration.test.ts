@@ -127,7 +127,7 @@ test('nothing offers or suggests a request until free play opens', async () => {
   cluster.command({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
   await phone.runUntil(90_000);
   await phone.activity({});
-  expect(text()).toContain('2 conflicting values');
+  expect(text()).toContain('2 conflicting versions');
   expect(button(/^(Write|Read|Merge)/)).toBeNull();
   expect(text()).not.toMatch(/merge|press read/i);
   await tap('Back to the lesson');

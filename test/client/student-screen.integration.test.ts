@@ -113,7 +113,7 @@ test('siblings stand side by side until somebody merges them', async () => {
   connection.say('frame', cluster.frame(90_000));
   await tick();
   const data = screen.getByRole('region', { name: 'Your copy' });
-  expect(within(data).getByText('2 conflicting values')).toBeDefined();
+  expect(within(data).getByText('2 conflicting versions')).toBeDefined();
   expect(within(data).getByText('red')).toBeDefined();
   expect(within(data).getByText('green')).toBeDefined();
   expect(within(data).getByRole('button', { name: 'Merge' })).toBeDefined();

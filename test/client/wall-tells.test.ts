@@ -3,12 +3,10 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
+import type { HeadlineText } from '../../client/src/features/round/headline.ts';
 import { LineReader, spokenLineOf } from '../../client/src/live/line-reader.ts';
 import { NewAddress } from '../../client/src/features/wall/joining/new-address.svelte.ts';
-import {
-  writeAvailabilityOf,
-  type WriteAvailability,
-} from '../../client/src/features/wall/headline/write-availability.ts';
+import { writeAvailabilityOf } from '../../client/src/features/wall/headline/write-availability.ts';
 import { withStranded } from '../../shared/analysis/sides.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
@@ -30,14 +28,12 @@ function groupsIn({ simulation }: Played) {
   return groupsOf(simulation.world.groups, simulation.header.nodes);
 }
 
-function standing(played: Played): WriteAvailability {
+function standing(played: Played): HeadlineText {
   return writeAvailabilityOf(assess(played.simulation), groupsIn(played));
 }
 
 function said(played: Played): string {
-  return standing(played)
-    .parts.map(({ text }) => text)
-    .join(' ');
+  return standing(played).text;
 }
 
 function sceneIn({ simulation }: Played) {
@@ -147,8 +143,8 @@ describe('who can write', () => {
     expect(said(played)).toBe('Everybody can write.');
     played.cut();
     expect(said(played)).toBe('B can write. A cannot.');
-    expect(standing(played)).toMatchObject({ sign: 'cut', tone: 'info', term: 'NO QUORUM' });
-    expect(standing(played).why).toMatch(/^A: 2 of 5 nodes: no majority/);
+    expect(standing(played)).toMatchObject({ tone: 'info', term: 'NO QUORUM' });
+    expect(standing(played).detail).toMatch(/^A: 2 of 5 nodes: no majority/);
     played.heal();
     expect(said(played)).toBe('Everybody can write.');
   });
@@ -182,9 +178,9 @@ describe('who can write', () => {
     played.give({ kind: 'cut', from: { nodes: [far] }, to: { nodes: [leader] }, oneWay: false }, 5000);
     expect(assess(played.simulation).sides).toHaveLength(1);
     const told = withStranded(assess(played.simulation), played.simulation);
-    const { parts, why } = writeAvailabilityOf(told, groupsIn(played));
-    expect(parts.at(-1)?.text).toBe(`${far} cannot.`);
-    expect(why).toMatch(`${far}: The leader, ${leader}, is out of reach.`);
+    const { text, detail } = writeAvailabilityOf(told, groupsIn(played));
+    expect(text).toContain(`${far} cannot.`);
+    expect(detail).toMatch(`${far}: The leader, ${leader}, is out of reach.`);
   });
 });
 

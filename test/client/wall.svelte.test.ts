@@ -117,7 +117,7 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   );
   expect(sentence([refused])).toBe('1 cluster had failed writes');
   expect(sentence([cluster(1, { conflicts: 1 }), refused])).toBe(
-    '1 cluster holds conflicting values, 1 had failed writes',
+    '1 cluster holds conflicting versions, 1 had failed writes',
   );
   expect(sentence([cluster(1), cluster(2, null)])).toBe('2 clusters are ready');
   expect(sentence([cluster(1), cluster(2, { writes: writes({ ok: 1 }) })])).toBe(

@@ -254,7 +254,7 @@ describe('views', () => {
       steps: [write(1000, 'n1', 'blue'), write(1000, 'n1', 'green')],
     }).at(5000, { view: { kind: 'siblings' } });
     expect(scene.versions).toBeNull();
-    expect(texts(scene.summary)).toEqual(['2 siblings: concurrent versions, kept side by side']);
+    expect(texts(scene.summary)).toEqual(['2 conflicting versions, kept side by side']);
   });
 
   test('siblings: more versions than the table has rows are counted instead', () => {
@@ -265,7 +265,7 @@ describe('views', () => {
     });
     const conflict = vectors.at(8000);
     expect(conflict.versions).toBeNull();
-    expect(texts(conflict.summary)).toEqual(['5 siblings: concurrent versions, kept side by side']);
+    expect(texts(conflict.summary)).toEqual(['5 conflicting versions, kept side by side']);
   });
 
   test.each(['riak', 'dynamo'])(

@@ -86,7 +86,7 @@ export async function endClass(page: Console): Promise<void> {
   await page.getByRole('button', { name: 'End the class' }).click();
 }
 
-/** Cuts two groups apart with the large button, and waits until the console shows it. */
+/** Cuts two groups apart with the console's button, and waits until the console shows it. */
 export async function cutNetwork(page: Console): Promise<void> {
   await page.getByRole('button', { name: 'Cut the network' }).click();
   await page.getByRole('button', { name: 'Heal the network' }).waitFor();
@@ -94,5 +94,5 @@ export async function cutNetwork(page: Console): Promise<void> {
 
 export async function healNetwork(page: Console): Promise<void> {
   await page.getByRole('button', { name: 'Heal the network' }).click();
-  await page.getByRole('button', { name: /^(Cut the network|Merge together)$/ }).waitFor();
+  await page.getByRole('button', { name: 'Heal the network' }).waitFor({ state: 'detached' });
 }

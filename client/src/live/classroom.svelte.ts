@@ -1,6 +1,7 @@
 import type { BoardId, RoundBoardId, SetupId } from '../../../shared/boards/boards.ts';
 import { canvasSetupOf } from '../../../shared/canvas/setups.ts';
 import type { Plot } from '../../../shared/challenges/class/round.ts';
+import type { Phase } from '../../../shared/round/phases.ts';
 import {
   foregroundOf,
   pollOf,
@@ -64,6 +65,8 @@ export class ClassroomState {
   );
   /** Outside a lesson, the board that the class plays. */
   readonly board: BoardId = $derived(this.canvas === null ? (this.round?.board ?? 'plain') : 'canvas');
+  /** Of the round, on any board. */
+  readonly phase: Phase | null = $derived((this.canvas ?? this.round)?.phase ?? null);
   /** The ready set-up that every cluster plays, if any. */
   readonly setup: SetupId | null = $derived.by(() => {
     const [first = null, ...others] = this.summary?.clusters.map(canvasSetupOf) ?? [];

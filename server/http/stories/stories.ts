@@ -3,6 +3,7 @@ import { hiddenPicturesOf } from '../../../shared/canvas/round.ts';
 import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { readHeader } from '../../../shared/recording/read.ts';
+import { isRevealed } from '../../../shared/round/phases.ts';
 import { seenSlides } from '../../../shared/story/lesson-stills.ts';
 import type { Story } from '../../../shared/story/model.ts';
 import { playedRounds, type RunSource } from '../../../shared/story/run-chapters.ts';
@@ -195,6 +196,8 @@ function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknow
       canvas,
       round?.number,
       round?.phase,
+      // A reveal's results are stored a moment after it.
+      round !== undefined && isRevealed(round.phase) && round.state,
       playedRounds(rounds).length,
       comparison,
       results,

@@ -1,10 +1,89 @@
 import * as v from 'valibot';
+import { FATES } from '../../analysis/fates/model.ts';
+import { Request } from '../../sim/operation.ts';
 import type { Board } from '../board.ts';
 
+const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const Guarantee = v.picklist(['kept', 'given-up', 'untested']);
+
+/** What a round's partitions cost one system. It counts only harm that the same requests escape without them. */
+const Verdict = v.strictObject({
+  /** Its ID and title. */
+  system: v.string(),
+  title: v.string(),
+  availability: Guarantee,
+  requests: Count,
+  unserved: Count,
+  consistency: Guarantee,
+  stale: Count,
+  lost: Count,
+  conflicts: Count,
+  /** Errors, stale reads, lost writes and conflicts that the round would have had anyway. */
+  unrelated: Count,
+});
+export type Verdict = v.InferOutput<typeof Verdict>;
+
+/** A write's fate, or whether a read was up to date. `repeated`: a later write replaced it with the same value. */
+const TRUTHS = [...FATES, 'repeated', 'fresh', 'stale', 'unanswered'] as const;
+export type Truth = (typeof TRUTHS)[number];
+
+/** What was true of one request. The phone has the request itself, and what it was told. */
+const RequestTruth = v.strictObject({
+  id: v.string(),
+  truth: v.picklist(TRUTHS),
+  /** The write that it missed, or that replaced or rivals it. */
+  cause: v.optional(v.strictObject({ node: v.string(), request: Request })),
+  /** Because of a partition, it got an error or had to wait for the heal. */
+  isUnserved: v.optional(v.literal(true)),
+});
+export type RequestTruth = v.InferOutput<typeof RequestTruth>;
+
+/** How a node's requests fared. */
+const Tally = v.strictObject({
+  requests: Count,
+  unserved: Count,
+  stale: Count,
+  lost: Count,
+  conflicting: Count,
+});
+export type Tally = v.InferOutput<typeof Tally>;
+
+/** One cluster's round on one system. A node has its `truths` only on the system that the class played. */
+const JudgedRound = v.strictObject({
+  verdict: Verdict,
+  nodes: v.record(v.string(), v.strictObject({ tally: Tally, truths: v.array(RequestTruth) })),
+});
+export type JudgedRound = v.InferOutput<typeof JudgedRound>;
+
+/** A cluster at one moment: its last entry and its virtual time. */
+const Moment = v.strictObject({ seq: Count, now: Count });
+
+/** Its records are by cluster. */
+const PlainState = v.strictObject({
+  /** Where the last round was revealed, and where this one was. */
+  from: v.record(v.string(), Moment),
+  until: v.record(v.string(), Moment),
+  /** Null until the replays after the reveal have ended. */
+  results: v.nullable(v.record(v.string(), JudgedRound)),
+  /** One cluster's round on the system that it played, and then on the others. */
+  comparison: v.nullable(v.strictObject({ cluster: v.string(), runs: v.array(JudgedRound) })),
+  /** The act's revealed rounds, this one included, for the story. */
+  verdicts: v.array(v.strictObject({ cluster: v.string(), verdict: Verdict })),
+});
+export type PlainState = v.InferOutput<typeof PlainState>;
+
+/** Null while its replays run. */
+export type Replayed<T> = T | 'failed' | null;
+
 export type PlainData = {
-  readonly state: null;
-  readonly view: null;
-  readonly ownView: null;
+  readonly state: PlainState;
+  /** In `reveal`, a verdict for each system in the class. In `compare`, one for each system compared. */
+  readonly view: { readonly verdicts: Replayed<readonly Verdict[]> };
+  /** In `reveal`, the student's own cluster. `tally` is null where the class compares another. */
+  readonly ownView: {
+    readonly truths: readonly RequestTruth[];
+    readonly runs: Replayed<readonly { readonly verdict: Verdict; readonly tally: Tally | null }[]>;
+  };
   readonly chapter: never;
   readonly ownChapter: never;
 };
@@ -12,5 +91,5 @@ export type PlainData = {
 /** Free play, on any system and workload. */
 export const plainBoard: Board<PlainData> = {
   phases: ['warm-up', 'paint', 'catch-up', 'reveal', 'compare'],
-  State: v.null(),
+  State: PlainState,
 };

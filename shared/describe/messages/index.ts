@@ -1,5 +1,6 @@
 import { lookUp, type Table } from '../../base/table.ts';
 import type { MessageBody } from '../../sim/node.ts';
+import type { SystemId } from '../system-id.ts';
 import { available } from './available.ts';
 import { boxOffice } from './box-office.ts';
 import { cassandra } from './cassandra.ts';
@@ -31,7 +32,7 @@ type Systems = {
   readonly stores?: Readonly<Table<{ readonly system: string }>> | undefined;
 };
 
-const LABELLERS: Readonly<Table<Labeller>> = {
+const LABELLERS: Readonly<Record<SystemId | 'program', Labeller>> = {
   'box-office': boxOffice,
   cassandra,
   couchdb,

@@ -1,5 +1,6 @@
-import { lookUp, type Table } from '../../base/table.ts';
+import { lookUp } from '../../base/table.ts';
 import { strokeRuleOf } from '../../canvas/stroke-rule.ts';
+import type { SystemId } from '../../describe/system-id.ts';
 import type { Plan } from '../../engine/api.ts';
 import type { OperationKind } from '../../sim/operation.ts';
 import type { Knobs } from '../../systems/system.ts';
@@ -41,7 +42,7 @@ function primaryRule({ mode, acks, failover }: Knobs): string {
   return `A write needs ${needed}. Failover is ${String(failover)}.`;
 }
 
-const RULES: Readonly<Table<(knobs: Knobs) => Rules>> = {
+const RULES: Readonly<Record<SystemId, (knobs: Knobs) => Rules>> = {
   etcd: ({ hubs = 0 }) => ({
     ...MAJORITY,
     ...(hubs !== 0 && {

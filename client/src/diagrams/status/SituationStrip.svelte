@@ -38,10 +38,9 @@
     situation.headline === 'quorum' ? situation.sides.find(({ state }) => state === 'no-quorum') : undefined,
   );
   const headline = $derived(minority?.state ?? situation.headline);
-  const title = $derived.by(() => {
-    if (minority !== undefined) return t('status.minority');
-    return headline === 'conflicts' ? t('conflictCount', situation) : t(`headline.${headline}`);
-  });
+  const title = $derived(
+    headline === 'conflicts' ? t('conflictCount', situation) : t(`headline.${headline}`),
+  );
   const Mark = $derived(marks[headline]);
   const shown = $derived(
     situation.sides.slice(0, SIDES_MAX).toSorted((a, b) => sideName(a).localeCompare(sideName(b))),

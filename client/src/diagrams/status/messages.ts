@@ -24,7 +24,7 @@ export const t = defineMessages({
   paused: 'paused',
   away: 'student offline',
   isolated: 'isolated from all other nodes',
-  conflict: 'holds {values} conflicting values',
+  conflict: 'holds {values} conflicting versions',
   term: 'term {term}',
   bot: 'bot',
   moveHint: 'Use the arrow keys to select a node, and Shift with an arrow key to move it to another group.',
@@ -57,7 +57,6 @@ export const t = defineMessages({
   conflictCount: 'CONFLICTS {conflicts}',
 
   'status.title': 'Cluster status',
-  'status.minority': 'MINORITY CUT OFF',
   'status.nodes': '{count, plural, one {# node} other {# nodes}}',
   'status.leads': 'leader: {node}',
   'status.more': 'and {count, plural, one {# more side} other {# more sides}}',
@@ -82,7 +81,7 @@ export const t = defineMessages({
   'situation.healing':
     'The links are up, but replicas still differ on {diverged, plural, one {# key} other {# keys}}.',
   'situation.conflicts':
-    '{conflicts, plural, one {# key holds} other {# keys hold}} conflicting values from concurrent writes.',
+    '{conflicts, plural, one {# key holds} other {# keys hold}} conflicting versions from concurrent writes.',
   'situation.down': 'No node is running.',
 
   namedSide: '{side}: {state}',

@@ -135,31 +135,8 @@ export const t = defineMessages({
   'freePlay.noWrites': 'Nobody wrote anything.',
   'freePlay.conflicts': '{count, plural, one {# conflict} other {# conflicts}}.',
   'freePlay.clusters': 'The counts cover {count, number} clusters.',
-  'fate.kept': 'kept',
-  'fate.replaced': 'replaced later',
-  'fate.conflicting': 'in conflict',
-  'fate.lost': 'confirmed, then lost',
-  'fate.not-applied': 'not applied',
-  'fate.unknown': 'fate unknown',
 
   soFar: 'That is the class so far.',
-  'consistency.kept': 'Kept consistency',
-  'consistency.given-up': 'Gave up consistency',
-  'consistency.untested': 'Not tested: consistency',
-
-  'availability.kept': 'Kept availability',
-  'availability.given-up': 'Gave up availability',
-  'availability.untested': 'Not tested: availability',
-
-  'evidence.oneCopy': 'It answered like a single copy.',
-  'evidence.unsettled': 'The requests of this run do not settle it.',
-  'evidence.lost': '{lost, plural, one {# confirmed write} other {# confirmed writes}} lost.',
-  'evidence.stale': '{stale, plural, one {# stale read} other {# stale reads}}.',
-  'evidence.conflicts': '{conflicts, plural, one {# conflict} other {# conflicts}}.',
-  'evidence.noSingleCopy': 'No single copy could have given these answers.',
-  'evidence.untried': 'Not every side tried to write.',
-  'evidence.served':
-    'It served {served} of {requests, plural, one {# request} other {# requests}} during the partition.',
 
   'seen.either': 'You saw consistency without availability, and the reverse.',
   'seen.consistency': 'You saw consistency without availability.',

@@ -3,7 +3,7 @@ import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
 import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
-import { guaranteeLines } from './trade-off-text.ts';
+import { guaranteeLines, truthText, verdictHeadline } from '../boards/plain/verdict-text.ts';
 
 type Steps = Pick<Section, 'steps' | 'outcome'>;
 
@@ -13,11 +13,18 @@ export function freePlaySteps(
   own: OwnPart | null,
   questions: readonly Question[],
 ): Steps {
-  const { moments, tradeOff, totals } = chapter;
-  const guarantees = (tradeOff === null ? [] : guaranteeLines(tradeOff)).map(({ title, evidence }): Note => {
-    const parts = [`${title}. `, evidence].map((text, i) => ({ text, isBold: i === 0, isName: false }));
-    return { kind: 'takeaway', text: parts };
-  });
+  const { moments, tradeOff, totals, verdicts = [] } = chapter;
+  const lines =
+    verdicts.length > 0
+      ? verdicts.map(verdictHeadline).map(({ text, detail }) => [`${text} `, detail])
+      : (tradeOff === null ? [] : guaranteeLines(tradeOff)).map(({ title, evidence }) => [
+          `${title}. `,
+          evidence,
+        ]);
+  const guarantees = lines.map((line): Note => ({
+    kind: 'takeaway',
+    text: line.map((text, i) => ({ text, isBold: i === 0, isName: false })),
+  }));
   const outcome = [...guarantees, ...(totals === null ? [] : [plain(totalsText(totals))])];
   const result: StoryStep = {
     key: 'result',
@@ -59,9 +66,9 @@ function totalsText({ writes, conflicts, clusters }: NonNullable<FreePlayChapter
 
 function requestNotes(own: OwnPart | null): Note[] {
   if (own?.requests === undefined || own.requests.length === 0) return [];
-  const lines = own.requests.map(({ operation, fate }) => {
-    const answer = `${operationText(operation)}: ${outcomeText(operation)}`;
-    return fate === null ? answer : `${answer} (${t(`fate.${fate}`)})`;
-  });
+  const lines = own.requests.map(
+    ({ operation, ...truth }) =>
+      `${operationText(operation)}: ${outcomeText(operation)}. ${truthText(operation, truth)}`,
+  );
   return [t.parts('freePlay.requests', { node: own.node }), ...lines].map((text) => ({ kind: 'own', text }));
 }

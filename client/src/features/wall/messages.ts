@@ -23,7 +23,7 @@ export const t = defineMessages({
   cannot: '{who} cannot.',
   apart: '{who} accept writes independently.',
   healing: 'The partition has healed. Replicas still differ.',
-  meet: '{keys, plural, one {Conflict: choose which value to keep.} other {Conflicts: choose which values to keep.}}',
+  meet: '{keys, plural, one {Conflict: choose which version to keep.} other {Conflicts: choose which versions to keep.}}',
   newAddress: 'New address',
   students: '{count, plural, one {# student} other {# students}}',
   someClusters: '{shown} of {of} clusters',
@@ -33,7 +33,7 @@ export const t = defineMessages({
 
   'outcome.lost': '{subject} <b>lost writes</b>',
   'outcome.conflicts':
-    '{subject} <b>{count, plural, one {holds conflicting values} other {hold conflicting values}}</b>',
+    '{subject} <b>{count, plural, one {holds conflicting versions} other {hold conflicting versions}}</b>',
   'outcome.split-brain':
     '{subject} <b>{count, plural, one {accepts writes on more than one side} other {accept writes on more than one side}}</b>',
   'outcome.fail': '{subject} <b>had failed writes</b>',
@@ -68,8 +68,7 @@ export const t = defineMessages({
   nextLesson: 'Next lesson',
   stillJoined:
     '{count, plural, one {# student is} other {# students are}} already in. Your phone shows your new node.',
-  paused: 'EYES UP',
-  pausedText: 'Time is paused.',
+  paused: 'EYES UP: time is paused',
   deciding: 'Time is paused while {nodes} {count, plural, one {decides} other {decide}}.',
   decidingMany: 'Time is paused while {count} nodes decide.',
   replay: 'Open the replay',

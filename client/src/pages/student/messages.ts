@@ -59,7 +59,7 @@ export const t = defineMessages({
   'result.now': 'now {value}',
 
   'merging.title': 'Merge {key}',
-  'merging.text': 'Your node reads all the conflicting values, then writes your merged value.',
+  'merging.text': 'Your node reads all the conflicting versions, then writes your merged value.',
   'merging.union': 'Keep all of them',
   'merging.edit': 'Or write something new',
   'merging.items': 'Items to keep',

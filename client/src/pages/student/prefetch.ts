@@ -6,6 +6,7 @@ import {
   decisionScreen,
   exerciseCard,
   myClass,
+  plainResult,
   proposalForm,
   seatMenu,
   wallFigure,
@@ -26,7 +27,7 @@ const roundSystems = CANVAS_SETUPS.map(
 const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
   canvas: [loadLabels, ...roundSystems, closingScreens, myClass],
   challenge: [myClass],
-  plain: [loadLabels, decisionScreen, proposalForm, myClass],
+  plain: [loadLabels, decisionScreen, plainResult, proposalForm, myClass],
   lesson: [loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],
 };
 

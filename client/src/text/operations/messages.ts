@@ -38,7 +38,7 @@ export const t = defineMessages({
   'painter.bot': 'Bot {node}',
   'painter.student': '{node}’s painter',
 
-  siblings: '{count, plural, one {# sibling} other {# siblings}}: {values}',
+  siblings: '{count, plural, one {# version} other {# conflicting versions}}: {values}',
   notApplied: 'not applied: nothing was changed',
   token: 'token {token}',
   replicas: 'on {count, plural, one {# replica} other {# replicas}} in time',

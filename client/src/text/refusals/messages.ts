@@ -81,7 +81,7 @@ export const t = defineMessages({
   'reason.merge-elsewhere': 'This merge is in another cluster.',
   'reason.no-conflict': '{key} has no conflict to merge.',
   'reason.no-lost-writes': '{key} has no lost writes.',
-  'reason.unknown-version': 'Choose one of the conflicting values.',
+  'reason.unknown-version': 'Choose one of the conflicting versions.',
   'reason.no-proposal': 'No running node has a proposal to write.',
 
   // The canvas

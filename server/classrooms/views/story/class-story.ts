@@ -73,7 +73,7 @@ function actChapters(sources: StorySources, number: number, hasQuestions: boolea
       writes: result.writes,
       conflicts: result.conflicts,
     };
-    return freePlayChapter(run, totals ?? null);
+    return freePlayChapter(run, totals ?? null, act.round);
   });
 }
 

@@ -1,3 +1,4 @@
+import type { Round } from '../../../../shared/boards/stored-round.ts';
 import { groupBy } from '../../../../shared/checker/history.ts';
 import { locationOf } from '../../../../shared/classroom/recording-id.ts';
 import type {
@@ -65,7 +66,8 @@ export class OwnStories {
     if (last === undefined) return null;
     if (isReplayed(chapter)) {
       const run = runs.get(last.cluster);
-      return run !== undefined && this.#chapterFor(run) === chapter ? replayedPart(chapter, last, run) : null;
+      if (run === undefined || this.#chapterFor(run) !== chapter) return null;
+      return replayedPart(chapter, last, run, stored.history.all[chapter.act - 1]?.round);
     }
     if (chapter.kind === 'board') return this.#boardPart(chapter, person, last);
     const place = places.findLast(({ cluster }) => cluster === chapter.recording);
@@ -140,12 +142,19 @@ function seatIn({ id }: Chapter, { cluster, node }: NodeAddress): OwnPart {
   return { chapter: id, recording: cluster, node };
 }
 
-function replayedPart(chapter: LessonChapter | FreePlayChapter, place: NodeAddress, run: RunSource): OwnPart {
-  const { state, system, workload, moments, tradeOff } = freePlayChapter(run, null);
+function replayedPart(
+  chapter: LessonChapter | FreePlayChapter,
+  place: NodeAddress,
+  run: RunSource,
+  round: Round | undefined,
+): OwnPart {
+  const { state, system, workload, moments, tradeOff, verdicts = [] } = freePlayChapter(run, null, round);
   const requests = run.review?.requests.filter(({ operation }) => operation.node === place.node) ?? [];
   return {
     ...seatIn(chapter, place),
-    ...(run.recording !== chapter.recording && { cluster: { state, system, workload, moments, tradeOff } }),
+    ...(run.recording !== chapter.recording && {
+      cluster: { state, system, workload, moments, tradeOff, verdicts },
+    }),
     ...(chapter.kind === 'free-play' && { requests }),
   };
 }

@@ -4,7 +4,8 @@
   import { useGestures } from '../state/gestures.ts';
 
   /** A cluster as it runs, or at the past moment that the instructor shows. */
-  const { live }: { readonly live: LiveCluster } = $props();
+  const { live, showsMessages = true }: { readonly live: LiveCluster; readonly showsMessages?: boolean } =
+    $props();
 
   const gestures = useGestures();
   const simulation = $derived(live.pastView?.simulation ?? live.simulation);
@@ -13,7 +14,7 @@
 {#if simulation !== null}
   <LiveStage
     {simulation}
-    trace={live.pastView === null ? live.trace : null}
+    trace={live.pastView === null && showsMessages ? live.trace : null}
     revision={live.situation}
     names={live.names}
     children={gestures()}

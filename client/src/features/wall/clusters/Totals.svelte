@@ -1,11 +1,10 @@
 <script lang="ts">
   import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
-  import Headline from '../headline/Headline.svelte';
   import { toneOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
   import { t } from '../messages.ts';
 
-  /** Several clusters in one sentence across the wall; while time is held, that everybody looks up. */
+  /** Several clusters in one sentence across the wall. */
   type Props = {
     readonly outcomeGroups: readonly OutcomeGroup[];
     readonly clusters: readonly ActClusterSummary[];
@@ -15,24 +14,24 @@
   const paused = $derived(clusters.every((cluster) => cluster.held));
 </script>
 
-{#if paused}
-  <Headline availability={null} over={{ word: t('paused'), text: t('pausedText') }} />
-{:else}
-  <header>
-    <h1>
-      {#each outcomeGroups as { outcome, subject, count }, index (index)}
-        <span class="part">
-          {#each t.parts(`outcome.${outcome}`, { subject, count }) as { text, isBold }, place (place)}
-            {#if isBold}<span class={['did', toneOf(outcome)]}
-                ><ClusterOutcomeMark {outcome} size="0.85em" /> {text}</span
-              >{:else}{text}{/if}
-          {/each}{index + 1 < outcomeGroups.length ? ',' : ''}
-        </span>
-      {/each}
-    </h1>
-    {#if aside !== ''}<p class="text-soft text-strong" translate="no">{aside}</p>{/if}
-  </header>
-{/if}
+<header>
+  <h1>
+    {#each outcomeGroups as { outcome, subject, count }, index (index)}
+      <span class="part">
+        {#each t.parts(`outcome.${outcome}`, { subject, count }) as { text, isBold }, place (place)}
+          {#if isBold}<span class={['did', toneOf(outcome)]}
+              ><ClusterOutcomeMark {outcome} size="0.85em" /> {text}</span
+            >{:else}{text}{/if}
+        {/each}{index + 1 < outcomeGroups.length ? ',' : ''}
+      </span>
+    {/each}
+  </h1>
+  {#if paused}
+    <p class="text-accent text-strong">{t('paused')}</p>
+  {:else if aside !== ''}
+    <p class="text-soft text-strong" translate="no">{aside}</p>
+  {/if}
+</header>
 
 <style>
   header {

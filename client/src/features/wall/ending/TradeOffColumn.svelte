@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { guaranteeLines } from '../../story/trade-off-text.ts';
+  import Guarantees from '../../boards/plain/Guarantees.svelte';
   import type { ClosingRun } from './closing-runs.ts';
   import { t } from '../messages.ts';
 
@@ -18,9 +18,7 @@
         : ''}</span
     >
   </div>
-  {#each guaranteeLines(run.tradeOff) as { result, title, evidence } (title)}
-    <p class={result}><b>{title}</b> {evidence}</p>
-  {/each}
+  <Guarantees tradeOff={run.tradeOff} />
 </section>
 
 <style>
@@ -31,29 +29,5 @@
   }
   h2 {
     font-size: var(--type-l);
-  }
-  p {
-    padding: 0.5em 0.6em;
-    border: 0.1em solid var(--line);
-    border-radius: 0.5em;
-    font-size: var(--type-m);
-    white-space: pre-line;
-  }
-  b {
-    display: block;
-    margin-bottom: 0.15em;
-    color: var(--tone, var(--ink-soft));
-    font-size: var(--type-l);
-    line-height: 1.1;
-  }
-  .kept {
-    --tone: var(--ok);
-    border-color: var(--tone);
-    background: var(--ok-tint);
-  }
-  .given-up {
-    --tone: var(--fail);
-    border: 0.1em dashed var(--tone);
-    background: var(--fail-tint);
   }
 </style>

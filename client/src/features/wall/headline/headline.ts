@@ -1,42 +1,43 @@
 import { lineAt } from '../../../../../shared/analysis/narrative/chapters.ts';
 import { verdictOf } from '../../../../../shared/analysis/narrative/verdict.ts';
 import { withStranded } from '../../../../../shared/analysis/sides.ts';
+import { isRevealed } from '../../../../../shared/round/phases.ts';
 import { t } from '../../../diagrams/status/messages.ts';
+import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
-import { writeAvailabilityOf, type WriteAvailability } from './write-availability.ts';
-import { spokenLineOf, type SpokenLine } from '../../../live/line-reader.ts';
+import { t as common } from '../../../text/messages.ts';
+import { resultHeadline } from '../../boards/plain/verdict-text.ts';
+import type { HeadlineText } from '../../round/headline.ts';
+import { writeAvailabilityOf } from './write-availability.ts';
 import { factText, splitBrainText, verdictText } from '../../../text/narrative/fact-text.ts';
 
-const VERDICT_SIGNS = { ok: 'serving', info: 'healing', fail: 'no-quorum' } as const;
+/** The results of a round of free play, once they are revealed. Null before, and while the class looks back. */
+export function revealedHeadline(classroom: ClassroomState, live: LiveCluster): HeadlineText | null {
+  const round = classroom.roundOn('plain');
+  return round === null || !isRevealed(round.phase) || live.pastView !== null
+    ? null
+    : resultHeadline(round.phase, round.content.verdicts);
+}
 
-/** The narrator's verdict if it has one, or else who can write. Null until the cluster has been drawn. */
-export function headlineOf(live: LiveCluster): WriteAvailability | null {
+/** Who can write. */
+export function availabilityHeadline(live: LiveCluster): HeadlineText {
   const { situation, simulation, networkView } = live.pastView ?? live;
-  if (situation === null || simulation === null || networkView === null) return null;
-  const availability = writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
+  return situation === null || simulation === null || networkView === null
+    ? { text: common('loading'), tone: 'info', detail: '' }
+    : writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
+}
+
+/** The narrator's verdict if it has one, or else who can write. */
+export function clusterHeadline(live: LiveCluster): HeadlineText {
+  const availability = availabilityHeadline(live);
   const line = live.catchingUp ? null : lineAt(live.narrative.current.lines, live.pastView?.at ?? Infinity);
   if (line === null) return availability;
   const { phase, fact } = line;
   const verdict = verdictOf(fact);
-  if (verdict !== null) {
-    const { tone } = verdict;
-    return {
-      parts: [{ text: verdictText(verdict), tone }],
-      sign: VERDICT_SIGNS[tone],
-      tone,
-      term: '',
-      why: factText(fact),
-    };
-  }
+  if (verdict !== null) return { text: verdictText(verdict), tone: verdict.tone, detail: factText(fact) };
   if (fact.kind === 'diverged' || fact.kind === 'sold-twice' || fact.kind === 'promised-twice')
-    return { ...availability, term: t('headline.split-brain'), why: splitBrainText(fact) };
+    return { ...availability, term: t('headline.split-brain'), detail: splitBrainText(fact) };
   return phase === 'refused' || phase === 'conflict'
-    ? { ...availability, why: factText(fact) }
+    ? { ...availability, detail: factText(fact) }
     : availability;
-}
-
-/** What a screen reader is told. */
-export function spokenLine({ narrative }: LiveCluster): SpokenLine | undefined {
-  const line = narrative.current.lines.at(-1);
-  return line && spokenLineOf(line);
 }

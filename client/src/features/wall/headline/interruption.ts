@@ -4,21 +4,21 @@ import { t as momentText } from '../../../text/moments/messages.ts';
 import { t } from '../messages.ts';
 import { situationText } from '../../../diagrams/status/situation-text.ts';
 
-/** What replaces any headline: the class is over, is looking back, or is paused. Null while it runs. */
+/** What replaces any headline: the class is over, or is looking back. */
 export function interruptionOf({
   simulation,
   pastView,
   now,
   entries,
 }: LiveCluster): { readonly word: string; readonly text: string } | null {
-  // The simulation is mutated in place, and a pause adds an entry without advancing time.
+  // The simulation is mutated in place, and its end adds an entry without advancing time.
   void [now, entries];
   if (simulation === null) return null;
   if (simulation.class.ended) return { word: simulation.plan.system.title, text: t('ended') };
-  if (pastView !== null)
-    return {
+  return (
+    pastView && {
       word: momentText('wallAt', { time: clockTime(pastView.at) }),
       text: situationText(pastView.situation),
-    };
-  return simulation.class.held ? { word: t('paused'), text: t('pausedText') } : null;
+    }
+  );
 }

@@ -6,53 +6,29 @@ import {
   type SideView,
   type SituationView,
 } from '../../../../../shared/analysis/sides.ts';
-import type { Headline } from '../../../../../shared/analysis/situation.ts';
 import type { GroupView } from '../../../diagrams/status/groups.ts';
 import { headlineTones } from '../../../diagrams/status/tones.ts';
 import { t as statusText } from '../../../diagrams/status/messages.ts';
 import { sideStateText, situationText } from '../../../diagrams/status/situation-text.ts';
-import type { Tone } from './headline-style.ts';
+import type { HeadlineText } from '../../round/headline.ts';
 import { formatList } from '../../../text/lists.ts';
 import { t } from '../messages.ts';
 import { sidesLabel } from '../../../text/narrative/sides-label.ts';
 
-/** Who can write: the first thing that the back row wants to know. Each part is coloured by its meaning. */
-export type WriteAvailability = {
-  readonly parts: readonly { readonly text: string; readonly tone: Tone }[];
-  /** The sign beside it. */
-  readonly sign: Headline | 'cut';
-  readonly tone: Tone;
-  /** The field's word for it, to be learnt in passing; while the sides differ, that of the one that `why` is about. */
-  readonly term: string;
-  readonly why: string;
-};
-
-/** The colour of each ability. */
-const TONES: Readonly<Record<Ability, Tone>> = {
-  can: 'ok',
-  partly: 'info',
-  'not yet': 'info',
-  cannot: 'fail',
-};
 const ORDER: readonly Ability[] = ['can', 'partly', 'not yet', 'cannot'];
 /** So many names have room in a line that is read from afar. */
 const NAMES_MAX = 3;
 
 /** Says who can write. Nodes that are cut off from those that can are always mentioned. */
-export function writeAvailabilityOf(
-  situation: SituationView,
-  groups: readonly GroupView[],
-): WriteAvailability {
+export function writeAvailabilityOf(situation: SituationView, groups: readonly GroupView[]): HeadlineText {
   const { headline, conflicts, isSplit } = situation;
   const sides = inOrder(situation.sides, groups);
-  const tone = headlineTones[headline];
   const whole = {
-    sign: headline,
-    tone,
+    tone: headlineTones[headline],
     term: statusText(`headline.${headline}`),
-    why: situationText(situation),
+    detail: situationText(situation),
   };
-  const saying = (said: string): WriteAvailability => ({ ...whole, parts: [{ text: said, tone }] });
+  const saying = (text: string): HeadlineText => ({ ...whole, text });
   if (headline === 'healing') return saying(t('healing'));
   if (headline === 'conflicts')
     return { ...saying(t('meet', { keys: conflicts })), term: statusText('conflictCount', { conflicts }) };
@@ -63,8 +39,8 @@ export function writeAvailabilityOf(
   const shut = sidesThat('cannot');
   if (isSplit) {
     const apart = nameAll(sides.filter((side) => !shut.includes(side)));
-    const rest = shut.length === 0 ? [] : [{ text: t('cannot', { who: nameAll(shut) }), tone }];
-    return { ...whole, parts: [{ text: t('apart', { who: apart }), tone }, ...rest] };
+    const rest = shut.length === 0 ? '' : ` ${t('cannot', { who: nameAll(shut) })}`;
+    return saying(t('apart', { who: apart }) + rest);
   }
   const present = ORDER.filter((ability) => sidesThat(ability).length > 0);
   const [best = 'cannot'] = present;
@@ -77,22 +53,17 @@ export function writeAvailabilityOf(
   }
   const parts = present.map((ability) => {
     const names = nameAll(sidesThat(ability));
-    const said =
-      ability === 'cannot'
-        ? t('cannot', { who: names })
-        : ability === 'not yet'
-          ? t('notYet', { who: names })
-          : t(`can.${ability}`, { who: names });
-    return { text: said, tone: TONES[ability] };
+    if (ability === 'cannot') return t('cannot', { who: names });
+    return ability === 'not yet' ? t('notYet', { who: names }) : t(`can.${ability}`, { who: names });
   });
   const worst = sidesThat(present.at(-1) ?? 'cannot')[0];
-  const why =
+  const detail =
     worst === undefined
       ? ''
       : statusText('namedSide', { side: sideName(worst, groups, sides), state: sideStateText(worst) });
   const term =
     worst === undefined || worst.unreachableLeader !== undefined ? '' : statusText(`headline.${worst.state}`);
-  return { parts, sign: 'cut', tone: 'info', term, why };
+  return { text: parts.join(' '), tone: 'info', term, detail };
 }
 
 /** Who is meant where there is one side: everybody, or all but those whose nodes are down. */

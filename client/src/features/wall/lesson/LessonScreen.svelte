@@ -1,6 +1,6 @@
 <script lang="ts">
   import WhatIfSlide from '../../what-if/WhatIfSlide.svelte';
-  import FreePlayScreen from '../free-play/FreePlayScreen.svelte';
+  import PlainScreen from '../plain/PlainScreen.svelte';
   import type { WallModeProps } from '../modes/mode.ts';
   import { useGestures } from '../state/gestures.ts';
   import WallSlide from './WallSlide.svelte';
@@ -31,5 +31,5 @@
     <WallSlide {classroom} {slide} {join} poll={view === 'poll' ? classroom.poll : null} />
   </main>
 {:else}
-  <FreePlayScreen {wall} {join} />
+  <PlainScreen {wall} {join} />
 {/if}

@@ -7,8 +7,8 @@ import type { WallMode } from './mode.ts';
 /** One module for each board and each other activity. A wall fetches only those that its class plays. */
 const MODES = new LazyTable<BoardId | 'challenge' | 'lesson', WallMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
-  plain: async () => (await import('./free-play.ts')).mode,
-  shop: async () => (await import('./free-play.ts')).mode,
+  plain: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./plain.ts')).mode,
   challenge: async () => (await import('./challenge.ts')).mode,
   lesson: async () => (await import('./lesson.ts')).mode,
 });

@@ -22,12 +22,13 @@
   });
 
   // The narrator would give the reveal away. A changed count is not worth another announcement.
+  const topic = $derived(headline.term ?? (wall.classroom.canvas === null ? headline.text : ''));
   speakLines(
     () => live,
     () =>
       isCounting
         ? undefined
-        : { turn: `${headline.tone} ${headline.term}`, text: `${headline.text} ${headline.detail}` },
+        : { turn: `${headline.tone} ${topic}`, text: `${headline.text} ${headline.detail}` },
   );
 </script>
 

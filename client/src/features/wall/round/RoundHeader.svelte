@@ -29,10 +29,16 @@
       ? name
       : t('systemAt', { place: wallText('clusterOf', wall.place), system: name });
   });
+  /** The headline stays, since the teacher has paused to explain it. */
+  const isPaused = $derived.by(() => {
+    // The simulation is mutated in place, and a pause adds an entry without advancing time.
+    void wall.live.entries;
+    return wall.live.simulation?.class.held === true;
+  });
   const canJoin = $derived(!isSolo && wall.classroom.summary?.ended !== true);
 </script>
 
-<header class={tone}>
+<header class={[tone, { isPaused }]}>
   <!-- Fitted separately, so that the headline keeps its size when a long reason appears. -->
   <div class="headline">
     <Fitted><h1>{text}</h1></Fitted>
@@ -46,7 +52,7 @@
   <div class="corner">
     <Fitted>
       <div class="details">
-        <p class="system">{system}</p>
+        <p class="system">{isPaused ? wallText('paused') : system}</p>
         {#if canJoin}
           <p class="code" translate="no">{join.code}</p>
           <AddressText address={typedAddress(join.url)} isNew={join.isNewAddress} />
@@ -79,6 +85,9 @@
   }
   .held {
     --tone: var(--accent);
+  }
+  .held,
+  .isPaused {
     background: var(--accent-tint);
   }
   .headline {

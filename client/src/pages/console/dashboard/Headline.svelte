@@ -1,21 +1,23 @@
 <script lang="ts">
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
+  import { t } from '../../../diagrams/status/messages.ts';
   import type { ConsoleMode, ModeProps } from '../modes/mode.ts';
 
   const { clusterConsole, mode }: ModeProps & { readonly mode: ConsoleMode } = $props();
 
   const { live } = $derived(clusterConsole);
-  const { situation } = $derived(live.pastView ?? live);
-  const headline = $derived(live.pastView === null ? mode.headlineOf?.(clusterConsole) : undefined);
+  const headline = $derived(mode.headlineOf(clusterConsole));
 </script>
 
-{#if headline === undefined}
-  {#if situation !== null}<SituationStrip {situation} />{/if}
+{#if live.pastView !== null}
+  <SituationStrip situation={live.pastView.situation} />
 {:else if headline !== null}
-  <div role="status" class={headline.tone}>
-    <strong>{headline.text}</strong> <b>{headline.term}</b>
-    {headline.detail}
-  </div>
+  <section aria-label={t('status.title')}>
+    <div role="status" class={headline.tone}>
+      <strong>{headline.text}</strong> <b>{headline.term}</b>
+      {headline.detail}
+    </div>
+  </section>
 {/if}
 
 <style>

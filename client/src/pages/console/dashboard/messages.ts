@@ -10,8 +10,6 @@ export const t = defineMessages({
   locked: 'locked',
   pause: 'Pause time',
   resume: 'Resume time',
-  cut: 'Cut the network',
-  heal: 'Heal the network',
   merge: 'Merge together',
   write: 'Write the class’s choice',
   guide: 'Guide',

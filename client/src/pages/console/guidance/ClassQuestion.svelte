@@ -1,22 +1,19 @@
 <script lang="ts">
   import { type QuestionView } from '../../../text/questions.ts';
   import { t as questionText } from '../../../text/questions/messages.ts';
-  import Button from '../../../ui/Button.svelte';
-  import QuestionBar from '../poll/QuestionBar.svelte';
   import Refused from '../shell/Refused.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { askedIn, questionMoveOf, suggestionFor } from './suggested-question.ts';
+  import { askedIn, suggestionFor } from './suggested-question.ts';
   import { t } from './messages.ts';
 
-  /** The class's current question, or one to put to the vote. */
+  /** The guide's current question, or one to put to the vote. Its button is among the round's moves. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const { classroom } = $derived(clusterConsole);
   const { cues } = $derived(classroom);
   const asked = $derived(askedIn(clusterConsole));
   const text = $derived((asked ?? suggestionFor(clusterConsole))?.text);
-  const move = $derived(questionMoveOf(clusterConsole));
 
   function statusOf({ is, answered, choices, right, counts }: QuestionView): string {
     if (is === 'open')
@@ -31,15 +28,11 @@
   }
 </script>
 
-{#if asked === null && classroom.poll !== null}
-  <QuestionBar {classroom} question={classroom.poll} />
-{:else if move !== null}
+{#if text !== undefined && classroom.poll === asked}
   <SideSection title={t('ask')}>
     <p class="text-s" lang="en">{text}</p>
     {#if asked !== null}<p class="status tabular text-strong text-s" role="status">{statusOf(asked)}</p>{/if}
     {#if asked !== null && asked.why !== null}<p class="text-s" lang="en">{asked.why}</p>{/if}
-    <!-- One button takes the question through all its states, and so keeps the keyboard's focus. -->
-    <Button wide onclick={({ detail }) => detail <= 1 && move.press()}>{move.label}</Button>
     <Refused commands={cues} control={asked === null ? 'ask' : 'question'} />
   </SideSection>
 {/if}

@@ -1,14 +1,12 @@
 <script lang="ts">
   import { valueText } from '../../../../../shared/describe/values.ts';
   import { t as mergeText } from '../../../features/merge/messages.ts';
-  import MoveButtons from '../controls/MoveButtons.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-  import { mergeOptionsOf } from './merge-moves.ts';
   import { t } from './messages.ts';
   import { mergeResultText } from '../../../features/merge/merge-text.ts';
 
-  /** The state of the class's merge, and the ways to end it that the large button does not offer. */
+  /** The state of the class's merge. */
   let { clusterConsole }: { readonly clusterConsole: ClusterConsole } = $props();
 
   const { merge } = $derived(clusterConsole.classroom);
@@ -30,4 +28,3 @@
     <p class="text-s">{mergeResultText(merge)}</p>
   </SideSection>
 {/if}
-<MoveButtons {clusterConsole} moves={mergeOptionsOf(clusterConsole)} />

@@ -2,6 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
 import type { HeadlineText } from '../../../features/round/headline.ts';
 import type { JoinDetails } from '../../../features/slides/join-details.ts';
+import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
 export type ModeProps = { readonly clusterConsole: ClusterConsole };
@@ -22,10 +23,16 @@ export type Move = { readonly label: string; readonly press?: () => unknown };
 /** What the large button does, what to say before pressing it, and what else the teacher can do now, most useful first. */
 export type RoundStep = Move & { readonly hint: string; readonly options?: readonly Move[] };
 
+/** `wall` is null unless the teacher presents on this screen. */
+export type PageProps = GuideProps & { readonly wall: Wall | null };
+
+/** An activity that takes the dashboard's place. */
+export type ConsolePage = { readonly Page: Component<PageProps> };
+
 /** A board's parts of the dashboard. */
 export type ConsoleMode = {
-  /** The wall's headline; null where the picture has its own. Without it, the cluster's status is shown. */
-  readonly headlineOf?: (clusterConsole: ClusterConsole) => HeadlineText | null;
+  /** The wall's headline; null where the picture has its own. */
+  readonly headlineOf: (clusterConsole: ClusterConsole) => HeadlineText | null;
   readonly Picture: Component<PictureProps>;
   /** The column beside the picture. */
   readonly Guide: Component<GuideProps>;

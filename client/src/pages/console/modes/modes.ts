@@ -1,16 +1,31 @@
 import type { BoardId } from '../../../../../shared/boards/boards.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
-import type { ConsoleMode } from './mode.ts';
+import { page as lessonPage } from './lesson.ts';
+import type { ConsoleMode, ConsolePage } from './mode.ts';
 
-/** One module for each board. A lesson's cluster is steered as in free play. */
+/** One module for each board. A lesson's cluster is steered on the plain one. */
 const MODES = new LazyTable<BoardId, ConsoleMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
-  plain: async () => (await import('./free-play.ts')).mode,
-  shop: async () => (await import('./free-play.ts')).mode,
+  plain: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./plain.ts')).mode,
 });
 
 /** Null while it loads. Reactive. */
 export function modeOf({ classroom }: ClusterConsole): ConsoleMode | 'failed' | null {
   return MODES.get(classroom.board);
+}
+
+/** Its editor is large, and few classes need it. */
+const CHALLENGE = new LazyTable({
+  page: async (): Promise<ConsolePage> => (await import('./challenge.ts')).page,
+});
+
+/** The page of a lesson or challenge, or else the dashboard with a board. Null while it loads. Reactive. */
+export function pageOf({ classroom }: ClusterConsole): ConsolePage | 'dashboard' | 'failed' | null {
+  const { foreground, lesson, shownView } = classroom;
+  if (foreground === 'challenge') return CHALLENGE.get('page');
+  return lesson !== null && (foreground === 'what-if' || shownView === 'presenter')
+    ? lessonPage
+    : 'dashboard';
 }

@@ -16,7 +16,6 @@
   import { t } from '../dashboard/messages.ts';
   import Drawer from '../drawers/Drawer.svelte';
   import { MOVE_CONTROL } from '../guidance/next-step.ts';
-  import { askedIn } from '../guidance/suggested-question.ts';
   import type { ConsoleMode, Move } from '../modes/mode.ts';
   import TappedNode from '../node/TappedNode.svelte';
   import Absent from '../people/Absent.svelte';
@@ -47,7 +46,7 @@
   const { lesson, drawer, cues, lessonControls } = $derived(classroom);
   const mode = $derived(loaded === 'failed' ? null : loaded);
   const options = $derived.by((): Move[] => {
-    const poll = askedIn(clusterConsole) === null ? ownPollOf(classroom) : null;
+    const poll = ownPollOf(classroom);
     const isPaused = clusterConsole.class?.held === true && lesson === null && !classroom.showsAllControls;
     return [
       ...(isPaused ? [{ label: t('resume'), press: controls.hold }] : []),

@@ -36,7 +36,7 @@ export const t = defineMessages({
 
   'goals.stale': 'Somebody gets a stale read.',
   'goals.lost': 'A write is acknowledged and then lost.',
-  'goals.several': 'A read returns conflicting values.',
+  'goals.several': 'A read returns conflicting versions.',
   'goals.refused': 'A request is refused.',
   'goals.open': 'A request ends with an unknown outcome.',
 

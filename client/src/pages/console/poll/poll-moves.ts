@@ -1,13 +1,16 @@
+import { isSuggested } from '../../../../../shared/teaching/guidance/topic.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { Move } from '../modes/mode.ts';
 import type { Cues } from '../state/cues.svelte.ts';
 import { t } from './messages.ts';
 
-/** The current poll, unless it is one of the live class's own, which the large button leads. */
+/** The current poll, unless it is one of the round's own, which the large button leads. */
 export function ownPollOf({ poll, canvas }: ClassroomState): QuestionView | null {
   const isPartOfRound =
-    canvas?.isPredictionShown === true || canvas?.votes.some(({ number }) => number === poll?.number);
+    (poll?.gradable === true && isSuggested(poll.text, poll.choices)) ||
+    canvas?.isPredictionShown === true ||
+    canvas?.votes.some(({ number }) => number === poll?.number);
   return isPartOfRound === true ? null : poll;
 }
 

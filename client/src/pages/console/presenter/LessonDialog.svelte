@@ -14,8 +14,8 @@
   const { course } = $derived(classroom);
   const isOpen = $derived(classroom.overlay === 'lessons');
   const currentLesson = $derived(classroom.slide?.lesson.id ?? null);
-  /** A round may offer the next lesson after its comparison. */
-  const offersLesson = $derived(isOpen || (classroom.canvas ?? classroom.round)?.phase === 'compare');
+  /** A ready set-up offers the next lesson after its comparison. */
+  const offersLesson = $derived(isOpen || (classroom.setup !== null && classroom.phase === 'compare'));
 
   $effect(() => {
     if (offersLesson) void course.refresh(currentLesson);

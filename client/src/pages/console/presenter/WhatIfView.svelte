@@ -15,6 +15,7 @@
   import NodeState from '../node/NodeState.svelte';
   import { inspect } from '../node/inspect.ts';
   import OneScreen from '../one-screen/OneScreen.svelte';
+  import { t as roundText } from '../round/messages.ts';
   import GestureHints from '../shell/GestureHints.svelte';
   import Layout from '../shell/Layout.svelte';
   import Refused from '../shell/Refused.svelte';
@@ -96,9 +97,7 @@
   >
     {t('undo.button')}
   </Button>
-  <Button {size} disabled={isFull} onclick={cutOrHeal}
-    >{isCut ? dashboardText('heal') : dashboardText('cut')}</Button
-  >
+  <Button {size} disabled={isFull} onclick={cutOrHeal}>{isCut ? roundText('heal') : roundText('cut')}</Button>
 {/snippet}
 
 {#snippet mainButton()}

@@ -20,14 +20,17 @@
 
   const { classroom } = $derived(clusterConsole);
   const ownPoll = $derived(ownPollOf(classroom));
+  const options = $derived(ownPoll === null ? (step.options ?? []) : []);
 </script>
 
-<SideSection title={t('next')}>
-  {@render status?.()}
-  <p style:min-height={isSteady ? '6.5em' : null}>
-    {clusterConsole.class?.held === true ? t('paused') : step.hint}
-  </p>
-  {#if note !== null}<p class="text-s text-soft">{note}</p>{/if}
-  {#if ownPoll === null}<MoveButtons {clusterConsole} moves={step.options ?? []} />{/if}
-</SideSection>
+{#if step.hint !== '' || options.length > 0}
+  <SideSection title={t('next')}>
+    {@render status?.()}
+    <p style:min-height={isSteady ? '6.5em' : null}>
+      {clusterConsole.class?.held === true ? t('paused') : step.hint}
+    </p>
+    {#if note !== null}<p class="text-s text-soft">{note}</p>{/if}
+    <MoveButtons {clusterConsole} moves={options} />
+  </SideSection>
+{/if}
 {#if ownPoll !== null}<QuestionBar {classroom} question={ownPoll} />{/if}

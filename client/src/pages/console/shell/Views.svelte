@@ -14,9 +14,9 @@
   import KillDialog from '../dialogs/KillDialog.svelte';
   import LinksDialog from '../dialogs/LinksDialog.svelte';
   import EndDialog from '../dialogs/EndDialog.svelte';
+  import { pageOf } from '../modes/modes.ts';
   import JoinCard from './JoinCard.svelte';
   import Recovery from './Recovery.svelte';
-  import HealthAlerts from './HealthAlerts.svelte';
   import { startConsoleEffects } from '../state/console-effects.svelte.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import AskDialog from '../poll/AskDialog.svelte';
@@ -24,11 +24,8 @@
   import ExtraTimeDialog from '../presenter/ExtraTimeDialog.svelte';
   import LessonDialog from '../presenter/LessonDialog.svelte';
   import ClassMenu from './ClassMenu.svelte';
-  import Presenter from '../presenter/Presenter.svelte';
   import SlideKeys from '../presenter/SlideKeys.svelte';
-  import WhatIfView from '../presenter/WhatIfView.svelte';
   import { t } from '../messages.ts';
-  import { retryLoad } from '../../../net/retry-load.ts';
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
   type Props = {
@@ -42,14 +39,12 @@
   let { clusterConsole, wall, key, secret, onrotated }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
-  const { lesson, shownView, foreground } = $derived(classroom);
+  const page = $derived(pageOf(clusterConsole));
   const joinUrl = $derived(
     clusterConsole.joinUrl ?? location.origin + pathOf({ name: 'join', code: classroom.code }),
   );
   let savedSecret = $state<string | null>(null);
   const isLinkSaved = $derived(isSolo || savedSecret === secret || key.isSaved(secret));
-
-  const loadChallenge = () => retryLoad(() => import('../challenge/ChallengeConsole.svelte'));
 
   function markLinkSaved(): void {
     key.markSaved(secret);
@@ -60,26 +55,18 @@
   $effect(() => startConsoleEffects(clusterConsole));
 </script>
 
-{#if lesson !== null}<SlideKeys {classroom} />{/if}
+{#if classroom.lesson !== null}<SlideKeys {classroom} />{/if}
 
 {#if classroom.isPresenting && wall === null}
   <!-- Nothing of the teacher's may show while the wall connects. -->
 {:else if classroom.summary?.ended === true}
   <Ended {clusterConsole} />
-{:else if foreground === 'challenge' && classroom.challengePlot !== null}
-  {#await loadChallenge() then { default: ChallengeConsole }}
-    <ChallengeConsole {clusterConsole} {wall} plot={classroom.challengePlot} />
-  {:catch}
-    <LoadFailed />
-  {/await}
-{:else if foreground === 'what-if' && lesson?.slide.whatIf !== undefined}
-  <WhatIfView {clusterConsole} {wall} steps={lesson.slide.whatIf} />
-{:else if lesson === null || shownView !== 'presenter'}
+{:else if page === 'dashboard'}
   <Dashboard {clusterConsole} {wall} {joinUrl} />
-{:else}
-  <Presenter {classroom} {...lesson} {joinUrl}>
-    {#snippet alerts()}<HealthAlerts {clusterConsole} />{/snippet}
-  </Presenter>
+{:else if page === 'failed'}
+  <LoadFailed />
+{:else if page !== null}
+  <page.Page {clusterConsole} {wall} {joinUrl} />
 {/if}
 
 <!-- The menu comes first, so that it closes before the dialog that it opens takes the focus. -->

@@ -12,13 +12,23 @@
     readonly seat: LocalNode;
     readonly nodeView: OwnNodeView;
     readonly code: string;
-    readonly ended: boolean;
+    readonly ended?: boolean;
     /** The moment of the past that is shown, virtual milliseconds; null: the present. */
-    readonly lookingAt: number | null;
+    readonly lookingAt?: number | null;
     /** A lesson changes the pace all the time, which is nothing to tell. */
-    readonly showsPace: boolean;
+    readonly showsPace?: boolean;
+    /** The round's own line tells the rest. */
+    readonly isNodeOnly?: boolean;
   };
-  let { seat, nodeView, code, ended, lookingAt, showsPace }: Props = $props();
+  let {
+    seat,
+    nodeView,
+    code,
+    ended = false,
+    lookingAt = null,
+    showsPace = false,
+    isNodeOnly = false,
+  }: Props = $props();
   const summary = $derived(seat.summary);
 
   function paceNotice(perMille: number): string {
@@ -46,7 +56,7 @@
       <p class="text-soft">{t('nodeAtText')}</p>
     </div>
   </section>
-{:else if summary?.held}
+{:else if summary?.held && !isNodeOnly}
   <section class="notice held">
     <Icon path={eye} size={30} />
     <div>

@@ -3,7 +3,7 @@
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import { t as common } from '../../../text/messages.ts';
   import { groupName } from '../../../text/names.ts';
-  import { t as playText } from '../free-play/messages.ts';
+  import { t as playText } from '../plain/messages.ts';
   import { t } from '../messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';

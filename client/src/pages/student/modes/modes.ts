@@ -8,8 +8,8 @@ export type ModeName = BoardId | 'challenge' | 'lesson';
 /** One module for each board and each other activity. A phone fetches only those that its class plays. */
 export const MODES = new LazyTable<ModeName, PhoneMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
-  plain: async () => (await import('./free-play.ts')).mode,
-  shop: async () => (await import('./free-play.ts')).mode,
+  plain: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./plain.ts')).mode,
   challenge: async () => (await import('./challenge.ts')).mode,
   lesson: async () => (await import('./lesson.ts')).mode,
 });

@@ -10,7 +10,7 @@
   import { showTopOfPage, vibrate } from '../state/attention.ts';
   import { t as common } from '../../../text/messages.ts';
   import { decisionScreen, myClass } from './cards.ts';
-  import { t as playText } from '../free-play/messages.ts';
+  import { t as playText } from '../plain/messages.ts';
   import { glossary } from '../glossary/glossary.svelte.ts';
   import { focusOf, headlineOf } from '../lesson/focus.ts';
   import { t } from '../messages.ts';

@@ -10,6 +10,8 @@ export const wallFigure = () => retryLoad(() => import('../lesson/WallFigure.sve
 
 export const myClass = () => retryLoad(() => import('../frame/MyClass.svelte'));
 
+export const plainResult = () => retryLoad(() => import('../plain/result/ResultScreen.svelte'));
+
 export const seatMenu = () => import('../frame/SeatMenu.svelte');
 
 export const sharedBrowser = () => retryLoad(() => import('../join/shared-browser.ts'));

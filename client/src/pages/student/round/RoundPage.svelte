@@ -36,7 +36,7 @@
   {@render overlay?.()}
   <main class:concealed={view?.isHidden}>
     {#if student.ended}
-      <Notices seat={student.seat} {nodeView} code={student.code} ended lookingAt={null} showsPace={false} />
+      <Notices seat={student.seat} {nodeView} code={student.code} ended />
     {/if}
     {#if view !== null && (!student.ended || isRevealed(phase))}
       <RoundLine {student} {nodeView} {view} />

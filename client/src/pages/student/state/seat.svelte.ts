@@ -5,7 +5,6 @@ import { unflatten } from '../../../../../shared/wire/frame.ts';
 import type { FateNotice } from '../../../../../shared/wire/fates.ts';
 import type { Hello, ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { Connection } from '../../../net/connection.ts';
-import { OperationSet } from './operation-set.svelte.ts';
 import { PendingRequests } from './pending-requests.svelte.ts';
 import { NodeMonitor } from '../node/node-monitor.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';
@@ -42,8 +41,6 @@ export class LocalNode {
   readonly pendingRequests: PendingRequests;
   /** What became of the node's writes, oldest first. */
   fates: readonly FateNotice[] = $state.raw([]);
-  /** The losses that the student has dismissed. */
-  readonly seenLosses = new OperationSet('seen-losses');
   #nodeView = $state.raw<OwnNodeView | null>(null);
   #summary = $state.raw<StudentClassSummary | null>(null);
   #part = $state.raw<Part | null>(null);

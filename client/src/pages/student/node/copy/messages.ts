@@ -9,7 +9,7 @@ export const t = defineMessages({
   more: '+{count}',
   elsewhere: 'This data is stored on other nodes.',
   readHint: 'Press Read to see it.',
-  siblings: '{count, plural, one {# value} other {# conflicting values}}',
+  siblings: '{count, plural, one {# value} other {# conflicting versions}}',
   siblingsText: 'The writes were concurrent: neither writer had seen the other’s value.',
   merge: 'Merge',
   noValue: 'No value',

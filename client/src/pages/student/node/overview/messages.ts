@@ -19,7 +19,7 @@ export const t = defineMessages({
   'job.isResource': 'You are the resource that the lock protects. Only the lock holder should write here.',
   'job.leaderless': 'You don’t know of a leader, so writes have to wait.',
   'job.alike': 'There is no leader. All nodes are equal, and each accepts writes.',
-  'job.conflicts': '{count, plural, one {# key holds} other {# keys hold}} conflicting values.',
+  'job.conflicts': '{count, plural, one {# key holds} other {# keys hold}} conflicting versions.',
   peers: 'Nodes you can hear',
   peersNone: 'No other node is sending messages to yours at the moment.',
   facts: 'Internal state',

@@ -1,0 +1,51 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** What a round of free play showed, for the wall, the console, phones and the story. */
+export const t = defineMessages({
+  'consistency.kept': 'Kept consistency',
+  'consistency.given-up': 'Gave up consistency',
+  'consistency.untested': 'Not tested: consistency',
+  'availability.kept': 'Kept availability',
+  'availability.given-up': 'Gave up availability',
+  'availability.untested': 'Not tested: availability',
+  'evidence.oneCopy': 'It answered like a single copy.',
+  'evidence.unsettled': 'The requests of this run do not settle it.',
+  'evidence.lost': '{lost, plural, one {# confirmed write} other {# confirmed writes}} lost.',
+  'evidence.stale': '{stale, plural, one {# stale read} other {# stale reads}}.',
+  'evidence.conflicts': '{conflicts, plural, one {# conflict} other {# conflicts}}.',
+  'evidence.noSingleCopy': 'No single copy could have given these answers.',
+  'evidence.untried': 'Not every side tried to write.',
+  'evidence.served':
+    'It served {served} of {requests, plural, one {# request} other {# requests}} during the partition.',
+  'gaveUp.consistency': 'This system gave up consistency.',
+  'gaveUp.availability': 'This system gave up availability.',
+  'gaveUp.both': 'This system gave up consistency and availability.',
+  'gaveUp.untested': 'This round did not test the system.',
+  howToTest: 'During a partition, both sides must write the same data and then read it.',
+  unserved:
+    '{unserved, plural, one {# request} other {# requests}} of {requests, number} got no result during the partition.',
+  unrelated:
+    'Not counted: {unrelated, plural, one {# problem that also occurs} other {# problems that also occur}} without the partition.',
+  checking: 'Checking what was true…',
+  replaying: 'Replaying your requests on other systems…',
+  failed: 'The requests could not be replayed.',
+  several: 'What each system gave up',
+  compared: 'The same requests on {count, number} systems',
+  theorem: 'CAP: during a partition, no system can guarantee both consistency and availability.',
+  inconclusive: 'These requests did not force every system to choose.',
+  'truth.kept': '{isConfirmed, select, true {It was kept.} other {It took effect anyway.}}',
+  'truth.replaced':
+    '{isConfirmed, select, true {It was replaced later.} other {It took effect anyway, and was replaced later.}}',
+  'truth.repeated': 'It took effect, and the same was written again later.',
+  'truth.conflicting': 'The copies hold conflicting versions.',
+  'truth.lost': 'It was confirmed, then lost.',
+  'truth.not-applied': 'It had no effect.',
+  'truth.unknown': 'The history does not show it.',
+  'truth.fresh': 'The answer was up to date.',
+  'truth.stale': 'The answer was stale.',
+  'truth.unanswered': 'The system did not answer it.',
+  'cause.stale': 'It missed “{request}” at {node}.',
+  'cause.conflicting': 'Its rival is “{request}” at {node}.',
+  'cause.other': '“{request}” at {node} took its place.',
+  'cause.merge': 'The merge undid it.',
+});

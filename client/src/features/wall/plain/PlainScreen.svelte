@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import type { HeadlineText } from '../../round/headline.ts';
+  import LivePicture from '../clusters/LivePicture.svelte';
+  import { clusterHeadline, revealedHeadline } from '../headline/headline.ts';
+  import type { WallModeProps } from '../modes/mode.ts';
+  import BoardScreen from '../round/BoardScreen.svelte';
+  import RoundFrame from '../round/RoundFrame.svelte';
+  import Sides from './Sides.svelte';
+  import Verdicts from './Verdicts.svelte';
+
+  /** Clusters as they run, with the narrator's headlines, and after the reveal what each system gave up. */
+  const { wall, join }: WallModeProps = $props();
+
+  const { classroom, live, view } = $derived(wall);
+  const round = $derived(classroom.roundOn('plain'));
+  const verdicts = $derived(round?.content.verdicts ?? null);
+  const result = $derived(revealedHeadline(classroom, live));
+  const isSeveral = $derived(view === 'comparison' || view === 'two' || view === 'many');
+  /** A class's verdicts cover all its clusters, so one of several keeps its own headline. */
+  const showsResult = $derived(result !== null && (isSeveral || !classroom.isMany));
+
+  const headlineOf = (cluster: LiveCluster): HeadlineText =>
+    (showsResult && result) || clusterHeadline(cluster);
+</script>
+
+{#if result !== null && isSeveral}
+  <RoundFrame {wall} {join} headline={result}><Verdicts {verdicts} /></RoundFrame>
+{:else}
+  <BoardScreen {wall} {join} {headlineOf}>
+    {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
+    <div>
+      <LivePicture {live} showsMessages={round === null || !isRevealed(round.phase)} />
+      <Sides {live} />
+    </div>
+    {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+  </BoardScreen>
+{/if}
+
+<style>
+  div {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .aside {
+    width: 14em;
+  }
+</style>

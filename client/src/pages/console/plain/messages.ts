@@ -1,0 +1,13 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** The large button in free play. */
+export const t = defineMessages({
+  predict: 'Let the class predict what a partition will do, or cut at once.',
+  reveal: 'Ask: can you trust what your phone told you? Then reveal what was true.',
+  checking: 'Checking…',
+  'checking.hint': 'The same requests run again without the partition, to see what it caused.',
+  compare: 'Compare other systems',
+  'compare.hint': 'Ask for a show of hands: whose phone is red? Would another system have done better?',
+  'again.untested': 'Give both sides time to write and to read between the cut and the heal.',
+  'again.compared': 'Ask: which of these systems would you choose for this application, and why?',
+});

@@ -1,0 +1,20 @@
+<script lang="ts">
+  import type { PageProps } from '../modes/mode.ts';
+  import HealthAlerts from '../shell/HealthAlerts.svelte';
+  import Presenter from './Presenter.svelte';
+  import WhatIfView from './WhatIfView.svelte';
+
+  /** A lesson's slide with its notes, unless a what-if covers it. */
+  const { clusterConsole, wall, joinUrl }: PageProps = $props();
+
+  const { classroom } = $derived(clusterConsole);
+  const { lesson, foreground } = $derived(classroom);
+</script>
+
+{#if foreground === 'what-if' && lesson?.slide.whatIf !== undefined}
+  <WhatIfView {clusterConsole} {wall} steps={lesson.slide.whatIf} />
+{:else if lesson !== null}
+  <Presenter {classroom} {...lesson} {joinUrl}>
+    {#snippet alerts()}<HealthAlerts {clusterConsole} />{/snippet}
+  </Presenter>
+{/if}

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { t as common } from '../../../text/messages.ts';
+  import Button from '../../../ui/Button.svelte';
+  import NextAct from '../frame/NextAct.svelte';
+  import type { ScreenProps } from '../modes/mode.ts';
+  import { plainResult, proposalForm } from '../node/cards.ts';
+  import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
+  import RoundPage from '../round/RoundPage.svelte';
+  import { t } from './messages.ts';
+  import PlayScreen from './PlayScreen.svelte';
+
+  /** Free play on a phone. Its requests stay open after the reveal, so a student can put the result away. */
+  const { student, nodeView, onnode }: ScreenProps = $props();
+
+  const { seat } = $derived(student);
+  const view = $derived(student.round.on('plain'));
+  const merge = $derived(student.foreground === 'merge' ? student.merging.open : null);
+  const step = $derived(`${view?.number} ${view?.phase}`);
+  let dismissed = $state('');
+  const showsResult = $derived(
+    view !== null && isRevealed(view.phase) && dismissed !== step && student.pastView.shown === null,
+  );
+</script>
+
+{#if seat.changedAct && !student.ended}<NextAct {nodeView} onseen={() => seat.seeAct()} />{/if}
+<RoundPage {student} {nodeView} {onnode} view={view ?? { phase: 'warm-up' }}>
+  {#snippet screen(inside)}
+    {#if merge !== null}
+      {#await proposalForm() then { default: ProposalForm }}
+        {#key merge.number}<ProposalForm {student} {merge} />{/key}
+      {:catch}
+        <p role="alert">{common('loadFailed')}</p>
+      {/await}
+    {:else if view !== null && showsResult}
+      {#await plainResult() then { default: ResultScreen }}
+        <ResultScreen {student} {nodeView} {view}>
+          {#snippet buttons()}
+            <Button onclick={() => (dismissed = step)}>{t('back')}</Button>
+            {@render inside()}
+          {/snippet}
+        </ResultScreen>
+      {:catch}
+        <p role="alert">{common('loadFailed')}</p>
+      {/await}
+    {:else}
+      <FreePlayQuestion {student} />
+      <PlayScreen {student} {nodeView} {inside} />
+    {/if}
+  {/snippet}
+</RoundPage>

@@ -1,0 +1,93 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { OwnRoundView } from '../../../../../../shared/wire/own-round.ts';
+  import {
+    resultHeadline,
+    truthText,
+    verdictHeadline,
+  } from '../../../../features/boards/plain/verdict-text.ts';
+  import { shortTitle } from '../../../../text/format.ts';
+  import { operationText, outcomeText } from '../../../../text/operations.ts';
+  import type { ScreenProps } from '../../modes/mode.ts';
+  import RoundFrame from '../../round/RoundFrame.svelte';
+  import { t } from './messages.ts';
+  import { harmOf, resultLines, worstOf } from './own-result.ts';
+
+  /** What the student was told and what was true, or the same requests on other systems. */
+  type Props = Pick<ScreenProps, 'student' | 'nodeView'> & {
+    readonly view: OwnRoundView<'plain'>;
+    readonly buttons: Snippet;
+  };
+  const { student, nodeView, view, buttons }: Props = $props();
+
+  const { seat } = $derived(student);
+  const { runs, truths } = $derived(view.content);
+  const headline = $derived(
+    resultHeadline(
+      view.phase,
+      runs === null || runs === 'failed' ? runs : runs.map(({ verdict }) => verdict),
+    ),
+  );
+  const atNode = $derived(resultLines(truths, nodeView.history, seat.fates));
+  // Bots, the teacher and other students send requests to this node too.
+  const own = $derived(atNode.filter(({ operation }) => seat.pendingRequests.sent.has(operation)));
+  const lines = $derived(own.length > 0 ? own : atNode);
+  const worst = $derived(worstOf(own));
+</script>
+
+{#if runs === null || runs === 'failed'}
+  <RoundFrame heading={headline.text} {buttons} />
+{:else if view.phase === 'compare'}
+  <RoundFrame heading={headline.text} {buttons}>
+    {#each runs as { verdict, tally } (verdict.system)}
+      {@const { text, tone } = verdictHeadline(verdict)}
+      <section class="card">
+        <h3 lang="en">{shortTitle(verdict.title)}</h3>
+        <p class={['text-strong', { 'text-fail': tone === 'fail' }]}>{text}</p>
+        {#if tally !== null && tally.requests > 0}<p class="text-s">{t('tally', tally)}</p>{/if}
+      </section>
+    {/each}
+    <p>{headline.detail}</p>
+  </RoundFrame>
+{:else}
+  <RoundFrame
+    heading={t(`heading.${worst}`)}
+    tone={worst === 'idle' ? 'plain' : worst === 'fine' ? 'ok' : 'fail'}
+    {buttons}
+  >
+    {#if runs.length > 0}<p><b>{headline.text}</b> {headline.detail}</p>{/if}
+    {#if lines.length > own.length}<h3>{t('atNode')}</h3>{/if}
+    {#each lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)}
+      {@const { operation } = line}
+      <section class="card">
+        <h3>{operationText(operation)}</h3>
+        <dl class="text-s">
+          <dt class="text-soft">{t('told')}</dt>
+          <dd lang="en">{outcomeText(operation)}</dd>
+          <dt class="text-soft">{t('true')}</dt>
+          <dd class={['text-strong', { 'text-fail': harmOf(line) !== null }]}>
+            {truthText(operation, line)}
+            {#if line.isUnserved && operation.class === 'ok'}{t('waited')}{/if}
+          </dd>
+        </dl>
+      </section>
+    {/each}
+  </RoundFrame>
+{/if}
+
+<style>
+  section {
+    padding: 8px 12px;
+  }
+  h3 {
+    font-size: var(--text-m);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: fit-content(38%) minmax(0, 1fr);
+    gap: 2px 8px;
+  }
+  dd {
+    margin: 0;
+  }
+</style>

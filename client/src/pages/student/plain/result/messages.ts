@@ -1,0 +1,17 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+/** The reveal and the comparison on a phone. */
+export const t = defineMessages({
+  'heading.lost': 'You were told OK, but a write was lost',
+  'heading.stale': 'You were given a stale answer',
+  'heading.unserved': 'The partition turned you away',
+  'heading.conflicting': 'You met conflicting versions',
+  'heading.fine': 'Nothing you were told was false',
+  'heading.idle': 'You sent no request in this round',
+  told: 'You were told',
+  true: 'What was true',
+  waited: 'The answer came only after a long wait.',
+  atNode: 'Requests at your node',
+  tally:
+    'Your node’s {requests, plural, one {request} other {# requests}}: {unserved, number} turned away, {stale, number} stale, {lost, number} lost, {conflicting, number} in conflict.',
+});

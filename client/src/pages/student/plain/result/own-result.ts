@@ -1,0 +1,35 @@
+import type { RequestTruth } from '../../../../../../shared/boards/plain/model.ts';
+import type { OperationRecord } from '../../../../../../shared/sim/operation.ts';
+import type { FateNotice } from '../../../../../../shared/wire/fates.ts';
+
+export type ResultLine = RequestTruth & { readonly operation: OperationRecord };
+
+/** From the worst to the mildest. */
+const HARMS = ['lost', 'stale', 'unserved', 'conflicting'] as const;
+
+/** The reveal's truths with their requests, newest first. `fates` say how a later merge has ended a conflict. */
+export function resultLines(
+  truths: readonly RequestTruth[],
+  history: readonly OperationRecord[],
+  fates: readonly FateNotice[],
+): ResultLine[] {
+  return truths.toReversed().flatMap((truth) => {
+    const operation = history.find(({ id }) => id === truth.id);
+    if (operation === undefined) return [];
+    const fate = truth.truth === 'conflicting' ? fates.find(({ id }) => id === truth.id)?.fate : undefined;
+    return fate === undefined || fate === truth.truth
+      ? { ...truth, operation }
+      : { id: truth.id, truth: fate, operation };
+  });
+}
+
+export function harmOf({ truth, isUnserved }: RequestTruth): (typeof HARMS)[number] | null {
+  return HARMS.find((harm) => harm === truth || (harm === 'unserved' && isUnserved === true)) ?? null;
+}
+
+export function worstOf(lines: readonly ResultLine[]): (typeof HARMS)[number] | 'fine' | 'idle' {
+  return (
+    HARMS.find((harm) => lines.some((line) => harmOf(line) === harm)) ??
+    (lines.length === 0 ? 'idle' : 'fine')
+  );
+}

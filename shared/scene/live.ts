@@ -40,7 +40,10 @@ export function followedRequests(subject: SceneContext, lost: ReadonlySet<string
 
 /** True if a later write has taken its place. */
 export function isReplaced(subject: SceneContext, operation: OperationRecord): boolean {
-  return subject.options.isLive === true && isOverwritten(subject, operation);
+  if (subject.options.isLive !== true || !isOverwritten(subject, operation)) return false;
+  // A later write of the same value has changed nothing that the class could see.
+  const held = lookUp(subject.view(operation.node).data, operation.key)?.values ?? [];
+  return !held.includes(operation.value);
 }
 
 /** For a leader that no majority can follow any more. */

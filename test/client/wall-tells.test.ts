@@ -222,6 +222,8 @@ describe('what became of what was asked', () => {
     expect(asked(carts, SIDES.A)).toEqual(['n1 Add figs: write lost']);
     const values = new Played('etcd').request('n1', write('red')).request('n4', write('blue'));
     expect(asked(values, SIDES.A)).toEqual(['n1 Write red: OK, now replaced']);
+    values.request('n4', write('red'));
+    expect(asked(values, SIDES.A)).toEqual(['n1 Write red: OK']);
   });
 });
 

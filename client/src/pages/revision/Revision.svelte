@@ -162,8 +162,10 @@
     .answers {
       break-after: page;
     }
-    li b {
-      display: inline;
+    ul,
+    dl {
+      row-gap: 0;
+      font-size: var(--text-s);
     }
     dd {
       margin: 0;

@@ -82,7 +82,7 @@
     }
     th,
     td {
-      padding-block: 0.2rem;
+      padding-block: 0.1rem;
     }
   }
 </style>

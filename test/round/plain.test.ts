@@ -28,7 +28,10 @@ test('a round is revealed after its heal, survives a restart, and is compared on
   await playSplit(plain);
   expect(await plain.tryMove('compare')).toEqual(refused('not-revealed'));
   await plain.heal();
-  expect(ownViewOf(plain.in('A'))).toMatchObject({ phase: 'catch-up', content: { truths: [], runs: null } });
+  expect(plain.round.phase).toBe('catch-up');
+  // A phone has been told of neither the cut nor the heal.
+  expect(plain.in('A').counts['own-round']).toBe(1);
+  expect(ownViewOf(plain.in('A'))).toMatchObject({ phase: 'warm-up', content: { truths: [], runs: null } });
 
   expect(await plain.tryMove('reveal')).toEqual({ ok: true });
   await plain.room.restart('kill');

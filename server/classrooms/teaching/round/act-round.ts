@@ -95,7 +95,8 @@ export class ActRound {
 
   ownView(student: Student): OwnRoundView {
     const round = this.#round;
-    return { ...this.#info(round), content: this.#board.ownView(round, student) };
+    const phase = this.#board.hidesNetwork === true && !isRevealed(round.phase) ? 'warm-up' : round.phase;
+    return { ...this.#info(round), phase, content: this.#board.ownView(round, student) };
   }
 
   async run({ act, round: number, move }: RoundCue): Promise<RequestResult<object>> {

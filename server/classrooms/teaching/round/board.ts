@@ -48,6 +48,8 @@ export interface ServerBoard<B extends RoundBoardId> {
   enter?(round: Round<B>, before: Round<B>): State<B>;
   /** A cut after the reveal begins the next round. Otherwise the results stay. */
   readonly restartsAtCut?: boolean;
+  /** Phones are not told of cuts and heals: for them, the warm-up lasts until the reveal. */
+  readonly hidesNetwork?: boolean;
   /** Holds the reveal back after a heal. */
   isCatchingUp(round: Round<B>): boolean;
   /** One of the teacher's moves, not yet validated. */

@@ -6,7 +6,7 @@ import type { NodeMode } from './mode.ts';
 export const mode: NodeMode = {
   Screen: PlainScreen,
   Inside: NodeScreen,
-  // A cut or heal leaves a student at the form that they are filling in.
+  // Only results interrupt a student who is filling in the form.
   stepOf: ({ round: { view } }) =>
     view !== null && isRevealed(view.phase) ? `${view.number} ${view.phase}` : null,
 };

@@ -16,6 +16,7 @@
   const setup = $derived(
     student.round.view?.setup ?? canvasSetupOf({ system: system.id, workload: workload.id })?.id ?? null,
   );
+  const isFreePlay = $derived(view.phase === 'warm-up' && setup === null && student.painting.view === null);
   const notice = $derived.by(() => {
     const { held = false, pacePerMille = 1000 } = student.seat.summary ?? {};
     const past = student.pastView.shown;
@@ -35,7 +36,7 @@
     {:else}
       <p class="truncate">{roundTitle(setup)}</p>
     {/if}
-    <p class={['phase truncate', view.phase]}>{t(`phase.${view.phase}`)}</p>
+    <p class={['phase truncate', view.phase]}>{isFreePlay ? t('freePlay') : t(`phase.${view.phase}`)}</p>
   {/if}
 </div>
 

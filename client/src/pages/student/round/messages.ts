@@ -18,4 +18,5 @@ export const t = defineMessages({
   'notice.hidden': 'Your teacher has hidden the picture',
   'notice.pace': 'Time runs at {pace} speed',
   inside: 'Inside your node',
+  freePlay: 'Free play',
 });

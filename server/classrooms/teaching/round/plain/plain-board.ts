@@ -28,6 +28,7 @@ export const plainModule: BoardModule<'plain'> = { create: (context) => new Plai
 /** Free play. Students send ordinary requests at any time, and the reveal judges those since the last one. */
 class PlainBoard implements ServerBoard<'plain'> {
   readonly restartsAtCut = true;
+  readonly hidesNetwork = true;
   readonly #context: BoardContext<'plain'>;
   /** The replays that were started last. */
   #attempt: { readonly task: string; hasFailed: boolean } | null = null;

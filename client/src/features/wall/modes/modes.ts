@@ -8,7 +8,7 @@ import type { WallMode } from './mode.ts';
 const MODES = new LazyTable<BoardId | 'challenge' | 'lesson', WallMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
-  shop: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./shop.ts')).mode,
   challenge: async () => (await import('./challenge.ts')).mode,
   lesson: async () => (await import('./lesson.ts')).mode,
 });

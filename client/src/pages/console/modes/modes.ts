@@ -8,7 +8,7 @@ import type { ConsoleMode, ConsolePage } from './mode.ts';
 const MODES = new LazyTable<BoardId, ConsoleMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
-  shop: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./shop.ts')).mode,
 });
 
 /** Null while it loads. Reactive. */

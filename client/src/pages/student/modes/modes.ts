@@ -9,7 +9,7 @@ export type ModeName = BoardId | 'challenge' | 'lesson';
 export const MODES = new LazyTable<ModeName, PhoneMode>({
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
-  shop: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./shop.ts')).mode,
   challenge: async () => (await import('./challenge.ts')).mode,
   lesson: async () => (await import('./lesson.ts')).mode,
 });

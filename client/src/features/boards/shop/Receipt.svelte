@@ -1,0 +1,69 @@
+<script lang="ts">
+  import type { OwnReceiptLine } from '../../../../../shared/boards/shop/model.ts';
+  import { isHarmed } from '../../../../../shared/boards/shop/receipts.ts';
+  import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+  import FeatureTitle from './FeatureTitle.svelte';
+  import { t } from './messages.ts';
+  import { reasonsOf, toldText, truthText } from './receipt-text.ts';
+
+  /** What one shopper was told, and what was true. */
+  const { receipt, trip }: { readonly receipt: readonly OwnReceiptLine[]; readonly trip: Trip } = $props();
+
+  function toneOf(line: OwnReceiptLine): string {
+    if (!isHarmed(line)) return 'text-ok';
+    return line.order.feature === 'review' && line.verdict === 'anomaly' ? 'text-info' : 'text-fail';
+  }
+</script>
+
+{#if receipt.length > 0}
+  <ul>
+    {#each receipt as line (line.order.feature)}
+      {@const { feature } = line.order}
+      <li>
+        <FeatureTitle {feature} choice={trip.design[feature]} />
+        <dl>
+          <dt>{t('receipt.told')}</dt>
+          <dd>
+            {toldText(line)}
+            {#if line.waitedSeconds !== undefined}{t('receipt.waited', { seconds: line.waitedSeconds })}{/if}
+          </dd>
+          <dt>{t('receipt.truth')}</dt>
+          <dd>
+            <b class={toneOf(line)}>{truthText(line, trip)}</b>
+            {#if isHarmed(line) && line.isDueToCut === false}{t('receipt.anyway')}{/if}
+          </dd>
+        </dl>
+      </li>
+    {/each}
+  </ul>
+{/if}
+{#each reasonsOf(receipt, trip.design) as reason (reason)}<p class="text-soft">{reason}</p>{/each}
+
+<style>
+  ul {
+    padding: 0 0.8em;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    line-height: 1.25;
+  }
+  li {
+    padding: 0.5em 0;
+  }
+  li + li {
+    border-top: 2px dashed var(--line);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0.1em 0.7em;
+    margin-top: 0.2em;
+  }
+  dt {
+    color: var(--ink-faint);
+  }
+  p {
+    margin-top: 0.4em;
+    line-height: 1.25;
+  }
+</style>

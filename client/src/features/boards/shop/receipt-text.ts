@@ -1,0 +1,81 @@
+import type { Design } from '../../../../../shared/boards/shop/design.ts';
+import type { Answer } from '../../../../../shared/boards/shop/errands.ts';
+import type { OwnReceiptLine } from '../../../../../shared/boards/shop/model.ts';
+import { isUnserved, type Verdict } from '../../../../../shared/boards/shop/receipts.ts';
+import { CARD_COINS, type Order, type Trip } from '../../../../../shared/boards/shop/trip.ts';
+import { formatList } from '../../../text/lists.ts';
+import type { HeadlineText } from '../../round/headline.ts';
+import { t } from './messages.ts';
+import { euros } from './shop-text.ts';
+
+/** The most surprising first. */
+export const ANOMALY_ORDER = ['stock', 'card', 'price', 'review'] as const;
+
+const ANSWER_BY_VERDICT: Readonly<Record<Verdict, Answer>> = {
+  correct: 'ok',
+  anomaly: 'ok',
+  refused: 'refused',
+  error: 'failed',
+  'took-effect': 'unknown',
+  unclear: 'unknown',
+};
+
+/** What the shop says to a shopper. `value`: the price, or the items or coins that are left. */
+export function answerText(order: Order, answer: Answer, value: number): string {
+  if (answer === 'refused') return t(order.feature === 'stock' ? 'answer.soldOut' : 'answer.declined');
+  if (answer !== 'ok') return t(`answer.${answer}`);
+  switch (order.feature) {
+    case 'price':
+      return t('answer.price', { price: euros(value) });
+    case 'review':
+      return t('answer.review', { stars: order.stars });
+    case 'stock':
+      return t('answer.stock', { product: t(`product.${order.product}`), left: value });
+    case 'card':
+      return t('answer.card', { left: value });
+  }
+}
+
+export function toldText({ order, verdict, told = 0 }: OwnReceiptLine): string {
+  return answerText(order, ANSWER_BY_VERDICT[verdict], told);
+}
+
+export function truthText({ order: { feature }, verdict, truth = 0 }: OwnReceiptLine, trip: Trip): string {
+  if (verdict !== 'anomaly') return t(`truth.${verdict}`);
+  return t(`truth.${feature}`, {
+    price: euros(truth),
+    count: truth,
+    supply: feature === 'card' ? CARD_COINS : trip.stock,
+  });
+}
+
+/** The worst thing that happened to this shopper. */
+export function receiptHeadline(receipt: readonly OwnReceiptLine[]): Pick<HeadlineText, 'text' | 'tone'> {
+  if (receipt.length === 0) return { text: t('receipt.empty'), tone: 'info' };
+  const [wrong] = ANOMALY_ORDER.flatMap((feature) =>
+    receipt.filter(({ order, verdict }) => order.feature === feature && verdict === 'anomaly'),
+  );
+  const errors = receipt.filter(({ verdict }) => isUnserved(verdict)).length;
+  if (wrong !== undefined && wrong.order.feature !== 'review') {
+    const values = {
+      partners: formatList(wrong.partners ?? [], 'commas'),
+      count: wrong.truth ?? 0,
+      supply: CARD_COINS,
+    };
+    return { text: t(`receipt.${wrong.order.feature}`, values), tone: 'fail' };
+  }
+  return errors > 0
+    ? { text: t('receipt.errors', { count: errors }), tone: 'fail' }
+    : { text: t('receipt.true'), tone: 'ok' };
+}
+
+/** Why the two choices treated this shopper as they did, each reason once. */
+export function reasonsOf(receipt: readonly OwnReceiptLine[], design: Design): string[] {
+  const reasons = receipt.flatMap(({ order, verdict, isDueToCut }) => {
+    if (design[order.feature] === 'ap')
+      return verdict === 'anomaly' && isDueToCut === true ? t('why.ap') : [];
+    if (isUnserved(verdict)) return isDueToCut === true ? t('why.cp.refused') : [];
+    return verdict === 'correct' ? t('why.cp.served') : [];
+  });
+  return [...new Set(reasons)];
+}

@@ -1,0 +1,33 @@
+import type { ShopComparison } from '../../../../../shared/boards/shop/costs.ts';
+import { FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
+import { revealHeadline } from '../../../../../shared/boards/shop/headline.ts';
+import type { ShopResult } from '../../../../../shared/boards/shop/receipts.ts';
+import type { HeadlineText } from '../../round/headline.ts';
+import { t } from './messages.ts';
+import { ANOMALY_ORDER } from './receipt-text.ts';
+import { featureList } from './shop-text.ts';
+
+/** Leads with a wrong answer, which nobody could see during the cut. Without the replays, nothing is blamed on the cut. */
+export function revealText(
+  result: ShopResult,
+  design: Design,
+  comparison: ShopComparison | null,
+): HeadlineText {
+  const { totals } = result;
+  const { kind, inconsistent, unavailable } = revealHeadline(result, design, comparison);
+  if (kind === 'no-errands') return { text: t('reveal.nobody'), tone: 'info', detail: t('best.untested') };
+  const errors = FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0);
+  const wrong = ANOMALY_ORDER.filter((feature) => totals[feature].anomalies > 0);
+  if (kind === 'unharmed') {
+    const detail = t(errors + wrong.length > 0 ? 'reveal.harmAnyway' : 'best.untested');
+    return { text: t('reveal.unharmed'), tone: 'ok', detail };
+  }
+  const detail = [
+    ...(inconsistent.length > 0 ? [t('reveal.consistency', { features: featureList(inconsistent) })] : []),
+    ...(unavailable.length > 0 ? [t('reveal.availability', { features: featureList(unavailable) })] : []),
+  ].join(' ');
+  const lead = wrong.find((feature) => comparison === null || inconsistent.includes(feature));
+  if (lead !== undefined)
+    return { text: t(`reveal.${lead}`, { count: totals[lead].anomalies }), tone: 'fail', detail };
+  return { text: t('reveal.errors', { count: errors }), tone: errors > 0 ? 'fail' : 'ok', detail };
+}

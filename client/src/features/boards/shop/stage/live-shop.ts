@@ -1,0 +1,55 @@
+import { shoppingHeadline } from '../../../../../../shared/boards/shop/headline.ts';
+import type { ShopView } from '../../../../../../shared/boards/shop/model.ts';
+import { shopSidesOf, type ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
+import type { RoundView } from '../../../../../../shared/wire/round.ts';
+import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
+import { formatList } from '../../../../text/lists.ts';
+import type { HeadlineText } from '../../../round/headline.ts';
+import { t as shopText } from '../messages.ts';
+import { revealText } from '../reveal-text.ts';
+import { comparisonHeadline, featureList } from '../shop-text.ts';
+import { t } from './messages.ts';
+
+/** The headline and the picture share one pass over a class's requests. */
+const knownSides = new WeakMap<object, { readonly view: ShopView; readonly sides: readonly ShopSide[] }>();
+
+/** The sides as they are now, or at the past moment that the teacher shows. Reactive. */
+export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] {
+  const { simulation, situation } = live.pastView ?? live;
+  if (simulation === null || situation === null || view.trip === null) return [];
+  const known = knownSides.get(situation);
+  const sides = known?.view === view ? known.sides : shopSidesOf(simulation, view.trip, view.retried);
+  knownSides.set(situation, { view, sides });
+  return sides;
+}
+
+/** The wall's and the console's headline. */
+export function headlineOf(live: LiveCluster, { phase, content }: RoundView<'shop'>): HeadlineText {
+  const { trip, result, comparison, costs } = content;
+  const info = (text: string, detail = ''): HeadlineText => ({ text, detail, tone: 'info' });
+  if (trip === null || phase === 'design')
+    return info(shopText('question'), t('design.count', { count: content.designs }));
+  if (live.pastView === null) {
+    if (phase === 'catch-up') return info(t('healed'), t('healed.detail'));
+    if (result !== null) {
+      if (comparison === null) return info(shopText('replaying'));
+      if (comparison === 'failed')
+        return { ...revealText(result, trip.design, null), detail: t('replayFailed') };
+      return phase === 'compare'
+        ? comparisonHeadline(comparison, costs)
+        : revealText(result, trip.design, comparison);
+    }
+  }
+  const fact = shoppingHeadline(sidesOf(live, content), trip.design);
+  if (fact.kind === 'failing')
+    return { text: t('failing', { count: fact.errors }), tone: 'fail', detail: '' };
+  if (fact.kind === 'blocked')
+    return {
+      text: fact.sides > 1 ? t('blocked', { sides: formatList(fact.blocked) }) : t('blocked.all'),
+      tone: 'fail',
+      detail: t('blocked.detail', { features: featureList(fact.features) }),
+    };
+  const detail = t('errands', { count: fact.kind === 'serving' ? fact.errands : 0 });
+  if (phase === 'warm-up') return { text: t('open'), tone: 'ok', detail };
+  return fact.kind === 'open' ? info(t('cut'), t('cut.detail')) : info(t('serving'), detail);
+}

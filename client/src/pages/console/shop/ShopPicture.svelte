@@ -1,0 +1,13 @@
+<script lang="ts">
+  import ShopStage from '../../../features/boards/shop/stage/ShopStage.svelte';
+  import ClusterFrame from '../dashboard/ClusterFrame.svelte';
+  import type { PictureProps } from '../modes/mode.ts';
+
+  const { clusterConsole }: PictureProps = $props();
+
+  const round = $derived(clusterConsole.classroom.roundOn('shop'));
+</script>
+
+{#if round !== null}
+  <ClusterFrame {clusterConsole}><ShopStage live={clusterConsole.live} {round} showsVotes /></ClusterFrame>
+{/if}

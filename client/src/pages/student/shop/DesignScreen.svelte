@@ -1,0 +1,95 @@
+<script lang="ts">
+  import {
+    byFeature,
+    FEATURES,
+    type Choice,
+    type Design,
+    type Feature,
+  } from '../../../../../shared/boards/shop/design.ts';
+  import type { ShopRequest } from '../../../../../shared/boards/shop/model.ts';
+  import ChoiceTable from '../../../features/boards/shop/ChoiceTable.svelte';
+  import { t as shopText } from '../../../features/boards/shop/messages.ts';
+  import type { SendFailure } from '../../../net/send-with-retry.ts';
+  import { failureText } from '../../../text/refusals/refusal-text.ts';
+  import RoundFrame from '../round/RoundFrame.svelte';
+  import { t } from './messages.ts';
+
+  /** CP or AP for each feature. Every complete design is sent at once, so that nobody forgets to. */
+  type Props = {
+    /** The one that the server has. */
+    readonly design: Design | null;
+    readonly send: (request: ShopRequest) => Promise<SendFailure | null>;
+  };
+  const { design, send }: Props = $props();
+
+  let tapped = $state.raw<Partial<Design>>({});
+  let isSending = $state(false);
+  let failure = $state.raw<SendFailure | null>(null);
+  const draft = $derived({ ...design, ...tapped });
+  const missing = $derived(FEATURES.filter((feature) => draft[feature] === undefined).length);
+
+  /** One request at a time, or a retry could overtake a later design. */
+  async function choose(feature: Feature, choice: Choice): Promise<void> {
+    tapped = { ...tapped, [feature]: choice };
+    if (missing > 0 || isSending) return;
+    isSending = true;
+    let sent: Partial<Design>;
+    do {
+      sent = tapped;
+      failure = await send({ kind: 'design', design: byFeature((one) => draft[one] ?? choice) });
+    } while (sent !== tapped);
+    isSending = false;
+  }
+</script>
+
+<RoundFrame heading={shopText('question')}>
+  <div>
+    <ChoiceTable>
+      {#snippet cell(feature, choice)}
+        <button
+          type="button"
+          aria-pressed={draft[feature] === choice}
+          onclick={() => void choose(feature, choice)}
+        >
+          <b translate="no">{choice.toUpperCase()}</b>
+          {shopText(`risk.${feature}.${choice}`)}
+        </button>
+      {/snippet}
+    </ChoiceTable>
+  </div>
+  <p
+    class="callout text-strong"
+    class:tint-ok={missing === 0 && !isSending && failure === null}
+    role="status"
+  >
+    {#if missing > 0}
+      {t('design.missing', { count: missing })}
+    {:else if isSending}
+      {t('design.sending')}
+    {:else if failure !== null}
+      <span class="text-fail">{failureText(failure)}</span>
+    {:else}
+      {t('design.sent')}
+    {/if}
+  </p>
+</RoundFrame>
+
+<style>
+  div,
+  p {
+    font-size: var(--text-fit-s);
+  }
+  button {
+    min-height: max(44px, 8.5vh);
+    padding: 2px 6px;
+    border: 2px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    text-align: start;
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--choice);
+    background: var(--choice);
+    color: var(--on-choice);
+  }
+</style>

@@ -1,0 +1,59 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { scoresOf } from '../../../../../shared/boards/shop/costs.ts';
+  import type { OwnShopView } from '../../../../../shared/boards/shop/model.ts';
+  import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+  import ComparisonBoard from '../../../features/boards/shop/ComparisonBoard.svelte';
+  import { t as shopText } from '../../../features/boards/shop/messages.ts';
+  import { receiptHeadline } from '../../../features/boards/shop/receipt-text.ts';
+  import Receipt from '../../../features/boards/shop/Receipt.svelte';
+  import { ownScoreText } from '../../../features/boards/shop/shop-text.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { t as studentText } from '../messages.ts';
+  import RoundFrame from '../round/RoundFrame.svelte';
+
+  /** The receipt, and then the student's own design on the class's errands. */
+  type Props = {
+    readonly content: OwnShopView;
+    readonly trip: Trip;
+    readonly inside: Snippet;
+    readonly onclass: () => void;
+  };
+  const { content, trip, inside, onclass }: Props = $props();
+
+  const { design, receipt, comparison } = $derived(content);
+</script>
+
+{#if comparison !== null}
+  {@const { harms, costs } = comparison}
+  {@const { text, tone, detail } = ownScoreText(scoresOf(harms, costs), design, trip.design)}
+  <RoundFrame heading={text} tone={tone === 'ok' ? tone : 'plain'}>
+    <div class="comparison v-stack contained gap-1">
+      <p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>
+      <ComparisonBoard
+        comparison={harms}
+        {costs}
+        design={design ?? trip.design}
+        owner={design === null ? 'class' : 'own'}
+      />
+    </div>
+    {#snippet buttons()}<Button onclick={onclass}>{studentText('myClass')}</Button>{/snippet}
+  </RoundFrame>
+{:else if receipt === null}
+  <RoundFrame heading={shopText('replaying')} />
+{:else}
+  {@const { text, tone } = receiptHeadline(receipt)}
+  <RoundFrame heading={text} tone={tone === 'info' ? 'plain' : tone} buttons={inside}>
+    <div><Receipt {receipt} {trip} /></div>
+  </RoundFrame>
+{/if}
+
+<style>
+  div {
+    font-size: var(--text-fit-s);
+  }
+  .comparison {
+    font-size: calc(0.92 * var(--text-fit-s));
+    line-height: 1.2;
+  }
+</style>

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import type { ScreenProps } from '../modes/mode.ts';
+  import RoundFrame from '../round/RoundFrame.svelte';
+  import RoundPage from '../round/RoundPage.svelte';
+  import DesignScreen from './DesignScreen.svelte';
+  import ErrandScreen from './ErrandScreen.svelte';
+  import { t } from './messages.ts';
+  import ResultScreen from './ResultScreen.svelte';
+  import StorePanel from './StorePanel.svelte';
+
+  /** The shop on a phone. Until the reveal, it shows only what its own node has answered. */
+  const { student, nodeView, onnode, onclass }: ScreenProps = $props();
+
+  const view = $derived(student.round.on('shop'));
+  const send = (request: object) => student.round.send(request);
+</script>
+
+<RoundPage {student} {nodeView} {onnode} {view}>
+  {#snippet screen(inside)}
+    {#if view !== null}
+      {@const { phase, content } = view}
+      {@const { trip } = content}
+      {#if phase === 'design'}
+        <DesignScreen design={content.design} {send} />
+      {:else if trip === null}
+        <RoundFrame heading={t('lobby')} buttons={inside}>
+          <p>{t('lobby.text')}</p>
+          <StorePanel {nodeView} choice="cp" />
+        </RoundFrame>
+      {:else if isRevealed(phase)}
+        <ResultScreen {content} {trip} {inside} {onclass} />
+      {:else}
+        {#key trip.number}
+          <ErrandScreen
+            {nodeView}
+            {phase}
+            {content}
+            {trip}
+            {send}
+            {inside}
+            isPast={student.pastView.shown !== null}
+          />
+        {/key}
+      {/if}
+    {/if}
+  {/snippet}
+</RoundPage>

@@ -44,6 +44,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await heading(wall, 'The shop is turning customers away in A.');
   await expectAccessible(phone);
 
+  await stage.clock.pass(10_000);
   await press(console, 'Heal the network');
   await press(console, 'Reveal');
   await heading(wall, /Gift cards paid \d+ coins that they did not hold/);

@@ -11,6 +11,9 @@ import { growCluster, lessonStep, networkStep, revealStep } from '../round/steps
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 
+/** A CP errand waits this long for a majority. An earlier heal would serve it, and make CP look free. Virtual milliseconds. */
+const TIMEOUT_MS = 10_000;
+
 /** Returns a function that sends the move. */
 type Cue = (move: PhaseMove | ShopMove) => () => unknown;
 
@@ -22,8 +25,11 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (round === null || simulation === null || situation === null) return revealStep('running');
   const { phase, content } = round;
   const cue: Cue = (move) => () => classroom.cues.round(move, round.number);
-  if (phase === 'paint' || hasCut(simulation.world))
-    return networkStep(clusterConsole, 'heal', t('heal.hint'));
+  if (phase === 'paint' || hasCut(simulation.world)) {
+    const heal = networkStep(clusterConsole, 'heal', t('heal.hint'));
+    const isShopping = live.now - (simulation.world.operations.at(-1)?.invoked ?? -Infinity) < TIMEOUT_MS;
+    return phase === 'paint' && isShopping ? { label: t('shopping'), hint: heal.hint, options: [heal] } : heal;
+  }
   const grow = growCluster(clusterConsole);
   // The new act opens with the design.
   if (phase === 'lobby') return { label: t('design'), hint: t('design.hint'), press: grow ?? cue('design') };

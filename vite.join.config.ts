@@ -27,7 +27,7 @@ export default mergeConfig(
               // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
               {
                 name: 'node-panel',
-                test: /pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
+                test: /pages.student.(frame.Notices|round.Round(Page|Frame)|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
               },
               {
                 name: 'canvas-support',

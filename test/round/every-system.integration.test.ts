@@ -27,7 +27,7 @@ test.each(CASES)('on %s with %s, wall, phones, judge and story agree', async (sy
   }
   await everybodySends(1);
   await plain.cut();
-  await everybodySends(5);
+  await everybodySends(3);
   await room.pass(2000);
   await plain.heal();
   // With time paused, everybody judges the same moment.

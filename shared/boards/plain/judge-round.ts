@@ -42,7 +42,13 @@ export function judgeRound({ text, from, until, system }: RoundToJudge): JudgedR
   const blamed = (harm: 'stale' | 'lost'): number =>
     [...actual[harm]].filter((id) => !control[harm].has(id)).length;
   const [stale, lost] = [blamed('stale'), blamed('lost')];
-  const conflicts = Math.max(0, actual.conflicts - control.conflicts);
+  // Crossing writes open a key's conflict in both runs, but only a cut may have left it open.
+  const isDisputed = ({ fates }: AnalysedRun, id: string): boolean => fates.get(id)?.fate === 'conflicting';
+  const disputed = actual.requests.filter(
+    ({ id }) => isDisputed(runs.actual, id) && !isDisputed(runs.control, id),
+  );
+  const keys = new Set(disputed.map(({ key }) => key)).size;
+  const conflicts = Math.max(actual.conflicts - control.conflicts, Math.min(actual.conflicts, keys));
   const [caused, all] = [stale + lost + conflicts, actual.stale.size + actual.lost.size + actual.conflicts];
   const consistency = resultOf(
     caused > 0 || (actual.isViolated && !control.isViolated),

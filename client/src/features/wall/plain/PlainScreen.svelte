@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import type { HeadlineText } from '../../round/headline.ts';
   import LivePicture from '../clusters/LivePicture.svelte';
@@ -9,6 +8,7 @@
   import RoundFrame from '../round/RoundFrame.svelte';
   import Sides from './Sides.svelte';
   import Verdicts from './Verdicts.svelte';
+  import { showsMessages } from './shows-messages.ts';
 
   /** Clusters as they run, with the narrator's headlines, and after the reveal what each system gave up. */
   const { wall, join }: WallModeProps = $props();
@@ -25,18 +25,20 @@
     (showsResult && result) || clusterHeadline(cluster);
 </script>
 
-{#if result !== null && isSeveral}
-  <RoundFrame {wall} {join} headline={result}><Verdicts {verdicts} /></RoundFrame>
-{:else}
-  <BoardScreen {wall} {join} {headlineOf}>
-    {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
-    <div>
-      <LivePicture {live} showsMessages={round === null || !isRevealed(round.phase)} />
-      <Sides {live} />
-    </div>
-    {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
-  </BoardScreen>
-{/if}
+<div style:display="contents" style:--detail-height="2.1em">
+  {#if result !== null && isSeveral}
+    <RoundFrame {wall} {join} headline={result}><Verdicts {verdicts} /></RoundFrame>
+  {:else}
+    <BoardScreen {wall} {join} {headlineOf}>
+      {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
+      <div>
+        <LivePicture {live} showsMessages={showsMessages(classroom, live)} />
+        <Sides {live} />
+      </div>
+      {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+    </BoardScreen>
+  {/if}
+</div>
 
 <style>
   div {

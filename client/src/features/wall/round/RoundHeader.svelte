@@ -32,7 +32,7 @@
   /** The headline stays, since the teacher has paused to explain it. */
   const isPaused = $derived.by(() => {
     // The simulation is mutated in place, and a pause adds an entry without advancing time.
-    void wall.live.entries;
+    void [wall.live.now, wall.live.situation, wall.live.entries];
     return wall.live.simulation?.class.held === true;
   });
   const canJoin = $derived(!isSolo && wall.classroom.summary?.ended !== true);
@@ -72,7 +72,9 @@
     grid-auto-flow: column;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.4em;
-    height: 3.85em;
+    /* A board with long reasons gives them more room. */
+    --detail: var(--detail-height, 1.25em);
+    height: calc(2.6em + var(--detail));
     padding: 0.1em 0.3em 0.1em 0.7em;
     border-bottom: 0.2em solid var(--tone);
     background: var(--surface);
@@ -92,7 +94,7 @@
   }
   .headline {
     display: grid;
-    grid-template: minmax(0, 1fr) 1.25em / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) var(--detail) / minmax(0, 1fr);
   }
   h1,
   .details {
@@ -133,6 +135,7 @@
     font-weight: 850;
   }
   .qr {
+    align-self: center;
     width: 3.45em;
     background: #ffffff;
   }

@@ -25,6 +25,9 @@
     display: block;
     font-size: var(--type-xl);
   }
+  b:not(:empty) {
+    margin-inline-end: 0.5em;
+  }
   .fail strong {
     color: var(--fail);
   }

@@ -2,6 +2,7 @@
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import MergeBoard from '../../../features/merge/MergeBoard.svelte';
   import Verdicts from '../../../features/wall/plain/Verdicts.svelte';
+  import { showsMessages } from '../../../features/wall/plain/shows-messages.ts';
   import { isSolo } from '../../../ui/site.ts';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
@@ -24,7 +25,7 @@
     {#if simulation !== null}
       <LiveStage
         {simulation}
-        trace={live.pastView === null ? live.trace : null}
+        trace={live.pastView === null && showsMessages(classroom, live) ? live.trace : null}
         revision={situation}
         names={labels}
         children={gestures}

@@ -11,7 +11,7 @@
   import type { ScreenProps } from '../../modes/mode.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
   import { t } from './messages.ts';
-  import { harmOf, resultLines, worstOf } from './own-result.ts';
+  import { harmOf, resultLines, tallyText, worstOf } from './own-result.ts';
 
   /** What the student was told and what was true, or the same requests on other systems. */
   type Props = Pick<ScreenProps, 'student' | 'nodeView'> & {
@@ -44,7 +44,7 @@
       <section class="card">
         <h3 lang="en">{shortTitle(verdict.title)}</h3>
         <p class={['text-strong', { 'text-fail': tone === 'fail' }]}>{text}</p>
-        {#if tally !== null && tally.requests > 0}<p class="text-s">{t('tally', tally)}</p>{/if}
+        {#if tally !== null && tally.requests > 0}<p class="text-s">{tallyText(tally)}</p>{/if}
       </section>
     {/each}
     <p>{headline.detail}</p>

@@ -1,6 +1,8 @@
-import type { RequestTruth } from '../../../../../../shared/boards/plain/model.ts';
+import type { RequestTruth, Tally } from '../../../../../../shared/boards/plain/model.ts';
 import type { OperationRecord } from '../../../../../../shared/sim/operation.ts';
 import type { FateNotice } from '../../../../../../shared/wire/fates.ts';
+import { formatList } from '../../../../text/lists.ts';
+import { t } from './messages.ts';
 
 export type ResultLine = RequestTruth & { readonly operation: OperationRecord };
 
@@ -32,4 +34,14 @@ export function worstOf(lines: readonly ResultLine[]): (typeof HARMS)[number] | 
     HARMS.find((harm) => lines.some((line) => harmOf(line) === harm)) ??
     (lines.length === 0 ? 'idle' : 'fine')
   );
+}
+
+export function tallyText(tally: Tally): string {
+  const counts = HARMS.flatMap((harm) =>
+    tally[harm] === 0 ? [] : t(`count.${harm}`, { count: tally[harm] }),
+  );
+  return t('tally', {
+    requests: tally.requests,
+    harms: counts.length === 0 ? t('count.none') : formatList(counts),
+  });
 }

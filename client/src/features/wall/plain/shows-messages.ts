@@ -1,0 +1,10 @@
+import { takesRequests } from '../../../../../shared/round/phases.ts';
+import type { ClassroomState } from '../../../live/classroom.svelte.ts';
+import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+
+/** Once a heal has delivered the partition's messages, their arrows would only cover the result. */
+export function showsMessages({ phase }: ClassroomState, { simulation, situation }: LiveCluster): boolean {
+  if (phase === null || takesRequests(phase) || simulation === null || situation?.late !== null) return true;
+  const { operations, wholeSince } = simulation.world;
+  return (operations.at(-1)?.invoked ?? 0) >= (wholeSince ?? 0);
+}

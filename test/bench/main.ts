@@ -1,7 +1,7 @@
 import { acts } from './acts.ts';
 import { arrivals } from './arrivals.ts';
 import { boxOffice } from './box-office.ts';
-import { canvas } from './canvas/bench.ts';
+import { canvas, shop } from './canvas/bench.ts';
 import { challenges } from './challenges.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
@@ -26,6 +26,7 @@ import { story } from './story.ts';
 const BENCHES: readonly Bench[] = [
   lecture,
   canvas,
+  shop,
   story,
   boxOffice,
   kernel,

@@ -3,6 +3,7 @@ import { bestDesignOf, scoresOf, suggestedChangeOf } from '../../shared/boards/s
 import { FEATURES, type Design } from '../../shared/boards/shop/design.ts';
 import { revealHeadline, shoppingHeadline } from '../../shared/boards/shop/headline.ts';
 import { isHarmed, isUnserved } from '../../shared/boards/shop/receipts.ts';
+import { groupBy } from '../../shared/checker/history.ts';
 import { shopStory } from '../../server/classrooms/teaching/round/shop/records.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
@@ -35,14 +36,11 @@ function expectAgreement(shop: ShoppingClass): void {
     });
     expect(comparison[feature].cp.anomalies).toBe(0);
   }
-  const sales = Object.groupBy(
+  const sales = groupBy(
     shop.operations('stock').filter((one) => one.class === 'ok'),
     ({ key }) => key,
   );
-  const oversold = Object.values(sales).reduce(
-    (sum, { length }) => sum + Math.max(0, length - trip.stock),
-    0,
-  );
+  const oversold = [...sales.values()].reduce((sum, { length }) => sum + Math.max(0, length - trip.stock), 0);
   expect(result.totals.stock.anomalies).toBe(oversold);
   const { round } = classroom.stored.history.current;
   const chapters = shopStory.chapters(round);
@@ -229,12 +227,25 @@ describe('an odd cut', () => {
     await shop.errand(a, PRICE);
     await shop.cut(HEAL);
     await shop.cut();
-    for (const student of [a, b]) await shop.errand(student, CARD);
+    await shop.errand(a, CARD);
+    await shop.room.pass(500);
+    await shop.errand(b, CARD);
+    await shop.room.pass(11_000);
     await shop.healAndReveal();
     await shop.cut();
     expect(verdictsOf(a)).toEqual(['anomaly', 'correct', 'anomaly']);
     expect(viewOf(b).receipt).toMatchObject([{ told: 1, truth: 4, partners: ['n1'], isDueToCut: true }]);
     expect(shop.view.comparison.card).toMatchObject({ cp: { errors: 1 }, ap: { anomalies: 1 } });
+  });
+
+  test('is not blamed for a card that two taps at the same moment would overdraw anyway', async () => {
+    const shop = await ShoppingClass.small(all('ap'));
+    const [[a], [b]] = [shop.on('A'), shop.on('B')];
+    await shop.cut();
+    for (const student of [a, b]) await shop.errand(student, CARD);
+    await shop.healAndReveal();
+    expect(viewOf(a).receipt).toMatchObject([{ verdict: 'anomaly', isDueToCut: false }]);
+    expect(shop.view.comparison.card.ap).toMatchObject({ anomalies: 1, withoutCut: { anomalies: 1 } });
   });
 
   test('before the shop opens leaves the design to finish, and a round without errands says so', async () => {

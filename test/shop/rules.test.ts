@@ -198,3 +198,21 @@ test('a retried errand counts once in each replay, and minutes of talk are not r
   expect(cardsOn('cp')).toMatchObject({ errands: 2, errors: 1, anomalies: 0 });
   expect(cardsOn('ap')).toMatchObject({ errands: 2, confirmed: 2, refused: 0, anomalies: 1 });
 });
+
+test('in a hall, nodes share their hub’s batches and merged tables, so the cost per node stays small', () => {
+  const shop = new ScriptedTrip({ ...all('ap'), card: 'cp' }, 60, 5);
+  const { world } = shop.simulation;
+  const batches = new Set<object>();
+  let received = 0;
+  world.onInput = (_, { input }) => {
+    if (input.kind !== 'arrival' || !JSON.stringify(input).includes('"batch"')) return;
+    batches.add(input.body['message']);
+    received++;
+  };
+  for (const feature of ['price', 'card'] as const) shop.send('n6', { feature });
+  shop.send('n7', { feature: 'review', stars: 5 });
+  shop.pass(2000);
+  expect(received).toBeGreaterThan(200);
+  expect(batches.size).toBeLessThan(received / 4);
+  expect(new Set(world.nodes.slice(5).map((node) => world.view(node).data)).size).toBeLessThanOrEqual(5);
+});

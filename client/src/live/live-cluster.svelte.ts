@@ -8,7 +8,7 @@ import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { TimelineEvent } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
-import { isCanvas } from '../../../shared/workloads/canvas.ts';
+import { isClassSized } from '../../../shared/round/class-size.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
@@ -265,9 +265,9 @@ export class LiveCluster {
     // On a slow machine, a large cluster gives up frames rather than fall ever further behind.
     const deadline = this.#clock() + Math.max(WORK_MS, isLarge(live.simulation.world) ? 0.6 * elapsed : 0);
     const playback = this.#playback(live);
-    // The canvas animates no messages, so a buffer would only delay its strokes.
+    // A class-sized round animates no messages, so a buffer would only delay its requests.
     const target =
-      this.catchingUp || isCanvas(live.simulation.header)
+      this.catchingUp || isClassSized(live.simulation.header)
         ? live.ceiling
         : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => this.#clock() > deadline);
@@ -282,7 +282,7 @@ export class LiveCluster {
     const { world, header } = live.simulation;
     // Skip events while catching up: there may be an hour's worth of messages.
     world.observe = catchingUp ? null : this.#observe;
-    this.trace = catchingUp || isCanvas(header) ? null : new Trace(live.simulation);
+    this.trace = catchingUp || isClassSized(header) ? null : new Trace(live.simulation);
     this.#updateListener();
   }
 

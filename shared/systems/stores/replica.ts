@@ -96,7 +96,7 @@ export function storesProtocol(stores: Stores): Protocol {
 function tagOutput(store: string, output: Output<ProtocolTypes>, lanes: Lanes): Output<ProtocolTypes> {
   switch (output.kind) {
     case 'send':
-      return { ...output, message: { store, message: output.message } };
+      return { ...output, message: tagMessage(store, output.message) };
     case 'reply':
       return { ...output, reply: { store, reply: output.reply } };
     case 'set-timer':
@@ -110,6 +110,18 @@ function tagOutput(store: string, output: Output<ProtocolTypes>, lanes: Lanes): 
     case 'halt':
       return output;
   }
+}
+
+const taggedMessages = new WeakMap<object, Tagged<{ message: object }>>();
+
+/** A hub sends one frozen message to all its nodes, and it must stay one object to be encoded only once. */
+function tagMessage(store: string, message: object): Tagged<{ message: object }> {
+  if (!Object.isFrozen(message)) return { store, message };
+  const known = taggedMessages.get(message);
+  if (known?.store === store) return known;
+  const tagged = Object.freeze({ store, message });
+  taggedMessages.set(message, tagged);
+  return tagged;
 }
 
 /** Merges the views of a node's replicas. `parts` keeps the originals for each store's `judge`. */

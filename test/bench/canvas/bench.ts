@@ -5,48 +5,66 @@ import { measureBareRelay } from '../support/bare.ts';
 import { withServer } from '../support/server.ts';
 import { LiveClass, type ClassOptions, type RoundFigures } from './live-class.ts';
 import type { PhoneFigures } from './phone.ts';
+import { playShop } from './shop.ts';
 
 /** Environment variables that narrow or extend a run. docs/reference/benchmarks.md describes them. */
 const {
   STUDENTS = '100,300,1000',
   ROUNDS = '1,2,3',
   PAINT_SECONDS = '20',
+  SHOP_SECONDS = '20',
   PHONES = '0',
   SCREEN = 'wall',
 } = process.env;
 
+/** Plays a class's rounds. `rows`: figures of its own. */
+type ClassScript = (live: LiveClass) => Promise<{ rounds: RoundFigures[]; rows: Row[] }>;
+
 export const canvas: Bench = {
   name: 'canvas',
   text: `A live class from joining to the comparison. In each round it is partitioned and paints all its strokes within ${PAINT_SECONDS} s`,
-  async run() {
-    const rows: Row[] = [];
-    for (const students of STUDENTS.split(',').map(Number)) {
-      const options = {
-        students,
-        paintMs: 1000 * Number(PAINT_SECONDS),
-        phones: Number(PHONES),
-        screen: SCREEN === 'console' ? 'console' : 'wall',
-      } as const;
-      rows.push(...(await measureClass(options)));
-    }
-    return rows;
-  },
+  run: () => measureClasses(playCanvas, Number(PHONES)),
 };
 
-async function measureClass(options: ClassOptions): Promise<Row[]> {
-  const { students } = options;
+export const shop: Bench = {
+  name: 'shop',
+  text: `A class designs the shop, is partitioned, runs all its errands within ${SHOP_SECONDS} s, and gets its receipts and the comparison`,
+  run: () => measureClasses((live) => playShop(live, 1000 * Number(SHOP_SECONDS)), 0),
+};
+
+async function playCanvas(live: LiveClass): ReturnType<ClassScript> {
   const setups = CANVAS_SETUPS.filter((_, i) => ROUNDS.split(',').includes(String(i + 1)));
   const rounds: RoundFigures[] = [];
-  const classRows = await withServer({}, async (server, crowd) => {
+  for (const setup of setups) rounds.push(await live.playRound(setup));
+  const isOver = setups.at(-1) === CANVAS_SETUPS.at(-1);
+  return {
+    rounds,
+    rows: isOver ? [row('  the comparison is ready', (await live.compare()) / 1000, 's')] : [],
+  };
+}
+
+async function measureClasses(play: ClassScript, phones: number): Promise<Row[]> {
+  const rows: Row[] = [];
+  const screen = SCREEN === 'console' ? 'console' : 'wall';
+  for (const students of STUDENTS.split(',').map(Number))
+    rows.push(
+      ...(await measureClass(play, { students, paintMs: 1000 * Number(PAINT_SECONDS), phones, screen })),
+    );
+  return rows;
+}
+
+async function measureClass(play: ClassScript, options: ClassOptions): Promise<Row[]> {
+  const { students } = options;
+  const { rounds, classRows } = await withServer({}, async (server, crowd) => {
     const live = await LiveClass.open(server, crowd, options);
     try {
-      for (const setup of setups) rounds.push(await live.playRound(setup));
-      const isOver = setups.at(-1) === CANVAS_SETUPS.at(-1);
-      return [
+      const played = await play(live);
+      const rows = [
         row(`${students} students have joined`, live.joinMs / 1000, 's'),
-        ...(isOver ? [row('  the comparison is ready', (await live.compare()) / 1000, 's')] : []),
+        ...played.rows,
         row('  server memory per student, peak', live.memoryKb('VmHWM') / students, 'kB', 'with the jobs'),
       ];
+      return { rounds: played.rounds, classRows: rows };
     } finally {
       await live.close();
     }
@@ -54,31 +72,31 @@ async function measureClass(options: ClassOptions): Promise<Row[]> {
   const bareShare = await measureBareRelay(rounds[0]?.groups ?? [], rounds[0]?.strokes ?? []);
   return [
     ...classRows,
-    row('  bare Socket.IO relays the strokes with', 100 * bareShare, '%', 'of a core'),
+    row('  bare Socket.IO relays the requests with', 100 * bareShare, '%', 'of a core'),
     ...rounds.flatMap((round) => roundRows(round, options, bareShare)),
   ];
 }
 
 function roundRows(round: RoundFigures, { students, screen }: ClassOptions, bareShare: number): Row[] {
-  const { system, nodes, strokes, painting, heal, bytesPerSecond } = round;
+  const { name, nodes, strokes, painting, heal, bytesPerSecond } = round;
   const roundTrips = strokes.map(({ roundTripMs }) => roundTripMs);
   const meanBytes = bytesPerSecond.reduce((sum, bytes) => sum + bytes, 0) / bytesPerSecond.length;
   return [
-    row(`${system}, ${students} students on ${nodes} nodes`, strokes.length, 'strokes'),
+    row(`${name}, ${students} students on ${nodes} nodes`, strokes.length, 'requests'),
     row('  everybody has a node', round.seatedMs / 1000, 's'),
-    row('  pace while painting', 100 * painting.pace, '%', `target 100; ${stall(painting.longestGapMs)}`),
+    row(
+      '  pace during the partition',
+      100 * painting.pace,
+      '%',
+      `target 100; ${stall(painting.longestGapMs)}`,
+    ),
     row('  pace during the heal', 100 * heal.pace, '%', `target 100; ${stall(heal.longestGapMs)}`),
     latency('  acknowledged, p99', roundTrips, 100),
     latency(`  on the ${screen}, p99`, round.drawingDelays, 300),
     row('  server CPU', 100 * painting.cpuShare, '%', 'of a core, all threads; target 50'),
     row('    compared with bare', painting.cpuShare / bareShare, '×'),
     row('    waiting for a core', 100 * painting.waitShare, '%', 'of the time'),
-    row(
-      '    during the reveal and merge',
-      100 * round.reveal.cpuShare,
-      '%',
-      stall(round.reveal.longestGapMs),
-    ),
+    row('    from the reveal on', 100 * round.reveal.cpuShare, '%', stall(round.reveal.longestGapMs)),
     row(
       `  ${screen}`,
       round.framesPerSecond,

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
+import type { SetupId } from '../../../shared/boards/boards.ts';
 import { OPENING_NODES } from '../../../shared/round/ready-form.ts';
 import { CANVAS_SETUPS, type CanvasSetup } from '../../../shared/canvas/setups.ts';
 import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
+import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 import { monotonicMs } from '../measure.ts';
 import type { Groups, Stroke } from '../support/crowd-process.ts';
@@ -36,7 +38,7 @@ type ServerLoad = {
 };
 
 export type RoundFigures = {
-  readonly system: string;
+  readonly name: string;
   readonly nodes: number;
   readonly seatedMs: number;
   readonly groups: Groups;
@@ -52,6 +54,19 @@ export type RoundFigures = {
   readonly memoryKb: number;
   readonly catchUpMs: number;
   readonly phones: readonly PhoneFigures[];
+};
+
+/** The steps of a round that depend on its board. On any board, a student's request is called a stroke here. */
+export type RoundScript = {
+  readonly setup: SetupId;
+  readonly name: string;
+  prepare(): Promise<void>;
+  /** Waits until the wall shows the partition. */
+  opened(): Promise<void>;
+  act(): Promise<Stroke[]>;
+  caughtUp(): Promise<void>;
+  drawingDelays(strokes: readonly Stroke[]): Promise<number[]>;
+  reveal(): Promise<void>;
 };
 
 type Parts = {
@@ -116,6 +131,11 @@ export class LiveClass {
     return this.#parts.code;
   }
 
+  /** For the script of another board. */
+  get controls(): Pick<Parts, 'crowd' | 'options' | 'screen' | 'teacher'> {
+    return this.#parts;
+  }
+
   get joinMs(): number {
     return this.#parts.joinMs;
   }
@@ -125,23 +145,51 @@ export class LiveClass {
     return this.#parts.server.memoryKb(field) - this.#parts.emptyKb;
   }
 
-  async playRound(setup: CanvasSetup): Promise<RoundFigures> {
-    const { crowd, options, screen, phones, teacher } = this.#parts;
-    const { system } = setup;
-    markPhase(`${system} start`);
-    const { nodes, seatedMs } = await this.#startRound(setup);
+  playRound(setup: CanvasSetup): Promise<RoundFigures> {
+    const { crowd, options, screen, teacher } = this.#parts;
+    return this.play({
+      setup: setup.id,
+      name: setup.system,
+      prepare: () => this.#predict(),
+      opened: () => screen.shows('The network is cut. Paint!'),
+      act: () => crowd.do('paint', options.paintMs),
+      caughtUp: () => screen.shows('One picture again.'),
+      async drawingDelays(strokes) {
+        const drawnAt = await screen.drawnAt();
+        // A is etcd's minority, whose strokes fail.
+        return strokes
+          .filter(({ group }) => setup.system !== 'etcd' || group !== 'A')
+          .map(({ group, cell, sentAt }) => (drawnAt[`${group}${cell}`] ?? Infinity) - sentAt);
+      },
+      async reveal() {
+        await teacher.move('reveal');
+        await sleep(PHASE_MS);
+        if (setup.id === 'merge') await mergeCells(crowd, teacher);
+      },
+    });
+  }
 
-    markPhase(`${system} cut`);
+  /** Gives everybody a node in a new cluster, and measures one round on any board. */
+  async play(script: RoundScript): Promise<RoundFigures> {
+    const { crowd, options, screen, phones, teacher } = this.#parts;
+    const { name, setup } = script;
+    markPhase(`${name} start`);
+    const seated = await crowd.delays('seat', options.students - options.phones, () =>
+      cue(teacher.socket, { kind: 'ready-setup', setup }),
+    );
+    await script.prepare();
+
+    markPhase(`${name} cut`);
     await command(teacher.socket, { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
-    await screen.shows('The network is cut. Paint!');
+    await script.opened();
     await sleep(SETTLE_MS);
 
-    markPhase(`${system} paint`);
+    markPhase(`${name} paint`);
     const screenLoad = await screen.startMeasuring();
     await crowd.do('bytesPerSecond');
     const paintingLoad = this.#startMeasuring();
     const tapping = Promise.all(phones.map((phone) => phone.paint(options.paintMs)));
-    const strokes = await crowd.do('paint', options.paintMs);
+    const strokes = await script.act();
     const whilePainting = {
       painting: paintingLoad(),
       memoryKb: this.memoryKb('VmRSS'),
@@ -151,22 +199,20 @@ export class LiveClass {
       groups: await crowd.do('groups'),
     };
 
-    markPhase(`${system} heal`);
+    markPhase(`${name} heal`);
     const [healedAt, healLoad] = [monotonicMs(), this.#startMeasuring()];
     await command(teacher.socket, { kind: 'heal', between: null });
-    await screen.shows('One picture again.');
+    await script.caughtUp();
     const catchUpMs = monotonicMs() - healedAt;
     await sleep(Math.max(0, PHASE_MS - catchUpMs));
     const heal = healLoad();
-    const drawnAt = await screen.drawnAt();
-    // A is etcd's minority, whose strokes fail.
-    const drawingDelays = strokes
-      .filter(({ group }) => system !== 'etcd' || group !== 'A')
-      .map(({ group, cell, sentAt }) => (drawnAt[`${group}${cell}`] ?? Infinity) - sentAt);
+    const drawingDelays = await script.drawingDelays(strokes);
 
-    markPhase(`${system} reveal`);
-    const reveal = await this.#reveal(setup);
-    return { system, nodes, seatedMs, strokes, drawingDelays, ...whilePainting, heal, catchUpMs, reveal };
+    markPhase(`${name} reveal`);
+    const revealLoad = this.#startMeasuring();
+    await script.reveal();
+    const start = { name, nodes: teacher.nodes, seatedMs: Math.max(...seated) };
+    return { ...start, strokes, drawingDelays, ...whilePainting, heal, catchUpMs, reveal: revealLoad() };
   }
 
   /** Milliseconds until the wall and the phones show the comparison. */
@@ -197,34 +243,12 @@ export class LiveClass {
     await this.#parts.browser.close();
   }
 
-  /** Gives everybody a node in a new cluster, and lets them predict. */
-  async #startRound({ id }: CanvasSetup): Promise<{ nodes: number; seatedMs: number }> {
-    const { crowd, options, teacher } = this.#parts;
-    const seated = await crowd.delays('seat', options.students - options.phones, () =>
-      cue(teacher.socket, { kind: 'ready-setup', setup: id }),
-    );
+  async #predict(): Promise<void> {
+    const { crowd, teacher } = this.#parts;
     if (teacher.canvas.phase !== 'predict') await teacher.move('predict');
     await until('the prediction', () => teacher.canvas.isPredictionShown);
     await sleep(SETTLE_MS);
     await crowd.do('vote');
-    return { nodes: teacher.nodes, seatedMs: Math.max(...seated) };
-  }
-
-  /** In the last round, this includes merging in pairs and by the rule. */
-  async #reveal({ id }: CanvasSetup): Promise<ServerLoad> {
-    const { crowd, teacher } = this.#parts;
-    const load = this.#startMeasuring();
-    await teacher.move('reveal');
-    await sleep(PHASE_MS);
-    if (id === 'merge') {
-      markPhase('merge');
-      await teacher.move('merge');
-      await crowd.do('chooseVersions', CHOOSE_MS);
-      markPhase('rule');
-      await teacher.move('auto-merge');
-      await until('the merge', () => teacher.canvas.cellMerge?.boards[0]?.cellsLeft === 0);
-    }
-    return load();
   }
 
   /** Returns a function that gives the server's load since this call. */
@@ -249,12 +273,24 @@ export class LiveClass {
   }
 }
 
+/** In pairs, and then by the rule. */
+async function mergeCells(crowd: Crowd, teacher: Teacher): Promise<void> {
+  markPhase('merge');
+  await teacher.move('merge');
+  await crowd.do('chooseVersions', CHOOSE_MS);
+  markPhase('rule');
+  await teacher.move('auto-merge');
+  await until('the merge', () => teacher.canvas.cellMerge?.boards[0]?.cellsLeft === 0);
+}
+
 /** The teacher's console, as a socket. */
 class Teacher {
   /** Each report of the server's virtual time `now`, and the real time `at` which it arrived. */
   readonly ticks: { readonly at: number; readonly now: number }[] = [];
   /** The size of the current cluster. */
   nodes = 0;
+  /** Null on the canvas. */
+  round: ServerPayload<'round'> | null = null;
   #socket: Instructor | null = null;
   #canvas: CanvasView | null = null;
 
@@ -272,6 +308,7 @@ class Teacher {
     this.#socket = socket;
     socket.on('recording', ({ header }) => (this.nodes = header.nodes.length));
     socket.on('clock', ({ now }) => this.ticks.push({ at: monotonicMs(), now }));
+    socket.on('round', (round) => (this.round = round));
     socket.on('canvas', ({ canvas }) => (this.#canvas = canvas));
   }
 
@@ -280,7 +317,7 @@ class Teacher {
   }
 }
 
-async function until(what: string, isDone: () => boolean): Promise<void> {
+export async function until(what: string, isDone: () => boolean): Promise<void> {
   for (const deadline = monotonicMs() + TIMEOUT_MS; !isDone(); await sleep(50))
     if (monotonicMs() > deadline) throw new Error(`timed out waiting for ${what}`);
 }

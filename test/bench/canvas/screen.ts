@@ -14,10 +14,16 @@ const WATCH_DRAWING = `{
     const [size, column, row] = [Math.round(this.canvas.width / (10 * a)), e / (10 * a), f / (10 * a)].map(Math.floor);
     added.push(this.canvas.closest('[data-copy]').dataset.copy + (row * size + column));
   };
+  const reviews = {};
   let drawn = [];
   requestAnimationFrame(function count() {
     drawing.frames++;
     for (const cell of drawn) drawing.drawnAt[cell] ??= Date.now();
+    for (const { dataset } of document.querySelectorAll('[data-reviews]')) {
+      const count = Number(dataset.reviews);
+      for (let i = reviews[dataset.side] ?? 0; i < count; i++) added.push(dataset.side + i);
+      reviews[dataset.side] = count;
+    }
     [drawn, added] = [added, []];
     requestAnimationFrame(count);
   });
@@ -53,7 +59,10 @@ export class Screen {
     });
   }
 
-  /** By side and cell, such as `B17`: the start of the frame after the one that first drew it, by the system clock. */
+  /**
+   * By side and cell, such as `B17`, or by side and number of a review: the start of the frame after the one that first
+   * drew it, by the system clock.
+   */
   drawnAt(): Promise<Readonly<Record<string, number>>> {
     return this.page.evaluate('drawing.drawnAt');
   }

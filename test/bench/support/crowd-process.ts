@@ -3,6 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { patch } from '../../../shared/base/delta.ts';
 import { randomAt } from '../../../shared/base/random.ts';
+import { FEATURES, type Design } from '../../../shared/boards/shop/design.ts';
+import type { ShopRequest } from '../../../shared/boards/shop/model.ts';
+import { PRODUCTS, STARS_MAX, type Order } from '../../../shared/boards/shop/trip.ts';
 import { cellNumbers } from '../../../shared/canvas/picture.ts';
 import type { StudentLessonView } from '../../../shared/teaching/slide.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
@@ -28,10 +31,11 @@ type Phone = {
   token: string | null;
   group: string | null;
   painting: ServerPayload<'painting'>['painting'] | null;
+  round: ServerPayload<'own-round'> | null;
 };
 /** The group of each student. */
 export type Groups = readonly (string | null)[];
-/** `student`: an index. `sentAt`: by the system clock, which a page can read too. */
+/** `student`: an index. In the shop, `cell` is an index into `FEATURES`. `sentAt`: by the system clock, which a page can read too. */
 export type Stroke = {
   readonly student: number;
   readonly group: string | null;
@@ -179,6 +183,33 @@ const ORDERS = {
     return Promise.all(strokes);
   },
 
+  /** Everybody sends this design at the same moment. Milliseconds until the last one is stored. */
+  async design(design: Design): Promise<number> {
+    const begin = monotonicMs();
+    await Promise.all(phones.map((phone) => sendToShop(phone, { kind: 'design', design })));
+    return monotonicMs() - begin;
+  },
+
+  /** Each student runs their four errands at random times. */
+  shop(trip: number, withinMs: number): Promise<Stroke[]> {
+    const errands = phones.flatMap((phone, i) => {
+      const orders: Order[] = [
+        { feature: 'price' },
+        { feature: 'review', stars: 1 + (i % STARS_MAX) },
+        { feature: 'stock', product: PRODUCTS[randomAt(9, i) % PRODUCTS.length] ?? 'lamp' },
+        { feature: 'card' },
+      ];
+      return orders.map(async (order) => {
+        const cell = FEATURES.indexOf(order.feature);
+        await sleep(randomAt(cell, i) % withinMs);
+        const sentAt = Date.now();
+        await sendToShop(phone, { kind: 'errand', trip, order, attempt: 1 });
+        return { student: i, group: phone.group, cell, sentAt, roundTripMs: Date.now() - sentAt };
+      });
+    });
+    return Promise.all(errands);
+  },
+
   /** Each student who has been given a cell to merge keeps one of its versions, at a random time. */
   async chooseVersions(withinMs: number): Promise<void> {
     await Promise.all(
@@ -237,6 +268,16 @@ function see(kind: Sighting, client: object): void {
   onSighting();
 }
 
+async function sendToShop({ client, round }: Phone, request: ShopRequest): Promise<void> {
+  if (round === null) throw new Error('a phone has no round');
+  const answer = await client.emitWithAck('round-request', {
+    act: round.act,
+    round: round.round.number,
+    request,
+  });
+  if (!answer.ok) throw new Error(`a request to the shop was refused: ${answer.message}`);
+}
+
 function bytesReadBy(client: Client): number {
   return (client.io.engine.transport as unknown as { ws: { _socket: { bytesRead: number } } }).ws._socket
     .bytesRead;
@@ -253,11 +294,12 @@ async function joinStudent(url: string, code: string, frames: Frames): Promise<v
     reconnectionDelayMax: 1000,
     timeout: 6000,
   });
-  const phone: Phone = { client, question: null, token: null, group: null, painting: null };
+  const phone: Phone = { client, question: null, token: null, group: null, painting: null, round: null };
   phones.push(phone);
   client.on('question', ({ question }) => (phone.question = question));
   client.on('seat', (seat) => (phone.group = seat.class.group));
   client.on('painting', ({ painting }) => (phone.painting = painting));
+  client.on('own-round', (round) => (phone.round = round));
   client.on('frame', (frame) => {
     if (frames === 'compressed') return;
     counts.frames++;

@@ -42,7 +42,7 @@ type ShopRound = Round<'shop'>;
 type TripParts = { readonly shoppers: Shoppers; readonly bots: ShopBots; readonly replays: TripReplays };
 
 /** Phones get answers from their own replicas, so the views that repeat them can wait. Real milliseconds. */
-const ANSWERS_EVERY_MS = { min: 250, perStudent: 2 };
+const ANSWERS_EVERY_MS = { min: 250, perStudent: 5 };
 
 /** The shop during one act, which has one cluster. Asynchronous methods throw StoreError and OutcomeUnknown. */
 class ShopBoard implements ServerBoard<'shop'> {

@@ -2,12 +2,15 @@ import { CANVAS_SETUPS, type CanvasSetup } from '../canvas/setups.ts';
 import type { Board, Setup } from './board.ts';
 import { judgeRound } from './plain/judge-round.ts';
 import { plainBoard, type PlainData } from './plain/model.ts';
+import { READS_SETUP, readsBoard, type ReadsData } from './reads/model.ts';
+import { replayReads } from './reads/replay.ts';
 import { SHOP_SETUP, shopBoard, type ShopData } from './shop/model.ts';
 import { replayErrands } from './shop/replay.ts';
 
 /** The data of each board. The canvas is not listed, because it keeps its released events and stored fields. */
 export type Boards = {
   readonly plain: PlainData;
+  readonly reads: ReadsData;
   readonly shop: ShopData;
 };
 export type RoundBoardId = keyof Boards;
@@ -15,13 +18,14 @@ export type BoardId = RoundBoardId | 'canvas';
 
 export const BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = {
   plain: plainBoard,
+  reads: readsBoard,
   shop: shopBoard,
 };
 
-const BOARD_SETUPS = [SHOP_SETUP] as const satisfies readonly Setup<string, RoundBoardId>[];
+const BOARD_SETUPS = [READS_SETUP, SHOP_SETUP] as const satisfies readonly Setup<string, RoundBoardId>[];
 
 /** The boards' tasks for the server's job pool: pure functions on plain data. */
-export const BOARD_JOBS = { judgeRound, replayErrands };
+export const BOARD_JOBS = { judgeRound, replayErrands, replayReads };
 
 export type SetupId = CanvasSetup['id'] | (typeof BOARD_SETUPS)[number]['id'];
 export type ReadySetup = Setup<SetupId, RoundBoardId>;

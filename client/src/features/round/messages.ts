@@ -5,5 +5,6 @@ export const t = defineMessages({
   'round.quorum-loss': 'Losing the quorum',
   'round.split-brain': 'Split brain',
   'round.merge': 'Merging a conflict',
+  'round.reads': 'Ask your own copy, or a majority?',
   'round.shop': 'The shop',
 });

@@ -6,6 +6,7 @@ import type { WallMode } from './mode.ts';
 
 /** One module for each board and each other activity. A wall fetches only those that its class plays. */
 const MODES = new LazyTable<BoardId | 'challenge' | 'lesson', WallMode>({
+  reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
   shop: async () => (await import('./shop.ts')).mode,

@@ -6,6 +6,7 @@ import type { ConsoleMode, ConsolePage } from './mode.ts';
 
 /** One module for each board. A lesson's cluster is steered on the plain one. */
 const MODES = new LazyTable<BoardId, ConsoleMode>({
+  reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
   shop: async () => (await import('./shop.ts')).mode,

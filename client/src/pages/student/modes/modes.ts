@@ -7,6 +7,7 @@ export type ModeName = BoardId | 'challenge' | 'lesson';
 
 /** One module for each board and each other activity. A phone fetches only those that its class plays. */
 export const MODES = new LazyTable<ModeName, PhoneMode>({
+  reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
   shop: async () => (await import('./shop.ts')).mode,

@@ -1,0 +1,43 @@
+<script lang="ts">
+  import type { JudgedRead } from '../../../../../shared/boards/reads/model.ts';
+  import { t } from './messages.ts';
+  import { priceText, waitText } from './texts.ts';
+
+  /** What one student was told, beside what was true. */
+  const { reads }: { readonly reads: readonly JudgedRead[] } = $props();
+
+  const TINTS = { fresh: '', stale: 'tint-info', error: 'tint-fail' };
+  const stages = $derived(
+    (['cut', 'healthy'] as const).filter((stage) => reads.some((read) => read[0] === stage)),
+  );
+</script>
+
+<table class="data-table tabular text-s">
+  {#each stages as shown (shown)}
+    <tbody>
+      <tr class="text-soft">
+        <th class="text-accent" scope="col">{t(`stage.${shown}`)}</th>
+        {#each ['told', 'truth', 'wait'] as const as column (column)}<th scope="col"
+            >{t(`column.${column}`)}</th
+          >{/each}
+      </tr>
+      {#each reads.filter(([stage]) => stage === shown) as [, choice, verdict, told, truth, waitMs, isBlamed], index (index)}
+        <tr class={TINTS[verdict]}>
+          <td
+            >{t(`choice.${choice}`)} ·
+            <b>{t(`verdict.${verdict === 'stale' && isBlamed ? 'cutOff' : verdict}`)}</b></td
+          >
+          <td>{verdict === 'error' ? '–' : priceText(told)}</td>
+          <td>{priceText(truth)}</td>
+          <td>{waitText(waitMs)}</td>
+        </tr>
+      {/each}
+    </tbody>
+  {/each}
+</table>
+
+<style>
+  tr > :first-child {
+    padding-inline-start: var(--space-1);
+  }
+</style>

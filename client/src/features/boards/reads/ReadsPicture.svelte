@@ -1,0 +1,106 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { CHOICES, rightPredictionOf } from '../../../../../shared/boards/reads/model.ts';
+  import type { RoundView } from '../../../../../shared/wire/round.ts';
+  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import { t } from './messages.ts';
+  import PredictionChart from './PredictionChart.svelte';
+  import ResultTable from './ResultTable.svelte';
+  import { priceText, waitText } from './texts.ts';
+
+  /** The cluster beside the price or the prediction, and after the reveal the result. */
+  type Props = Pick<ComponentProps<typeof LiveStage>, 'children'> & {
+    readonly live: LiveCluster;
+    readonly round: RoundView<'reads'>;
+    readonly names: Readonly<Record<string, string>>;
+  };
+  const { live, round, names, children }: Props = $props();
+
+  const { price, progress, voters, summary } = $derived(round.content);
+  const { simulation, situation } = $derived(live.pastView ?? live);
+  const isNow = $derived(live.pastView === null);
+</script>
+
+<div class="picture">
+  {#if summary !== null && isNow}
+    <div class="result"><ResultTable {summary} /></div>
+    {#if voters > 0}
+      <aside class="votes">
+        <h2>{t('predicted')}</h2>
+        <PredictionChart votes={summary.votes} right={rightPredictionOf(summary)} />
+      </aside>
+    {/if}
+  {:else if simulation !== null}
+    <div>
+      <LiveStage {simulation} trace={isNow ? live.trace : null} revision={situation} {names} {children} />
+    </div>
+    {#if round.phase === 'predict' && isNow}
+      <aside class="question">
+        <PredictionChart votes={null} />
+        <p class="text-soft">{t('voters', { voters })}</p>
+      </aside>
+    {:else if isNow}
+      <aside class="tabular">
+        <section class="tint-accent">
+          <h2>{t('currentPrice')}</h2>
+          <p class="price">{price === null ? '–' : priceText(price)}</p>
+        </section>
+        {#each CHOICES as choice (choice)}
+          {@const { answers, errors, medianMs } = progress[choice]}
+          <section>
+            <h2>{t(`choice.${choice}`)}</h2>
+            <p class="wait">{answers === 0 ? '–' : waitText(medianMs)}</p>
+            <p>{t('answers', { answers })}</p>
+            <p class={errors > 0 ? 'text-fail text-strong' : 'text-soft'}>{t('errors', { errors })}</p>
+          </section>
+        {/each}
+      </aside>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .picture {
+    display: grid;
+    grid-auto-flow: column;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.6em;
+    height: 100%;
+  }
+  .result {
+    --figures: 1.5em;
+    display: grid;
+  }
+  aside {
+    display: grid;
+    align-content: center;
+    gap: 0.4em;
+    width: 10em;
+    line-height: 1.2;
+  }
+  .votes {
+    width: 14em;
+  }
+  .question {
+    width: 20em;
+    font-size: var(--type-l);
+  }
+  section {
+    padding: 0.5em;
+    border: 0.08em solid var(--line);
+    border-radius: 0.45em;
+    text-align: center;
+  }
+  h2 {
+    font-size: 1em;
+  }
+  .price,
+  .wait {
+    font-size: var(--type-2xl);
+    font-weight: 850;
+  }
+  .price {
+    font-size: var(--type-4xl);
+  }
+</style>

@@ -1,0 +1,54 @@
+import {
+  PREDICTIONS,
+  rightPredictionOf,
+  type OwnResult,
+  type Summary,
+} from '../../../../../shared/boards/reads/model.ts';
+import type { RoundView } from '../../../../../shared/wire/round.ts';
+import type { HeadlineText } from '../../round/headline.ts';
+import { t } from './messages.ts';
+
+export function priceText(price: number | null): string {
+  return price === null ? t('noPrice') : t('price', { price });
+}
+
+export function waitText(ms: number): string {
+  return ms < 1000 ? t('milliseconds', { ms }) : t('seconds', { seconds: Math.round(ms / 100) / 10 });
+}
+
+export function predictionTexts(): string[] {
+  return PREDICTIONS.map((prediction) => t(`prediction.${prediction}`));
+}
+
+export function headlineOf({ phase, content: { summary } }: RoundView<'reads'>): HeadlineText {
+  if (summary !== null) return resultHeadline(summary);
+  const step = phase === 'predict' || phase === 'paint' || phase === 'catch-up' ? phase : 'warm-up';
+  return {
+    text: t(`${step}.headline`),
+    detail: t(`${step}.detail`),
+    tone: step === 'warm-up' ? 'ok' : 'info',
+  };
+}
+
+export function resultHeadline(summary: Summary): HeadlineText {
+  const { cut, control, blamed } = summary;
+  if ([cut.own, cut.majority].every(({ fresh, stale, errors }) => fresh + stale + errors === 0))
+    return { text: t('result.noReads'), detail: t('result.untested'), tone: 'info' };
+  const text = t('result.harm', { stale: cut.own.stale, errors: cut.majority.errors });
+  if (control === null) return { text, detail: t('result.noControl'), tone: 'info' };
+  if (blamed.stale + blamed.errors === 0)
+    return { text: t('result.noHarm'), detail: t('result.untested'), tone: 'info' };
+  const term = rightPredictionOf(summary) === null ? (blamed.stale > 0 ? 'stale' : 'errors') : 'both';
+  return { text, term: t(`term.${term}`), detail: t('result.control', control), tone: 'fail' };
+}
+
+/** What the partition meant for one student. */
+export function ownHeadline({ reads }: OwnResult): { text: string; tone: 'ok' | 'fail' | 'plain' } {
+  const verdicts = reads.filter(([stage]) => stage === 'cut').map(([, , verdict]) => verdict);
+  const stale = verdicts.filter((verdict) => verdict === 'stale').length;
+  const errors = verdicts.filter((verdict) => verdict === 'error').length;
+  if (verdicts.length === 0) return { text: t('own.noReads'), tone: 'plain' };
+  return stale + errors === 0
+    ? { text: t('own.fresh'), tone: 'ok' }
+    : { text: t('own.harm', { stale, errors }), tone: 'fail' };
+}

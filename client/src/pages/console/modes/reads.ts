@@ -1,0 +1,18 @@
+import { headlineOf } from '../../../features/boards/reads/texts.ts';
+import ConsolePicture from '../reads/ConsolePicture.svelte';
+import ReadsGuide from '../reads/ReadsGuide.svelte';
+import { readsStepOf } from '../reads/reads-step.ts';
+import BotsSwitch from '../round/BotsSwitch.svelte';
+import type { ConsoleMode } from './mode.ts';
+
+export const mode: ConsoleMode = {
+  headlineOf({ classroom }) {
+    const round = classroom.roundOn('reads');
+    return round && headlineOf(round);
+  },
+  Picture: ConsolePicture,
+  Guide: ReadsGuide,
+  Bots: BotsSwitch,
+  stepOf: readsStepOf,
+  awaitsStudents: ({ classroom }) => classroom.round?.phase === 'lobby',
+};

@@ -1,0 +1,15 @@
+<script lang="ts">
+  import ReadsPicture from '../../../features/boards/reads/ReadsPicture.svelte';
+  import ClusterFrame from '../dashboard/ClusterFrame.svelte';
+  import type { PictureProps } from '../modes/mode.ts';
+
+  const { clusterConsole, labels, gestures }: PictureProps = $props();
+
+  const round = $derived(clusterConsole.classroom.roundOn('reads'));
+</script>
+
+{#if round !== null}
+  <ClusterFrame {clusterConsole}>
+    <ReadsPicture live={clusterConsole.live} {round} names={labels} children={gestures} />
+  </ClusterFrame>
+{/if}

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import { CHOICES, READS_MAX, stageOf } from '../../../../../shared/boards/reads/model.ts';
+  import { takesRequests } from '../../../../../shared/round/phases.ts';
+  import type { ScreenProps } from '../modes/mode.ts';
+  import NodeOverview from '../node/overview/NodeOverview.svelte';
+  import RoundFrame from '../round/RoundFrame.svelte';
+  import RoundPage from '../round/RoundPage.svelte';
+  import { t } from './messages.ts';
+  import PredictScreen from './PredictScreen.svelte';
+  import ReadButton from './ReadButton.svelte';
+  import ResultScreen from './ResultScreen.svelte';
+
+  const { student, nodeView, onnode }: ScreenProps = $props();
+
+  const view = $derived(student.round.on('reads'));
+  const send = (request: object) => student.round.send(request);
+</script>
+
+<RoundPage {student} {nodeView} {onnode} {view}>
+  {#snippet screen(inside)}
+    {#if view !== null}
+      {@const { phase, number, content } = view}
+      {#if content.result !== null}
+        <ResultScreen result={content.result} {inside} />
+      {:else if phase === 'predict'}
+        <PredictScreen prediction={content.prediction} {send} />
+      {:else}
+        {@const left = READS_MAX - content.sent.own.length - content.sent.majority.length}
+        {@const isOpen = takesRequests(phase)}
+        {@const heading = phase === 'lobby' ? 'lobby' : !isOpen ? 'closed' : left > 0 ? 'open' : 'spent'}
+        <RoundFrame heading={t(`heading.${heading}`)} tapKey={phase} buttons={inside}>
+          <p class="text-s">
+            {t('aim')}
+            {#if isOpen}<b>{t('left', { left })}</b>{/if}
+          </p>
+          <div>
+            {#each CHOICES as choice (`${number} ${stageOf(phase)} ${choice}`)}
+              <ReadButton
+                {choice}
+                stage={stageOf(phase)}
+                sent={content.sent[choice]}
+                isOpen={isOpen && left > 0}
+                {nodeView}
+                {send}
+              />
+            {/each}
+          </div>
+          <NodeOverview {nodeView} hasGlossary={false} />
+        </RoundFrame>
+      {/if}
+    {/if}
+  {/snippet}
+</RoundPage>
+
+<style>
+  div {
+    display: grid;
+    flex: 1;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 8rem), 1fr));
+    gap: 8px;
+  }
+</style>

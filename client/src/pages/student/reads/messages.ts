@@ -1,0 +1,15 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  'heading.lobby': 'The auction starts soon',
+  'heading.open': 'Find out the current price',
+  'heading.spent': 'Compare with the wall',
+  'heading.closed': 'Were your answers true?',
+  aim: 'You want the last concert ticket, and others keep bidding. With an old price, you would bid too low.',
+  left: '{left, plural, one {# read left.} other {# reads left.}}',
+  'ask.own': 'Ask my own copy',
+  'ask.majority': 'Ask a majority',
+  waiting: 'Waiting…',
+  error: 'Error',
+  after: 'after {wait}',
+});

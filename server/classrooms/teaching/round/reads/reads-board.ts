@@ -1,0 +1,211 @@
+import * as v from 'valibot';
+import { formatIssues } from '../../../../../shared/base/format-issues.ts';
+import { currentPrice } from '../../../../../shared/boards/reads/auction.ts';
+import {
+  ReadsRequest,
+  stageOf,
+  type Choice,
+  type OwnReadsView,
+  type OwnResult,
+  type ReadsData,
+  type ReadsView,
+  type Result,
+} from '../../../../../shared/boards/reads/model.ts';
+import { READ_TIMEOUT_MS } from '../../../../../shared/boards/reads/replay.ts';
+import { countVotes, median } from '../../../../../shared/boards/reads/results.ts';
+import type { Round } from '../../../../../shared/boards/stored-round.ts';
+import { takesRequests } from '../../../../../shared/round/phases.ts';
+import type { Refusal } from '../../../../../shared/wire/refusals.ts';
+import { entriesOf } from '../../../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
+import { Cancelled } from '../../../../jobs/errors.ts';
+import { describeError } from '../../../../monitoring/log.ts';
+import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
+import { CLUSTER_STARTING, OTHER_STEP } from '../refusals.ts';
+import { raisePrice, ReadBots } from './bots.ts';
+import { ReadLog } from './read-log.ts';
+import { judgeRound } from './round-result.ts';
+
+type ReadsRound = Round<'reads'>;
+type State = ReadsData['state'];
+
+/** The story keeps this many of an act's rounds. */
+const RESULTS_MAX = 3;
+/** Reads wait this long at most for a new cluster's first price. Virtual milliseconds. */
+const STARTUP_MS = 30_000;
+
+export const readsModule: BoardModule<'reads'> = {
+  create: (context) => new ReadsBoard(context),
+  story: {
+    chapters: ({ state }) => state.results.map(({ summary }) => summary),
+    ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
+  },
+};
+
+/** The result is computed while the class catches up, and stored in the same write as the reveal. */
+class ReadsBoard implements ServerBoard<'reads'> {
+  readonly #context: BoardContext<'reads'>;
+  readonly #clusters = new WeakMap<Cluster, { readonly log: ReadLog; readonly bots: ReadBots }>();
+  #prepared: { readonly basis: string; result: Result | null } | null = null;
+
+  constructor(context: BoardContext<'reads'>) {
+    this.#context = context;
+  }
+
+  open(): State {
+    return { predictions: {}, cutAt: {}, results: [] };
+  }
+
+  enter(round: ReadsRound, before: ReadsRound): State {
+    const state =
+      round.number === before.number ? round.state : { ...this.open(), results: round.state.results };
+    if (round.phase === 'paint') {
+      const times = this.#context.act.clusters.map(
+        ({ id, sequencer }) => [id, sequencer.simulation.now] as const,
+      );
+      return { ...state, cutAt: { ...Object.fromEntries(times), ...state.cutAt } };
+    }
+    const result = round.phase === 'reveal' ? this.#preparedFor(round) : null;
+    return result === null ? state : { ...state, results: [...state.results, result].slice(-RESULTS_MAX) };
+  }
+
+  isCatchingUp(round: ReadsRound): boolean {
+    return this.#preparedFor(round) === null;
+  }
+
+  async request(round: ReadsRound, student: Student, request: object): Promise<RequestResult<object>> {
+    const parsed = v.safeParse(ReadsRequest, request);
+    if (!parsed.success) return refusal('refused', formatIssues(parsed.issues));
+    const { output } = parsed;
+    const { cluster, person, node } = student;
+    if (output.kind === 'predict') {
+      return this.#context.update(round.number, ({ phase, state }) => {
+        if (state.predictions[person] === output.prediction) return state;
+        const predictions = { ...state.predictions, [person]: output.prediction };
+        return phase === 'predict' ? { ...state, predictions } : OTHER_STEP;
+      });
+    }
+    const { log } = this.#partsOf(round, cluster);
+    await this.#load(log);
+    const key = { ...output, reader: person };
+    // A retry gets its acknowledgement in any step.
+    if (log.hasSent(key)) return log.send(key, node);
+    if (!takesRequests(round.phase) || key.stage !== stageOf(round.phase)) return OTHER_STEP;
+    const { world, now } = cluster.sequencer.simulation;
+    return now < STARTUP_MS && currentPrice(world) === null ? CLUSTER_STARTING : log.send(key, node);
+  }
+
+  refuseOperate(): Refusal {
+    return refusal('refused', 'In this round, read with the buttons for your own copy and for a majority.');
+  }
+
+  async tick(round: ReadsRound, cluster: Cluster): Promise<void> {
+    const { log, bots } = this.#partsOf(round, cluster);
+    await this.#load(log);
+    if (round.phase === 'catch-up') await this.#prepare(round);
+    if (!takesRequests(round.phase)) return;
+    await Promise.all([raisePrice(cluster), round.hasBots && bots.read(stageOf(round.phase))]);
+  }
+
+  view(round: ReadsRound): ReadsView {
+    const stage = stageOf(round.phase);
+    const reads = this.#logsOf(round).flatMap((log) =>
+      log.all
+        .filter((read) => read.stage === stage)
+        .map((read) => ({ read, operation: log.operationOf(read) })),
+    );
+    const progressOf = (choice: Choice): ReadsView['progress'][Choice] => {
+      const ended = reads.flatMap(({ read, operation }) =>
+        read.choice === choice && typeof operation?.returned === 'number' ? [operation] : [],
+      );
+      const waits = ended.filter((one) => one.class === 'ok').map((one) => (one.returned ?? 0) - one.invoked);
+      return { answers: waits.length, errors: ended.length - waits.length, medianMs: median(waits) };
+    };
+    const predictions = Object.values(round.state.predictions);
+    return {
+      price: currentPrice(this.#context.act.first.cluster.sequencer.simulation.world),
+      progress: { own: progressOf('own'), majority: progressOf('majority') },
+      readers: new Set(reads.flatMap(({ read }) => (read.reader === read.node ? [] : read.reader))).size,
+      voters: predictions.length,
+      votes: stage === 'cut' ? countVotes(predictions) : null,
+      canReveal: round.phase === 'catch-up' && !this.isCatchingUp(round),
+      summary: resultOf(round)?.summary ?? null,
+    };
+  }
+
+  ownView(round: ReadsRound, { cluster, person }: Student): OwnReadsView {
+    const { log } = this.#partsOf(round, cluster);
+    const sent = (choice: Choice): string[] =>
+      log.readsOf(person, stageOf(round.phase), choice).flatMap(({ id }) => id ?? []);
+    const result = resultOf(round);
+    return {
+      sent: { own: sent('own'), majority: sent('majority') },
+      prediction: round.state.predictions[person] ?? null,
+      result: result === undefined ? null : { ...ownResultOf(result, person), summary: result.summary },
+    };
+  }
+
+  #partsOf({ number }: ReadsRound, cluster: Cluster): { readonly log: ReadLog; readonly bots: ReadBots } {
+    const known = this.#clusters.get(cluster);
+    if (known?.log.round === number) return known;
+    const log = new ReadLog(cluster, number);
+    const parts = { log, bots: new ReadBots(log) };
+    this.#clusters.set(cluster, parts);
+    return parts;
+  }
+
+  #logsOf(round: ReadsRound): ReadLog[] {
+    return this.#context.act.clusters.map((cluster) => this.#partsOf(round, cluster).log);
+  }
+
+  async #load(log: ReadLog): Promise<void> {
+    if (log.isLoaded) return;
+    const { store, clock, onChange } = this.#context;
+    await log.load(() => entriesOf(store, log.cluster, clock));
+    onChange();
+  }
+
+  /** Changes when the network is cut and healed again, or a late read arrives. */
+  #basisOf(round: ReadsRound): string {
+    const logs = this.#logsOf(round);
+    return [
+      round.number,
+      ...logs.flatMap((log) => [log.cluster.sequencer.simulation.world.wholeSince, log.all.length]),
+    ].join();
+  }
+
+  #preparedFor(round: ReadsRound): Result | null {
+    return this.#prepared?.basis === this.#basisOf(round) ? this.#prepared.result : null;
+  }
+
+  async #prepare(round: ReadsRound): Promise<void> {
+    const logs = this.#logsOf(round);
+    const basis = this.#basisOf(round);
+    if (this.#prepared?.basis === basis || !logs.every(hasSettled)) return;
+    const prepared: { basis: string; result: Result | null } = { basis, result: null };
+    this.#prepared = prepared;
+    const { jobs, log, onChange } = this.#context;
+    prepared.result = await judgeRound(round.number, round.state, logs, jobs).catch((error: unknown) => {
+      if (error instanceof Cancelled) throw error;
+      log.warn(describeError(error), 'failed to replay the reads');
+      return judgeRound(round.number, round.state, logs, null);
+    });
+    onChange();
+  }
+}
+
+/** Whether every read has ended. One at a paused node never does, so it is given up after its timeout. */
+function hasSettled(log: ReadLog): boolean {
+  const { world, now } = log.cluster.sequencer.simulation;
+  if (!log.isLoaded || world.wholeSince === null) return false;
+  return now - world.wholeSince >= READ_TIMEOUT_MS || !log.all.some((read) => log.isWaiting(read));
+}
+
+function resultOf({ number, state }: ReadsRound): Result | undefined {
+  return state.results.find(({ round }) => round === number);
+}
+
+function ownResultOf(result: Result | undefined, person: string): OwnResult {
+  return { reads: result?.reads[person] ?? [], prediction: result?.predictions[person] ?? null };
+}

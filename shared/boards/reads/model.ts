@@ -1,0 +1,146 @@
+import * as v from 'valibot';
+import type { Phase } from '../../round/phases.ts';
+import type { Board, Setup } from '../board.ts';
+
+/** Whom a read asks: the node's own copy (`serializable`), or a majority (`linearizable`). */
+export const CHOICES = ['own', 'majority'] as const;
+export type Choice = (typeof CHOICES)[number];
+
+export const STAGES = ['healthy', 'cut'] as const;
+export type Stage = (typeof STAGES)[number];
+
+/** For each student in each stage. */
+export const READS_MAX = 8;
+
+/** What a node that is cut off from the majority will answer: to its own copy, then to a majority. */
+export const PREDICTIONS = ['fresh-fresh', 'stale-stale', 'stale-error', 'error-error'] as const;
+
+const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const Price = v.nullable(v.number());
+const Prediction = v.picklist(PREDICTIONS);
+export type Prediction = v.InferOutput<typeof Prediction>;
+
+/** `number` counts a student's reads with this choice in this stage, from 1. A retry repeats it. */
+export const ReadsRequest = v.variant('kind', [
+  v.strictObject({
+    kind: v.literal('read'),
+    stage: v.picklist(STAGES),
+    choice: v.picklist(CHOICES),
+    number: v.pipe(Count, v.minValue(1)),
+  }),
+  v.strictObject({ kind: v.literal('predict'), prediction: Prediction }),
+]);
+export type ReadsRequest = v.InferOutput<typeof ReadsRequest>;
+
+const JudgedRead = v.strictTuple([
+  v.picklist(STAGES),
+  v.picklist(CHOICES),
+  v.picklist(['fresh', 'stale', 'error']),
+  Price,
+  Price,
+  Count,
+  v.boolean(),
+]);
+/** A tuple, because a large class stores thousands. `isBlamed`: it would have been fresh without faults. */
+export type JudgedRead = [
+  stage: Stage,
+  choice: Choice,
+  verdict: 'fresh' | 'stale' | 'error',
+  told: number | null,
+  truth: number | null,
+  waitMs: number,
+  isBlamed: boolean,
+];
+
+const Harm = v.strictObject({ stale: Count, errors: Count });
+const Tally = v.strictObject({ fresh: Count, ...Harm.entries, medianMs: Count, longestMs: Count });
+export type Tally = v.InferOutput<typeof Tally>;
+const Tallies = v.strictObject({ own: Tally, majority: Tally });
+
+const Summary = v.strictObject({
+  healthy: Tallies,
+  cut: Tallies,
+  /** The reads of the cut, replayed without faults. Null if the replay failed. */
+  control: v.nullable(Harm),
+  /** Stale own copies and failed majority reads that the faults caused. */
+  blamed: Harm,
+  /** By prediction. */
+  votes: v.array(Count),
+});
+export type Summary = v.InferOutput<typeof Summary>;
+
+const Predictions = v.record(v.string(), Prediction);
+const Result = v.strictObject({
+  round: Count,
+  summary: Summary,
+  /** By person. */
+  reads: v.record(v.string(), v.array(JudgedRead)),
+  predictions: Predictions,
+});
+export type Result = v.InferOutput<typeof Result>;
+
+const State = v.strictObject({
+  predictions: Predictions,
+  /** By cluster: the virtual time of this round's first cut. */
+  cutAt: v.record(v.string(), v.number()),
+  /** Of the latest revealed rounds, oldest first. */
+  results: v.array(Result),
+});
+
+export type OwnResult = { readonly reads: readonly JudgedRead[]; readonly prediction: Prediction | null };
+
+export type ReadsView = {
+  readonly price: number | null;
+  /** This stage so far. Which answers are stale is kept for the reveal. */
+  readonly progress: Readonly<Record<Choice, { answers: number; errors: number; medianMs: number }>>;
+  /** How many students have read in this stage, and how many have predicted. */
+  readonly readers: number;
+  readonly voters: number;
+  /** By prediction. Null until the cut. */
+  readonly votes: readonly number[] | null;
+  readonly canReveal: boolean;
+  readonly summary: Summary | null;
+};
+
+export type OwnReadsView = {
+  /** The operation IDs of the student's reads in this stage. The answers come from their node. */
+  readonly sent: Readonly<Record<Choice, readonly string[]>>;
+  readonly prediction: Prediction | null;
+  readonly result: (OwnResult & { readonly summary: Summary }) | null;
+};
+
+export type ReadsData = {
+  readonly state: v.InferOutput<typeof State>;
+  readonly view: ReadsView;
+  readonly ownView: OwnReadsView;
+  readonly chapter: Summary;
+  readonly ownChapter: OwnResult;
+};
+
+/** An auction whose price keeps rising. For each read, a student asks their own copy or a majority. */
+export const readsBoard: Board<ReadsData> = {
+  phases: ['lobby', 'warm-up', 'predict', 'paint', 'catch-up', 'reveal'],
+  State,
+};
+
+/** The groups are on two continents. One-way delays in milliseconds. */
+export const READS_SETUP = {
+  id: 'reads',
+  board: 'reads',
+  system: 'etcd',
+  workload: 'key-value',
+  commands: [
+    { kind: 'link', from: { group: 'A' }, to: { group: 'A' }, oneWay: false, delay: 60 },
+    { kind: 'link', from: { group: 'B' }, to: { group: 'B' }, oneWay: false, delay: 60 },
+    { kind: 'link', from: { group: 'A' }, to: { group: 'B' }, oneWay: false, delay: 150 },
+  ],
+} as const satisfies Setup<'reads', 'reads'>;
+
+export function stageOf(phase: Phase): Stage {
+  return phase === 'lobby' || phase === 'warm-up' || phase === 'predict' ? 'healthy' : 'cut';
+}
+
+/** Null unless the round has shown both halves of the trade-off. */
+export function rightPredictionOf({ blamed }: Summary): Prediction | null {
+  return blamed.stale > 0 && blamed.errors > 0 ? 'stale-error' : null;
+}

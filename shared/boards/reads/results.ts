@@ -1,0 +1,106 @@
+import type { OperationRecord } from '../../sim/operation.ts';
+import { isConfirmedBid, priceToldBy } from './auction.ts';
+import {
+  PREDICTIONS,
+  type JudgedRead,
+  type Prediction,
+  type Stage,
+  type Summary,
+  type Tally,
+} from './model.ts';
+
+export type Verdict = JudgedRead[2];
+
+/** `behindMs`: for how long a stale answer had been out of date. */
+export type Judgement = {
+  readonly verdict: Verdict;
+  readonly told: number | null;
+  readonly truth: number | null;
+  readonly waitMs: number;
+  readonly behindMs: number;
+};
+
+/** On a healthy network, a bid reaches every copy within this time. Virtual milliseconds. */
+const REPLICATION_MS = 1500;
+
+/**
+ * Judges reads of the price. One is stale if it lacks a bid that was confirmed before it began: a bid that is
+ * confirmed while it is under way does not count. A read that has no answer by `now` is an error.
+ */
+export function judgeOf(
+  operations: readonly OperationRecord[],
+  now: number,
+): (read: OperationRecord) => Judgement {
+  const bids = operations
+    .filter(isConfirmedBid)
+    .map(({ value, returned }) => ({ price: Number(value), at: returned ?? now }))
+    .sort((a, b) => a.at - b.at);
+  return (read) => {
+    const waitMs = (read.returned ?? now) - read.invoked;
+    const latest = bids.findLastIndex(({ at }) => at < read.invoked);
+    const truth = bids[latest]?.price ?? null;
+    if (read.returned === null || read.class !== 'ok')
+      return { verdict: 'error', told: null, truth, waitMs, behindMs: 0 };
+    const told = priceToldBy(read);
+    if (truth === null || (told ?? -Infinity) >= truth)
+      return { verdict: 'fresh', told, truth: told, waitMs, behindMs: 0 };
+    const missed = bids.find(({ price }) => price > (told ?? -Infinity));
+    return { verdict: 'stale', told, truth, waitMs, behindMs: read.invoked - (missed?.at ?? 0) };
+  };
+}
+
+/**
+ * `control`: the same read's verdict without faults. Whether a read just misses a bid depends on where the leader is,
+ * which a replay may change, so a copy that was only a moment behind is never blamed on a fault.
+ */
+export function isBlamed({ verdict, behindMs }: Judgement, control: Verdict | undefined): boolean {
+  if (verdict === 'stale') return control === 'fresh' && behindMs > REPLICATION_MS;
+  return verdict === 'error' && control !== undefined && control !== 'error';
+}
+
+export function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
+}
+
+export function countVotes(predictions: readonly Prediction[]): number[] {
+  return PREDICTIONS.map((prediction) => predictions.filter((one) => one === prediction).length);
+}
+
+/** `control`: the verdicts of the cut's reads without faults. */
+export function summarize(
+  reads: readonly JudgedRead[],
+  control: readonly Verdict[] | null,
+  predictions: readonly Prediction[],
+): Summary {
+  const blamed = talliesOf(reads.filter(([, , , , , , wasBlamed]) => wasBlamed));
+  return {
+    healthy: talliesOf(reads.filter(([stage]) => stage === 'healthy')),
+    cut: talliesOf(reads.filter(([stage]) => stage === 'cut')),
+    control: control && { stale: count(control, 'stale'), errors: count(control, 'error') },
+    blamed: { stale: blamed.own.stale, errors: blamed.majority.errors },
+    votes: countVotes(predictions),
+  };
+}
+
+function talliesOf(reads: readonly JudgedRead[]): Summary[Stage] {
+  return {
+    own: tally(reads.filter(([, choice]) => choice === 'own')),
+    majority: tally(reads.filter(([, choice]) => choice === 'majority')),
+  };
+}
+
+function tally(reads: readonly JudgedRead[]): Tally {
+  const verdicts = reads.map(([, , verdict]) => verdict);
+  const waits = reads.map(([, , , , , waitMs]) => waitMs);
+  return {
+    fresh: count(verdicts, 'fresh'),
+    stale: count(verdicts, 'stale'),
+    errors: count(verdicts, 'error'),
+    medianMs: median(waits.filter((_, index) => verdicts[index] !== 'error')),
+    longestMs: waits.reduce((longest, wait) => Math.max(longest, wait), 0),
+  };
+}
+
+function count(verdicts: readonly Verdict[], verdict: Verdict): number {
+  return verdicts.filter((one) => one === verdict).length;
+}

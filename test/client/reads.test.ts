@@ -1,0 +1,85 @@
+import { fireEvent, render, screen } from '@testing-library/svelte';
+import { expect, test, vi } from 'vitest';
+import ResultTable from '../../client/src/features/boards/reads/ResultTable.svelte';
+import { resultHeadline } from '../../client/src/features/boards/reads/texts.ts';
+import { chapterSteps } from '../../client/src/features/story/boards/reads/chapter.ts';
+import PredictScreen from '../../client/src/pages/student/reads/PredictScreen.svelte';
+import ReadButton from '../../client/src/pages/student/reads/ReadButton.svelte';
+import ResultScreen from '../../client/src/pages/student/reads/ResultScreen.svelte';
+import type { JudgedRead } from '../../shared/boards/reads/model.ts';
+import { summarize } from '../../shared/boards/reads/results.ts';
+
+const READS: JudgedRead[] = [
+  ['healthy', 'majority', 'fresh', 20, 20, 420, false],
+  ['cut', 'own', 'stale', 25, 40, 0, true],
+  ['cut', 'majority', 'error', null, 45, 10_000, true],
+];
+const summary = summarize(READS, ['fresh', 'fresh'], ['stale-error']);
+const rows = () =>
+  screen
+    .getAllByRole('row')
+    .map((row) => [...row.children].map((cell) => cell.textContent.trim()).join(' | '));
+
+test('a button sends one read for a double tap, and shows the wait and then the error', async () => {
+  const send = vi.fn(() => new Promise<null>((resolve) => queueMicrotask(() => resolve(null))));
+  const read = { id: 'n1-1', invoked: 1000, returned: null, class: 'info', error: null, result: null };
+  const nodeView = (now: number) => ({ history: [read], now, up: true, paused: false });
+  const { rerender } = render(ReadButton, {
+    choice: 'majority',
+    stage: 'cut',
+    sent: [],
+    isOpen: true,
+    nodeView: nodeView(0),
+    send,
+  });
+  const button = screen.getByRole<HTMLButtonElement>('button', { name: 'Ask a majority' });
+  await Promise.all([fireEvent.click(button), fireEvent.click(button)]);
+  expect(send.mock.calls).toEqual([[{ kind: 'read', stage: 'cut', choice: 'majority', number: 1 }]]);
+
+  await rerender({ sent: ['n1-1'], nodeView: nodeView(4200) });
+  expect(screen.getByRole('status').textContent).toContain('3.2 s');
+  expect(button.disabled).toBe(true);
+  Object.assign(read, { returned: 11_000, class: 'fail', error: 'context deadline exceeded' });
+  await rerender({ nodeView: nodeView(11_000) });
+  expect(screen.getByRole('status').textContent).toMatch(/Error\s*after 10 s\s*context deadline exceeded/);
+  expect(button.disabled).toBe(false);
+});
+
+test('a changed prediction is sent after the one that is under way', async () => {
+  const replies = [];
+  const send = vi.fn((_request) => new Promise<null>((resolve) => replies.push(resolve)));
+  render(PredictScreen, { prediction: null, send });
+  for (const index of [0, 1, 2]) await fireEvent.click(screen.getAllByRole('button')[index]);
+  expect(send).toHaveBeenCalledTimes(1);
+  replies[0](null);
+  await expect
+    .poll(() => send.mock.calls.map(([{ prediction }]) => prediction))
+    .toEqual(['fresh-fresh', 'stale-error']);
+});
+
+test('the reveal tells a student what they were told and what was true, and so does the story', () => {
+  const own = { reads: READS, prediction: 'stale-error' } as const;
+  render(ResultScreen, { result: { ...own, summary }, inside: undefined });
+  const heading = 'During the partition, you got 1 stale answer and 1 error';
+  expect(screen.getByRole('heading').textContent).toBe(heading);
+  expect(rows()).toContain('Own copy · stale, cut off | €25 | €40 | 0 ms');
+  expect(document.body.textContent).toContain('Your prediction was right.');
+  const { outcome } = chapterSteps({ content: summary } as never, { content: own } as never, []);
+  expect(outcome.map(({ text }) => text)).toEqual(['Own copy: 1 stale answer. Majority: 1 error.', heading]);
+});
+
+test('the wall counts each choice, and names the trade-off only if the partition caused it', () => {
+  render(ResultTable, { summary });
+  expect(rows()).toEqual(
+    expect.arrayContaining([
+      'Majority | 1 | 0 | 0 | 420 ms | 420 ms',
+      'Own copy | 0 | 1 | 0 | 0 ms | 0 ms',
+      'Majority | 0 | 0 | 1 | – | 10 s',
+    ]),
+  );
+  expect(resultHeadline(summary).term).toBe('Availability or consistency.');
+  expect(resultHeadline({ ...summary, blamed: { stale: 0, errors: 1 } }).term).toBe('Unavailable.');
+  expect(resultHeadline({ ...summary, blamed: { stale: 0, errors: 0 } }).text).toContain('no harm');
+  expect(resultHeadline({ ...summary, control: null }).detail).toContain('unchecked');
+  expect(resultHeadline(summarize([], [], [])).text).toBe('Nobody read during the partition');
+});

@@ -1,0 +1,184 @@
+import { expect, test } from 'vitest';
+import { readsModule } from '../../server/classrooms/teaching/round/reads/reads-board.ts';
+import { READS_MAX, READS_SETUP, rightPredictionOf, stageOf } from '../../shared/boards/reads/model.ts';
+import { setupForm } from '../../shared/boards/setups.ts';
+import { CUT, HEAL } from '../support/guided-run.ts';
+import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
+
+const OK = { ok: true };
+const refusal = (text: string) => ({ ok: false, code: 'refused', message: expect.stringContaining(text) });
+const ownOf = (student: Screen) => student.latest['own-round'].round.content;
+
+/** A seeded class in the warm-up, with a price. */
+async function openAuction(students: number, hasBots = false) {
+  const room = await VirtualClass.open(
+    { form: { ...setupForm(READS_SETUP, students), seed: 5, overflow: 'share' } },
+    students,
+  );
+  const round = () => room.wall.latest['round'].round;
+  const send = (student: Screen, request: object) =>
+    student.send('round-request', { act: 1, round: round().number, request });
+  const auction = {
+    room,
+    round,
+    send: (student: Screen, request: object) => room.settle(send(student, request)),
+    world: () => room.classroom.act.first.cluster.sequencer.simulation.world,
+    reads: () => auction.world().operations.filter(({ kind }) => kind === 'read'),
+    on: (group: string) => room.students.filter((student) => student.latest['class'].group === group),
+    async move(move: string) {
+      const reply = await room.cue({ kind: 'round', act: 1, round: round().number, move });
+      await room.pass(500);
+      return reply;
+    },
+    async command(command: object) {
+      expect(await room.settle(room.teacher.send('command', { ref: newRef(), command }))).toMatchObject(OK);
+      await room.pass(500);
+    },
+    /** Each student taps each button twice. */
+    async readAll(choices = ['own', 'majority'], readers = room.students) {
+      const taps = readers.flatMap((student) =>
+        choices.flatMap((choice) => {
+          const request = {
+            kind: 'read',
+            stage: stageOf(round().phase),
+            choice,
+            number: ownOf(student).sent[choice].length + 1,
+          };
+          return [send(student, request), send(student, request)];
+        }),
+      );
+      expect(await room.settle(Promise.all(taps))).toEqual(taps.map(() => OK));
+      await room.pass(1000);
+    },
+    async reveal() {
+      await auction.command(HEAL);
+      await room.until(() => round().content.canReveal);
+      expect(await auction.move('reveal')).toMatchObject(OK);
+      await room.pass(500);
+      expect(room.errors).toEqual([]);
+      return round().content.summary;
+    },
+  };
+  if (!hasBots) await auction.move('remove-bots');
+  await auction.move('warm-up');
+  await room.until(() => round().content.price >= 25);
+  return auction;
+}
+
+test.each([4, 30, 130])('%i students feel the wait, the stale answer and the error', async (students) => {
+  const auction = await openAuction(students);
+  const { room } = auction;
+  const [inA, inB] = [auction.on('A'), auction.on('B')];
+  await auction.readAll();
+  await auction.move('predict');
+  await auction.send(inA[0], { kind: 'predict', prediction: 'stale-stale' });
+  await auction.send(inA[0], { kind: 'predict', prediction: 'stale-error' });
+  await room.pass(1000);
+  expect(auction.round().content).toMatchObject({ voters: 1, votes: null });
+  await auction.command(CUT);
+  await room.pass(9000);
+  await auction.readAll();
+  await room.pass(10_000);
+  // A phone is sent nothing that its node does not know.
+  const ids = [expect.any(String)];
+  expect(ownOf(inA[0])).toEqual({
+    sent: { own: ids, majority: ids },
+    prediction: 'stale-error',
+    result: null,
+  });
+
+  const summary = await auction.reveal();
+  expect(auction.reads()).toHaveLength(4 * students);
+  expect(summary.healthy.own).toMatchObject({ errors: 0, longestMs: 0 });
+  expect(summary.healthy.majority).toMatchObject({ fresh: students, stale: 0, errors: 0 });
+  expect(summary.healthy.majority.medianMs).toBeGreaterThan(200);
+  expect(summary.cut.majority).toMatchObject({
+    fresh: inB.length,
+    stale: 0,
+    errors: inA.length,
+    longestMs: 10_000,
+  });
+  expect(summary).toMatchObject({
+    blamed: { stale: inA.length, errors: inA.length },
+    control: { errors: 0 },
+    votes: [0, 0, 1, 0],
+  });
+  const [own, majority] = ownOf(inA[0]).result.reads.slice(2);
+  expect(own).toEqual(['cut', 'own', 'stale', expect.any(Number), expect.any(Number), 0, true]);
+  expect(own[3]).toBeLessThan(own[4]);
+  expect(majority).toEqual(['cut', 'majority', 'error', null, own[4], 10_000, true]);
+
+  const stored = room.classroom.stored.history.current.round;
+  expect(readsModule.story.chapters(stored)).toEqual([summary]);
+  for (const student of room.students)
+    expect({ ...readsModule.story.ownPart(stored, 0, student.person, null), summary }).toEqual(
+      ownOf(student).result,
+    );
+});
+
+test('requests are bounded and refused outside their step, and restarts lose and repeat nothing', async () => {
+  const auction = await openAuction(4);
+  const { room, send } = auction;
+  const [student] = auction.on('A');
+  const read = (stage: string, choice: string, number: number) =>
+    send(student, { kind: 'read', stage, choice, number });
+  expect(await read('cut', 'own', 1)).toMatchObject({ reason: 'other-step' });
+  expect(await read('healthy', 'own', 2)).toMatchObject(refusal('next read is 1'));
+  expect(await read('healthy', 'leader', 1)).toMatchObject(refusal('choice'));
+  expect(await send(student, { kind: 'predict', prediction: 'stale-error' })).toMatchObject({
+    reason: 'other-step',
+  });
+  const write = { ref: newRef(), request: { kind: 'write', key: 'price', value: 1 } };
+  expect(await room.settle(student.send('operate', write))).toMatchObject(refusal('buttons'));
+  for (let number = 1; number <= READS_MAX; number++)
+    expect(await read('healthy', 'own', number)).toEqual(OK);
+  expect(await read('healthy', 'majority', 1)).toMatchObject(refusal('all 8 reads'));
+
+  await auction.command(CUT);
+  await room.pass(9000);
+  await auction.readAll(['own', 'majority'], [student]);
+  await room.restart('kill');
+  expect(await read('cut', 'majority', 1)).toEqual(OK);
+  expect(await read('healthy', 'own', READS_MAX)).toEqual(OK);
+  expect(await read('cut', 'majority', 2)).toMatchObject(refusal('Wait for the answer'));
+  const latecomer = await room.join();
+  await room.pass(500);
+  await auction.readAll(['own'], [latecomer]);
+  expect(await auction.move('reveal')).toMatchObject({ reason: 'round-not-played' });
+  await room.pass(10_000);
+  const summary = await auction.reveal();
+  expect(await read('cut', 'own', 2)).toMatchObject({ reason: 'other-step' });
+  expect(await auction.move('reveal')).toMatchObject(OK);
+
+  await room.restart('stop');
+  await room.pass(1000);
+  expect(auction.reads()).toHaveLength(READS_MAX + 3);
+  expect(auction.round().content.summary).toEqual(summary);
+  expect([student, latecomer].map((one) => ownOf(one).result.reads.length)).toEqual([READS_MAX + 2, 1]);
+  await auction.move('warm-up');
+  expect(ownOf(student)).toEqual({ sent: { own: [], majority: [] }, prediction: null, result: null });
+  expect(readsModule.story.chapters(room.classroom.stored.history.current.round)).toEqual([summary]);
+});
+
+test('without a majority anywhere the price stays, so bots get errors but no stale answer', async () => {
+  const auction = await openAuction(0, true);
+  await auction.room.pass(1000);
+  await auction.command({ kind: 'shape', shape: 'sides', sides: 3 });
+  await auction.room.pass(25_000);
+  const summary = await auction.reveal();
+  expect(summary.cut.own.fresh).toBeGreaterThan(5);
+  expect(summary.blamed.stale).toBe(0);
+  expect(summary.blamed.errors).toBeGreaterThan(5);
+  expect(rightPredictionOf(summary)).toBeNull();
+});
+
+test('a read from the warm-up that the cut interrupts counts for the cut', async () => {
+  const auction = await openAuction(4);
+  await auction.send(auction.on('A')[0], { kind: 'read', stage: 'healthy', choice: 'majority', number: 1 });
+  await auction.command(CUT);
+  await auction.room.pass(11_000);
+  expect(await auction.reveal()).toMatchObject({
+    healthy: { majority: { errors: 0 } },
+    cut: { majority: { errors: 1 } },
+  });
+});

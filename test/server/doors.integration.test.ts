@@ -62,6 +62,8 @@ function payloadOf(event: ClientEventName): object {
       return { picture: 1, cell: 0, keep: 'A p1' };
     case 'switch-node':
       return { isOn: false };
+    case 'round-request':
+      return { act: 1, round: 1, request: {} };
     case 'answer':
       return { question: 1, choice: 0 };
     case 'everywhere':
@@ -96,8 +98,8 @@ describe('who may say what', () => {
         else if (who === 'student' && event === 'join') expect(answer.code, what).toBe('refused');
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');
-        // Nor does this class have a decision, a merge or a canvas.
-        else if (['decide', 'propose', 'paint', 'merge-cell', 'switch-node'].includes(event))
+        // Nor does this class have a decision, a merge, a canvas or a board with requests of its own.
+        else if (['decide', 'propose', 'paint', 'merge-cell', 'switch-node', 'round-request'].includes(event))
           expect(answer.code, what).toBe('refused');
         else expect(answer.ok, what).toBe(true);
         pairs++;

@@ -119,6 +119,7 @@ export class Student extends Person {
     await this.request('paint', target);
     await this.request('merge-cell', { ...target, keep: merge?.versions[0] ?? 'A p1' });
     await this.request('switch-node', { isOn: true });
+    await this.request('round-request', { act: this.#act, round: 1, request: {} });
   }
 
   async #decide({ turn: { open, isSittingOut } }: ServerPayload<'turn'>): Promise<void> {

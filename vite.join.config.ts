@@ -1,5 +1,5 @@
 import { defineConfig, mergeConfig } from 'vite';
-import { withoutSettingDocs } from './scripts/support/without-setting-docs.ts';
+import { withoutDocs } from './scripts/support/without-docs.ts';
 import pages from './vite.config.ts';
 
 /**
@@ -9,7 +9,7 @@ import pages from './vite.config.ts';
 export default mergeConfig(
   pages,
   defineConfig({
-    plugins: [withoutSettingDocs()],
+    plugins: [withoutDocs()],
     build: {
       emptyOutDir: false,
       rolldownOptions: {
@@ -27,7 +27,7 @@ export default mergeConfig(
               // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
               {
                 name: 'node-panel',
-                test: /pages.student.(frame.Notices|round.Round(Page|Frame)|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
+                test: /pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
               },
               {
                 name: 'canvas-support',

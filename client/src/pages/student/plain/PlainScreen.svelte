@@ -45,7 +45,21 @@
       {/await}
     {:else}
       <FreePlayQuestion {student} />
-      <PlayScreen {student} {nodeView} {inside} />
+      <div class={{ crowded: student.voting.question !== null }}>
+        <PlayScreen {student} {nodeView} {inside} />
+      </div>
     {/if}
   {/snippet}
 </RoundPage>
+
+<style>
+  div {
+    display: contents;
+  }
+  /* On a small phone, the folded vote takes the aim's place, so that the buttons stay in view. */
+  @media (max-height: 37.5em) {
+    .crowded > :global(* > h2) {
+      display: none;
+    }
+  }
+</style>

@@ -1,6 +1,6 @@
 import type { Simulation } from './api.ts';
 import { membersOf } from '../sim/members.ts';
-import { isAdministration, type NodeId } from '../sim/operation.ts';
+import { isAdministration, type NodeId, type OperationRecord } from '../sim/operation.ts';
 import { systemFor } from '../systems/system.ts';
 
 /** Systems without a `placement` in which one node alone keeps a key. */
@@ -12,7 +12,7 @@ const SINGLE_COPY: readonly string[] = ['single-copy', 'lease', 'hbase'];
  */
 export function expectedReplicas({ header, plan, world }: Simulation): (key: string) => readonly NodeId[] {
   const members = membersOf(header);
-  const hasMoved = world.operations.some(({ kind }) => kind !== 'lead' && isAdministration(kind));
+  const hasMoved = hasMovedData(world.operations);
   return (key) => {
     const system = systemFor(plan.system, key);
     if (hasMoved || SINGLE_COPY.includes(system.id)) return [];
@@ -22,4 +22,16 @@ export function expectedReplicas({ header, plan, world }: Simulation): (key: str
     // Its voters are its replicas. A store's own settings are not known here.
     return system === plan.system ? (system.voters?.(members, plan.knobs) ?? []) : [];
   };
+}
+
+/** For each history, how many of its first operations move no data. A history only grows, so none is read twice. */
+const unmovedCounts = new WeakMap<readonly OperationRecord[], number>();
+
+function hasMovedData(operations: readonly OperationRecord[]): boolean {
+  let count = unmovedCounts.get(operations) ?? 0;
+  for (let next = operations[count]; next !== undefined; next = operations[++count]) {
+    if (next.kind !== 'lead' && isAdministration(next.kind)) break;
+  }
+  unmovedCounts.set(operations, count);
+  return count < operations.length;
 }

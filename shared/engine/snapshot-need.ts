@@ -9,17 +9,19 @@ import type { World } from './api.ts';
  */
 export class SnapshotNeed {
   readonly #writesByKey = new Map<string, OperationRecord[]>();
+  /** The keys with a write that is not a reservation. */
+  readonly #overwrittenKeys = new Set<string>();
   #indexed = 0;
   /** By key: the node that was last seen to hold its latest value. */
   readonly #holders = new Map<string, NodeId>();
 
   needsCopies(world: World, write: OperationRequest): boolean {
     const earlier = this.#writesTo(world, write.key);
+    // A reservation never replaces another, so a lost one stays missing.
+    if (write.kind === 'reserve' && !this.#overwrittenKeys.has(write.key)) return false;
     const lastIndex = earlier.findLastIndex(mayHaveEffect);
     const last = earlier[lastIndex];
     if (last === undefined) return false;
-    // A reservation never replaces another, so a lost one stays missing.
-    if (write.kind === 'reserve' && earlier.every(({ kind }) => kind === 'reserve')) return false;
 
     const { wholeSince } = world;
     const before = earlier.findLast((other, i) => i < lastIndex && mayHaveEffect(other));
@@ -47,6 +49,7 @@ export class SnapshotNeed {
   }
 
   #index(key: string, write: OperationRecord): void {
+    if (write.kind !== 'reserve') this.#overwrittenKeys.add(key);
     const writes = this.#writesByKey.get(key);
     if (writes === undefined) this.#writesByKey.set(key, [write]);
     else writes.push(write);

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { fatesOf } from '../../shared/analysis/fates/fates.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
+import { expectedReplicas } from '../../shared/engine/replicas.ts';
+import { SnapshotNeed } from '../../shared/engine/snapshot-need.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { request } from '../support/guided-run.ts';
@@ -85,4 +87,37 @@ test('the side of a write follows the faults, also through a one-way cut', () =>
   expect(sidesOf('n2', 'n4', 'n5', 'n1')).toEqual(['n1', 'n3', 'n3', 'n1']);
   give({ kind: 'isolate', node: 'n3' });
   expect(sidesOf('n5', 'n3')).toEqual(['n4', 'n3']);
+});
+
+/** How often the records of a growing history are read, if `inspect` runs after each of `length` failed reservations. */
+function countReads(length: number, inspect: (world) => unknown): number {
+  let reads = 0;
+  const world = { operations: [] };
+  for (let i = 0; i < length; i++) {
+    const record = { kind: 'reserve', key: 'seat', class: i === 0 ? 'ok' : 'fail' };
+    world.operations.push(new Proxy(record, { get: (target, name) => (reads++, target[name]) }));
+    inspect(world);
+  }
+  return reads;
+}
+
+test('ten times as many writes read the history at most twelve times as often', () => {
+  const { header, plan } = start('etcd').simulation;
+  const readsOf = (length: number) => {
+    const need = new SnapshotNeed();
+    return countReads(length, (world) => {
+      need.needsCopies(world, { kind: 'reserve', key: 'seat' });
+      expectedReplicas({ header, plan, world });
+    });
+  };
+  expect(readsOf(500)).toBeLessThan(12 * readsOf(50));
+});
+
+test('no replicas are expected once the members have changed, also if they were asked for before', () => {
+  const { simulation, give, write } = start('etcd');
+  write('n1', 'red');
+  expect(expectedReplicas(simulation)('x')).toHaveLength(5);
+  give({ kind: 'operate', node: 'n1', operation: { kind: 'leave', key: 'n5' } });
+  write('n1', 'green');
+  expect(expectedReplicas(simulation)('x')).toEqual([]);
 });

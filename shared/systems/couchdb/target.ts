@@ -47,7 +47,9 @@ function missingHere(state: CouchState, leaves: Table<readonly DocumentLeaf[]>):
   const missing: Table<readonly string[]> = {};
   for (const key of keysOf(leaves)) {
     const here = documentAt(state, key);
-    const unknown = (lookUp(leaves, key) ?? []).filter((leaf) => !knows(here, leaf));
+    // Conflicts pile up, and replicas share their leaves. This spares most of them a search of the whole tree.
+    const shared = new Set(here);
+    const unknown = (lookUp(leaves, key) ?? []).filter((leaf) => !shared.has(leaf) && !knows(here, leaf));
     if (unknown.length > 0) missing[key] = unknown.map(revisionOf);
   }
   return missing;

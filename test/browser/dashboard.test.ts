@@ -234,7 +234,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await button(page, 'Reveal').click();
   await guideSays(/^Start a merge: /);
   await button(page, 'Compare other systems').click();
-  await wall.getByRole('region', { name: 'etcd' }).getByText('Gave up availability').waitFor();
+  await wall.getByRole('heading', { name: 'The same requests on 3 systems' }).waitFor();
   await button(page, 'Another round').click();
   await button(page, 'Cut the network').waitFor();
   expect(opened.errors).toEqual([]);

@@ -13,7 +13,8 @@ or HTTPS, but not from file://. Live classes need the server. Prints a summary a
 FOLDER must be new, empty, or an earlier export, which is updated in place.
 
   --scorm LESSON   write a SCORM 1.2 package instead, which reports scores to a course site. LESSON is a
-                   lesson's ID, a lesson file, live-class, or a course: core-live or ten-weeks. Without
+                   lesson's ID, a lesson file, a round (live-class, live-reads, live-shop), or a course:
+                   core-live or ten-weeks. Without
                    PACKAGE.zip, or with a folder in its place, the package is called ID-scorm.zip
   --help, --version
 

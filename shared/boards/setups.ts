@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { failInvariant } from '../base/assert.ts';
 import { readyForm, type NodeLimits, type ReadyForm } from '../round/ready-form.ts';
 import { READY_SETUPS, type ReadySetup, type SetupId } from './boards.ts';
 
@@ -6,6 +7,10 @@ export const SetupIdSchema = v.picklist(READY_SETUPS.map(({ id }) => id));
 
 export function findSetup(id: SetupId | null | undefined): ReadySetup | null {
   return READY_SETUPS.find((setup) => setup.id === id) ?? null;
+}
+
+export function setupOf(id: SetupId): ReadySetup {
+  return findSetup(id) ?? failInvariant('every ID names a set-up');
 }
 
 /** The form that starts a ready set-up. It names the set-up unless the workload does, as the canvas's does. */

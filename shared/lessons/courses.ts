@@ -1,18 +1,48 @@
-/** The lessons of the core course, as three classes of at most 50 minutes. The live class opens the first. */
+/** The lessons of the core course, as three classes of at most 50 minutes. A live round opens each. */
 export const CORE_CLASSES = [
   ['01-who-may-write', '37-nobody-has-both'],
   ['36-could-one-copy', '34-quorums-by-hand', '05-both-said-yes'],
   ['35-merging-by-hand', '23-one-shop-two-stores'],
 ] as const;
 
-export const LIVE_CLASS_MINUTES = 15;
-/** The live class for one person. Links, courses and homework results name it like a lesson. */
-export const LIVE_CLASS_ALONE = { id: 'live-class', minutes: 5 } as const;
+/**
+ * The round that opens each of `CORE_CLASSES`, with the ready set-up that starts it. Links, courses and homework
+ * results name a round by its `id`, like a lesson.
+ */
+export const LIVE_ROUNDS = [
+  { id: 'live-class', setup: 'quorum-loss', minutes: 15, minutesAlone: 5 },
+  { id: 'live-reads', setup: 'reads', minutes: 5, minutesAlone: 2 },
+  { id: 'live-shop', setup: 'shop', minutes: 12, minutesAlone: 4 },
+] as const;
+export type LiveRound = (typeof LIVE_ROUNDS)[number];
+
 export const JOINING_MINUTES = 5;
 
-/** How long the class at `index` of `CORE_CLASSES` takes, if its lessons take `lessonMinutes` in all. */
-export function classMinutes(index: number, lessonMinutes: number): number {
-  return JOINING_MINUTES + (index === 0 ? LIVE_CLASS_MINUTES : 0) + lessonMinutes;
+/** The rounds and lessons of the core course, in order. */
+const CORE_PARTS = LIVE_ROUNDS.flatMap(({ id }, index) => [id, ...(CORE_CLASSES[index] ?? [])]);
+
+export function findLiveRound(id: unknown): LiveRound | null {
+  return LIVE_ROUNDS.find((round) => round.id === id) ?? null;
+}
+
+/** The round that opens this lesson's class; null outside the core course. */
+export function roundBefore(lesson: unknown): LiveRound | null {
+  return LIVE_ROUNDS[CORE_CLASSES.findIndex((ids) => ids.some((id) => id === lesson))] ?? null;
+}
+
+/** How long a class of the core course takes, if its lessons take `lessonMinutes` in all after its round. */
+export function classMinutes(round: LiveRound, lessonMinutes: number): number {
+  return JOINING_MINUTES + round.minutes + lessonMinutes;
+}
+
+/**
+ * Where a class continues the core course: after the last part that it had, because it may have had the earlier ones
+ * under another room code. `given`: IDs of rounds and lessons, oldest first. Null at the end of the course.
+ */
+export function nextCorePart(given: readonly string[]): string | null {
+  const parts: readonly string[] = CORE_PARTS;
+  const last = given.filter((id) => parts.includes(id)).at(-1) ?? '';
+  return parts.slice(parts.indexOf(last) + 1).find((id) => !given.includes(id)) ?? null;
 }
 
 /**
@@ -69,16 +99,7 @@ export type CourseId = (typeof COURSE_IDS)[number];
  * Only the first two are offered, but earlier releases handed out links to the others.
  */
 export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
-  'core-live': [
-    LIVE_CLASS_ALONE.id,
-    '01-who-may-write',
-    '37-nobody-has-both',
-    '36-could-one-copy',
-    '34-quorums-by-hand',
-    '05-both-said-yes',
-    '35-merging-by-hand',
-    '23-one-shop-two-stores',
-  ],
+  'core-live': CORE_PARTS,
   'ten-weeks': SEMESTER.flat(),
   core: [
     '31-box-office',

@@ -312,7 +312,7 @@ test('in a lesson, a what-if shows on the wall and leaves the slide and the vote
   expect(recording).toContain('"kind":"operate"');
   expect(recording).not.toMatch(/"kind":"(cut|heal|crash)"/);
   await playUntil(/^Next: show the answer/);
-  await playUntil(/^Another lesson/);
+  await playUntil(/^(Another lesson|Start class 3)/);
   const graded = ana.line.all('question').find(({ question }) => question?.is === 'graded');
   expect(graded?.question).toMatchObject({ text: bothSaidYes.question, mine: 3, right: [0, 0, 0, 1] });
   expect(opened.errors).toEqual([]);

@@ -122,7 +122,8 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await button(ana, /No group/).click();
   await button(ben, /No group/).click();
   await wall.getByText('2 of 2 answered').waitFor();
-  await playUntil(consolePage, phones, /^Another lesson/);
+  await playUntil(consolePage, phones, /^(Another|Next) lesson/);
+  await button(consolePage, 'Next lesson: Why nobody can have both').waitFor();
 
   const interview = await opened.page(`/interview/${code}`);
   await interview.getByText('What happened in this class').waitFor();
@@ -132,7 +133,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await openTab(consolePage, 'Judge');
   await button(consolePage, 'Questions (CSV)').waitFor();
   await expectAccessible(consolePage);
-  await button(consolePage, 'Another lesson').click();
+  await fromMenu(consolePage, 'Another lesson');
   await consolePage.getByRole('dialog').getByText('· given').waitFor();
   await expectAccessible(consolePage);
   await button(consolePage.getByRole('dialog'), /^Writing on both sides/).click();

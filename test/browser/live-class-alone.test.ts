@@ -45,6 +45,7 @@ test('a visitor plays the live class beside the wall, saves their story and open
   );
   for (const part of ['Losing the quorum', 'You lost', 'Merging a conflict']) expect(story).toContain(part);
 
+  await visitor.guide.getByRole('link', { name: 'Next: Ask your own copy' }).waitFor();
   await visitor.guide.getByRole('link', { name: 'Teach this to a class' }).click();
   await page.waitForURL(/\/console\//);
   await page.goBack();
@@ -75,5 +76,26 @@ test('a student makes up the live class on a small phone without a server, and h
       questions: [{ isRight: true }, { isRight: false }, { isRight: true }],
     },
   ]);
+  expect(site.missing).toEqual([]);
+});
+
+test('a visitor without a server plays the choice of reads, goes on to the shop, and saves its story', async () => {
+  const site = await hostExportedSite();
+  onTestFinished(() => site.close());
+  const page = await open(site.url, { viewport: { width: 390, height: 664 } });
+  await page.getByRole('link', { name: 'Consistency and its cost: Play alone' }).click();
+  const visitor = new Visitor(page, async (step) => {
+    if (step === 'shop partition') await page.reload();
+  });
+  await visitor.playReads();
+  await visitor.phone.getByRole('heading', { name: '1 stale answer and 1 error' }).waitFor();
+
+  await visitor.guide.getByRole('link', { name: 'Next: The shop' }).click();
+  await visitor.playShop();
+  await visitor.phone.getByRole('button', { name: 'Menu' }).click();
+  const story = await downloadedBy(page, () =>
+    visitor.phone.getByRole('button', { name: 'Save my class' }).click(),
+  );
+  expect(story).toContain('Your design');
   expect(site.missing).toEqual([]);
 });

@@ -2,7 +2,7 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { stepSoloClock } from '../support/solo-clock.ts';
 
-/** Somebody who plays the live class alone, and does what the guide says. */
+/** Somebody who plays a live round alone, and does what the guide says. */
 export class Visitor {
   readonly phone: FrameLocator;
   readonly wall: FrameLocator;
@@ -39,6 +39,52 @@ export class Visitor {
     await this.loseTheQuorum();
     await this.splitBrain();
     await this.merge();
+  }
+
+  async playReads(): Promise<void> {
+    const ask = (name: string) => this.phone.getByRole('button', { name }).click();
+    await this.isPrompted('an auction’s price', 'reads welcome');
+    await this.press('Start the auction');
+    await this.isPrompted('Try both buttons', 'reads warm-up');
+    await ask('Ask my own copy');
+    await ask('Ask a majority');
+    await this.isPrompted('Your own copy answers at once', 'reads warmed up');
+    await this.press('Next: predict');
+    await this.phone.getByText('Own copy: an old price').click();
+    await this.press('Cut the network');
+    await this.isPrompted('Ask a majority on your phone', 'reads cut');
+    await ask('Ask a majority');
+    await this.isPrompted('Now ask your own copy', 'reads error');
+    await ask('Ask my own copy');
+    await this.isPrompted('This is a network partition', 'reads partition');
+    await this.press('Heal the network');
+    await this.isPrompted('Which of your answers were true?', 'reads healed');
+    await this.press('Reveal');
+    await this.isPrompted('a read is stale or fails', 'reads reveal');
+  }
+
+  /** Chooses CP for prices only. */
+  async playShop(): Promise<void> {
+    const tap = (name: string) => this.phone.getByRole('button', { name }).click();
+    await this.isPrompted('servers of an online shop', 'shop welcome');
+    await this.press('Design the shop');
+    for (const risk of ['see no price', 'appear late', 'sold twice', 'spent twice']) await tap(risk);
+    await this.isPrompted('will run your design', 'shop designed');
+    await this.press('Open the shop');
+    await tap('5 stars');
+    await this.isPrompted('Now cut the network', 'shop warmed up');
+    await this.press('Cut the network');
+    await this.isPrompted('Run all four errands', 'shop cut');
+    for (const errand of ['Check the price', '4 stars', 'Headphones', 'Buy songs']) await tap(errand);
+    await this.isPrompted('This is a network partition', 'shop partition');
+    await this.press('Heal the network');
+    await this.isPrompted('Was what the shop told you true?', 'shop healed');
+    await this.press('Reveal');
+    await this.isPrompted('availability for some features, and consistency for others', 'shop receipt');
+    await this.press('Compare designs');
+    await this.isPrompted('The costs decide', 'shop comparison');
+    await this.press('Change the cost');
+    await this.isPrompted('Choose CP or AP per feature', 'shop finished');
   }
 
   async warmUp(): Promise<void> {

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE, LISTED } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { nextCoreLesson } from '../../client/src/features/lesson-picker/next-lesson.ts';
 import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
 import { sectionsOf } from '../../client/src/features/lesson-picker/sections.ts';
-import { CORE_CLASSES, COURSES, UNITS } from '../../shared/lessons/courses.ts';
+import { CORE_CLASSES, COURSES, LIVE_ROUNDS, nextCorePart, UNITS } from '../../shared/lessons/courses.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
 
 const all = LESSONS.map(({ id }) => id).toSorted();
@@ -30,16 +29,18 @@ test('the semester follows the order of the units, which begins with the core co
 test.each(['topic', 'semester'] as const)('the list by %s begins with the three classes', (order) => {
   const classes = sectionsOf(CATALOGUE, order).slice(0, 3);
   expect(classes.map(({ lessons }) => lessons.map(({ id }) => id))).toEqual(CORE_CLASSES);
-  expect(classes.map(({ coreClass }) => coreClass)).toEqual([0, 1, 2]);
+  expect(classes.map(({ round }) => round)).toEqual(LIVE_ROUNDS);
 });
 
-test('a class continues after the last core lesson that it had, and repeats none', () => {
+test('a class continues after the last part of the core course that it had, and repeats none', () => {
   const [first, second, third, fourth] = UNITS.core;
-  expect(nextCoreLesson([])).toBe(first);
-  expect(nextCoreLesson([first, first, '16-redis-neither'])).toBe(second);
-  expect(nextCoreLesson([third])).toBe(fourth);
-  expect(nextCoreLesson([second, first])).toBe(third);
-  expect(nextCoreLesson(UNITS.core)).toBeNull();
+  expect(nextCorePart([])).toBe('live-class');
+  expect(nextCorePart([first, first, '16-redis-neither'])).toBe(second);
+  expect(nextCorePart([third])).toBe(fourth);
+  expect(nextCorePart([second, first])).toBe('live-reads');
+  expect(nextCorePart(['live-reads', first, second])).toBe(third);
+  expect(nextCorePart(['live-shop'])).toBe(CORE_CLASSES[2][0]);
+  expect(nextCorePart(UNITS.core)).toBeNull();
 });
 
 test('no lesson comes before one that it builds on', () => {
@@ -51,8 +52,15 @@ test('no lesson comes before one that it builds on', () => {
   expect(early).toEqual([]);
 });
 
-test('the core course as homework has Box office in place of the live class', () => {
-  expect(COURSES['core-live']).toEqual(['live-class', ...UNITS.core]);
+test('the core course as homework has each round before its class’s lessons', () => {
+  expect(COURSES['core-live']).toEqual([
+    'live-class',
+    ...CORE_CLASSES[0],
+    'live-reads',
+    ...CORE_CLASSES[1],
+    'live-shop',
+    ...CORE_CLASSES[2],
+  ]);
   expect(COURSES.core.toSorted()).toEqual([...UNITS.core, '31-box-office'].toSorted());
 });
 

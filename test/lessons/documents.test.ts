@@ -1,18 +1,14 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import {
-  classMinutes,
-  CORE_CLASSES,
-  COURSES,
-  LIVE_CLASS_MINUTES,
-  SEMESTER,
-} from '../../shared/lessons/courses.ts';
-import { CORE_CLASS_TITLES } from '../../shared/lessons/english/courses.ts';
+import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
+import { classMinutes, CORE_CLASSES, COURSES, LIVE_ROUNDS, SEMESTER } from '../../shared/lessons/courses.ts';
+import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '../../shared/lessons/english/courses.ts';
 import { homework } from '../../shared/lessons/english/homework.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../shared/lessons/index.ts';
-import { check } from './support.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { BUILT_IN, check } from './support.ts';
 
 const read = (name: string) => readFileSync(path.join(import.meta.dirname, '../../docs', name), 'utf8');
 const lessonsPage = read('teaching/lessons.md');
@@ -29,11 +25,16 @@ const cellsOf = (line: string) =>
 describe('docs/teaching/lessons.md', () => {
   test('has the three classes with their parts and minutes', () => {
     for (const [index, ids] of CORE_CLASSES.entries()) {
-      const parts = ids.map((id) => `${titleOf(id)} (${lessonOf(id)?.minutes})`);
-      if (index === 0) parts.unshift(`[The live class](live-class.md) (${LIVE_CLASS_MINUTES})`);
-      const minutes = ids.reduce((sum, id) => sum + lessonOf(id).minutes, 0);
+      const round = LIVE_ROUNDS[index];
+      const page = ['live-class', 'reads', 'shop'][index];
+      const lessons = ids.map((id) =>
+        afterLiveRound(parseLesson(BUILT_IN.find((lesson) => lesson.id === id))),
+      );
+      const parts = lessons.map(({ id, minutes }) => `${titleOf(id)} (${minutes})`);
+      parts.unshift(`[${LIVE_ROUND_TITLES[round.id]}](${page}.md) (${round.minutes})`);
+      const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
       expect(lessonsPage).toContain(
-        `| ${index + 1}. ${CORE_CLASS_TITLES[index]} | ${parts.join(' · ')} | ${classMinutes(index, minutes)} |`,
+        `| ${index + 1}. ${CORE_CLASS_TITLES[index]} | ${parts.join(' · ')} | ${classMinutes(round, minutes)} |`,
       );
     }
   });

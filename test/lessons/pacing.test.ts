@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { classMinutes, CORE_CLASSES, UNITS } from '../../shared/lessons/courses.ts';
+import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
+import { classMinutes, CORE_CLASSES, LIVE_ROUNDS, UNITS } from '../../shared/lessons/courses.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { minutesOf } from '../../shared/teaching/planning/minutes.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { isOwnScene } from '../../shared/teaching/slides/builder.ts';
@@ -15,16 +17,18 @@ test.each([
   expect(minutesOf(lesson, lesson.slides)).toBe(Math.ceil(minutes));
 });
 
-test('every class of the core course begins with joining, and the first with the live class', () => {
-  expect(CORE_CLASSES.map((_, index) => classMinutes(index, 30))).toEqual([50, 35, 35]);
+test('every class of the core course begins with joining and its live round', () => {
+  expect(LIVE_ROUNDS.map((round) => classMinutes(round, 30))).toEqual([50, 40, 47]);
 });
 
 test.each([0, 1, 2])(
   'class %i of the core course fits 50 minutes, and applies an idea to a new case',
   (index) => {
-    const lessons = BUILT_IN.filter(({ id }) => CORE_CLASSES[index].includes(id));
+    const lessons = BUILT_IN.filter(({ id }) => CORE_CLASSES[index].includes(id)).map((file) =>
+      afterLiveRound(parseLesson(file)),
+    );
     const total = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
-    expect(classMinutes(index, total)).toBeLessThanOrEqual(50);
+    expect(classMinutes(LIVE_ROUNDS[index], total)).toBeLessThanOrEqual(50);
     expect(lessons.some(({ apply }) => apply !== undefined)).toBe(true);
   },
 );

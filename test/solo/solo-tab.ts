@@ -99,26 +99,34 @@ export class SoloTab {
   ): Promise<void> {
     for (let turns = 0; !isDone(); turns++) {
       if (turns > 5000) throw new Error(`stuck at slide ${this.slide.index}`);
-      for (const { latest, request } of this.phones) {
-        const { card } = latest.activity.activity;
-        if (card !== null) request('operate', { ref: card.ref, request: card.request });
-        const open = latest.turn?.turn.open;
-        if (open) request('decide', { ref: `reference${refs++}`, decision: open.id, option: choose(open) });
-      }
-      const { question } = this.phones[0].latest.question;
-      if (question?.is === 'open' && question.kind !== 'goal' && question.mine === null) {
-        const choice =
-          question.kind === 'number'
-            ? Math.max(answer, question.span.min)
-            : Math.min(answer, question.choices.length - 1);
-        this.phones[0].request('answer', { question: question.number, choice });
-      } else if (this.notes.next.does === 'slide') {
+      if (!this.act(answer, choose) && this.notes.next.does === 'slide') {
         const cue = { kind: 'slide', move: 'next', act: this.notes.act, from: this.slide.index };
         this.teacher.request('cue', { ref: `reference${refs++}`, cue });
       }
       await this.clock.pass(300);
     }
   }
+
+  /** Taps each card, and answers an open question on the first phone. Returns whether it answered. */
+  act(answer: number, choose = (open) => open.options[0]): boolean {
+    for (const { latest, request } of this.phones) {
+      const card = latest.activity?.activity?.card;
+      if (card) request('operate', { ref: card.ref, request: card.request });
+      const open = latest.turn?.turn.open;
+      if (open) request('decide', { ref: `reference${refs++}`, decision: open.id, option: choose(open) });
+    }
+    const { question } = this.phones[0].latest.question;
+    if (question?.is !== 'open' || question.kind === 'goal' || question.mine !== null) return false;
+    const choice =
+      question.kind === 'number'
+        ? Math.max(answer, question.span.min)
+        : Math.min(answer, question.choices.length - 1);
+    this.phones[0].request('answer', { question: question.number, choice });
+    return true;
+  }
+
+  /** What a page's transport calls. */
+  readonly post = (request, port): void => void this.#host.receive(request, port);
 
   async get(url: string, bearer?: string): Promise<string> {
     const [near, far] = channel();

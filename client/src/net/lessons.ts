@@ -3,6 +3,7 @@ import { fetchJson } from './http.ts';
 import { newRequestId } from './request-id.ts';
 
 const OpenReply = v.object({ code: v.string(), consoleUrl: v.string() });
+const GivenReply = v.object({ given: v.array(v.string()) });
 
 /** Opens a class with a built-in lesson (by name) or a custom one. Throws HttpError. */
 export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenReply>> {
@@ -11,6 +12,12 @@ export function openLesson(lesson: unknown): Promise<v.InferOutput<typeof OpenRe
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ lesson }),
   });
+}
+
+/** The IDs of the lessons and live rounds that a class has had, oldest first. Throws HttpError. */
+export async function fetchGiven(code: string, secret: string): Promise<readonly string[]> {
+  const request = { headers: { Authorization: `Bearer ${secret}` } };
+  return (await fetchJson(`/api/classrooms/${encodeURIComponent(code)}/given`, GivenReply, request)).given;
 }
 
 /**

@@ -2,8 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
-import { LIVE_CLASS_ALONE } from '../../../shared/lessons/courses.ts';
-import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../shared/lessons/english/courses.ts';
+import { COURSE_TITLES, LIVE_ROUND_TITLES } from '../../../shared/lessons/english/courses.ts';
 import { english } from '../../../shared/lessons/english/index.ts';
 import {
   PACKAGE_LIST,
@@ -66,7 +65,7 @@ function packageFiles(built: string, homework: PackagedHomework): Zippable {
 function homeworkOf(subject: string): PackagedHomework {
   const course = lookUp<string>(COURSE_TITLES, subject);
   if (course !== undefined) return { id: subject, title: course, assignment: `course=${subject}` };
-  const title = subject === LIVE_CLASS_ALONE.id ? LIVE_CLASS_TITLE : lookUp(english, subject)?.title;
+  const title = lookUp<string>(LIVE_ROUND_TITLES, subject) ?? lookUp(english, subject)?.title;
   if (title !== undefined) return { id: subject, title, assignment: `open=${subject}` };
   if (subject !== '-' && !existsSync(subject))
     throw new ProgramError(

@@ -1,5 +1,6 @@
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { endingView } from '../../classrooms/views/ending-view.ts';
+import { givenParts } from '../../classrooms/views/given-parts.ts';
 import { gradebookOf } from '../../classrooms/views/gradebook.ts';
 import { pastQuestions, type Requester } from '../../classrooms/views/past-questions.ts';
 import type { ApiRoute } from '../context.ts';
@@ -47,6 +48,21 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();
       return ok(gradebookOf(stored));
+    },
+  },
+  {
+    method: 'GET',
+    path: '/api/classrooms/:code/given',
+    access: 'instructor',
+    doc: {
+      request: 'Lists what a class has had.',
+      response:
+        'Returns `{given}`: the IDs of its lessons that closed a vote, and of its revealed live rounds (`live-class`, `live-reads`, `live-shop`), oldest first.',
+      errors: '403 `not-allowed`, 404 `no-room`',
+    },
+    async handle(context, request) {
+      const stored = await classByCode(context, request);
+      return ok({ given: stored === null ? [] : givenParts(stored) });
     },
   },
   {

@@ -1,4 +1,4 @@
-import type { CourseId, UnitId } from '../courses.ts';
+import type { CourseId, LiveRound, UnitId } from '../courses.ts';
 
 export const UNIT_TITLES: Readonly<Record<UnitId, string>> = {
   core: 'Core course',
@@ -10,7 +10,11 @@ export const UNIT_TITLES: Readonly<Record<UnitId, string>> = {
   failover: 'Failover in real systems',
 };
 
-export const LIVE_CLASS_TITLE = 'The live class';
+export const LIVE_ROUND_TITLES: Readonly<Record<LiveRound['id'], string>> = {
+  'live-class': 'The live class',
+  'live-reads': 'Ask your own copy, or a majority?',
+  'live-shop': 'The shop',
+};
 
 /** In the order of `CORE_CLASSES`. */
 export const CORE_CLASS_TITLES = [

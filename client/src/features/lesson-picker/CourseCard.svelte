@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { lessonsWords as t } from './words.ts';
 
-  /** One part of a course: a lesson, the live class or the revision page. */
+  /** One part of a course: a lesson, a live round or the revision page. */
   type Props = {
     readonly title: string;
     /** Its place under the heading above it, or null where that has no order. */

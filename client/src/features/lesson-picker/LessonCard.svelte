@@ -20,7 +20,7 @@
   };
   let { lesson, position, isGiven, hasLinks, onteach, children }: Props = $props();
 
-  const { id, minutes, file, systemTitle, guide } = $derived(lesson);
+  const { id, minutes, minutesAfterRound, file, systemTitle, guide } = $derived(lesson);
   const name = $derived(file.words.title);
   const progress = $derived(isGiven ? ` · ${t.given}` : '');
 </script>
@@ -28,7 +28,7 @@
 <CourseCard
   title={name}
   {position}
-  details={t.needs(minutes, systemTitle) + progress}
+  details={t.needs(minutes, systemTitle, minutesAfterRound) + progress}
   concepts={guide?.concepts ?? []}
 >
   {#snippet picture()}<LessonSketch lesson={file} />{/snippet}

@@ -1,6 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { classMinutes, CORE_CLASSES, positionOf, SEMESTER } from '../../../../shared/lessons/courses.ts';
+  import {
+    classMinutes,
+    LIVE_ROUNDS,
+    positionOf,
+    SEMESTER,
+    type LiveRound,
+  } from '../../../../shared/lessons/courses.ts';
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';
@@ -9,7 +15,7 @@
   import HomeworkLink from './HomeworkLink.svelte';
   import LessonCard from './LessonCard.svelte';
   import { courseHomeworkLink } from './links.ts';
-  import LiveClassCard from './LiveClassCard.svelte';
+  import LiveRoundCard from './LiveRoundCard.svelte';
   import RevisionCard from './RevisionCard.svelte';
   import { searchLessons } from './search.ts';
   import { sectionsOf, type Order } from './sections.ts';
@@ -17,20 +23,19 @@
 
   /** The built-in lessons as cards, by topic, by time or by week. */
   type Props = {
-    /** IDs of the lessons that the class has had. */
+    /** IDs of the lessons and rounds that the class has had. */
     readonly given: readonly string[];
     /** Whether to offer links that leave the page. */
     readonly hasLinks: boolean;
     /** Null where no class can be opened. */
     readonly onchoose: ((lesson: CatalogueEntry) => void) | null;
-    readonly onchooseLiveClass: (() => void) | null;
+    readonly onchooseRound: ((round: LiveRound) => void) | null;
     /** Shown beside the choice of order. */
     readonly toolbar: Snippet;
-    /** Shown below the lesson with this ID. */
+    /** Shown below the lesson or round with this ID. */
     readonly status: Snippet<[string]>;
-    readonly liveClassStatus: Snippet;
   };
-  let { given, hasLinks, onchoose, onchooseLiveClass, toolbar, status, liveClassStatus }: Props = $props();
+  let { given, hasLinks, onchoose, onchooseRound, toolbar, status }: Props = $props();
 
   const STORAGE_KEY = 'lessons-order';
   const orders = Object.entries(t.orders).map(([value, label]) => ({ value: value as Order, label }));
@@ -42,7 +47,7 @@
   const shownOrder = $derived(isSearching ? 'topic' : order);
 
   function minutesOf(lessons: readonly CatalogueEntry[]): number {
-    return lessons.reduce((sum, { minutes }) => sum + minutes, 0);
+    return lessons.reduce((sum, { minutesAfterRound }) => sum + minutesAfterRound, 0);
   }
 </script>
 
@@ -72,16 +77,21 @@
   {@const found = isSearching ? searchLessons(CATALOGUE, query) : LISTED}
   <p class={isSearching ? 'soft' : 'unseen'} aria-live="polite">{isSearching ? t.found(found.length) : ''}</p>
   {#each sectionsOf(found, shownOrder) as section (section.title)}
-    {@const coreClass = isSearching ? undefined : section.coreClass}
+    {@const round = isSearching ? undefined : section.round}
     <header>
       <h3 class="text-l">{section.title}</h3>
-      {#if coreClass !== undefined}
-        <p class="soft">{t.classMinutes(classMinutes(coreClass, minutesOf(section.lessons)))}</p>
+      {#if round !== undefined}
+        <p class="soft">{t.classMinutes(classMinutes(round, minutesOf(section.lessons)))}</p>
       {/if}
     </header>
     <ul class="v-stack gap-4">
-      {#if coreClass === 0}
-        <LiveClassCard {hasLinks} onteach={onchooseLiveClass}>{@render liveClassStatus()}</LiveClassCard>
+      {#if round !== undefined}
+        <LiveRoundCard
+          {round}
+          {hasLinks}
+          isGiven={given.includes(round.id)}
+          onteach={onchooseRound && (() => onchooseRound(round))}>{@render status(round.id)}</LiveRoundCard
+        >
       {/if}
       {#each section.lessons as lesson (lesson.id)}
         <LessonCard
@@ -94,7 +104,7 @@
           {@render status(lesson.id)}
         </LessonCard>
       {/each}
-      {#if coreClass === CORE_CLASSES.length - 1}<RevisionCard {hasLinks} />{/if}
+      {#if round === LIVE_ROUNDS.at(-1)}<RevisionCard {hasLinks} />{/if}
     </ul>
     {#if section.homework !== undefined}<p class="soft"><b>{t.homework}:</b> {section.homework}</p>{/if}
   {/each}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { LiveRound } from '../../../../shared/lessons/courses.ts';
   import { HttpError } from '../../net/http.ts';
   import LessonList from './LessonList.svelte';
   import PickStatus from './PickStatus.svelte';
@@ -7,7 +8,7 @@
 
   /** Chooses a built-in lesson or a lesson file. Progress and refusals appear where the choice was made. */
   type Props = {
-    /** IDs of the lessons that the class has had. */
+    /** IDs of the lessons and rounds that the class has had. */
     readonly given?: readonly string[];
     /** On the start page, where following a link leaves no class behind. */
     readonly hasLinks?: boolean;
@@ -17,14 +18,13 @@
     readonly confirm?: () => Promise<boolean>;
     /** Takes a lesson's ID or the contents of a file. Throws HttpError. */
     readonly start: (lesson: string | object, title: string) => Promise<void>;
-    /** Resolves to why it could not be started; null when it was. Without it, the live class has no button. */
-    readonly startLiveClass?: (() => Promise<string | null>) | undefined;
+    /** Resolves to why it could not be started; null when it was. Without it, rounds have no button. */
+    readonly startRound?: ((round: LiveRound) => Promise<string | null>) | undefined;
   };
-  let { given = [], hasLinks = false, canTeach = true, confirm, start, startLiveClass }: Props = $props();
+  let { given = [], hasLinks = false, canTeach = true, confirm, start, startRound }: Props = $props();
 
-  /** `id`: of the built-in lesson; null for a file. */
+  /** `id`: of the built-in lesson or round; null for a file. */
   let pick = $state.raw<{ id: string | null; kind: 'busy' | 'refused'; text: string } | null>(null);
-  let liveClassRefusal = $state<string | null>(null);
   let isBusy = $state(false);
   let isDraggedOver = $state(false);
 
@@ -45,11 +45,12 @@
     }
   }
 
-  async function chooseLiveClass(): Promise<void> {
-    if (isBusy || startLiveClass === undefined) return;
+  async function chooseRound(round: LiveRound): Promise<void> {
+    if (isBusy || startRound === undefined) return;
     isBusy = true;
-    liveClassRefusal = null;
-    if (confirm === undefined || (await confirm())) liveClassRefusal = await startLiveClass();
+    pick = null;
+    const text = confirm === undefined || (await confirm()) ? await startRound(round) : null;
+    if (text !== null) pick = { id: round.id, kind: 'refused', text };
     isBusy = false;
   }
 
@@ -93,7 +94,7 @@
     onchoose={canTeach
       ? ({ id, file }) => void choose(id, file.words.title, () => Promise.resolve(id))
       : null}
-    onchooseLiveClass={startLiveClass === undefined ? null : () => void chooseLiveClass()}
+    onchooseRound={startRound === undefined ? null : (round) => void chooseRound(round)}
   >
     {#snippet toolbar()}
       <label class="file">
@@ -104,9 +105,6 @@
     {/snippet}
     {#snippet status(id)}
       {#if pick?.id === id}<PickStatus {pick} />{/if}
-    {/snippet}
-    {#snippet liveClassStatus()}
-      {#if liveClassRefusal !== null}<PickStatus pick={{ kind: 'refused', text: liveClassRefusal }} />{/if}
     {/snippet}
   </LessonList>
 </div>

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { currentEngine } from '../../../../shared/engine/engines.ts';
-import { COURSES, positionOf } from '../../../../shared/lessons/courses.ts';
+import { afterLiveRound } from '../../../../shared/lessons/after-live-round.ts';
+import { COURSES, positionOf, roundBefore } from '../../../../shared/lessons/courses.ts';
 import { english } from '../../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../../shared/lessons/index.ts';
 import { Lesson } from '../../../../shared/teaching/lesson.ts';
@@ -11,6 +12,8 @@ import { lessonsWords } from './words.ts';
 export type CatalogueEntry = {
   readonly id: string;
   readonly minutes: number;
+  /** Less than `minutes` if the live round before it covers a part. */
+  readonly minutesAfterRound: number;
   /** The lesson as a lesson file. */
   readonly file: Lesson;
   readonly systemTitle: string;
@@ -37,7 +40,8 @@ export const CATALOGUE: readonly CatalogueEntry[] = inTeachingOrder.map((facts) 
   const texts = [id, words.title, words.question, words.interview, words.term?.name ?? ''];
   const keywords = [...texts, ...(guide?.concepts ?? []), ...systems].join(' ');
   const systemTitle = COMPARING_LESSONS.includes(id) ? lessonsWords.severalSystems : titleOf(script.system);
-  return { id, minutes, file, systemTitle, guide, keywords };
+  const minutesAfterRound = roundBefore(id) === null ? minutes : afterLiveRound(file).minutes;
+  return { id, minutes, minutesAfterRound, file, systemTitle, guide, keywords };
 });
 
 /** What the lists offer. Addresses and searches find the whole catalogue. */

@@ -1,5 +1,5 @@
 import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
-import { LIVE_CLASS_ALONE, type CourseId } from '../../../../shared/lessons/courses.ts';
+import { LIVE_ROUNDS, type CourseId, type LiveRound } from '../../../../shared/lessons/courses.ts';
 import { LESSON_BYTES_MAX } from '../../../../shared/teaching/checks/lesson-bytes.ts';
 import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/teaching/lesson-version.ts';
 import { withoutNotes } from '../../../../shared/teaching/student-copy.ts';
@@ -24,22 +24,24 @@ export class LessonLinkError extends Error {
 
 const t = lessonsWords.link;
 
-/** A lesson for one player, with nothing to hand in. */
+/** A lesson or a live round for one player, with nothing to hand in. */
 export function soloLink(lesson: LessonSource): string {
   return serverPath(`/solo.html#play&${lessonParameter(lesson)}`);
 }
 
 /** The live class for one player, with bots as classmates. */
 export function liveClassLink(): string {
-  return soloLink(LIVE_CLASS_ALONE.id);
+  return soloLink(LIVE_ROUNDS[0].id);
 }
 
-/** On the start page, this fragment opens a classroom for the live class. */
-export const TEACH_FRAGMENT = '#teach';
+/** On the start page, this fragment opens a classroom for the round. */
+export function teachFragment(round: LiveRound): string {
+  return round === LIVE_ROUNDS[0] ? '#teach' : `#teach=${round.id}`;
+}
 
 /** Opens a classroom or, where there is no server, says how to get one. */
-export function teachLink(): string {
-  return serverPath(isStaticSite ? '/manual/teaching/first-class.html' : `/${TEACH_FRAGMENT}`);
+export function teachLink(round: LiveRound): string {
+  return serverPath(isStaticSite ? '/manual/teaching/first-class.html' : `/${teachFragment(round)}`);
 }
 
 /** A lesson as its teacher sees it, with the notes. */

@@ -1,8 +1,7 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
 import { lookUp } from '../../../../shared/base/table.ts';
-import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../../shared/lessons/english/courses.ts';
-import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
+import { COURSE_TITLES, LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
 import { PACKAGE_LIST, PackageList, scormTexts } from '../../../../shared/site/scorm-package.ts';
 import { saveBlob } from '../../ui/download.ts';
 import { serverPath } from '../../ui/server-path.ts';
@@ -34,8 +33,7 @@ function labelOf(fragment: string): { readonly id: string; readonly title: strin
   const lesson = lessonInFragment(fragment) ?? CATALOGUE.find(({ id }) => id === parameters.open)?.file;
   if (v.is(Titled, lesson)) return { id: lesson.id, title: lesson.words.title };
   const id = Object.values(parameters).join('-');
-  if (id === LIVE_CLASS_ALONE.id) return { id, title: LIVE_CLASS_TITLE };
-  return { id, title: lookUp<string>(COURSE_TITLES, id) ?? id };
+  return { id, title: lookUp<string>({ ...COURSE_TITLES, ...LIVE_ROUND_TITLES }, id) ?? id };
 }
 
 async function fetchFile(file: string): Promise<Response> {

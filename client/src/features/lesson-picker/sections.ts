@@ -1,4 +1,12 @@
-import { CORE_CLASSES, positionOf, SEMESTER, UNIT_IDS, UNITS } from '../../../../shared/lessons/courses.ts';
+import {
+  CORE_CLASSES,
+  LIVE_ROUNDS,
+  positionOf,
+  SEMESTER,
+  UNIT_IDS,
+  UNITS,
+  type LiveRound,
+} from '../../../../shared/lessons/courses.ts';
 import { CORE_CLASS_TITLES, UNIT_TITLES } from '../../../../shared/lessons/english/courses.ts';
 import { homework } from '../../../../shared/lessons/english/homework.ts';
 import { lessonsWords as t } from './words.ts';
@@ -11,8 +19,8 @@ type Listed = { readonly id: string; readonly minutes: number };
 export type Section<Lesson> = {
   readonly title: string;
   readonly lessons: readonly Lesson[];
-  /** Its index in `CORE_CLASSES`, if it is a class of the core course. */
-  readonly coreClass?: number;
+  /** The round that opens it, if it is a class of the core course. */
+  readonly round?: LiveRound | undefined;
   /** What students do at home afterwards. */
   readonly homework?: string | undefined;
 };
@@ -36,7 +44,7 @@ export function sectionsOf<Lesson extends Listed>(
       ...CORE_CLASSES.map((ids, index) => ({
         title: t.coreClass(index + 1, CORE_CLASS_TITLES[index] ?? ''),
         lessons: among(ids),
-        coreClass: index,
+        round: LIVE_ROUNDS[index],
       })),
       ...UNIT_IDS.filter((unit) => unit !== 'core').map((unit) => ({
         title: UNIT_TITLES[unit],
@@ -54,7 +62,7 @@ export function sectionsOf<Lesson extends Listed>(
         title: t.week(week + 1),
         lessons: among(ids),
         homework: homework[week],
-        ...(week < CORE_CLASSES.length && { coreClass: week }),
+        round: LIVE_ROUNDS[week],
       })),
   };
   return sections[order]().filter((section) => section.lessons.length > 0);

@@ -1,4 +1,4 @@
-import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../../shared/lessons/english/courses.ts';
+import { COURSE_TITLES } from '../../../../shared/lessons/english/courses.ts';
 import { counted } from '../../text/format.ts';
 
 const MINUTES = { one: 'minute', other: 'minutes' };
@@ -30,12 +30,18 @@ export const lessonsWords = {
   aboutCore: 'The core course takes three classes. Give its parts in this order.',
   coreClass: (number: number, title: string): string => `Class ${number}: ${title}`,
   classMinutes: (minutes: number): string => `${counted(minutes, MINUTES)}, including time to join`,
-  liveClass: {
-    title: LIVE_CLASS_TITLE,
-    details: (minutes: number): string => `${counted(minutes, MINUTES)} · three rounds on one picture`,
-    concepts: ['Network partition', 'Quorum', 'Split brain'],
-    guide: 'Teaching plan',
+  rounds: {
+    'live-class': {
+      about: 'three rounds on one picture',
+      concepts: ['Network partition', 'Quorum', 'Split brain'],
+    },
+    'live-reads': { about: 'students choose for every read', concepts: ['Stale read', 'Latency'] },
+    'live-shop': {
+      about: 'the class runs the shop that it designed',
+      concepts: ['CP or AP', 'Cost of an anomaly'],
+    },
   },
+  teachingPlan: 'Teaching plan',
   revision: {
     title: 'Revision page',
     details: 'At home · prints on two sides',
@@ -48,7 +54,8 @@ export const lessonsWords = {
     least === most ? counted(least, MINUTES) : `${least} to ${most} minutes`,
   week: (number: number): string => `Week ${number}`,
   homework: 'At home',
-  needs: (minutes: number, system: string): string => `${counted(minutes, MINUTES)} · ${system}`,
+  needs: (minutes: number, about: string, afterRound = minutes): string =>
+    `${counted(minutes, MINUTES)}${afterRound === minutes ? '' : `, or ${afterRound} after the round`} · ${about}`,
   severalSystems: 'several systems',
   search: 'Search lessons',
   searchHint: 'Search by concept or system',

@@ -1,17 +1,30 @@
 <script lang="ts">
   import Presentation from '@lucide/svelte/icons/presentation';
-  import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
-  import { CORE_CLASS_TITLES } from '../../../../shared/lessons/english/courses.ts';
+  import { LIVE_ROUNDS, type LiveRound } from '../../../../shared/lessons/courses.ts';
+  import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
-  import { courseHomeworkLink, homeworkLink } from '../../features/lesson-picker/links.ts';
+  import { courseHomeworkLink, homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import { isStaticSite } from '../../ui/site.ts';
+  import { openLiveRound } from './open-free-play.ts';
   import { home as t } from './words.ts';
 
   /** The core course at a glance. The list of lessons below has its parts. */
   let isSharing = $state(false);
-  let isLiveClassOnly = $state(false);
+  /** The ID of a round, or nothing for the whole course. */
+  let homework = $state('');
+  let isOpening = false;
+  let failure = $state<string | null>(null);
+
+  async function start(round: LiveRound): Promise<void> {
+    if (isOpening) return;
+    isOpening = true;
+    failure = null;
+    failure = await openLiveRound(round);
+    isOpening = false;
+  }
 
   function showLessons(): void {
     const heading = document.getElementById('lessons');
@@ -23,13 +36,28 @@
 <section class="card">
   <h2 class="h-stack text-l"><Presentation aria-hidden="true" /> {t.course}</h2>
   <ol>
-    {#each CORE_CLASS_TITLES as title, index (title)}
+    {#each LIVE_ROUNDS as round, index (round.id)}
+      {@const title = CORE_CLASS_TITLES[index] ?? ''}
       <li>
         <span class="centered tint-accent text-accent" aria-hidden="true">{index + 1}</span>
-        <p class="text-s text-soft"><b>{title}</b> {t.classes[index]}</p>
+        <div class="class">
+          <b>{title}</b>
+          {#if !isStaticSite}
+            <Button
+              size="s"
+              aria-label={lessonsWords.action(title, t.startClass)}
+              onclick={() => void start(round)}>{t.startClass}</Button
+            >
+          {/if}
+          <Button size="s" aria-label={lessonsWords.action(title, t.playRound)} href={soloLink(round.id)}
+            >{t.playRound}</Button
+          >
+          <p class="text-s text-soft">{t.classes[index]}</p>
+        </div>
       </li>
     {/each}
   </ol>
+  {#if failure !== null}<p class="text-fail text-strong break-anywhere" role="alert">{failure}</p>{/if}
   <div class="buttons h-wrap">
     <Button onclick={showLessons}>{t.choose}</Button>
     <Button aria-haspopup="dialog" onclick={() => (isSharing = true)}>{t.homework}</Button>
@@ -38,11 +66,16 @@
 
 <Dialog title={t.homework} bind:open={isSharing}>
   <p class="text-s text-soft">{t.homeworkText}</p>
-  <label><input type="checkbox" bind:checked={isLiveClassOnly} /> {t.homeworkLiveClass}</label>
-  {#if isLiveClassOnly}
-    <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(LIVE_CLASS_ALONE.id)} />
-  {:else}
+  <select aria-label={t.homeworkChoice} bind:value={homework}>
+    <option value="">{t.wholeCourse}</option>
+    {#each LIVE_ROUNDS as { id }, index (id)}
+      <option value={id}>{t.missedClass(index + 1, LIVE_ROUND_TITLES[id])}</option>
+    {/each}
+  </select>
+  {#if homework === ''}
     <HomeworkLink label={lessonsWords.share.course} link={courseHomeworkLink('core-live')} />
+  {:else}
+    <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(homework)} />
   {/if}
 </Dialog>
 
@@ -83,11 +116,25 @@
     border-radius: 50%;
     font-weight: 750;
   }
+  .class {
+    display: flex;
+    flex: 1;
+    flex-wrap: wrap;
+    align-content: start;
+    align-items: center;
+    gap: 0 var(--space-2);
+    min-width: 0;
+  }
   b {
-    display: block;
-    color: var(--ink);
-    font-size: var(--text-m);
+    flex: 1 1 12rem;
     line-height: 2rem;
+  }
+  select {
+    width: 0;
+    min-width: 100%;
+  }
+  .class p {
+    flex-basis: 100%;
   }
   .buttons > :global(.button) {
     flex-grow: 1;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
+  import { LIVE_ROUNDS } from '../../../../shared/lessons/courses.ts';
   import { liveClassLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import ReturningStudent from '../../features/shared-browser/ReturningStudent.svelte';
@@ -39,7 +39,7 @@
         <p class="text-soft">{t.text}</p>
         {#if isStaticSite}
           <Button tone="primary" size="l" href={liveClassLink()}>{t.playAlone}</Button>
-          <p class="text-s text-soft">{t.aloneText(LIVE_CLASS_ALONE.minutes)}</p>
+          <p class="text-s text-soft">{t.aloneText(LIVE_ROUNDS[0].minutesAlone)}</p>
         {:else}
           <LiveClass />
         {/if}

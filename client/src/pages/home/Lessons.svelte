@@ -3,7 +3,7 @@
   import { soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
   import { isStaticSite } from '../../ui/site.ts';
-  import { openLiveClass } from './open-free-play.ts';
+  import { openLiveRound } from './open-free-play.ts';
   import { home as t } from './words.ts';
 
   function playAlone(lesson: LessonSource): Promise<void> {
@@ -21,7 +21,7 @@
     hasLinks
     canTeach={!isStaticSite}
     start={isStaticSite ? playAlone : openClass}
-    startLiveClass={isStaticSite ? undefined : openLiveClass}
+    startRound={isStaticSite ? undefined : openLiveRound}
   />
 </section>
 

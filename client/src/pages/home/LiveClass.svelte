@@ -1,33 +1,35 @@
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
-  import { LIVE_CLASS_ALONE, LIVE_CLASS_MINUTES } from '../../../../shared/lessons/courses.ts';
+  import { LIVE_ROUNDS, type LiveRound } from '../../../../shared/lessons/courses.ts';
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
   import ReadySetups from '../../features/round/ReadySetups.svelte';
   import { t as setupText } from '../../features/cluster-setup/messages.ts';
-  import { liveClassLink, TEACH_FRAGMENT } from '../../features/lesson-picker/links.ts';
+  import { liveClassLink, teachFragment } from '../../features/lesson-picker/links.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
-  import { openFreePlay, openLiveClass, openRound } from './open-free-play.ts';
+  import { openFreePlay, openLiveRound, openRound } from './open-free-play.ts';
   import { home as t } from './words.ts';
 
   /** The start page's main action, with a way to open a later round or any other system instead. */
+  const [liveClass] = LIVE_ROUNDS;
   let isChoosing = $state(false);
   let isOpening = $state(false);
   let failure = $state<string | null>(null);
 
-  async function start(): Promise<void> {
+  async function start(round: LiveRound): Promise<void> {
     if (isOpening) return;
     isOpening = true;
     failure = null;
-    failure = await openLiveClass();
+    failure = await openLiveRound(round);
     isOpening = false;
   }
 
+  const linked = LIVE_ROUNDS.find((round) => teachFragment(round) === location.hash);
   // The fragment goes first, so that Back does not open a second classroom.
-  if (location.hash === TEACH_FRAGMENT) {
+  if (linked !== undefined) {
     history.replaceState(history.state, '', location.pathname + location.search);
-    void start();
+    void start(linked);
   }
 
   async function openDraft({ forms: [form], overflow, system }: SetupDraft): Promise<string | null> {
@@ -36,14 +38,14 @@
 </script>
 
 <div class="buttons h-stack h-wrap">
-  <Button tone="primary" size="l" aria-disabled={isOpening} onclick={() => void start()}>
+  <Button tone="primary" size="l" aria-disabled={isOpening} onclick={() => void start(liveClass)}>
     {#snippet icon()}<ArrowRight size={22} aria-hidden="true" />{/snippet}
     {t.start}
   </Button>
   <Button size="l" href={liveClassLink()}>{t.playAlone}</Button>
 </div>
 <div class="facts text-s text-soft">
-  <span>{t.startText(LIVE_CLASS_MINUTES, LIVE_CLASS_ALONE.minutes)}</span>
+  <span>{t.startText(liveClass.minutes, liveClass.minutesAlone)}</span>
   <Button tone="quiet" aria-haspopup="dialog" onclick={() => (isChoosing = true)}>{t.free}</Button>
 </div>
 {#if failure !== null}<p class="text-fail text-strong break-anywhere" role="alert">{failure}</p>{/if}

@@ -1,6 +1,6 @@
 import type { ReadySetup } from '../../../../shared/boards/boards.ts';
-import { setupForm } from '../../../../shared/boards/setups.ts';
-import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
+import { setupForm, setupOf } from '../../../../shared/boards/setups.ts';
+import type { LiveRound } from '../../../../shared/lessons/courses.ts';
 import { roundName } from '../../features/round/round-title.ts';
 import { t as setupText } from '../../features/cluster-setup/messages.ts';
 import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';
@@ -27,6 +27,6 @@ export function openRound(setup: ReadySetup): Promise<string | null> {
   return openFreePlay({ ...setupForm(setup, 0), overflow: 'share' }, roundName(setup.id));
 }
 
-export function openLiveClass(): Promise<string | null> {
-  return openRound(CANVAS_SETUPS[0]);
+export function openLiveRound({ setup }: LiveRound): Promise<string | null> {
+  return openRound(setupOf(setup));
 }

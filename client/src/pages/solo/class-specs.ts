@@ -1,7 +1,6 @@
 import { digest } from '../../../../shared/base/digest.ts';
-import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
-import { readyForm } from '../../../../shared/round/ready-form.ts';
-import { LIVE_CLASS_ALONE } from '../../../../shared/lessons/courses.ts';
+import { setupForm, setupOf } from '../../../../shared/boards/setups.ts';
+import { findLiveRound } from '../../../../shared/lessons/courses.ts';
 import { HOMEWORK_KEYS } from '../../features/browser-data/homework-data.ts';
 import type { LessonSource } from '../../features/lesson-picker/links.ts';
 import type { ClassSpec } from './solo-class.svelte.ts';
@@ -22,15 +21,16 @@ export const FREE_PLAY_CLASS: ClassSpec = {
 };
 
 export function rehearsalClass(lesson: LessonSource): ClassSpec {
-  if (lesson === LIVE_CLASS_ALONE.id) return singlePlayerClass(lesson);
+  if (findLiveRound(lesson) !== null) return singlePlayerClass(lesson);
   return { key: `try:${lessonKey(lesson)}`, opening: { lesson }, view: 'room', isDisposable: true };
 }
 
 export function singlePlayerClass(lesson: LessonSource): ClassSpec {
   const key = `play:${lessonKey(lesson)}`;
-  return lesson === LIVE_CLASS_ALONE.id
-    ? { key, opening: readyForm(CANVAS_SETUPS[0], 1), view: 'live-class', isDisposable: true }
-    : { key, opening: { lesson }, view: 'lesson', isDisposable: true };
+  const round = findLiveRound(lesson);
+  return round === null
+    ? { key, opening: { lesson }, view: 'lesson', isDisposable: true }
+    : { key, opening: setupForm(setupOf(round.setup), 1), view: 'live-class', isDisposable: true };
 }
 
 export function homeworkClass(lesson: LessonSource): ClassSpec {

@@ -10,7 +10,7 @@ export type ClassSpec = {
   readonly key: string;
   /** The body of `POST /api/classrooms`. */
   readonly opening: object;
-  /** One person plays one node of a lesson or of the live class. In a room, they hold several phones. */
+  /** One person plays one node of a lesson or of a live round. In a room, they hold several phones. */
   readonly view: 'lesson' | 'live-class' | 'room';
   /** It may be deleted to make room for newer classes. */
   readonly isDisposable: boolean;

@@ -1,24 +1,30 @@
 <script lang="ts">
-  import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
+  import type { LiveRound } from '../../../../../shared/lessons/courses.ts';
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
-  import { NEXT_LESSON } from '../state/course-progress.svelte.ts';
+  import { NEXT_LESSON, startLabel } from '../state/course-progress.svelte.ts';
   import { t } from './messages.ts';
 
-  /** Starts a lesson, whatever state the class is in. */
+  /** Starts a lesson or a live round, whatever state the class is in. */
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
   const { course } = $derived(classroom);
   const isOpen = $derived(classroom.overlay === 'lessons');
-  const currentLesson = $derived(classroom.slide?.lesson.id ?? null);
-  /** A ready set-up offers the next lesson after its comparison. */
-  const offersLesson = $derived(isOpen || (classroom.setup !== null && classroom.phase === 'compare'));
+  /** The large button may offer the next part after a lesson's last slide, and after a round's reveal. */
+  const isAtEnd = $derived(
+    classroom.notes?.next.does === 'end' ||
+      (classroom.setup !== null && isRevealed(classroom.phase ?? 'lobby')),
+  );
+  const isOnline = $derived(classroom.connection.status.kind === 'online');
 
+  // Opening the dialog or reconnecting repeats a request that has failed.
   $effect(() => {
-    if (offersLesson) void course.refresh(currentLesson);
+    if (!isOpen && !isAtEnd) course.forgetNext();
+    else if (isOnline) void course.refresh(classroom.currentPart);
   });
 
   async function start(lesson: string | object): Promise<void> {
@@ -26,8 +32,8 @@
     classroom.showLesson();
   }
 
-  async function startLiveClass(): Promise<string | null> {
-    if (!(await classroom.startSetup(CANVAS_SETUPS[0]))) return classroom.cues.refusal('act');
+  async function startRound({ setup }: LiveRound): Promise<string | null> {
+    if (!(await classroom.startSetup({ id: setup }))) return classroom.cues.refusal('act');
     classroom.setOverlay('lessons', false);
     return null;
   }
@@ -40,15 +46,15 @@
 >
   <p>{t('anotherText')}</p>
   {#if course.next !== null}
-    <Button tone="primary" onclick={() => void classroom.startNextLesson()}>
-      {t('nextLesson', { title: course.next.title })}
-    </Button>
+    {@const { next } = course}
+    <Button tone="primary" onclick={() => void classroom.startPart(next)}>{startLabel(next)}</Button>
     <Refused commands={course} control={NEXT_LESSON} />
+    <Refused commands={classroom.cues} control="act" />
   {/if}
   <div lang="en" style:display="contents">
     <LessonPicker
       given={course.given}
-      {startLiveClass}
+      {startRound}
       confirm={() => classroom.lessonControls.confirmDiscard('another')}
       {start}
     />

@@ -11,7 +11,8 @@
   /** What only the teacher should read. */
   let { classroom, slide, notes }: LessonProps = $props();
 
-  const advice = $derived(adviceFor(slide, notes));
+  const endsClass = $derived('setup' in (classroom.partAfterLesson ?? {}));
+  const advice = $derived(endsClass ? t('advice.classOver') : adviceFor(slide, notes));
   const waiting = $derived(waitingLines(notes));
   const { poll } = $derived(classroom);
   const say = $derived(poll === null ? notes.say : null);

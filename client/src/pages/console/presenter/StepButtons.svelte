@@ -3,6 +3,7 @@
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import type { Snippet } from 'svelte';
   import Button from '../../../ui/Button.svelte';
+  import { NEXT_LESSON, startLabel } from '../state/course-progress.svelte.ts';
   import { nextLabel } from './next-label.ts';
   import type { LessonProps } from './props.ts';
   import { t } from './messages.ts';
@@ -20,6 +21,7 @@
   const size = $derived(variant === 'bar' ? 'm' : 's');
   const action = $derived(controls.nextAction);
   const isMain = $derived(action !== 'wait' && action !== 'skip-cards');
+  const part = $derived(classroom.partAfterLesson);
   const message = $derived.by(() => {
     const { content } = slide;
     if (controls.isConfirmingClose && content.kind === 'question')
@@ -27,12 +29,23 @@
         cues.refusal('slide') ??
         t('sparseVote', { answered: content.question.answered, of: content.question.students })
       );
-    return cues.refusal('slide');
+    // The dashboard and the mirrored screen show these two themselves.
+    const startRefusal =
+      variant === 'bar' && part !== null
+        ? (classroom.course.refusal(NEXT_LESSON) ?? cues.refusal('act'))
+        : null;
+    return cues.refusal('slide') ?? startRefusal;
   });
 
   function next(): void {
-    if (action !== 'end') controls.next();
-    else if (controls.canGoNext) classroom.overlay = 'lessons';
+    if (action !== 'end') return controls.next();
+    if (!controls.canGoNext) return;
+    if (part === null) {
+      classroom.overlay = 'lessons';
+    } else {
+      controls.ignoreDoublePress();
+      void classroom.startPart(part);
+    }
   }
 </script>
 
@@ -69,7 +82,7 @@
       onclick={next}
     >
       {#snippet icon()}<ArrowRight size={18} aria-hidden="true" />{/snippet}
-      {nextLabel(controls, slide, notes)}
+      {part === null ? nextLabel(controls, slide, notes) : startLabel(part)}
     </Button>
   </span>
 </div>

@@ -90,6 +90,11 @@ export class LessonControls {
     }
   }
 
+  /** For a press that starts another lesson, whose Next appears in the same place. */
+  ignoreDoublePress(): void {
+    this.#doublePress.start(DOUBLE_PRESS_MS);
+  }
+
   back(): void {
     if (this.#classroom.foreground === 'what-if') return this.endWhatIf();
     if (this.isConfirmingClose) {

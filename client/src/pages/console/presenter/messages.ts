@@ -108,6 +108,8 @@ export const t = defineMessages({
   'advice.goal': 'Read the goal aloud. Students try to reach it from their phones; move on when some have.',
   'advice.result': 'Read the answer aloud. Ask somebody who changed their mind to explain why.',
   'advice.compare': 'Ask what differs between the runs, and what each one gives up.',
+  'advice.classOver':
+    'This class ends here. To keep its gradebook, close the console. Next time, open your private link and press the large button when the students are back.',
   'advice.summary': 'Ask a student to sum up the lesson in one sentence.',
   'advice.fork':
     'Nobody is graded. Next plays the option with the most votes, or the lowest number in a tie.',
@@ -131,6 +133,7 @@ export const t = defineMessages({
   'menu.guide': 'Teacher’s guide',
   'menu.end': 'End class',
 
+  nextClass: 'Start class {number}: {title}',
   nextLesson: 'Next lesson: {title}',
   anotherText: 'Students stay in the class; nobody has to join again.',
 

@@ -2,8 +2,8 @@ import { findSetup } from '../../../../../shared/boards/setups.ts';
 import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/round/class-size.ts';
 import { controlsOf } from '../controls/controls.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
-import { t as presenterText } from '../presenter/messages.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import { startLabel } from '../state/course-progress.svelte.ts';
 import { t } from './messages.ts';
 
 /* The large button's steps that every board has. A board says what to ask the class, as `hint`. */
@@ -33,11 +33,7 @@ export function lessonStep({ classroom }: ClusterConsole, hint: string): RoundSt
   const { next } = classroom.course;
   return next === null
     ? { label: t('lesson.choose'), hint, press: () => (classroom.overlay = 'lessons') }
-    : {
-        label: presenterText('nextLesson', { title: next.title }),
-        hint,
-        press: () => classroom.startNextLesson(),
-      };
+    : { label: startLabel(next), hint, press: () => classroom.startPart(next) };
 }
 
 /** Starts the ready set-up again with a node for everybody. Null unless more students have joined than it has nodes. */

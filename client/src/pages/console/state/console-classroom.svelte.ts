@@ -1,11 +1,12 @@
 import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
+import { LIVE_ROUNDS, roundBefore } from '../../../../../shared/lessons/courses.ts';
 import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 import { isSolo } from '../../../ui/site.ts';
-import { CourseProgress } from './course-progress.svelte.ts';
+import { CourseProgress, type CoursePart } from './course-progress.svelte.ts';
 import { Cues } from './cues.svelte.ts';
 import { Drawer } from './drawer.svelte.ts';
 import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
@@ -50,6 +51,12 @@ export class ConsoleClassroom extends ClassroomState {
       : { slide: this.slide, notes: this.notes },
   );
   readonly foreground: Foreground = $derived(foregroundOf(this.activities, { role: 'instructor' }));
+  /** The ID of the lesson or live round on the wall. */
+  readonly currentPart: string | null = $derived(
+    this.slide?.lesson.id ??
+      (this.canvas ? LIVE_ROUNDS[0] : LIVE_ROUNDS.find(({ setup }) => setup === this.setup))?.id ??
+      null,
+  );
   #view: View = $state('presenter');
 
   constructor(code: string, connection: Connection, secret: () => string) {
@@ -93,14 +100,24 @@ export class ConsoleClassroom extends ClassroomState {
   }
 
   /** Starts the next act with a ready set-up, in one cluster of the class's size. */
-  startSetup({ id }: ReadySetup): Promise<boolean> {
+  startSetup({ id }: Pick<ReadySetup, 'id'>): Promise<boolean> {
     return this.cues.readySetup(id);
   }
 
-  /** Starts the next lesson of the core course with the same students. */
-  async startNextLesson(): Promise<void> {
-    if (!(await this.lessonControls.confirmDiscard('another'))) return;
-    if (await this.course.giveNext()) this.showLesson();
+  /** What follows a core lesson that is on its last slide. */
+  get partAfterLesson(): CoursePart | null {
+    const isOver = this.lessonControls.nextAction === 'end';
+    return isOver && roundBefore(this.currentPart) !== null ? this.course.next : null;
+  }
+
+  /** Continues the core course with the same students. */
+  async startPart(part: CoursePart): Promise<void> {
+    if (this.cues.isPending('act') || !(await this.lessonControls.confirmDiscard('another'))) return;
+    if (!('setup' in part)) {
+      if (await this.course.giveNext(part.id)) this.showLesson();
+    } else if (await this.startSetup({ id: part.setup })) {
+      this.setOverlay('lessons', false);
+    }
   }
 
   /** Leaves the dashboard for a lesson that has just started. A mirrored screen stays mirrored. */

@@ -1,21 +1,38 @@
-import { nextCoreLesson } from '../../../features/lesson-picker/next-lesson.ts';
+import {
+  findLiveRound,
+  LIVE_ROUNDS,
+  nextCorePart,
+  roundBefore,
+  type LiveRound,
+} from '../../../../../shared/lessons/courses.ts';
+import { roundName } from '../../../features/round/round-title.ts';
 import type { Connection } from '../../../net/connection.ts';
-import { giveLesson } from '../../../net/lessons.ts';
-import { fetchQuestions } from '../../../net/questions.ts';
+import { fetchGiven, giveLesson } from '../../../net/lessons.ts';
 import { HttpError } from '../../../net/reply.ts';
+import { t } from '../presenter/messages.ts';
 import { ControlStatuses } from './control-statuses.svelte.ts';
 
 /** The control whose status says why the next lesson did not start. */
 export const NEXT_LESSON = 'next-lesson';
 
-/** Which lessons the class has had, and which comes next in the core course. It also starts lessons. */
+/** A lesson, or the round that opens the next class. */
+export type CoursePart = { readonly id: string; readonly title: string } | LiveRound;
+
+export function startLabel(part: CoursePart): string {
+  return 'setup' in part
+    ? t('nextClass', { number: LIVE_ROUNDS.indexOf(part) + 1, title: roundName(part.setup) })
+    : t('nextLesson', { title: part.title });
+}
+
+/** Which lessons and rounds the class has had, and which comes next in the core course. It also starts lessons. */
 export class CourseProgress extends ControlStatuses {
-  /** Lesson IDs, oldest first. */
+  /** Their IDs, oldest first. */
   given: readonly string[] = $state.raw([]);
   /** Null until `refresh` has found one. */
-  next: { readonly id: string; readonly title: string } | null = $state.raw(null);
+  next: CoursePart | null = $state.raw(null);
   readonly #code: string;
   readonly #secret: () => string;
+  #refreshes = 0;
 
   constructor(code: string, connection: Pick<Connection, 'onStatus'>, secret: () => string) {
     super(connection);
@@ -23,34 +40,41 @@ export class CourseProgress extends ControlStatuses {
     this.#secret = secret;
   }
 
-  /** `current`: the lesson on the wall, if any. After a failure nothing is suggested, and the teacher chooses. */
+  /** `current`: the lesson or round on the wall, if any. After a failure nothing is suggested, and the teacher chooses. */
   async refresh(current: string | null): Promise<void> {
+    const refresh = ++this.#refreshes;
     try {
-      const [questions, { english }] = await Promise.all([
-        fetchQuestions(this.#code, this.#secret()),
+      const [given, { english }] = await Promise.all([
+        fetchGiven(this.#code, this.#secret()),
         import('../../../../../shared/lessons/english/index.ts'),
       ]);
-      this.given = questions.flatMap(({ lesson }) => lesson ?? []);
-      const id = nextCoreLesson(current === null ? this.given : [...this.given, current]);
-      this.next = id === null ? null : { id, title: english[id]?.title ?? id };
+      if (refresh !== this.#refreshes) return;
+      const id = nextCorePart(current === null ? given : [...given, current]);
+      this.given = given;
+      this.next = id === null ? null : (findLiveRound(id) ?? { id, title: english[id]?.title ?? id });
     } catch {
-      this.next = null;
+      if (refresh === this.#refreshes) this.next = null;
     }
+  }
+
+  /** Drops the suggestion, and any that is on its way. */
+  forgetNext(): void {
+    this.#refreshes++;
+    this.next = null;
   }
 
   /** Takes a lesson's ID or the contents of a lesson file. Throws HttpError. */
   async give(lesson: string | object): Promise<void> {
-    await giveLesson(this.#code, this.#secret(), lesson);
-    this.next = null;
+    const round = roundBefore(lesson);
+    await giveLesson(this.#code, this.#secret(), lesson, round !== null && this.given.includes(round.id));
   }
 
   /** Resolves to whether it started. */
-  async giveNext(): Promise<boolean> {
-    const { next } = this;
-    if (next === null || this.isPending(NEXT_LESSON)) return false;
+  async giveNext(lesson: string): Promise<boolean> {
+    if (this.isPending(NEXT_LESSON)) return false;
     return this.track(NEXT_LESSON, async () => {
       try {
-        await this.give(next.id);
+        await this.give(lesson);
         return { ok: true };
       } catch (error) {
         const message = error instanceof HttpError ? error.message : '';

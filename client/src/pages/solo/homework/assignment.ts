@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { COURSES, LIVE_CLASS_ALONE, type CourseId } from '../../../../../shared/lessons/courses.ts';
-import { COURSE_TITLES, LIVE_CLASS_TITLE } from '../../../../../shared/lessons/english/courses.ts';
+import { COURSES, findLiveRound, type CourseId } from '../../../../../shared/lessons/courses.ts';
+import { COURSE_TITLES, LIVE_ROUND_TITLES } from '../../../../../shared/lessons/english/courses.ts';
 import { english } from '../../../../../shared/lessons/english/index.ts';
 import { LESSONS } from '../../../../../shared/lessons/index.ts';
 import type { LessonSource } from '../../../features/lesson-picker/links.ts';
@@ -28,8 +28,8 @@ export function lessonAssignment(key: string, source: LessonSource): Assignment 
 }
 
 function assigned(key: string, source: LessonSource): AssignedLesson {
-  if (source === LIVE_CLASS_ALONE.id)
-    return { key, source, title: LIVE_CLASS_TITLE, minutes: LIVE_CLASS_ALONE.minutes };
+  const round = findLiveRound(source);
+  if (round !== null) return { key, source, title: LIVE_ROUND_TITLES[round.id], minutes: round.minutesAlone };
   const file =
     typeof source === 'string'
       ? { ...LESSONS.find(({ id }) => id === source), words: english[source] }

@@ -1,7 +1,8 @@
 import { digest } from '../../../../../shared/base/digest.ts';
+import { setupOf } from '../../../../../shared/boards/setups.ts';
 import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
-import { LIVE_CLASS_ALONE } from '../../../../../shared/lessons/courses.ts';
-import { LIVE_CLASS_TITLE } from '../../../../../shared/lessons/english/courses.ts';
+import { LIVE_ROUNDS, type LiveRound } from '../../../../../shared/lessons/courses.ts';
+import { LIVE_ROUND_TITLES } from '../../../../../shared/lessons/english/courses.ts';
 import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
 import { answerText } from '../../../text/questions.ts';
@@ -20,12 +21,16 @@ export function lessonResultOf(slide: Slide, questions: readonly PastQuestion[])
   };
 }
 
-/** The live class marks its three predictions. */
-export function liveClassResultOf(questions: readonly PastQuestion[], isFinished: boolean): LessonResult {
+/** Only predictions earn marks. A round without any counts as finished or not. */
+export function liveRoundResultOf(
+  round: LiveRound,
+  questions: readonly PastQuestion[],
+  isFinished: boolean,
+): LessonResult {
   return {
-    id: LIVE_CLASS_ALONE.id,
-    title: LIVE_CLASS_TITLE,
-    version: digest(JSON.stringify(CANVAS_SETUPS)),
+    id: round.id,
+    title: LIVE_ROUND_TITLES[round.id],
+    version: digest(JSON.stringify(round === LIVE_ROUNDS[0] ? CANVAS_SETUPS : setupOf(round.setup))),
     isFinished,
     questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),
   };

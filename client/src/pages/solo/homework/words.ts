@@ -55,7 +55,8 @@ export const homeworkWords = {
     notStarted: (minutes: number | null): string =>
       minutes === null ? 'Not started' : `About ${minutes} min`,
     inProgress: 'In progress',
-    score: ({ right, of }: { right: number; of: number }): string => `Finished: ${right} of ${of} right`,
+    score: ({ right, of }: { right: number; of: number }): string =>
+      of === 0 ? 'Finished' : `Finished: ${right} of ${of} right`,
     handIn: 'Hand it in',
     name: 'Your name',
     nameMissing: 'Enter your name, so that your teacher knows whose file this is.',

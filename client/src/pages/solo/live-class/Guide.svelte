@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { teachLink } from '../../../features/lesson-picker/links.ts';
+  import { LIVE_ROUNDS } from '../../../../../shared/lessons/courses.ts';
+  import { soloLink, teachLink } from '../../../features/lesson-picker/links.ts';
+  import { roundName } from '../../../features/round/round-title.ts';
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { t as soloText } from '../messages.ts';
-  import { isPlayersTurn } from './guide.ts';
   import type { LiveClassDriver } from './live-class-driver.svelte.ts';
   import { t } from './messages.ts';
 
@@ -20,41 +21,45 @@
   };
   const { driver, onresults, children }: Props = $props();
 
-  const prompt = $derived(driver.step?.prompt);
-  const action = $derived(driver.step?.action?.kind);
+  const { step, round } = $derived(driver);
+  const action = $derived(typeof step?.next === 'object' ? step.next : null);
   const label = $derived.by(() => {
-    if (action === undefined) return t(isPlayersTurn(prompt) ? 'yourTurn' : 'wait');
-    return driver.hasFailed ? common('tryAgain') : t(`action.${action}`);
+    if (action === null) return t(step?.next === 'player' ? 'yourTurn' : 'wait');
+    return driver.hasFailed ? common('tryAgain') : action.label;
   });
 </script>
 
 <section class="h-stack gap-4 tint-accent text-l" aria-label={t('guide')}>
   <p role="status">
     {#if driver.hasEnded}
-      {t('prompt.ended')}
-    {:else if prompt === 'welcome'}
-      <Sentence
-        parts={t.parts('prompt.welcome', {
-          node: driver.node ?? '',
-          nodes: driver.cluster?.nodes.length ?? 0,
-        })}
-      />
-    {:else if prompt !== undefined}
-      <Sentence parts={t.parts(`prompt.${prompt}`)} />
+      {t('ended')}
+    {:else if step !== null}
+      <Sentence parts={step.prompt} />
     {/if}
   </p>
   <div class="buttons">
     {@render children()}
-    <div class="main" use:guardTaps={prompt}>
-      {#if prompt !== 'finished'}
+    <div class="main v-stack gap-1" use:guardTaps={driver.prompt}>
+      {#if step?.next !== 'finished' || round === null}
         <Button
-          tone={action === undefined ? 'plain' : 'primary'}
+          tone={action === null ? 'plain' : 'primary'}
           wide
-          aria-disabled={action === undefined}
+          aria-disabled={action === null}
           onclick={() => void driver.advance()}>{label}</Button
         >
       {:else if onresults === null}
-        <Button tone="primary" wide href={teachLink()}>{t('teach')}</Button>
+        {@const following = LIVE_ROUNDS[LIVE_ROUNDS.indexOf(round) + 1]}
+        {#if following !== undefined}
+          <Button tone="primary" size="s" wide href={soloLink(following.id)}>
+            {t('next', { title: roundName(following.setup) })}
+          </Button>
+        {/if}
+        <Button
+          tone={following ? 'plain' : 'primary'}
+          size={following ? 's' : 'm'}
+          wide
+          href={teachLink(round)}>{t('teach')}</Button
+        >
       {:else}
         <Button tone="primary" wide onclick={onresults}>{soloText('myResults')}</Button>
       {/if}

@@ -2,7 +2,6 @@
   import Languages from '@lucide/svelte/icons/languages';
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
   import { roundTitle } from '../../../features/round/round-title.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { t as common } from '../../../text/messages.ts';
@@ -13,17 +12,16 @@
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import type { ClassViewProps } from '../class-view.ts';
-  import { liveClassResultOf } from '../homework/lesson-result.ts';
+  import { liveRoundResultOf } from '../homework/lesson-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
   import { offerPaneHost, paneUrl, type PaneTarget } from '../pane-host.ts';
   import RoomHeader from '../RoomHeader.svelte';
   import Guide from './Guide.svelte';
-  import { isPlayersTurn } from './guide.ts';
   import { LiveClassDriver } from './live-class-driver.svelte.ts';
   import { t } from './messages.ts';
   import WallFrame from './WallFrame.svelte';
 
-  /** The live class for one person: the wall and their phone, side by side or one at a time, and a guide. */
+  /** A live round for one person: the wall and their phone, side by side or one at a time, and a guide. */
   const props: ClassViewProps = $props();
   const { keys, post, homework } = untrack(() => ({ ...props }));
 
@@ -36,11 +34,12 @@
   /** A page that the phone has opened, such as the story. */
   let opened = $state.raw<PaneTarget | null>(null);
 
-  const { node, cluster } = $derived(driver);
-  const prompt = $derived(driver.step?.prompt);
-  const header = $derived(cluster?.live.simulation?.header);
-  const setup = $derived(header === undefined ? null : canvasSetupOf(header));
-  const title = $derived(setup === null || prompt === 'welcome' ? t('title') : roundTitle(setup.id));
+  const { node, cluster, round, prompt } = $derived(driver);
+  const isPlayersTurn = $derived(driver.step?.next === 'player');
+  const title = $derived.by(() => {
+    const setup = cluster?.classroom.setup ?? null;
+    return setup === null || cluster?.classroom.canvas?.phase === 'lobby' ? t('title') : roundTitle(setup);
+  });
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
 
   offerPaneHost({ keys, post, open: (page) => (opened = page) });
@@ -58,7 +57,7 @@
 
   // Where there is room for only one screen, the phone comes back for the player's turn.
   $effect(() => {
-    if (isPlayersTurn(prompt)) wantsWall = false;
+    if (isPlayersTurn && prompt !== undefined) wantsWall = false;
   });
 
   $effect(() => {
@@ -66,8 +65,9 @@
   });
 
   async function reportResult(): Promise<void> {
-    const isFinished = prompt === 'finished';
-    homework?.onresult(liveClassResultOf(await fetchQuestions(keys.code, keys.tokens[0]), isFinished));
+    const [played, isFinished] = [round, driver.step?.next === 'finished'];
+    if (played === null || homework === null) return;
+    homework.onresult(liveRoundResultOf(played, await fetchQuestions(keys.code, keys.tokens[0]), isFinished));
   }
 
   async function showResults(): Promise<void> {
@@ -76,7 +76,7 @@
   }
 </script>
 
-<svelte:head><title>{t('title')} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:head><title>{title} · {PRODUCT_NAME}</title></svelte:head>
 
 <div class={['live-class', { narrow: narrow.current }]} data-shown={shown}>
   <RoomHeader {title} onresults={homework && showResults} onstartover={props.onstartover}>

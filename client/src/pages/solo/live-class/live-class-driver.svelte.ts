@@ -1,14 +1,13 @@
+import { findLiveRound, type LiveRound } from '../../../../../shared/lessons/courses.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
 import { connectConsole, type ConnectedConsole } from '../../console/state/connect.svelte.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';
-import { cutPairs } from '../../console/groups/groups.ts';
-import { guideStepOf, type Action, type GuideStep } from './guide.ts';
+import { CONTROL, type Guide, type GuideStep } from './guide.ts';
 
-/** Identifies this page's requests to the console's state. */
-const CONTROL = 'guide';
+const GUIDES = import.meta.glob<Guide>('./boards/*/guide.ts', { eager: true, import: 'guide' });
 
-/** Does the teacher's part for somebody who plays the live class alone. */
+/** Does the teacher's part for somebody who plays a live round alone. */
 export class LiveClassDriver {
   /** The latest action was refused, or got no answer. */
   hasFailed = $state(false);
@@ -25,19 +24,23 @@ export class LiveClassDriver {
     this.cluster?.live.people.find(({ presence }) => presence !== 'bot')?.node ?? null,
   );
 
+  /** Null until the class has said what it plays. */
+  readonly round: LiveRound | null = $derived.by(() => findLiveRound(this.#console.classroom.currentPart));
+
   /** Null while the state is incomplete or about to change. */
   readonly step: GuideStep | null = $derived.by(() => {
-    const { canvas, question } = this.#console.classroom;
     const { cluster, node } = this;
-    if (cluster === null || canvas === null || node === null) return null;
+    if (cluster === null || node === null) return null;
     const { simulation, situation, catchingUp, now, entries } = cluster.live;
     // The simulation changes in place.
     void [now, entries];
     if (simulation === null || situation === null || catchingUp) return null;
-    const hasPredicted =
-      canvas.isPredictionShown && question?.is !== 'graded' && (question?.answered?.count ?? 0) > 0;
-    return guideStepOf({ canvas, simulation, situation, node, hasPredicted });
+    const guide = GUIDES[`./boards/${cluster.classroom.board}/guide.ts`];
+    return guide?.({ cluster, simulation, situation, node }) ?? null;
   });
+
+  /** The prompt's text, which changes only from step to step. */
+  readonly prompt: string | undefined = $derived(this.step?.prompt.map(({ text }) => text).join(''));
 
   constructor({ code, secret }: ClassKeys) {
     this.#console = connectConsole(code, () => secret);
@@ -49,10 +52,10 @@ export class LiveClassDriver {
 
   /** Does the current step's action, once however often it is called. */
   async advance(): Promise<void> {
-    const { cluster, step } = this;
-    if (this.#isBusy || cluster === null || step?.action == null) return;
+    const action = this.step?.next;
+    if (this.#isBusy || typeof action !== 'object') return;
     this.#isBusy = true;
-    this.hasFailed = !(await this.#perform(step.action, cluster));
+    this.hasFailed = !(await action.perform());
     this.#isBusy = false;
   }
 
@@ -64,24 +67,5 @@ export class LiveClassDriver {
 
   close(): void {
     this.#console.close();
-  }
-
-  async #perform(action: Action, { classroom, commands }: ClusterConsole): Promise<boolean> {
-    const picture = classroom.canvas?.picture.number ?? 0;
-    switch (action.kind) {
-      case 'start':
-        // Sentences about the pair would not agree with a name such as “You”, so they name nodes.
-        for (const move of ['add-rival', 'hide-names', 'clear'] as const)
-          if (!(await classroom.cues.canvas(move, picture))) return false;
-        return true;
-      case 'cut':
-        return commands.send(CONTROL, ...cutPairs([['A', 'B']], false));
-      case 'heal':
-        return commands.send(CONTROL, { kind: 'heal', between: null });
-      case 'round':
-        return classroom.startSetup(action.setup);
-      default:
-        return classroom.cues.canvas(action.kind, picture);
-    }
   }
 }

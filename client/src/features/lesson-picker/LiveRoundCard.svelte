@@ -1,35 +1,55 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { LIVE_CLASS_MINUTES } from '../../../../shared/lessons/courses.ts';
+  import type { LiveRound } from '../../../../shared/lessons/courses.ts';
+  import { LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
   import Button from '../../ui/Button.svelte';
   import { serverPath } from '../../ui/server-path.ts';
   import CourseCard from './CourseCard.svelte';
-  import { liveClassLink } from './links.ts';
+  import { soloLink } from './links.ts';
   import { lessonsWords as t } from './words.ts';
 
   type Props = {
+    readonly round: LiveRound;
+    readonly isGiven: boolean;
     readonly hasLinks: boolean;
     /** Null where no class can be opened. */
     readonly onteach: (() => void) | null;
     /** Progress or a refusal. */
     readonly children: Snippet;
   };
-  let { hasLinks, onteach, children }: Props = $props();
+  let { round, isGiven, hasLinks, onteach, children }: Props = $props();
 
-  /** What each side paints. */
-  const SHAPES = [
-    { group: 'a', rows: ['  #  ', ' ### ', '#####', ' # # ', ' # # '] },
-    { group: 'b', rows: [' # # ', '#####', '#####', ' ### ', '  #  '] },
-  ];
-  const { title, details, concepts, guide } = t.liveClass;
+  /** Each round's page in the manual, and what its sides show: a house and a heart, two values, or a bag each. */
+  const BAG = [' ### ', ' # # ', '#####', '#####', '#####'];
+  const ROUNDS = {
+    'live-class': {
+      page: 'live-class',
+      sides: [
+        ['  #  ', ' ### ', '#####', ' # # ', ' # # '],
+        [' # # ', '#####', '#####', ' ### ', '  #  '],
+      ],
+    },
+    'live-reads': {
+      page: 'reads',
+      sides: [
+        ['  #  ', ' ##  ', '  #  ', '  #  ', ' ### '],
+        [' ### ', '   # ', ' ### ', ' #   ', ' ### '],
+      ],
+    },
+    'live-shop': { page: 'shop', sides: [BAG, BAG] },
+  };
+  const { page, sides } = $derived(ROUNDS[round.id]);
+  const { about, concepts } = $derived(t.rounds[round.id]);
+  const title = $derived(LIVE_ROUND_TITLES[round.id]);
+  const details = $derived(t.needs(round.minutes, about) + (isGiven ? ` · ${t.given}` : ''));
 </script>
 
-<CourseCard {title} details={details(LIVE_CLASS_MINUTES)} {concepts}>
+<CourseCard {title} {details} {concepts}>
   {#snippet picture()}
     <div class="sketch" aria-hidden="true">
-      {#each SHAPES as { group, rows }, index (group)}
+      {#each sides as rows, index (index)}
         {#if index > 0}<svg viewBox="0 0 20 60"><path d="M13 2L6 16L14 30L6 44L12 58" /></svg>{/if}
-        <div class="cells" data-group={group}>
+        <div class="cells" data-group={index === 0 ? 'a' : 'b'}>
           {#each rows.join('').split('') as cell, place (place)}<i class={{ painted: cell === '#' }}
             ></i>{/each}
         </div>
@@ -40,9 +60,10 @@
     <Button size="s" aria-label={t.action(title, t.teach)} onclick={onteach}>{t.teach}</Button>
   {/if}
   {#if hasLinks}
-    <Button size="s" href={liveClassLink()} aria-label={t.action(title, t.tryAlone)}>{t.tryAlone}</Button>
+    <Button size="s" href={soloLink(round.id)} aria-label={t.action(title, t.tryAlone)}>{t.tryAlone}</Button>
   {/if}
-  <a href={serverPath('/manual/teaching/live-class.html')} target={hasLinks ? undefined : '_blank'}>{guide}</a
+  <a href={serverPath(`/manual/teaching/${page}.html`)} target={hasLinks ? undefined : '_blank'}
+    >{t.teachingPlan}</a
   >
   {@render children()}
 </CourseCard>

@@ -1,0 +1,133 @@
+import { cleanup, render } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { portTransport } from '../../client/src/net/port-transport.ts';
+import { useLocalTransport } from '../../client/src/net/transport.ts';
+import MainButton from '../../client/src/pages/console/dashboard/MainButton.svelte';
+import { modeOf } from '../../client/src/pages/console/modes/modes.ts';
+import LessonDialog from '../../client/src/pages/console/presenter/LessonDialog.svelte';
+import StepButtons from '../../client/src/pages/console/presenter/StepButtons.svelte';
+import { connectConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
+import { setupForm, setupOf } from '../../shared/boards/setups.ts';
+import { COURSES, UNITS } from '../../shared/lessons/courses.ts';
+import { english } from '../../shared/lessons/english/index.ts';
+import { SoloTab } from '../solo/solo-tab.ts';
+
+const STEP_MS = 250;
+const WEEK_MS = 7 * 24 * 3600_000;
+/** The class needs time to act, and the console to find out what comes next. */
+const PAUSE_MS = { 'warm-up': 4000, paint: 20_000, reveal: 1000, compare: 1000, end: 1000 };
+
+/** A teacher at a console that knows only the private link, with the real service on a virtual clock. */
+class Teacher {
+  readonly #console;
+
+  constructor(readonly tab: SoloTab) {
+    localStorage.clear();
+    sessionStorage.clear();
+    useLocalTransport(portTransport(tab.post));
+    this.#console = connectConsole(tab.keys.code, () => tab.keys.secret);
+    render(LessonDialog, { classroom: this.classroom });
+  }
+
+  get classroom() {
+    return this.#console.classroom;
+  }
+
+  async pass(ms: number): Promise<void> {
+    for (let passed = 0; passed < ms; passed += STEP_MS) {
+      this.tab.act(0);
+      await this.tab.clock.pass(STEP_MS);
+      await vi.advanceTimersByTimeAsync(STEP_MS);
+      flushSync();
+    }
+    await vi.dynamicImportSettled();
+  }
+
+  /** Presses the large button, unless its label matches. Returns the label. */
+  pressUnless(stop: RegExp): string {
+    const { classroom, clusterConsole } = this.#console;
+    const mode = clusterConsole && modeOf(clusterConsole);
+    if (classroom.lesson === null && mode === null) return '';
+    const { container, unmount } =
+      classroom.lesson === null
+        ? render(MainButton, { clusterConsole, mode })
+        : render(StepButtons, { classroom, ...classroom.lesson, variant: 'bar' });
+    const button = [...container.querySelectorAll('button')].at(-1);
+    const label = button.textContent.trim();
+    if (!stop.test(label)) button.click();
+    unmount();
+    return label;
+  }
+
+  /** Returns what the wall has shown: each round, and each lesson with its number of slides. */
+  async teachUntil(stop: RegExp): Promise<Map<string, number | undefined>> {
+    const shown = new Map();
+    for (let presses = 0, label = ''; !stop.test(label); presses++) {
+      expect(presses, `stuck at “${label}”`).toBeLessThan(400);
+      // Longer than a double click.
+      await this.pass(2 * STEP_MS);
+      await this.pass(PAUSE_MS[this.classroom.phase ?? this.classroom.lessonControls.nextAction] ?? 0);
+      shown.set(this.classroom.currentPart, this.classroom.slide?.count);
+      expect(this.classroom.overlay, `after “${label}”`).toBeNull();
+      label = this.pressUnless(stop);
+    }
+    shown.delete(null);
+    return shown;
+  }
+
+  leave(): void {
+    cleanup();
+    this.#console.close();
+  }
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  // One frame for each step is enough to follow a class.
+  vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
+  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+  onTestFinished(() => void vi.unstubAllGlobals().useRealTimers());
+});
+
+test('the large button alone leads one classroom through three classes, a week apart, into one gradebook', async () => {
+  const form = setupForm(setupOf('quorum-loss'), 0);
+  const shown = new Map();
+  let tab: SoloTab | undefined;
+  for (const end of [/^Start class 2: Ask your own copy/, /^Start class 3: .*shop/, /^Another lesson$/]) {
+    const date = tab && tab.clock.wall() + WEEK_MS;
+    tab = await SoloTab.open(form, tab?.chunks, { date, isRehearsal: true });
+    const teacher = new Teacher(tab);
+    for (const [part, slides] of await teacher.teachUntil(end)) shown.set(part, slides);
+    teacher.leave();
+    expect(tab.errors).toEqual([]);
+  }
+
+  expect([...shown.keys()]).toEqual(COURSES['core-live']);
+  // In full, it has 31.
+  expect(shown.get('23-one-shop-two-stores')).toBe(13);
+  const { questions, students } = JSON.parse(
+    await tab.get(`/api/classrooms/${tab.keys.code}/gradebook`, tab.keys.secret),
+  );
+  const marked = questions.filter((_, index) => students[0].marks[index] !== null);
+  expect(students).toHaveLength(2);
+  expect([...new Set(marked.map(({ lesson }) => lesson))]).toEqual([
+    null,
+    ...UNITS.core.map((id) => english[id].title),
+  ]);
+});
+
+test('a lesson is given in full to a class that left its round before the reveal', async () => {
+  const teacher = new Teacher(await SoloTab.open(setupForm(setupOf('quorum-loss'), 0)));
+  onTestFinished(() => teacher.leave());
+  const { classroom } = teacher;
+  await teacher.teachUntil(/^Heal/);
+  classroom.overlay = 'lessons';
+  while (classroom.course.next === null) await teacher.pass(STEP_MS);
+  expect(classroom.course.given).toEqual([]);
+
+  void classroom.course.give('01-who-may-write');
+  while (classroom.slide === null) await teacher.pass(STEP_MS);
+  // After its round, it has 11.
+  expect(classroom.slide.count).toBeGreaterThan(11);
+});

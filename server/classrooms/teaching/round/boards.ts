@@ -11,5 +11,5 @@ const MODULES: { readonly [B in RoundBoardId]: BoardModule<B> } = {
 };
 
 export function moduleOf(board: RoundBoardId): BoardModule<RoundBoardId> {
-  return MODULES[board] as BoardModule<RoundBoardId>;
+  return MODULES[board];
 }

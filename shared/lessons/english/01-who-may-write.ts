@@ -32,7 +32,7 @@ export const whoMayWrite: LessonWords = {
       cards: { n3: { button: 'Write grey', prompt: 'Store the first value in the cluster.' } },
     },
     question: {
-      given: 'This store never returns an outdated value.',
+      given: 'Every read and write needs a majority.',
       say: 'A network partition means that all nodes keep running, but some cannot reach the others. Orange comes twelve seconds into it. Vote on your own first, then compare with a neighbour.',
     },
     blue: {

@@ -30,7 +30,7 @@ export const answerBeforeQuestion: LessonWords = {
       cards: { n3: { button: 'Say hello', prompt: 'Start the conversation.' } },
     },
     question: {
-      given: 'Phones never forward messages.',
+      given: 'Phones never forward or delay messages.',
       say: 'B can still reach both of the others. Trace the path of each message separately.',
     },
     ask: {

@@ -23,7 +23,7 @@ const rows = () =>
 test('a button sends one read for a double tap, and shows the wait and then the error', async () => {
   const send = vi.fn(() => new Promise<null>((resolve) => queueMicrotask(() => resolve(null))));
   const read = { id: 'n1-1', invoked: 1000, returned: null, class: 'info', error: null, result: null };
-  const nodeView = (now: number) => ({ history: [read], now, up: true, paused: false });
+  const nodeView = (now: number) => ({ id: 'n1', history: [read], now, up: true, paused: false });
   const { rerender } = render(ReadButton, {
     choice: 'majority',
     stage: 'cut',
@@ -36,7 +36,9 @@ test('a button sends one read for a double tap, and shows the wait and then the 
   await Promise.all([fireEvent.click(button), fireEvent.click(button)]);
   expect(send.mock.calls).toEqual([[{ kind: 'read', stage: 'cut', choice: 'majority', number: 1 }]]);
 
-  await rerender({ sent: ['n1-1'], nodeView: nodeView(4200) });
+  await rerender({ sent: ['n1-1'], nodeView: { ...nodeView(1000), history: [] } });
+  expect(button.disabled).toBe(true);
+  await rerender({ nodeView: nodeView(4200) });
   expect(screen.getByRole('status').textContent).toContain('3.2 s');
   expect(button.disabled).toBe(true);
   Object.assign(read, { returned: 11_000, class: 'fail', error: 'context deadline exceeded' });

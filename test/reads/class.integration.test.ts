@@ -182,3 +182,18 @@ test('a read from the warm-up that the cut interrupts counts for the cut', async
     cut: { majority: { errors: 1 } },
   });
 });
+
+test('a teacher who overwrites the price or crashes a node does not upset the reveal', async () => {
+  const auction = await openAuction(4);
+  const [[inA], [inB]] = [auction.on('A'), auction.on('B')];
+  await auction.command(CUT);
+  await auction.room.pass(6000);
+  const write = { kind: 'write', key: 'price', value: 'sold' };
+  await auction.command({ kind: 'operate', node: auction.world().leader, operation: write });
+  await auction.room.pass(4000);
+  await auction.readAll(['own', 'majority'], [inA]);
+  await auction.readAll(['majority'], [inB]);
+  await auction.command({ kind: 'crash', node: auction.reads()[0].node, disk: 'kept' });
+  expect(await auction.send(inA, { kind: 'read', stage: 'cut', choice: 'own', number: 2 })).toMatchObject(refusal('down'));
+  expect((await auction.reveal()).cut).toMatchObject({ own: { stale: 1 }, majority: { fresh: 1, stale: 0, errors: 1 } });
+});

@@ -4,9 +4,9 @@ import type { OperationRecord } from '../../shared/sim/operation.ts';
 
 const operation = (fields: object) => ({ key: 'price', class: 'ok', ...fields }) as OperationRecord;
 const bid = (value: number, returned: number, applied = true) =>
-  operation({ kind: 'cas', value, invoked: returned - 300, returned, result: { applied } });
+  operation({ kind: 'cas', value, invoked: returned - 300, returned, result: { applied, revision: value } });
 const read = (value: number | null, invoked: number, returned: number) =>
-  operation({ kind: 'read', invoked, returned, result: { value } });
+  operation({ kind: 'read', invoked, returned, result: { value, revision: value ?? 1 } });
 const judge = judgeOf([bid(20, 1000), bid(25, 4000), bid(30, 7000), bid(99, 7500, false)], 20_000);
 
 test('a read is stale only if it lacks a bid that was confirmed before it began', () => {

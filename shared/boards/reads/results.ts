@@ -33,19 +33,22 @@ export function judgeOf(
 ): (read: OperationRecord) => Judgement {
   const bids = operations
     .filter(isConfirmedBid)
-    .map(({ value, returned }) => ({ price: Number(value), at: returned ?? now }))
-    .sort((a, b) => a.at - b.at);
+    .map(({ value, returned, result }) => ({
+      price: typeof value === 'number' ? value : null,
+      revision: result?.revision ?? 0,
+      at: returned ?? now,
+    }))
+    .sort((a, b) => a.revision - b.revision);
   return (read) => {
     const waitMs = (read.returned ?? now) - read.invoked;
-    const latest = bids.findLastIndex(({ at }) => at < read.invoked);
-    const truth = bids[latest]?.price ?? null;
+    const truth = bids.findLast(({ at }) => at < read.invoked)?.price ?? null;
     if (read.returned === null || read.class !== 'ok')
       return { verdict: 'error', told: null, truth, waitMs, behindMs: 0 };
     const told = priceToldBy(read);
-    if (truth === null || (told ?? -Infinity) >= truth)
-      return { verdict: 'fresh', told, truth: told, waitMs, behindMs: 0 };
-    const missed = bids.find(({ price }) => price > (told ?? -Infinity));
-    return { verdict: 'stale', told, truth, waitMs, behindMs: read.invoked - (missed?.at ?? 0) };
+    const missed = bids.find(({ at, revision }) => at < read.invoked && revision > (read.result?.revision ?? 0));
+    return missed === undefined
+      ? { verdict: 'fresh', told, truth: told, waitMs, behindMs: 0 }
+      : { verdict: 'stale', told, truth, waitMs, behindMs: read.invoked - missed.at };
   };
 }
 

@@ -1,9 +1,9 @@
-import NodeScreen from '../frame/NodeScreen.svelte';
+import InsideScreen from '../reads/InsideScreen.svelte';
 import ReadsScreen from '../reads/ReadsScreen.svelte';
 import type { NodeMode } from './mode.ts';
 
 export const mode: NodeMode = {
   Screen: ReadsScreen,
-  Inside: NodeScreen,
+  Inside: InsideScreen,
   stepOf: ({ round: { view } }) => view && `${view.number} ${view.phase}`,
 };

@@ -15,7 +15,7 @@
     /** Operation IDs. */
     readonly sent: readonly string[];
     readonly isOpen: boolean;
-    readonly nodeView: Pick<OwnNodeView, 'history' | 'now' | 'up' | 'paused'>;
+    readonly nodeView: Pick<OwnNodeView, 'id' | 'history' | 'now' | 'up' | 'paused'>;
     readonly send: (request: ReadsRequest) => Promise<SendFailure | null>;
   };
   const { choice, stage, sent, isOpen, nodeView, send }: Props = $props();
@@ -31,10 +31,10 @@
     const found = nodeView.history.findLast(({ id }) => id === sent.at(-1));
     return found && { ...found };
   });
-  const isBusy = $derived(
-    latest !== undefined && (latest.returned === null || nodeView.now < latest.invoked + PAUSE_MS),
-  );
-  const canRead = $derived(isOpen && nodeView.up && !nodeView.paused && !isSending && !isBusy);
+  /** The server may name a read before the node's own frame arrives. */
+  const isOnItsWay = $derived(isSending || (latest === undefined && sent.at(-1)?.startsWith(`${nodeView.id}-`) === true));
+  const isBusy = $derived(latest !== undefined && (latest.returned === null || nodeView.now < latest.invoked + PAUSE_MS));
+  const canRead = $derived(isOpen && nodeView.up && !nodeView.paused && !isOnItsWay && !isBusy);
 
   async function read(): Promise<void> {
     if (!canRead) return;
@@ -49,8 +49,8 @@
     <div role="status">
       {#if failure !== null}
         <p class="text-s text-fail">{failureText(failure)}</p>
-      {:else if latest === undefined}
-        <b class="text-faint">{isSending ? '…' : '?'}</b>
+      {:else if latest === undefined || isSending}
+        <b class="text-faint">{isOnItsWay ? '…' : '?'}</b>
       {:else if latest.returned === null}
         <p class="text-strong">{t('waiting')}</p>
         <b class="text-soft" aria-hidden="true">{waitText(Math.max(0, nodeView.now - latest.invoked))}</b>

@@ -25,7 +25,7 @@ import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.t
 import { CLUSTER_STARTING, OTHER_STEP } from '../refusals.ts';
 import { raisePrice, ReadBots } from './bots.ts';
 import { ReadLog } from './read-log.ts';
-import { judgeRound } from './round-result.ts';
+import { judgeReads } from './round-result.ts';
 
 type ReadsRound = Round<'reads'>;
 type State = ReadsData['state'];
@@ -186,10 +186,10 @@ class ReadsBoard implements ServerBoard<'reads'> {
     const prepared: { basis: string; result: Result | null } = { basis, result: null };
     this.#prepared = prepared;
     const { jobs, log, onChange } = this.#context;
-    prepared.result = await judgeRound(round.number, round.state, logs, jobs).catch((error: unknown) => {
+    prepared.result = await judgeReads(round.number, round.state, logs, jobs).catch((error: unknown) => {
       if (error instanceof Cancelled) throw error;
       log.warn(describeError(error), 'failed to replay the reads');
-      return judgeRound(round.number, round.state, logs, null);
+      return judgeReads(round.number, round.state, logs, null);
     });
     onChange();
   }

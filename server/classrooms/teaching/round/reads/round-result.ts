@@ -6,7 +6,7 @@ import type { Jobs } from '../../../../jobs/pool.ts';
 import type { ReadLog } from './read-log.ts';
 
 /** Judges a round's reads. Without `jobs` there is no replay, and so no blame. Throws what `Jobs.run` throws. */
-export async function judgeRound(
+export async function judgeReads(
   round: number,
   { predictions, cutAt }: ReadsData['state'],
   logs: readonly ReadLog[],

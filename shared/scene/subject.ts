@@ -112,10 +112,9 @@ function liveKeys(history: readonly OperationRecord[], workload: Workload): stri
   const offered = keysOfWorkload(workload);
   const isWhole = WHOLE.some((kind) => kind === workload.offers[0]?.kind);
   const named = history.filter(({ kind }) => kind !== 'read').map(({ key }) => key);
-  const used = [...new Set([...named.reverse(), ...(isWhole ? offered : offered.slice(0, 1))])].slice(
-    0,
-    LIVE_KEYS_MAX,
-  );
+  const hasOnlyOwnKeys = named.length > 0 && !named.some((key) => offered.includes(key));
+  const shown = isWhole ? offered : offered.slice(0, hasOnlyOwnKeys ? 0 : 1);
+  const used = [...new Set([...named.reverse(), ...shown])].slice(0, LIVE_KEYS_MAX);
   return [
     ...offered.filter((key) => used.includes(key)),
     ...used.filter((key) => !offered.includes(key)).sort(),

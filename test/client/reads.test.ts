@@ -43,7 +43,9 @@ test('a button sends one read for a double tap, and shows the wait and then the 
   expect(button.disabled).toBe(true);
   Object.assign(read, { returned: 11_000, class: 'fail', error: 'context deadline exceeded' });
   await rerender({ nodeView: nodeView(11_000) });
-  expect(screen.getByRole('status').textContent).toMatch(/Error\s*after 10 s\s*context deadline exceeded/);
+  expect(screen.getByRole('status').textContent).toMatch(
+    /Error\s*waited 10 s\s*just now\s*context deadline exceeded/,
+  );
   expect(button.disabled).toBe(false);
 });
 

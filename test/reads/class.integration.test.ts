@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readsModule } from '../../server/classrooms/teaching/round/reads/reads-board.ts';
+import { currentPrice } from '../../shared/boards/reads/auction.ts';
 import { READS_MAX, READS_SETUP, rightPredictionOf, stageOf } from '../../shared/boards/reads/model.ts';
 import { setupForm } from '../../shared/boards/setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
@@ -61,7 +62,7 @@ async function openAuction(students: number, hasBots = false) {
   };
   if (!hasBots) await auction.move('remove-bots');
   await auction.move('warm-up');
-  await room.until(() => round().content.price >= 25);
+  await room.until(() => currentPrice(auction.world()) >= 25);
   return auction;
 }
 
@@ -194,6 +195,11 @@ test('a teacher who overwrites the price or crashes a node does not upset the re
   await auction.readAll(['own', 'majority'], [inA]);
   await auction.readAll(['majority'], [inB]);
   await auction.command({ kind: 'crash', node: auction.reads()[0].node, disk: 'kept' });
-  expect(await auction.send(inA, { kind: 'read', stage: 'cut', choice: 'own', number: 2 })).toMatchObject(refusal('down'));
-  expect((await auction.reveal()).cut).toMatchObject({ own: { stale: 1 }, majority: { fresh: 1, stale: 0, errors: 1 } });
+  expect(await auction.send(inA, { kind: 'read', stage: 'cut', choice: 'own', number: 2 })).toMatchObject(
+    refusal('down'),
+  );
+  expect((await auction.reveal()).cut).toMatchObject({
+    own: { stale: 1 },
+    majority: { fresh: 1, stale: 0, errors: 1 },
+  });
 });

@@ -30,6 +30,7 @@ test('a read that never ends is an error', () => {
 test('a fault is blamed only for harm that the replay lacks, and never for replication lag', () => {
   const [behind, lagging] = [judge(read(20, 8000, 8000)), judge(read(20, 4100, 4100))];
   expect(isBlamed(behind, 'fresh')).toBe(true);
+  expect(isBlamed(behind, 'lagging')).toBe(true);
   expect(isBlamed(behind, 'stale')).toBe(false);
   expect(isBlamed(lagging, 'fresh')).toBe(false);
   const failed = { ...behind, verdict: 'error' } as const;

@@ -5,7 +5,7 @@ import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { isBid, PRICE_KEY } from './auction.ts';
-import { judgeOf, type Verdict } from './results.ts';
+import { judgeOf, outcomeOf, type Outcome } from './results.ts';
 
 /** Long enough for any read to time out. A longer silence is left out of a replay. Virtual milliseconds. */
 export const READ_TIMEOUT_MS = 11_000;
@@ -38,8 +38,8 @@ export function replayOf({ header, world }: Simulation, reads: ReadonlySet<Opera
   return { header: { ...header, groups: world.groups as Header['groups'] }, distances, steps };
 }
 
-/** The verdict of each read, in the order of the steps. */
-export function replayReads({ header, distances, steps }: ReadsReplay): Verdict[] {
+/** The outcome of each read, in the order of the steps. */
+export function replayReads({ header, distances, steps }: ReadsReplay): Outcome[] {
   const simulation = createSimulation(header);
   const { world } = simulation;
   for (const command of distances) applyIfValid(simulation, command);
@@ -53,5 +53,5 @@ export function replayReads({ header, distances, steps }: ReadsReplay): Verdict[
   while (simulation.now < end && world.operations.some(({ returned }) => returned === null))
     simulation.advance(simulation.now + 1000);
   const judge = judgeOf(world.operations, simulation.now);
-  return world.operations.filter(({ kind }) => kind === 'read').map((read) => judge(read).verdict);
+  return world.operations.filter(({ kind }) => kind === 'read').map((read) => outcomeOf(judge(read)));
 }

@@ -9,7 +9,7 @@ import {
   type Tally,
 } from './model.ts';
 
-export type Verdict = JudgedRead[2];
+type Verdict = JudgedRead[2];
 
 /** `behindMs`: for how long a stale answer had been out of date. */
 export type Judgement = {
@@ -45,20 +45,27 @@ export function judgeOf(
     if (read.returned === null || read.class !== 'ok')
       return { verdict: 'error', told: null, truth, waitMs, behindMs: 0 };
     const told = priceToldBy(read);
-    const missed = bids.find(({ at, revision }) => at < read.invoked && revision > (read.result?.revision ?? 0));
+    const missed = bids.find(
+      ({ at, revision }) => at < read.invoked && revision > (read.result?.revision ?? 0),
+    );
     return missed === undefined
       ? { verdict: 'fresh', told, truth: told, waitMs, behindMs: 0 }
       : { verdict: 'stale', told, truth, waitMs, behindMs: read.invoked - missed.at };
   };
 }
 
-/**
- * `control`: the same read's verdict without faults. Whether a read just misses a bid depends on where the leader is,
- * which a replay may change, so a copy that was only a moment behind is never blamed on a fault.
- */
-export function isBlamed({ verdict, behindMs }: Judgement, control: Verdict | undefined): boolean {
-  if (verdict === 'stale') return control === 'fresh' && behindMs > REPLICATION_MS;
-  return verdict === 'error' && control !== undefined && control !== 'error';
+/** Tells a copy that a bid is just about to reach from one that has fallen behind. */
+export type Outcome = Verdict | 'lagging';
+
+export function outcomeOf({ verdict, behindMs }: Judgement): Outcome {
+  return verdict === 'stale' && behindMs <= REPLICATION_MS ? 'lagging' : verdict;
+}
+
+/** `control`: the same read's outcome without faults. Lag depends on where the leader is, so it is never blamed. */
+export function isBlamed(judgement: Judgement, control: Outcome | undefined): boolean {
+  const outcome = outcomeOf(judgement);
+  const isHarm = outcome === 'stale' || outcome === 'error';
+  return isHarm && control !== undefined && control !== outcome && control !== 'error';
 }
 
 export function median(values: readonly number[]): number {
@@ -69,17 +76,20 @@ export function countVotes(predictions: readonly Prediction[]): number[] {
   return PREDICTIONS.map((prediction) => predictions.filter((one) => one === prediction).length);
 }
 
-/** `control`: the verdicts of the cut's reads without faults. */
+/** `control`: the outcomes of the cut's reads without faults. */
 export function summarize(
   reads: readonly JudgedRead[],
-  control: readonly Verdict[] | null,
+  control: readonly Outcome[] | null,
   predictions: readonly Prediction[],
 ): Summary {
   const blamed = talliesOf(reads.filter(([, , , , , , wasBlamed]) => wasBlamed));
   return {
     healthy: talliesOf(reads.filter(([stage]) => stage === 'healthy')),
     cut: talliesOf(reads.filter(([stage]) => stage === 'cut')),
-    control: control && { stale: count(control, 'stale'), errors: count(control, 'error') },
+    control: control && {
+      stale: count(control, 'stale') + count(control, 'lagging'),
+      errors: count(control, 'error'),
+    },
     blamed: { stale: blamed.own.stale, errors: blamed.majority.errors },
     votes: countVotes(predictions),
   };
@@ -104,6 +114,6 @@ function tally(reads: readonly JudgedRead[]): Tally {
   };
 }
 
-function count(verdicts: readonly Verdict[], verdict: Verdict): number {
-  return verdicts.filter((one) => one === verdict).length;
+function count(outcomes: readonly Outcome[], outcome: Outcome): number {
+  return outcomes.filter((one) => one === outcome).length;
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
+  import { currentPrice } from '../../../../../shared/boards/reads/auction.ts';
   import { CHOICES, rightPredictionOf } from '../../../../../shared/boards/reads/model.ts';
   import type { RoundView } from '../../../../../shared/wire/round.ts';
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
@@ -17,8 +18,9 @@
   };
   const { live, round, names, children }: Props = $props();
 
-  const { price, progress, voters, summary } = $derived(round.content);
+  const { progress, voters, summary } = $derived(round.content);
   const { simulation, situation } = $derived(live.pastView ?? live);
+  const price = $derived(situation && simulation && currentPrice(simulation.world));
   const isNow = $derived(live.pastView === null);
 </script>
 
@@ -50,6 +52,7 @@
           {@const { answers, errors, medianMs } = progress[choice]}
           <section>
             <h2>{t(`choice.${choice}`)}</h2>
+            <p class="text-soft">{t('column.median')}</p>
             <p class="wait">{answers === 0 ? '–' : waitText(medianMs)}</p>
             <p>{t('answers', { answers })}</p>
             <p class={errors > 0 ? 'text-fail text-strong' : 'text-soft'}>{t('errors', { errors })}</p>
@@ -80,14 +83,14 @@
     line-height: 1.2;
   }
   .votes {
-    width: 14em;
+    width: 15em;
   }
   .question {
     width: 20em;
     font-size: var(--type-l);
   }
   section {
-    padding: 0.5em;
+    padding: 0.35em;
     border: 0.08em solid var(--line);
     border-radius: 0.45em;
     text-align: center;

@@ -46,6 +46,9 @@
   tbody th {
     text-align: start;
   }
+  [scope='rowgroup'] {
+    vertical-align: bottom;
+  }
   thead th {
     color: var(--ink-soft);
     font-size: var(--type-s);

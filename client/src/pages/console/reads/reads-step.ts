@@ -14,7 +14,11 @@ export function readsStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { phase, number, content } = round;
   const cue = (move: PhaseMove) => (): unknown => classroom.cues.round(move, number);
   if (phase === 'paint' || hasCut(live.simulation.world))
-    return networkStep(clusterConsole, 'heal', t(content.progress.majority.errors > 0 ? 'heal.hint' : 'wait.hint'));
+    return networkStep(
+      clusterConsole,
+      'heal',
+      t(content.progress.majority.errors > 0 ? 'heal.hint' : 'wait.hint'),
+    );
   const grow = growCluster(clusterConsole);
   if (phase === 'lobby') return { label: t('start'), hint: t('start.hint'), press: grow ?? cue('warm-up') };
   if (phase === 'warm-up') {

@@ -32,8 +32,13 @@
     return found && { ...found };
   });
   /** The server may name a read before the node's own frame arrives. */
-  const isOnItsWay = $derived(isSending || (latest === undefined && sent.at(-1)?.startsWith(`${nodeView.id}-`) === true));
-  const isBusy = $derived(latest !== undefined && (latest.returned === null || nodeView.now < latest.invoked + PAUSE_MS));
+  const isOnItsWay = $derived(
+    isSending || (latest === undefined && sent.at(-1)?.startsWith(`${nodeView.id}-`) === true),
+  );
+  const isBusy = $derived(
+    latest !== undefined && (latest.returned === null || nodeView.now < latest.invoked + PAUSE_MS),
+  );
+  const ageMs = $derived(nodeView.now - (latest?.returned ?? nodeView.now));
   const canRead = $derived(isOpen && nodeView.up && !nodeView.paused && !isOnItsWay && !isBusy);
 
   async function read(): Promise<void> {
@@ -55,10 +60,13 @@
         <p class="text-strong">{t('waiting')}</p>
         <b class="text-soft" aria-hidden="true">{waitText(Math.max(0, nodeView.now - latest.invoked))}</b>
       {:else}
-        <b class={{ 'text-fail': latest.class !== 'ok' }}
+        <b class={latest.class === 'ok' ? { 'text-faint': ageMs > PAUSE_MS } : 'text-fail'}
           >{latest.class === 'ok' ? priceText(priceToldBy(latest)) : t('error')}</b
         >
         <p class="text-s">{t('after', { wait: waitText(latest.returned - latest.invoked) })}</p>
+        <p class="text-xs text-soft" aria-hidden="true">
+          {t('ago', { seconds: Math.max(0, Math.floor(ageMs / 1000)) })}
+        </p>
         {#if latest.error !== null}<code lang="en">{latest.error}</code>{/if}
       {/if}
     </div>
@@ -70,7 +78,7 @@
 <style>
   section {
     display: grid;
-    grid-template: minmax(5.5rem, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(6.5rem, 1fr) auto / minmax(0, 1fr);
     gap: 4px;
   }
   section > :global(.button) {

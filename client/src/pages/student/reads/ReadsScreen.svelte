@@ -29,10 +29,8 @@
         {@const isOpen = takesRequests(phase)}
         {@const heading = phase === 'lobby' ? 'lobby' : !isOpen ? 'closed' : left > 0 ? 'open' : 'spent'}
         <RoundFrame heading={t(`heading.${heading}`)} tapKey={phase} buttons={inside}>
-          <p class="text-s">
-            {t('aim')}
-            {#if isOpen}<b>{t('left', { left })}</b>{/if}
-          </p>
+          <p class="text-s">{t('aim')}</p>
+          <p class="text-s text-strong" style:visibility={isOpen ? null : 'hidden'}>{t('left', { left })}</p>
           <div>
             {#each CHOICES as choice (`${number} ${stageOf(phase)} ${choice}`)}
               <ReadButton

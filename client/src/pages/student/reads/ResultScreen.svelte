@@ -17,7 +17,7 @@
 
 <RoundFrame heading={own.text} tone={own.tone} buttons={inside}>
   {#if result.reads.length > 0}<OwnReads reads={result.reads} />{/if}
-  <p class="text-s"><b>{t('wholeClass')}</b> {resultHeadline(result.summary).text}</p>
+  <p class="text-s"><b>{t('wholeClass')}</b><br />{resultHeadline(result.summary).text}</p>
   {#if right !== null && result.prediction !== null}
     <p class="text-s">{t(result.prediction === right ? 'own.right' : 'own.wrong')}</p>
   {/if}

@@ -1,6 +1,6 @@
 import type { JudgedRead, ReadsData, Result } from '../../../../../shared/boards/reads/model.ts';
 import { replayOf } from '../../../../../shared/boards/reads/replay.ts';
-import { isBlamed, judgeOf, summarize, type Verdict } from '../../../../../shared/boards/reads/results.ts';
+import { isBlamed, judgeOf, summarize, type Outcome } from '../../../../../shared/boards/reads/results.ts';
 import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
 import type { Jobs } from '../../../../jobs/pool.ts';
 import type { ReadLog } from './read-log.ts';
@@ -14,7 +14,7 @@ export async function judgeReads(
 ): Promise<Result> {
   const all: JudgedRead[] = [];
   const reads: Result['reads'] = {};
-  const control: Verdict[] = [];
+  const control: Outcome[] = [];
   for (const log of logs) {
     const { simulation } = log.cluster.sequencer;
     const byOperation = new Map(log.all.map((read) => [log.operationOf(read), read]));
@@ -24,11 +24,11 @@ export async function judgeReads(
       (operation.returned ?? Infinity) > (cutAt[log.cluster.id] ?? Infinity);
     const operations = simulation.world.operations.filter((operation) => byOperation.has(operation));
     const inCut = operations.filter(isInCut);
-    const verdicts = await jobs?.run('replayReads', replayOf(simulation, new Set(inCut)), [
+    const outcomes = await jobs?.run('replayReads', replayOf(simulation, new Set(inCut)), [
       simulation.header.engine,
     ]);
-    const controlOf = new Map(inCut.map((operation, index) => [operation, verdicts?.[index]]));
-    control.push(...(verdicts ?? []));
+    const controlOf = new Map(inCut.map((operation, index) => [operation, outcomes?.[index]]));
+    control.push(...(outcomes ?? []));
 
     const judge = judgeOf(simulation.world.operations, simulation.now);
     for (const operation of operations) {

@@ -35,7 +35,7 @@ export async function openShop(stage: SteppedStage, size: number) {
         request: requestOf(place, round.content),
       });
       expect(await stage.clock.during('a request', reply)).toEqual({ ok: true });
-      if (place % Math.ceil(size / 30) === 0) await stage.clock.pass(100);
+      if (place % Math.ceil(size / 15) === 0) await stage.clock.pass(100);
     }
   }
 

@@ -1,10 +1,15 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { setupForm } from '../../shared/boards/setups.ts';
+import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
 const SCRIPTS_MAX = 150_000;
+/** In the shop, a phone runs two databases. */
+const SHOP_SCRIPTS_MAX = 160_000;
 /** A phone that is not in English fetches one more file, once. The long pseudo-language must fit too. */
 const TRANSLATION_MAX = 24_000;
 const built = path.join(import.meta.dirname, '../../dist/client');
@@ -13,6 +18,18 @@ const built = path.join(import.meta.dirname, '../../dist/client');
 function bytesOf(pathname: string): number {
   const file = path.join(built, pathname);
   return statSync(existsSync(`${file}.gz`) ? `${file}.gz` : file).size;
+}
+
+/** Those that the student had to wait for. */
+async function scriptsOf(student: Page): Promise<string[]> {
+  const loaded = await student.evaluate(() => {
+    const [prefetch] = performance.getEntriesByName('prefetch');
+    return performance
+      .getEntriesByType('resource')
+      .filter(({ startTime }) => startTime < (prefetch?.startTime ?? Infinity))
+      .map(({ name }) => new URL(name).pathname);
+  });
+  return loaded.filter((name) => name.endsWith('.js'));
 }
 
 describe('the student’s page', () => {
@@ -25,19 +42,22 @@ describe('the student’s page', () => {
     const lesson = await stage.open({ system: 'etcd', workload, nodes: 3 });
     const student = await lesson.student('Ada');
     await student.getByText(text).waitFor();
-    const loaded = await student.evaluate(() => {
-      const [prefetch] = performance.getEntriesByName('prefetch');
-      return performance
-        .getEntriesByType('resource')
-        .filter(({ startTime }) => startTime < (prefetch?.startTime ?? Infinity))
-        .map(({ name }) => new URL(name).pathname);
-    });
-    const scripts = loaded.filter((name) => name.endsWith('.js'));
+    const scripts = await scriptsOf(student);
     const sum = scripts.reduce((all, name) => all + bytesOf(name), 0);
     expect(scripts.filter((name) => name.startsWith('/assets/')).length).toBeLessThan(10);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
     expect(sum).toBeLessThan(SCRIPTS_MAX);
     await lesson.close();
+  });
+
+  test('is little larger for the shop', async () => {
+    const shop = await stage.open(setupForm(SHOP_SETUP, 1));
+    const student = await shop.student('Ada');
+    await student.getByText('Get ready to design a shop').waitFor();
+    const sum = (await scriptsOf(student)).reduce((all, name) => all + bytesOf(name), 0);
+    expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
+    expect(sum).toBeLessThan(SHOP_SCRIPTS_MAX);
+    await shop.close();
   });
 
   test('has one small file for each language', () => {

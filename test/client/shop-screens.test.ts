@@ -53,7 +53,12 @@ describe('the comparison', () => {
   });
 
   test('shows both choices, and counts apart what happens without the cut', () => {
-    render(ComparisonBoard, { comparison: comparisonOf(12, 9, 2), costs: DEFAULT_COSTS, design: ALL_AP, owner: 'own' });
+    render(ComparisonBoard, {
+      comparison: comparisonOf(12, 9, 2),
+      costs: DEFAULT_COSTS,
+      design: ALL_AP,
+      owner: 'own',
+    });
     expect(textOf(screen.getByRole('group', { name: 'Stock' }))).toMatch(
       /CP is cheaper.*12 turned away.*€120.*9 oversold.*2 even without the cut.*€360 your choice/,
     );
@@ -71,14 +76,24 @@ describe('the reveal', () => {
   test.each([
     [resultOf({ anomalies: 9 }), ALL_AP, comparisonOf(12, 9), 'The shop sold 9 items that it did not have.'],
     [resultOf({ anomalies: 9 }), ALL_AP, comparisonOf(12, 9, 9), 'The cut did no harm this time.'],
-    [resultOf({ errors: 12 }), byFeature(() => 'cp' as const), comparisonOf(12, 9), 'The shop turned 48 requests away.'],
+    [
+      resultOf({ errors: 12 }),
+      byFeature(() => 'cp' as const),
+      comparisonOf(12, 9),
+      'The shop turned 48 requests away.',
+    ],
     [resultOf({}, 0), ALL_AP, comparisonOf(0, 0), 'Nobody shopped during the cut.'],
   ])('on the wall, case %#', (result, design, comparison, text) => {
     expect(revealText(result, design, comparison).text).toBe(text);
   });
 
   test('a receipt blames the cut only for what the cut caused', async () => {
-    const line = { order: { feature: 'stock', product: 'lamp' }, verdict: 'anomaly', told: 4, truth: 7 } as const;
+    const line = {
+      order: { feature: 'stock', product: 'lamp' },
+      verdict: 'anomaly',
+      told: 4,
+      truth: 7,
+    } as const;
     const trip = { number: 1, design: ALL_AP, shelves: 1, stock: 5 };
     const { container, rerender } = render(Receipt, { trip, receipt: [{ ...line, isDueToCut: true }] });
     expect(textOf(container)).toMatch(/Lamp reserved. 4 left.*7 were sold. The shelf had 5.*the other side/);
@@ -88,12 +103,23 @@ describe('the reveal', () => {
   });
 
   test('“sold out” is no harm, and a latecomer has no errands', () => {
-    const soldOut = { order: { feature: 'stock', product: 'lamp' }, verdict: 'refused', isDueToCut: false } as const;
+    const soldOut = {
+      order: { feature: 'stock', product: 'lamp' },
+      verdict: 'refused',
+      isDueToCut: false,
+    } as const;
     expect([[soldOut], []].map((receipt) => receiptHeadline(receipt).tone)).toEqual(['ok', 'info']);
   });
 
   test('a hall’s shelf has few symbols, and one oversold item is among them', () => {
-    const { unit, symbols } = symbolsOf([{ count: 165, state: 'plain' }, { count: 1, state: 'harmed' }], 166, 10);
+    const { unit, symbols } = symbolsOf(
+      [
+        { count: 165, state: 'plain' },
+        { count: 1, state: 'harmed' },
+      ],
+      166,
+      10,
+    );
     expect([unit, symbols.length, symbols.at(-1).state]).toEqual([20, 10, 'harmed']);
   });
 });
@@ -117,14 +143,33 @@ describe('a phone', () => {
 
   test('shows the stored design after a reload', () => {
     render(DesignScreen, { design: MIXED, send: vi.fn() });
-    expect(screen.getAllByRole('button', { pressed: true }).map((one) => one.textContent.slice(0, 2))).toEqual(['AP', 'AP', 'CP', 'CP']);
+    expect(
+      screen.getAllByRole('button', { pressed: true }).map((one) => one.textContent.slice(0, 2)),
+    ).toEqual(['AP', 'AP', 'CP', 'CP']);
   });
 
   test('retries the same order, and only while that is safe', async () => {
     const order = { feature: 'stock', product: 'console' } as const;
-    const errand = { order, answer: 'failed', value: null, error: '', waitedMs: 0, attempts: 1, canRetry: true, operation: '' } as const;
+    const errand = {
+      order,
+      answer: 'failed',
+      value: null,
+      error: '',
+      waitedMs: 0,
+      attempts: 1,
+      canRetry: true,
+      operation: '',
+    } as const;
     const onorder = vi.fn();
-    const { rerender } = render(ErrandRow, { feature: 'stock', choice: 'cp', errand, isSending: false, isOpen: true, partners: [], onorder });
+    const { rerender } = render(ErrandRow, {
+      feature: 'stock',
+      choice: 'cp',
+      errand,
+      isSending: false,
+      isOpen: true,
+      partners: [],
+      onorder,
+    });
     await fireEvent.click(screen.getByRole('button', { name: 'Retry' }));
     expect(onorder).toHaveBeenCalledExactlyOnceWith(order);
     await rerender({ errand: { ...errand, answer: 'unknown', canRetry: false } });

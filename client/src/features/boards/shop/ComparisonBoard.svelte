@@ -115,6 +115,9 @@
   .isWide .harm {
     font-size: var(--type-l);
   }
+  .isWide .note {
+    font-size: 1em;
+  }
   .isWide .total {
     flex-direction: column;
     align-items: end;

@@ -32,7 +32,7 @@
             shape="shopper"
             groups={[{ count: votes[choice], state: 'plain' }]}
             rowsMax={1}
-            columnsMax={isWide ? 20 : 10}
+            columnsMax={isWide ? 30 : 10}
             capacity={votes.cp + votes.ap}
           />
         </div>
@@ -56,9 +56,10 @@
     border-color: var(--accent);
   }
   .isWide p,
-  b {
-    font-size: var(--type-l);
+  .isWide b {
+    font-size: var(--type-xl);
     font-weight: 650;
+    line-height: 1;
   }
   .votes {
     display: grid;

@@ -40,8 +40,15 @@
     {@const { anomalies, errors, confirmed } = total}
     {@const tone = anomalies + errors === 0 ? 'ok' : feature === 'review' && errors === 0 ? 'info' : 'fail'}
     <li class={tone}>
-      <div class="text">
+      <div class="line">
         <p class="name"><FeatureTitle {feature} choice={design[feature]} /></p>
+        {#if total.errands === 0}
+          <p>{t('result.unused')}</p>
+        {:else if anomalies === 0 || errors === 0}
+          <p class="text-ok text-strong">{t(anomalies === 0 ? 'result.true' : 'result.served')}</p>
+        {/if}
+      </div>
+      <div class="line">
         {#each HARM_KINDS.filter((kind) => total[kind] > 0).reverse() as kind (kind)}
           {@const anyway = Math.min(
             total[kind],
@@ -53,13 +60,6 @@
           {#if anyway > 0}<p>{t('harm.anyway', { count: anyway })}</p>{/if}
         {/each}
         {#if total.tookEffect > 0}<p>{t('result.tookEffect', { count: total.tookEffect })}</p>{/if}
-        {#if total.errands === 0}
-          <p>{t('result.unused')}</p>
-        {:else if anomalies === 0}
-          <p class="text-ok text-strong">{t('result.true')}</p>
-        {:else if errors === 0}
-          <p class="text-ok text-strong">{t('result.served')}</p>
-        {/if}
       </div>
       <div class="picture">
         {#if feature === 'price'}
@@ -76,8 +76,8 @@
               { count: anomalies, state: 'late' },
               { count: confirmed - anomalies, state: 'plain' },
             ]}
-            rowsMax={4}
-            columnsMax={8}
+            rowsMax={3}
+            columnsMax={10}
             capacity={8}
           />
         {:else}
@@ -87,8 +87,8 @@
               { count: overdrawnCards, state: 'harmed' },
               { count: soundCards, state: 'plain', coins: CARD_COINS - PURCHASE_COINS },
             ]}
-            rowsMax={4}
-            columnsMax={5}
+            rowsMax={3}
+            columnsMax={7}
             capacity={4}
           />
         {/if}
@@ -96,8 +96,9 @@
           <Pictogram
             shape="shopper"
             groups={[{ count: errors, state: 'harmed' }]}
-            rowsMax={1}
-            columnsMax={12}
+            rowsMax={4}
+            columnsMax={4}
+            capacity={4}
           />
         {/if}
       </div>
@@ -112,19 +113,19 @@
     gap: 0.4em;
     line-height: 1.15;
   }
-  .isWide {
-    grid-template: 1fr 1fr / 1fr 1fr;
-  }
   li {
     --tone: var(--fail);
     display: grid;
-    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
-    gap: 0.5em;
-    padding: 0.5em 0.6em;
+    grid-template: auto auto 1fr / minmax(0, 1fr);
+    gap: 0.15em;
+    padding: 0.35em 0.6em;
     border: 1px solid var(--line);
     border-left: 0.35em solid var(--tone);
     border-radius: 0.5em;
     background: var(--surface);
+  }
+  .isWide {
+    grid-template: 1fr 1fr / 1fr 1fr;
   }
   .ok {
     --tone: var(--ok);
@@ -132,48 +133,49 @@
   .info {
     --tone: var(--info);
   }
-  .text {
-    display: grid;
-    gap: 0.3em;
-    align-content: start;
+  .line {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.6em;
+    align-items: baseline;
+    justify-content: space-between;
+  }
+  .name {
+    align-self: center;
   }
   .harm {
     color: var(--tone);
-    font-weight: 700;
-  }
-  .isWide .name,
-  .isWide .harm {
-    font-size: var(--type-m);
+    font-size: var(--type-l);
+    font-weight: 750;
   }
   .isWide .harm :global(strong) {
-    display: block;
-    font-size: var(--type-4xl);
+    font-size: var(--type-2xl);
     font-weight: 850;
     line-height: 1;
   }
   .picture {
     display: grid;
-    grid-auto-rows: 2em;
+    grid-auto-columns: 30%;
+    grid-auto-flow: column;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.3em;
+    gap: 0.8em;
     align-self: center;
-    height: 6.5em;
+    height: 5em;
   }
   .isWide .picture {
-    height: 10.5em;
+    height: 7.4em;
   }
   .tags {
     display: flex;
-    gap: 0.5em;
+    gap: 1em;
     align-items: center;
-    font-size: 0.7em;
+    font-size: var(--type-s);
   }
   .isWide .tags {
-    font-size: 1em;
+    font-size: var(--type-l);
   }
   .tags p {
     display: grid;
-    gap: 0.2em;
     font-weight: 700;
     text-align: center;
   }

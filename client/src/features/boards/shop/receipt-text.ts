@@ -23,6 +23,7 @@ const ANSWER_BY_VERDICT: Readonly<Record<Verdict, Answer>> = {
 /** What the shop says to a shopper. `value`: the price, or the items or coins that are left. */
 export function answerText(order: Order, answer: Answer, value: number): string {
   if (answer === 'refused') return t(order.feature === 'stock' ? 'answer.soldOut' : 'answer.declined');
+  if (answer === 'unknown' && order.feature === 'price') return t('answer.failed');
   if (answer !== 'ok') return t(`answer.${answer}`);
   switch (order.feature) {
     case 'price':

@@ -30,7 +30,7 @@
   <mode.Guide {clusterConsole} {joinUrl} />
   {#if classroom.showsAllControls}
     <mode.Controls {clusterConsole} />
-    <GestureHints />
+    {#if !mode.hidesNodes}<GestureHints />{/if}
   {/if}
 </section>
 

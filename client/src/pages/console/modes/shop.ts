@@ -12,6 +12,7 @@ export const mode: ConsoleMode = {
     return round && headlineOf(live, round);
   },
   Picture: ShopPicture,
+  hidesNodes: true,
   Guide: ShopGuide,
   Controls: ShopControls,
   Bots: BotsSwitch,

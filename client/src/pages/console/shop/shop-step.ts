@@ -28,7 +28,9 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (phase === 'paint' || hasCut(simulation.world)) {
     const heal = networkStep(clusterConsole, 'heal', t('heal.hint'));
     const isShopping = live.now - (simulation.world.operations.at(-1)?.invoked ?? -Infinity) < TIMEOUT_MS;
-    return phase === 'paint' && isShopping ? { label: t('shopping'), hint: heal.hint, options: [heal] } : heal;
+    return phase === 'paint' && isShopping
+      ? { label: t('shopping'), hint: heal.hint, options: [heal] }
+      : heal;
   }
   const grow = growCluster(clusterConsole);
   // The new act opens with the design.

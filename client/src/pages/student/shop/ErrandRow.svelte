@@ -13,7 +13,8 @@
   import { answerText } from '../../../features/boards/shop/receipt-text.ts';
   import ShopIcon from '../../../features/boards/shop/ShopIcon.svelte';
   import { formatList } from '../../../text/lists.ts';
-  import OutcomeMark from '../../../ui/OutcomeMark.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { check, minus, x } from '../../../ui/icons.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { t } from './messages.ts';
 
@@ -30,7 +31,7 @@
   };
   const { feature, choice, errand, isSending, isOpen, partners, onorder }: Props = $props();
 
-  const MARKS = { waiting: 'open', ok: 'ok', refused: 'info', failed: 'fail', unknown: 'fail' } as const;
+  const ICONS = { ok: check, refused: minus, failed: x, unknown: x };
 
   const answer = $derived(isSending ? 'waiting' : errand?.answer);
   const title = $derived(
@@ -46,8 +47,8 @@
   <FeatureTitle {feature} {choice} text={title} />
   <div use:guardTaps={answer ?? ''} aria-live="polite">
     {#if answer !== undefined}
-      <p class={MARKS[answer]}>
-        <OutcomeMark outcome={MARKS[answer]} />
+      <p class={answer}>
+        {#if answer !== 'waiting'}<Icon path={ICONS[answer]} />{/if}
         {errand === null ? shopText('answer.waiting') : answerText(errand.order, answer, errand.value ?? 0)}
       </p>
       {#if errand?.canRetry === true && !isSending && isOpen}
@@ -133,7 +134,11 @@
   .ok {
     color: var(--ok);
   }
-  .fail {
+  .waiting {
+    color: var(--pending);
+  }
+  .failed,
+  .unknown {
     color: var(--fail);
   }
   @media (max-width: 18rem) {

@@ -53,7 +53,7 @@
     font-size: var(--text-fit-s);
   }
   .comparison {
-    font-size: calc(0.92 * var(--text-fit-s));
+    font-size: calc(0.95 * var(--text-fit-s));
     line-height: 1.2;
   }
 </style>

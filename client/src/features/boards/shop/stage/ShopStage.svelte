@@ -29,13 +29,14 @@
     {#if trip === null || phase === 'design'}
       <Fitted><DesignBoard {tally} showsVotes={showsVotes && content.designs > 0} isWide /></Fitted>
     {:else if result === null || content.comparison === null || live.pastView !== null}
-      <SidesBoard
-        sides={sidesOf(live, content)}
-        design={trip.design}
-        {tally}
-        nodes={live.simulation?.world.nodes.length ?? 0}
-        showsAnswers={phase === 'warm-up' || phase === 'paint' || live.pastView !== null}
-      />
+      {@const { simulation } = live.pastView ?? live}
+      {#if simulation !== null}<SidesBoard
+          sides={sidesOf(live, content)}
+          design={trip.design}
+          {tally}
+          world={simulation.world}
+          showsAnswers={phase === 'warm-up' || phase === 'paint' || live.pastView !== null}
+        />{/if}
     {:else if phase === 'compare' && comparison !== null}
       <Fitted>
         <div class="comparison">

@@ -42,7 +42,7 @@
 </script>
 
 <div class={['cell', { isBlocked, isNarrow }]}>
-  <div class={['copy', feature]}>
+  <div class={['copy', { isLabelled: feature === 'price' || feature === 'review' }]}>
     {#if feature === 'price'}
       <span class="lamp"><ShopIcon shape="lamp" /></span><PriceTag price={side.price} before={LIST_PRICE} />
     {:else if feature === 'review'}
@@ -54,7 +54,7 @@
         shape="review"
         groups={[{ count: reviews, state: 'plain' }]}
         rowsMax={3}
-        columnsMax={8}
+        columnsMax={10}
         capacity={Math.max(8, reviewsMax)}
       />
     {:else if feature === 'stock'}
@@ -86,7 +86,7 @@
 <style>
   .cell {
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr) 8em;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) 8.4em;
     gap: 0 0.5em;
     padding: 0.25em 0.3em 0.25em 0.5em;
     overflow: hidden;
@@ -101,8 +101,7 @@
   .isBlocked .copy {
     filter: grayscale(1);
   }
-  .price,
-  .review {
+  .isLabelled {
     display: grid;
     grid-template: minmax(0, 1fr) / auto minmax(0, 1fr);
     gap: 0.4em;
@@ -121,6 +120,8 @@
     display: flex;
     flex-direction: column;
     justify-content: center;
+    padding-left: 0.5em;
+    border-left: 0.1em solid var(--line);
     font-weight: 600;
     line-height: 1;
   }
@@ -137,5 +138,7 @@
     gap: 0 0.6em;
     justify-content: start;
     min-height: 1.5em;
+    padding: 0;
+    border: 0;
   }
 </style>

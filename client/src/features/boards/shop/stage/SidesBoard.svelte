@@ -6,6 +6,9 @@
     type FeatureTally,
   } from '../../../../../../shared/boards/shop/design.ts';
   import type { ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
+  import { canHear } from '../../../../../../shared/canvas/panels.ts';
+  import type { World } from '../../../../../../shared/engine/api.ts';
+  import { t as canvasText } from '../../../../diagrams/canvas/messages.ts';
   import Tear from '../../../../diagrams/canvas/Tear.svelte';
   import { groupStyle } from '../../../../ui/groups.ts';
   import FeatureTitle from '../FeatureTitle.svelte';
@@ -18,16 +21,16 @@
     readonly sides: readonly ShopSide[];
     readonly design: Design;
     readonly tally: ByFeature<FeatureTally>;
-    /** In the cluster. A wall has no room for the smallest of many sides. */
-    readonly nodes: number;
+    readonly world: World;
     /** Between the heal and the reveal, the sum of all answers would give the result away. */
     readonly showsAnswers: boolean;
   };
-  const { sides, design, tally, nodes, showsAnswers }: Props = $props();
+  const { sides, design, tally, world, showsAnswers }: Props = $props();
 
   const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
   const reviewsMax = $derived(Math.max(...reviews));
-  const unlisted = $derived(sides.reduce((rest, side) => rest - side.nodes.length, nodes));
+  /** A wall has no room for the smallest of many sides. */
+  const unlisted = $derived(sides.reduce((rest, side) => rest - side.nodes.length, world.nodes.length));
 </script>
 
 <div class="board">
@@ -49,7 +52,16 @@
   </div>
   {#each sides as side, i (i)}
     {@const title = side.name === '' ? t('whole') : side.name}
-    {#if i > 0}<div class="tear"><Tear openWay={null} label="" /></div>{/if}
+    {@const left = sides[i - 1]}
+    {#if left !== undefined}
+      {@const [from, to] = canHear(world, side.nodes, left.nodes) ? [left, side] : [side, left]}
+      <div class="tear">
+        <Tear
+          openWay={canHear(world, to.nodes, from.nodes) ? (to === side ? 'right' : 'left') : null}
+          label={canvasText('oneWay', { from: from.name, to: to.name })}
+        />
+      </div>
+    {/if}
     <section
       class="column"
       aria-label={title}
@@ -73,6 +85,7 @@
 <style>
   .board {
     display: flex;
+    justify-content: center;
     height: 100%;
   }
   .column {
@@ -81,12 +94,17 @@
     grid-template: 1.7em repeat(2, minmax(0, 3fr)) minmax(0, 5fr) minmax(0, 4fr) / minmax(0, 1fr);
     gap: 0.3em;
     min-width: 0;
+    max-width: 30em;
   }
   .names {
-    flex: 0 0 9.2em;
+    flex: 0 0 9.6em;
     align-items: center;
     padding-right: 0.3em;
     line-height: 1.15;
+  }
+  /* Translations are longer. */
+  :global(:root:not([lang='en'])) .names {
+    flex-basis: 11em;
   }
   .names p {
     margin-top: 0.2em;

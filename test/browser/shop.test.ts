@@ -30,7 +30,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await errand('price').getByText('The lamp costs €20.').waitFor();
   await press(console, 'Cut the network');
   await wall.getByRole('region', { name: 'B', exact: true }).getByText('€15').waitFor();
-  await heading(phone, 'Go shopping: 4 errands left');
+  await heading(phone, 'Class’s shop: 4 errands left');
   for (const name of ['Check the price', '4 stars', 'Buy songs for 2 coins', 'Console'])
     await press(phone, name);
   await errand('stock').getByText('Error').waitFor();
@@ -48,7 +48,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await press(console, 'Heal the network');
   await press(console, 'Reveal');
   await heading(wall, /Gift cards paid \d+ coins that they did not hold/);
-  await heading(phone, /You and n\d+.* spent \d coins. The card had 3./);
+  await heading(phone, /You.* and n\d+ spent \d coins. The card had 3./);
   await phone.getByText('It was already €15.').waitFor();
 
   await press(console, 'Compare CP and AP');
@@ -58,7 +58,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await expectFewControls(console);
   await press(console, 'Change one cost');
   await wall.getByText('Now cheaper: AP for Stock.').waitFor();
-  await heading(phone, /Your shop would have lost/);
+  await phone.getByText(/Now cheaper: AP for Stock. Your shop would have lost/).waitFor();
 
   await press(console, 'Edit the costs');
   await console.getByLabel('Late review').fill('3');

@@ -48,7 +48,8 @@
           {#if cost === before}
             <p class="note">{t(`cost.${feature}.${kind}`, { cost: euros(cost) })}</p>
           {:else}
-            <p class="note"><mark>{t('cost.changed', { cost: euros(cost), before: euros(before) })}</mark></p>
+            {@const isLate = feature === 'stock' && kind === 'anomalies' && cost < before}
+<p class="note"><mark>{t(isLate ? 'cost.late' : 'cost.changed', { cost: euros(cost), before: euros(before) })}</mark></p>
           {/if}
           {#if anyway > 0}<p class="note">{t('harm.anyway', { count: anyway })}</p>{/if}
         {:else}

@@ -29,8 +29,9 @@
   const soundCards = $derived(
     totals.card.confirmed - (totals.card.anomalies + CARD_COINS * overdrawnCards) / PURCHASE_COINS,
   );
-  const shelves = $derived(
-    result.products.map((shelf) => ({ ...shelf, left: shelf.stock, label: t('result.sold', shelf) })),
+  /** In a large class, a product can be oversold on one shelf and left over on another. */
+ const shelves = $derived(
+    result.products.map((shelf) => ({ ...shelf, left: shelf.stock, label: t(shelf.oversold > Math.max(0, shelf.sold - shelf.stock) ? 'result.excess' : 'result.sold', shelf) })),
   );
 </script>
 
@@ -65,10 +66,10 @@
         {#if feature === 'price'}
           <div class="tags">
             {#if anomalies > 0}<p>{t('receipt.told')}<PriceTag price={LIST_PRICE} isStale /></p>{/if}
-            <p>{t('receipt.truth')}<PriceTag price={result.hasPriceDropped ? SALE_PRICE : LIST_PRICE} /></p>
+            <p>{anomalies > 0 ? t('receipt.truth') : ''}<PriceTag price={result.hasPriceDropped ? SALE_PRICE : LIST_PRICE} /></p>
           </div>
         {:else if feature === 'stock'}
-          <Shelves {shelves} />
+          <Shelves {shelves} symbolsMax={12} />
         {:else if feature === 'review'}
           <Pictogram
             shape="review"

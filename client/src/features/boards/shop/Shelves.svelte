@@ -11,7 +11,7 @@
     readonly oversold: number;
     readonly label: string;
   };
-  const { shelves }: { readonly shelves: readonly Shelf[] } = $props();
+  const { shelves, symbolsMax }: { readonly shelves: readonly Shelf[]; readonly symbolsMax: number } = $props();
 
   const capacity = $derived(Math.max(...shelves.map(({ stock, oversold }) => stock + oversold)));
 </script>
@@ -27,7 +27,7 @@
           { count: oversold, state: 'harmed' },
         ]}
         rowsMax={1}
-        columnsMax={10}
+        columnsMax={symbolsMax}
         {capacity}
         hasShelf
       />

@@ -59,7 +59,7 @@ export function receiptHeadline(receipt: readonly OwnReceiptLine[]): Pick<Headli
   const errors = receipt.filter(({ verdict }) => isUnserved(verdict)).length;
   if (wrong !== undefined && wrong.order.feature !== 'review') {
     const values = {
-      partners: formatList(wrong.partners ?? [], 'commas'),
+      payers: formatList([t('receipt.you'), ...(wrong.partners ?? [])]),
       count: wrong.truth ?? 0,
       supply: CARD_COINS,
     };

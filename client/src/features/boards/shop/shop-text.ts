@@ -39,17 +39,21 @@ export function choicesText(choiceOf: (feature: Feature) => Choice | null): stri
   }).join(' ');
 }
 
-/** Which design is cheapest, or else what the teacher's new costs have changed. */
-export function comparisonHeadline(comparison: ShopComparison, costs: Costs): HeadlineText {
+/** What the teacher's new costs have changed; null if the best design is the same. */
+export function changeHeadline(comparison: ShopComparison, costs: Costs): HeadlineText | null {
   const [scores, before] = [scoresOf(comparison, costs), scoresOf(comparison, DEFAULT_COSTS)];
-  const { kind } = bestDesignOf(scores);
   const changed = choicesText((feature) =>
     scores[feature].cheaper === before[feature].cheaper ? null : scores[feature].cheaper,
   );
-  if (changed !== '')
-    return { text: t('best.changed'), tone: 'info', detail: t('best.now', { choices: changed }) };
+  return changed !== '' ? { text: t('best.changed'), tone: 'info', detail: t('best.now', { choices: changed }) } : null;
+}
+
+/** Which design is cheapest, unless new costs have changed that. */
+export function comparisonHeadline(comparison: ShopComparison, costs: Costs): HeadlineText {
+  const scores = scoresOf(comparison, costs);
+  const { kind } = bestDesignOf(scores);
   const detail = kind === 'any' ? t('best.untested') : choicesText((feature) => scores[feature].cheaper);
-  return { text: t(`best.${kind}`), tone: 'info', detail };
+  return changeHeadline(comparison, costs) ?? { text: t(`best.${kind}`), tone: 'info', detail };
 }
 
 /** A student's own design beside the class's and the cheapest. `own` is null if they sent none. */

@@ -72,8 +72,7 @@
     gap: var(--space-1) var(--space-4);
   }
   label {
-    flex: 1 1 14rem;
-    justify-content: space-between;
+    flex: 0 1 17rem; flex-direction: row-reverse; justify-content: flex-end;
   }
   input {
     width: 4.5rem;

@@ -51,7 +51,7 @@
   const isOpen = $derived(takesRequests(phase) && !isPast && nodeView.up && !nodeView.paused);
   const heading = $derived(
     takesRequests(phase)
-      ? t(phase === 'warm-up' ? 'heading.warmUp' : 'heading.cut', { left })
+      ? t('heading.open', { left })
       : t('heading.closed'),
   );
 

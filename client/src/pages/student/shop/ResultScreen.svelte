@@ -7,7 +7,7 @@
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import { receiptHeadline } from '../../../features/boards/shop/receipt-text.ts';
   import Receipt from '../../../features/boards/shop/Receipt.svelte';
-  import { ownScoreText } from '../../../features/boards/shop/shop-text.ts';
+  import { changeHeadline, ownScoreText } from '../../../features/boards/shop/shop-text.ts';
   import Button from '../../../ui/Button.svelte';
   import { t as studentText } from '../messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
@@ -27,9 +27,10 @@
 {#if comparison !== null}
   {@const { harms, costs } = comparison}
   {@const { text, tone, detail } = ownScoreText(scoresOf(harms, costs), design, trip.design)}
-  <RoundFrame heading={text} tone={tone === 'ok' ? tone : 'plain'}>
+  {@const change = changeHeadline(harms, costs)}
+<RoundFrame heading={change?.text ?? text} tone={change === null && tone === 'ok' ? tone : 'plain'}>
     <div class="comparison v-stack contained gap-1">
-      <p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>
+      {#if change === null}<p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>{:else}<p><b class="text-accent">{change.detail}</b> {text} {detail}</p>{/if}
       <ComparisonBoard
         comparison={harms}
         {costs}

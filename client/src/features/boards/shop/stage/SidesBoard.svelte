@@ -2,11 +2,12 @@
   import {
     FEATURES,
     type ByFeature,
-    type Design,
+    
     type FeatureTally,
   } from '../../../../../../shared/boards/shop/design.ts';
   import type { ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
-  import { canHear } from '../../../../../../shared/canvas/panels.ts';
+  import type { Trip } from '../../../../../../shared/boards/shop/trip.ts';
+ import { canHear } from '../../../../../../shared/canvas/panels.ts';
   import type { World } from '../../../../../../shared/engine/api.ts';
   import { t as canvasText } from '../../../../diagrams/canvas/messages.ts';
   import Tear from '../../../../diagrams/canvas/Tear.svelte';
@@ -19,16 +20,18 @@
   /** The shop as each side of a partition believes it to be. */
   type Props = {
     readonly sides: readonly ShopSide[];
-    readonly design: Design;
+    readonly trip: Trip;
     readonly tally: ByFeature<FeatureTally>;
     readonly world: World;
     /** Between the heal and the reveal, the sum of all answers would give the result away. */
     readonly showsAnswers: boolean;
   };
-  const { sides, design, tally, world, showsAnswers }: Props = $props();
+  const { sides, trip, tally, world, showsAnswers }: Props = $props();
 
-  const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
-  const reviewsMax = $derived(Math.max(...reviews));
+  const { design, shelves } = $derived(trip);
+ const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
+  const isNarrow = $derived(sides.length > 2);
+ const reviewsMax = $derived(Math.max(...reviews));
   /** A wall has no room for the smallest of many sides. */
   const unlisted = $derived(sides.reduce((rest, side) => rest - side.nodes.length, world.nodes.length));
 </script>
@@ -45,9 +48,8 @@
             {t('votes', { count: Math.max(cp, ap), total: cp + ap })}
           {:else if decidedBy !== 'no-designs'}
             {shopText(`decided.${decidedBy}`)}
-          {/if}
-        </p>
-      </div>
+          {/if}</p>
+{#if feature === 'stock' && shelves > 1}<p class="text-soft">{t('warehouses', { count: shelves })}</p>{/if}</div>
     {/each}
   </div>
   {#each sides as side, i (i)}
@@ -69,14 +71,14 @@
       data-reviews={reviews[i]}
       data-group={side.name === '' ? undefined : groupStyle(side.group).hue}
     >
-      <p class="side truncate">
+      <p class={['side truncate', { isNarrow }]}>
         <b>{title}</b>
         {t('nodes', { count: side.nodes.length })}
         {#if !side.hasMajority}<span class="text-fail">· {t('noMajority')}</span>{/if}
       </p>
       {#each FEATURES as feature (feature)}
         {@const isBlocked = design[feature] === 'cp' && !side.hasMajority}
-        <SideCell {side} {feature} {isBlocked} {showsAnswers} {reviewsMax} isNarrow={sides.length > 2} />
+        <SideCell {side} {feature} {isBlocked} {showsAnswers} {reviewsMax} {isNarrow} />
       {/each}
     </section>
   {/each}
@@ -119,7 +121,8 @@
     font-weight: 700;
     line-height: 1.7em;
   }
-  .side b {
+  .isNarrow { font-size: 0.7em; line-height: 2.4em; }
+ .side b {
     margin-right: 0.2em;
     font-size: var(--type-xl);
     font-weight: 850;

@@ -72,7 +72,10 @@ describe('the student’s page', () => {
       (name) => /^translation-.*\.js$/.test(name) && scripts.some((script) => script.includes(name)),
     );
     expect(translations.length).toBeGreaterThan(3);
-    for (const name of translations) expect(bytesOf(`assets/${name}`), name).toBeLessThan(name.includes('en-XA') ? PSEUDO_TRANSLATION_MAX : TRANSLATION_MAX);
+    for (const name of translations)
+      expect(bytesOf(`assets/${name}`), name).toBeLessThan(
+        name.includes('en-XA') ? PSEUDO_TRANSLATION_MAX : TRANSLATION_MAX,
+      );
   });
 
   test('leads to other pages by loading them, and they lead back', async () => {

@@ -49,7 +49,14 @@
             <p class="note">{t(`cost.${feature}.${kind}`, { cost: euros(cost) })}</p>
           {:else}
             {@const isLate = feature === 'stock' && kind === 'anomalies' && cost < before}
-<p class="note"><mark>{t(isLate ? 'cost.late' : 'cost.changed', { cost: euros(cost), before: euros(before) })}</mark></p>
+            <p class="note">
+              <mark
+                >{t(isLate ? 'cost.late' : 'cost.changed', {
+                  cost: euros(cost),
+                  before: euros(before),
+                })}</mark
+              >
+            </p>
           {/if}
           {#if anyway > 0}<p class="note">{t('harm.anyway', { count: anyway })}</p>{/if}
         {:else}

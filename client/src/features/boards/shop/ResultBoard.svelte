@@ -30,8 +30,15 @@
     totals.card.confirmed - (totals.card.anomalies + CARD_COINS * overdrawnCards) / PURCHASE_COINS,
   );
   /** In a large class, a product can be oversold on one shelf and left over on another. */
- const shelves = $derived(
-    result.products.map((shelf) => ({ ...shelf, left: shelf.stock, label: t(shelf.oversold > Math.max(0, shelf.sold - shelf.stock) ? 'result.excess' : 'result.sold', shelf) })),
+  const shelves = $derived(
+    result.products.map((shelf) => ({
+      ...shelf,
+      left: shelf.stock,
+      label: t(
+        shelf.oversold > Math.max(0, shelf.sold - shelf.stock) ? 'result.excess' : 'result.sold',
+        shelf,
+      ),
+    })),
   );
 </script>
 
@@ -66,7 +73,11 @@
         {#if feature === 'price'}
           <div class="tags">
             {#if anomalies > 0}<p>{t('receipt.told')}<PriceTag price={LIST_PRICE} isStale /></p>{/if}
-            <p>{anomalies > 0 ? t('receipt.truth') : ''}<PriceTag price={result.hasPriceDropped ? SALE_PRICE : LIST_PRICE} /></p>
+            <p>
+              {anomalies > 0 ? t('receipt.truth') : ''}<PriceTag
+                price={result.hasPriceDropped ? SALE_PRICE : LIST_PRICE}
+              />
+            </p>
           </div>
         {:else if feature === 'stock'}
           <Shelves {shelves} symbolsMax={12} />
@@ -120,7 +131,6 @@
     grid-template: auto auto 1fr / minmax(0, 1fr);
     gap: 0.15em;
     padding: 0.35em 0.6em;
-    border: 1px solid var(--line);
     border-left: 0.35em solid var(--tone);
     border-radius: 0.5em;
     background: var(--surface);

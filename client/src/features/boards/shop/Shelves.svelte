@@ -11,7 +11,8 @@
     readonly oversold: number;
     readonly label: string;
   };
-  const { shelves, symbolsMax }: { readonly shelves: readonly Shelf[]; readonly symbolsMax: number } = $props();
+  const { shelves, symbolsMax }: { readonly shelves: readonly Shelf[]; readonly symbolsMax: number } =
+    $props();
 
   const capacity = $derived(Math.max(...shelves.map(({ stock, oversold }) => stock + oversold)));
 </script>

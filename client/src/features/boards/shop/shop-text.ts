@@ -45,7 +45,9 @@ export function changeHeadline(comparison: ShopComparison, costs: Costs): Headli
   const changed = choicesText((feature) =>
     scores[feature].cheaper === before[feature].cheaper ? null : scores[feature].cheaper,
   );
-  return changed !== '' ? { text: t('best.changed'), tone: 'info', detail: t('best.now', { choices: changed }) } : null;
+  return changed !== ''
+    ? { text: t('best.changed'), tone: 'info', detail: t('best.now', { choices: changed }) }
+    : null;
 }
 
 /** Which design is cheapest, unless new costs have changed that. */

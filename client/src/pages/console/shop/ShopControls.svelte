@@ -72,7 +72,9 @@
     gap: var(--space-1) var(--space-4);
   }
   label {
-    flex: 0 1 17rem; flex-direction: row-reverse; justify-content: flex-end;
+    flex: 0 1 17rem;
+    flex-direction: row-reverse;
+    justify-content: flex-end;
   }
   input {
     width: 4.5rem;

@@ -49,11 +49,7 @@
       null,
   );
   const isOpen = $derived(takesRequests(phase) && !isPast && nodeView.up && !nodeView.paused);
-  const heading = $derived(
-    takesRequests(phase)
-      ? t('heading.open', { left })
-      : t('heading.closed'),
-  );
+  const heading = $derived(takesRequests(phase) ? t('heading.open', { left }) : t('heading.closed'));
 
   async function run(order: Order): Promise<void> {
     const { feature } = order;

@@ -28,9 +28,13 @@
   {@const { harms, costs } = comparison}
   {@const { text, tone, detail } = ownScoreText(scoresOf(harms, costs), design, trip.design)}
   {@const change = changeHeadline(harms, costs)}
-<RoundFrame heading={change?.text ?? text} tone={change === null && tone === 'ok' ? tone : 'plain'}>
+  <RoundFrame heading={change?.text ?? text} tone={change === null && tone === 'ok' ? tone : 'plain'}>
     <div class="comparison v-stack contained gap-1">
-      {#if change === null}<p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>{:else}<p><b class="text-accent">{change.detail}</b> {text} {detail}</p>{/if}
+      {#if change === null}<p>{detail} <b class="text-accent">{shopText('takeaway')}</b></p>{:else}<p>
+          <b class="text-accent">{change.detail}</b>
+          {text}
+          {detail}
+        </p>{/if}
       <ComparisonBoard
         comparison={harms}
         {costs}

@@ -7,7 +7,8 @@ export const t = defineMessages({
   'design.missing': 'Choose for {count, plural, one {# more feature} other {# more features}}.',
   'design.sending': 'Sending…',
   'design.sent': 'Your design is in. The majority’s choices become the class’s shop.',
-  'heading.open': 'Class’s shop: {left, plural, =0 {errands sent} one {# errand left} other {# errands left}}',
+  'heading.open':
+    'Class’s shop: {left, plural, =0 {errands sent} one {# errand left} other {# errands left}}',
   'heading.closed': 'Your receipt is coming',
   'errand.price': 'The lamp’s price',
   'errand.review': 'Rate the lamp',
@@ -21,7 +22,8 @@ export const t = defineMessages({
   'transfer.answer': 'answer',
   'work.alone': 'Your node answers from its own copy, without asking anybody.',
   'work.follower': 'Your node asks the leader, {node}, which answers once a majority agrees.',
-  'work.leader': 'Your node leads. It needs {needed, number} of {voters, number} nodes to agree, and reaches {answering, number}.',
+  'work.leader':
+    'Your node leads. It needs {needed, number} of {voters, number} nodes to agree, and reaches {answering, number}.',
   'work.member.answering': 'Your node asks member {node}, which answers once a majority agrees.',
   'work.member.leaderless': 'Member {node} has no leader, so it cannot answer.',
   'work.member.silent': 'Member {node} is silent. Your node tries the others.',

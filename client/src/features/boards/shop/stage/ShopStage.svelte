@@ -31,7 +31,8 @@
     {:else if result === null || content.comparison === null || live.pastView !== null}
       {@const { simulation } = live.pastView ?? live}
       {#if simulation !== null}<SidesBoard
-          sides={sidesOf(live, content)} {trip}
+          sides={sidesOf(live, content)}
+          {trip}
           {tally}
           world={simulation.world}
           showsAnswers={phase === 'warm-up' || phase === 'paint' || live.pastView !== null}

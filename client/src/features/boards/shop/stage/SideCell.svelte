@@ -53,11 +53,15 @@
       <Pictogram
         shape="review"
         groups={[{ count: reviews, state: 'plain' }]}
-        rowsMax={3} columnsMax={6}
+        rowsMax={3}
+        columnsMax={6}
         capacity={Math.max(8, reviewsMax)}
       />
     {:else if feature === 'stock'}
-      <Shelves symbolsMax={5} shelves={side.products.map((shelf) => ({ ...shelf, oversold: 0, label: t('left', shelf) }))} />
+      <Shelves
+        symbolsMax={5}
+        shelves={side.products.map((shelf) => ({ ...shelf, oversold: 0, label: t('left', shelf) }))}
+      />
     {:else}
       <Pictogram shape="card" groups={cards} {...CARDS} />
     {/if}

@@ -2,12 +2,11 @@
   import {
     FEATURES,
     type ByFeature,
-    
     type FeatureTally,
   } from '../../../../../../shared/boards/shop/design.ts';
   import type { ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
   import type { Trip } from '../../../../../../shared/boards/shop/trip.ts';
- import { canHear } from '../../../../../../shared/canvas/panels.ts';
+  import { canHear } from '../../../../../../shared/canvas/panels.ts';
   import type { World } from '../../../../../../shared/engine/api.ts';
   import { t as canvasText } from '../../../../diagrams/canvas/messages.ts';
   import Tear from '../../../../diagrams/canvas/Tear.svelte';
@@ -29,9 +28,9 @@
   const { sides, trip, tally, world, showsAnswers }: Props = $props();
 
   const { design, shelves } = $derived(trip);
- const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
+  const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
   const isNarrow = $derived(sides.length > 2);
- const reviewsMax = $derived(Math.max(...reviews));
+  const reviewsMax = $derived(Math.max(...reviews));
   /** A wall has no room for the smallest of many sides. */
   const unlisted = $derived(sides.reduce((rest, side) => rest - side.nodes.length, world.nodes.length));
 </script>
@@ -48,8 +47,12 @@
             {t('votes', { count: Math.max(cp, ap), total: cp + ap })}
           {:else if decidedBy !== 'no-designs'}
             {shopText(`decided.${decidedBy}`)}
-          {/if}</p>
-{#if feature === 'stock' && shelves > 1}<p class="text-soft">{t('warehouses', { count: shelves })}</p>{/if}</div>
+          {/if}
+        </p>
+        {#if feature === 'stock' && shelves > 1}<p class="text-soft">
+            {t('warehouses', { count: shelves })}
+          </p>{/if}
+      </div>
     {/each}
   </div>
   {#each sides as side, i (i)}
@@ -121,8 +124,11 @@
     font-weight: 700;
     line-height: 1.7em;
   }
-  .isNarrow { font-size: 0.7em; line-height: 2.4em; }
- .side b {
+  .isNarrow {
+    font-size: 0.7em;
+    line-height: 2.4em;
+  }
+  .side b {
     margin-right: 0.2em;
     font-size: var(--type-xl);
     font-weight: 850;

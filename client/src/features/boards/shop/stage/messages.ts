@@ -2,9 +2,11 @@ import { defineMessages } from '../../../../text/define-messages.ts';
 
 /** The shop’s words that only the wall and the console need. */
 export const t = defineMessages({
-  'design.count': '{count, plural, =0 {Choose on your phone.} one {# design is in.} other {# designs are in.}} The majority decides each feature of our shop.',
+  'design.count':
+    '{count, plural, =0 {Choose on your phone.} one {# design is in.} other {# designs are in.}} The majority decides each feature of our shop.',
   open: 'Your shop is open.',
-  errands: '{count, plural, =0 {Try the four errands on your phone.} one {# errand so far, and no error.} other {# errands so far, and no error.}}',
+  errands:
+    '{count, plural, =0 {Try the four errands on your phone.} one {# errand so far, and no error.} other {# errands so far, and no error.}}',
   cut: 'The network is cut. Go shopping!',
   'cut.detail': 'Shelves and gift cards are full again, and everybody has four new errands.',
   serving: 'The network is cut, and the shop looks fine.',

@@ -90,6 +90,7 @@ const State = v.strictObject({
 export type OwnResult = { readonly reads: readonly JudgedRead[]; readonly prediction: Prediction | null };
 
 export type ReadsView = {
+  readonly price: number | null;
   /** This stage so far. Which answers are stale is kept for the reveal. */
   readonly progress: Readonly<Record<Choice, { answers: number; errors: number; medianMs: number }>>;
   /** How many students have read in this stage, and how many have predicted. */

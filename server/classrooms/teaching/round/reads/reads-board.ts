@@ -124,6 +124,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
     };
     const predictions = Object.values(round.state.predictions);
     return {
+      price: currentPrice(this.#context.act.first.cluster.sequencer.simulation.world),
       progress: { own: progressOf('own'), majority: progressOf('majority') },
       readers: new Set(reads.flatMap(({ read }) => (read.reader === read.node ? [] : read.reader))).size,
       voters: predictions.length,

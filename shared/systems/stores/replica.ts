@@ -41,6 +41,11 @@ export function storesProtocol(stores: Stores): Protocol {
     channel: isStream ? 'stream' : 'datagram',
     connections: names.some((name) => protocolIn(name).connections),
     ...(lanes.count === 0 ? {} : { streams: sharedStreams(stores, lanes) }),
+    // A node is spared a connection only if no store needs it.
+    hubs: (nodes, knobs) => {
+      const hubs = names.map((name) => protocolIn(name).hubs?.(nodes, stores.knobs(name, knobs)) ?? []);
+      return hubs.some(({ length }) => length === 0) ? [] : [...new Set(hubs.flat())];
+    },
     init: (config, durable) =>
       perStore(names, (name) =>
         protocolIn(name).init(

@@ -11,15 +11,21 @@ import { comparisonHeadline, featureList } from '../shop-text.ts';
 import { t } from './messages.ts';
 
 /** The headline and the picture share one pass over a class's requests. */
-const knownSides = new WeakMap<object, { readonly view: ShopView; readonly sides: readonly ShopSide[] }>();
+const knownSides = new WeakMap<
+  object,
+  { readonly view: ShopView; readonly now: number; readonly sides: readonly ShopSide[] }
+>();
 
 /** The sides as they are now, or at the past moment that the teacher shows. Reactive. */
 export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] {
   const { simulation, situation } = live.pastView ?? live;
   if (simulation === null || situation === null || view.trip === null) return [];
+  // A large cluster's situation is renewed only once a second, which is too late for a tap.
+  const now = live.pastView?.at ?? live.now;
   const known = knownSides.get(situation);
-  const sides = known?.view === view ? known.sides : shopSidesOf(simulation, view.trip, view.retried);
-  knownSides.set(situation, { view, sides });
+  const isFresh = known?.view === view && known.now === now;
+  const sides = isFresh ? known.sides : shopSidesOf(simulation, view.trip, view.retried);
+  knownSides.set(situation, { view, now, sides });
   return sides;
 }
 

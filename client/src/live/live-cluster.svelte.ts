@@ -9,6 +9,7 @@ import type { TimelineEvent } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
 import { isClassSized } from '../../../shared/round/class-size.ts';
+import { isLiveShop } from '../../../shared/workloads/shop.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
@@ -52,7 +53,7 @@ const SITUATION_EVERY_MS = 250;
  * next assessment, and its links and narrative update every `detailEveryMs`. Assessments are `restFactor` times their
  * cost apart, with the drawing that follows them, but at most `restMaxMs`.
  */
-const LARGE = { nodes: 60, detailEveryMs: 700, restFactor: 12, restMaxMs: 900 };
+const LARGE = { nodes: 60, detailEveryMs: 700, restFactor: 12, restMaxMs: 900, shopRestMaxMs: 4000 };
 const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
@@ -316,8 +317,10 @@ export class LiveCluster {
     this.#lastUpdate = realNow;
     this.#listener?.onUpdate();
     this.now = simulation.now;
+    // A hall's shop has thousands of keys in two stores, and draws its picture without the situation and the narrator.
+    const isHallShop = isLarge(simulation.world) && isLiveShop(simulation.header);
     const restMs = isLarge(simulation.world)
-      ? Math.min(LARGE.restFactor * this.#situationCostMs, LARGE.restMaxMs)
+      ? Math.min(LARGE.restFactor * this.#situationCostMs, isHallShop ? LARGE.shopRestMaxMs : LARGE.restMaxMs)
       : 0;
     const isSituationDue = isUrgent || realNow - this.#lastSituation >= Math.max(SITUATION_EVERY_MS, restMs);
     const isDetailDue =
@@ -333,7 +336,7 @@ export class LiveCluster {
     if (isSituationDue) {
       this.#lastSituation = realNow;
       this.situation = assess(simulation);
-      if (isDetailDue && !this.catchingUp) this.narrative.observe(simulation, this.situation);
+      if (isDetailDue && !this.catchingUp && !isHallShop) this.narrative.observe(simulation, this.situation);
       // Svelte's update is already queued, so this runs after it.
       queueMicrotask(() => (this.#situationCostMs = this.#clock() - startedAt));
     }

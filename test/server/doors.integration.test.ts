@@ -254,10 +254,12 @@ describe('who may say what', () => {
         .filter(({ payload }) => Object.values(payload).some((value) => value !== null))
         .map(({ event }) => event);
     expect(
-      eventsOf(ana.line).filter((event) => !['engine', 'part', 'seat', 'frame', 'class'].includes(event)),
+      eventsOf(ana.line).filter(
+        (event) => !['engine', 'part', 'seat', 'own-round', 'frame', 'class'].includes(event),
+      ),
     ).toEqual([]);
     expect(new Set(eventsOf(screen))).toEqual(
-      new Set(['recording', 'entries', 'clock', 'names', 'classroom']),
+      new Set(['recording', 'entries', 'clock', 'names', 'classroom', 'round']),
     );
   });
 });

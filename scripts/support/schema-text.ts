@@ -24,7 +24,7 @@ export class SchemaText {
   readonly #fieldTypes: ReadonlyMap<string, string>;
 
   /** `fieldTypes`: the TypeScript type of each field whose schema accepts any object. */
-  constructor(names: Readonly<Record<string, object>>, fieldTypes: ReadonlyMap<string, string>) {
+  constructor(names: Readonly<Record<string, object>>, fieldTypes: ReadonlyMap<string, string> = new Map()) {
     this.#fieldTypes = fieldTypes;
     this.#names = new Map(Object.entries(names).map(([name, schema]) => [schema, name]));
   }
@@ -50,6 +50,7 @@ export class SchemaText {
       case 'literal':
         return JSON.stringify(seen.literal);
       case 'nullable':
+      case 'nullish':
         return `${this.write(seen.wrapped ?? {}, indent)} | null`;
       case 'optional':
         return this.write(seen.wrapped ?? {}, indent);
@@ -74,7 +75,7 @@ export class SchemaText {
         /^object\b/,
         this.#fieldTypes.get(name) ?? 'object',
       );
-      return `${name}${member.type === 'optional' ? '?' : ''}: ${type}`;
+      return `${name}${['optional', 'nullish'].includes(member.type) ? '?' : ''}: ${type}`;
     });
     const line = `{ ${members.join(', ')} }`;
     if (members.length === 0) return '{}';

@@ -3,7 +3,8 @@ import path from 'node:path';
 
 /** The parts of events that have a TypeScript type but no schema. */
 export type ViewTypes = {
-  readonly byField: ReadonlyMap<string, string>;
+  /** For each event that has such fields, their types by field name. */
+  readonly byEvent: ReadonlyMap<string, ReadonlyMap<string, string>>;
   /** The types that a client of the live class needs, without comments. */
   readonly declarations: readonly string[];
   /** Each other type with its file. */
@@ -12,19 +13,24 @@ export type ViewTypes = {
 
 const SHARED = path.join(import.meta.dirname, '../../shared');
 const LIVE_CLASS_TYPES = ['CanvasView', 'PaintingView'];
-const UNCHECKED_FIELD = /(\w+): (?:v\.nullable\()?uncheckedSchema<(?:readonly )?(\w+)(\[\])?>/g;
+const UNCHECKED_FIELD = /(\w+): (?:v\.nullable\()?uncheckedSchema<(?:readonly )?([A-Z]\w+)(\[\])?>/g;
+/** An event is declared as an entry of a table (`'own-round': {`) or as a constant (`ROUND_EVENT = {`). */
+const EVENT_START = /(?:'?([\w-]+)'?:|(\w+)_EVENT =) \{\s+roles:/g;
 
-/** `known`: the types that the page prints from their schemas. */
-export function readViewTypes(known: readonly string[]): ViewTypes {
-  const byField = new Map<string, string>();
+/** `known`: the types that the page prints from their schemas. `events`: the names of all events. */
+export function readViewTypes(known: readonly string[], events: readonly string[]): ViewTypes {
+  const byEvent = new Map<string, Map<string, string>>();
   const files = new Map<string, string>();
   for (const file of readdirSync(path.join(SHARED, 'wire'))
     .filter((name) => name.endsWith('.ts'))
     .sort()) {
-    for (const [, field = '', type = '', brackets = ''] of read(`wire/${file}`).matchAll(UNCHECKED_FIELD)) {
-      if ((byField.get(field) ?? type + brackets) !== type + brackets)
-        throw new Error(`shared/wire/${file}: the field ${field} has another type in another event`);
-      byField.set(field, type + brackets);
+    const source = read(`wire/${file}`);
+    for (const match of source.matchAll(UNCHECKED_FIELD)) {
+      const [, field = '', type = '', brackets = ''] = match;
+      const event = lastEventIn(source.slice(0, match.index));
+      if (!events.includes(event))
+        throw new Error(`shared/wire/${file}: cannot tell which event has the field ${field}`);
+      byEvent.set(event, (byEvent.get(event) ?? new Map<string, string>()).set(field, type + brackets));
       files.set(type, fileOf(type, `wire/${file}`) ?? `wire/${file}`);
     }
   }
@@ -46,10 +52,15 @@ export function readViewTypes(known: readonly string[]): ViewTypes {
   }
   const elsewhere = [...files].filter(([type]) => !printed.has(type));
   return {
-    byField,
+    byEvent,
     declarations: [...printed.values()],
     elsewhere: elsewhere.map(([type, file]) => `\`${type}\` (\`${file}\`)`).sort(),
   };
+}
+
+function lastEventIn(source: string): string {
+  const [, entry, constant = ''] = [...source.matchAll(EVENT_START)].at(-1) ?? [];
+  return entry ?? constant.toLowerCase().replaceAll('_', '-');
 }
 
 function read(file: string): string {

@@ -56,12 +56,12 @@ test('a built-in lesson is opened once, its failure is shown at it, and the list
 });
 
 test('the path begins with the live class, which is opened once and says why it failed', async () => {
-  const startLiveClass = vi.fn(() => Promise.resolve('The server is full.'));
-  render(LessonPicker, { start: vi.fn(), startLiveClass });
+  const startRound = vi.fn(() => Promise.resolve('The server is full.'));
+  render(LessonPicker, { start: vi.fn(), startRound });
   const [first] = await screen.findAllByRole('button', { name: /: Teach$/ });
   expect(first.getAttribute('aria-label')).toBe('The live class: Teach');
   first.click();
   first.click();
   expect((await screen.findByRole('alert')).closest('li')).toBe(first.closest('li'));
-  expect(startLiveClass).toHaveBeenCalledOnce();
+  expect(startRound).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ id: 'live-class' }));
 });

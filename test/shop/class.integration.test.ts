@@ -178,10 +178,13 @@ test('a restart at each step loses nothing and counts nothing twice, also for a 
   await shop.command(HEAL);
   await room.pass(15_000);
   await room.restart('stop');
+  expect(await shop.tryMove('reveal')).toMatchObject({ reason: 'catching-up' });
   await room.pass(300);
+  await room.until(() => !shop.view.isReplaying);
   await shop.move('reveal');
+  // Whatever follows the reveal, its chapter is complete.
+  expect(shopStory.chapters(room.classroom.stored.history.current.round)[0].comparison).not.toBeNull();
   await room.restart('kill');
-  await room.until(() => shop.view.comparison !== null);
   await room.pass(500);
   expectAgreement(shop);
   expect(shop.view.result.totals.stock).toMatchObject({ errands: 6, errors: shop.on('A').length });

@@ -122,8 +122,8 @@ export class ShoppingClass {
   async healAndReveal(): Promise<void> {
     await this.command(HEAL);
     while (shopCatchUpOf(this.simulation, this.view.trip).state === 'running') await this.room.pass(1000);
+    await this.room.until(() => !this.view.isReplaying);
     await this.move('reveal');
-    await this.room.until(() => this.view.comparison !== null);
     await this.room.pass(500);
   }
 

@@ -41,7 +41,7 @@ export function shoppingHeadline(sides: readonly ShopSide[], design: Design): Sh
 
 /** What the class's shop gave up because of the cut, and in which features. */
 export type RevealHeadline = {
-  /** `counting`: the replays without the cut have not ended, so nothing can be blamed on it yet. */
+  /** `counting`: the replays without the cut have failed, so nothing can be blamed on it. */
   readonly kind: 'no-errands' | 'counting' | 'unharmed' | 'availability' | 'consistency' | 'both';
   /** The features with errors, and those with anomalies, that the cut caused. */
   readonly unavailable: readonly Feature[];

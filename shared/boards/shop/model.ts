@@ -49,7 +49,7 @@ const ShopRecord = v.strictObject({
   result: ShopResult,
   /** By person. */
   receipts: v.record(v.string(), v.array(ReceiptLine)),
-  /** Null until the replays have ended. `harmedWithoutCut`: errands, by `errandId`. */
+  /** Null if the replays failed. `harmedWithoutCut`: errands, by `errandId`. */
   replays: v.nullable(v.strictObject({ comparison: ShopComparison, harmedWithoutCut: v.array(v.string()) })),
 });
 export type ShopRecord = v.InferOutput<typeof ShopRecord>;
@@ -72,14 +72,15 @@ export type ShopView = DesignVote & {
   readonly trip: Trip | null;
   /** The IDs of the operations that a retry has replaced. */
   readonly retried: readonly string[];
+  /** After the heal: the reveal is waiting for the replays. */
+  readonly isReplaying: boolean;
   /** Null until the reveal. */
   readonly result: ShopResult | null;
-  /** From the reveal on, once the replays have ended. */
   readonly comparison: ShopComparison | 'failed' | null;
   readonly costs: Costs;
 };
 
-/** `isDueToCut`: the errand was harmed, and is not in a replay without faults. Null until that replay has ended. */
+/** `isDueToCut`: the errand was harmed, and is not in a replay without faults. Null if that replay failed. */
 export type OwnReceiptLine = ReceiptLine & { readonly isDueToCut: boolean | null };
 
 /** Before the reveal, it has only what the student's own node knows. */
@@ -94,7 +95,7 @@ export type OwnShopView = {
   readonly errands: ByFeature<OwnErrand | null>;
   /** Null until the reveal. It has a line for each errand that the student began, in the order of `FEATURES`. */
   readonly receipt: readonly OwnReceiptLine[] | null;
-  /** In the phase `compare`, once the replays have ended. Score designs with `scoresOf`. */
+  /** In the phase `compare`, unless the replays failed. Score designs with `scoresOf`. */
   readonly comparison: { readonly harms: ShopComparison; readonly costs: Costs } | null;
 };
 

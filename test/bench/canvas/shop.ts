@@ -37,7 +37,7 @@ export async function playShop(
     },
     opened: () => screen.page.locator('[data-side="B"]').first().waitFor(),
     act: () => crowd.do('shop', view().trip?.number ?? 0, shopMs),
-    // The server accepts the reveal once the copies agree.
+    // The server accepts the reveal once the copies agree and the replays have ended.
     async caughtUp() {
       for (;;) {
         await sleep(REVEAL_EVERY_MS);
@@ -61,9 +61,6 @@ export async function playShop(
     async reveal() {
       await until('the comparison', () => view().comparison !== null);
       if (view().comparison === 'failed') throw new Error('the replays failed');
-      rows.push(
-        row('  the comparison is ready', (monotonicMs() - revealedAt) / 1000, 's', 'after the reveal'),
-      );
       await cue(teacher.socket, cueFor('compare'));
       await sleep(PAUSE_MS);
     },

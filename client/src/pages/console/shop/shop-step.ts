@@ -43,8 +43,11 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
     return { label: t('open'), hint: t('open.hint'), press: cue('warm-up'), options };
   }
   if (phase === 'warm-up') return networkStep(clusterConsole, 'cut', t('cut.hint'));
-  if (phase === 'catch-up')
-    return revealStep(shopCatchUpOf(simulation, content.trip).state, t('reveal.hint'), cue('reveal'));
+  if (phase === 'catch-up') {
+    const { state } = shopCatchUpOf(simulation, content.trip);
+    if (state === 'running' || !content.isReplaying)
+      return revealStep(state, t('reveal.hint'), cue('reveal'));
+  }
   return resultStep(clusterConsole, content, phase === 'compare', cue);
 }
 
@@ -58,7 +61,8 @@ function resultStep(
   if (result === null || comparison === null)
     return { label: roundText('comparing'), hint: t('comparing.hint') };
   const again = { label: roundText('again'), press: cue('warm-up') };
-  if (comparison === 'failed') return { ...again, hint: roundText('retry.hint') };
+  const lesson = lessonStep(clusterConsole, t('lesson.hint'));
+  if (comparison === 'failed') return { ...again, hint: roundText('retry.hint'), options: [lesson] };
   if (FEATURES.every((feature) => result.totals[feature].errands === 0))
     return { ...again, hint: t('again.hint') };
   if (!isComparing)
@@ -69,7 +73,6 @@ function resultStep(
     HARM_KINDS.some((kind) => costs[feature][kind] !== DEFAULT_COSTS[feature][kind]),
   );
   const change = isEdited ? null : suggestedChangeOf(comparison, costs);
-  const lesson = lessonStep(clusterConsole, t('lesson.hint'));
   if (change === null) {
     const redesign = { label: t('redesign'), press: cue('design') };
     const reset = isEdited ? [{ label: t('costs.reset'), press: cue({ kind: 'reset-costs' }) }] : [];

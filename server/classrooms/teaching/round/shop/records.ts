@@ -1,12 +1,13 @@
 import { DESIGNS, FEATURES } from '../../../../../shared/boards/shop/design.ts';
 import type { OwnShopChapter, ShopRecord, ShopState } from '../../../../../shared/boards/shop/model.ts';
 import { isHarmed, judgeErrands } from '../../../../../shared/boards/shop/receipts.ts';
-import { errandId } from '../../../../../shared/boards/shop/replay.ts';
+import { compareChoices, errandId, harmedWithoutCut } from '../../../../../shared/boards/shop/replay.ts';
 import type { Errand } from '../../../../../shared/boards/shop/errands.ts';
 import { lookUp } from '../../../../../shared/base/table.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { BoardStory } from '../board.ts';
+import type { Replayed } from './trip-replays.ts';
 
 /** An act keeps this many revealed trips. Earlier ones leave its story. */
 const RECORDS_MAX = 5;
@@ -17,8 +18,13 @@ export function currentRecord({ opened, records }: ShopState): ShopRecord | null
   return last !== undefined && last.trip.number === opened?.trip.number ? last : null;
 }
 
-/** Judges the trip that is open, once for the whole class. Bots get no receipts. */
-export function withRecord(state: ShopState, simulation: Simulation, errands: readonly Errand[]): ShopState {
+/** Judges the trip that is open, once for the whole class. Bots get no receipts. `replayed` is null after a failure. */
+export function withRecord(
+  state: ShopState,
+  simulation: Simulation,
+  errands: readonly Errand[],
+  replayed: Replayed | null,
+): ShopState {
   const { opened, designs, records } = state;
   if (opened === null || currentRecord(state) !== null) return state;
   const { result, judged } = judgeErrands(simulation, opened.trip, errands);
@@ -28,7 +34,12 @@ export function withRecord(state: ShopState, simulation: Simulation, errands: re
     for (const errand of judged)
       if (errand.feature === feature && !bots.has(errand.shopper))
         (receipts[errand.shopper] ??= []).push(errand.line);
-  const record = { ...opened, designs, result, receipts, replays: null };
+  const { design } = opened.trip;
+  const replays = replayed && {
+    comparison: compareChoices(design, result, replayed.untried, replayed.controls),
+    harmedWithoutCut: harmedWithoutCut(design, replayed.controls),
+  };
+  const record = { ...opened, designs, result, receipts, replays };
   return { ...state, records: [...records, record].slice(-RECORDS_MAX) };
 }
 

@@ -19,7 +19,6 @@ import {
   type ShopState,
   type ShopView,
 } from '../../../../../shared/boards/shop/model.ts';
-import { compareChoices, harmedWithoutCut } from '../../../../../shared/boards/shop/replay.ts';
 import { cardsOf, tripFor, type Trip } from '../../../../../shared/boards/shop/trip.ts';
 import type { Round } from '../../../../../shared/boards/stored-round.ts';
 import { studentNodesOf } from '../../../../../shared/round/class-size.ts';
@@ -50,7 +49,6 @@ class ShopBoard implements ServerBoard<'shop'> {
   readonly #cluster: Cluster;
   #parts: TripParts | null = null;
   #published = { answers: 0, dueAt: -Infinity };
-  #isStoringReplays = false;
 
   constructor(context: BoardContext<'shop'>) {
     this.#context = context;
@@ -69,17 +67,15 @@ class ShopBoard implements ServerBoard<'shop'> {
     const isContinued = phase === 'paint' && before.phase === 'catch-up' && before.number === number;
     if (takesRequests(phase) && !isContinued) return this.#withNewTrip(round);
     if (!isRevealed(phase) || state.opened === null) return state;
-    return withRecord(
-      state,
-      this.#cluster.sequencer.simulation,
-      this.#partsOf(state.opened.trip).shoppers.log.all,
-    );
+    const { shoppers, replays } = this.#partsOf(state.opened.trip);
+    return withRecord(state, this.#cluster.sequencer.simulation, shoppers.log.all, replays.result);
   }
 
+  /** The reveal waits for the replays and is stored with them, so that nothing after it can lose the comparison. */
   isCatchingUp({ state: { opened } }: ShopRound): boolean {
     if (opened === null) return false;
-    const { state } = shopCatchUpOf(this.#cluster.sequencer.simulation, opened.trip);
-    return state === 'running' || !this.#partsOf(opened.trip).shoppers.isLoaded;
+    if (this.#partsOf(opened.trip).replays.isPending) return true;
+    return shopCatchUpOf(this.#cluster.sequencer.simulation, opened.trip).state === 'running';
   }
 
   async move({ number }: ShopRound, unchecked: object): Promise<RequestResult<object>> {
@@ -127,20 +123,20 @@ class ShopBoard implements ServerBoard<'shop'> {
     this.#publishAnswers();
     if (takesRequests(phase))
       await Promise.all([phase === 'paint' && shoppers.dropPrice(), hasBots && bots.shop()]);
-    else if ((currentRecord(state)?.replays ?? null) === null) await this.#compare(round, replays);
+    else if (phase === 'catch-up') await replays.prepare();
   }
 
   view(round: ShopRound): ShopView {
     const { opened, costs } = round.state;
     const parts = opened && this.#partsOf(opened.trip);
     const record = currentRecord(round.state);
-    const failure = parts?.replays.hasFailed === true ? 'failed' : null;
     return {
       ...(opened?.vote ?? this.#countDesigns(round)),
       trip: opened?.trip ?? null,
       retried: [...(parts?.shoppers.log.retried ?? [])],
+      isReplaying: round.phase === 'catch-up' && parts?.replays.isPending === true,
       result: record?.result ?? null,
-      comparison: record && (record.replays?.comparison ?? failure),
+      comparison: record && (record.replays?.comparison ?? 'failed'),
       costs,
     };
   }
@@ -206,27 +202,6 @@ class ShopBoard implements ServerBoard<'shop'> {
     if (answers !== this.#published.answers) onChange();
     const restMs = Math.max(ANSWERS_EVERY_MS.min, ANSWERS_EVERY_MS.perStudent * stored.roster.size);
     this.#published = { answers, dueAt: clock.now() + restMs };
-  }
-
-  /** The replays begin at the heal, so that the reveal seldom has to wait for them. */
-  async #compare({ number, state }: ShopRound, replays: TripReplays): Promise<void> {
-    await replays.prepare();
-    const [record, replayed] = [currentRecord(state), replays.result];
-    if (record === null || replayed === null || this.#isStoringReplays) return;
-    const { design } = record.trip;
-    const compared = {
-      comparison: compareChoices(design, record.result, replayed.untried, replayed.controls),
-      harmedWithoutCut: harmedWithoutCut(design, replayed.controls),
-    };
-    this.#isStoringReplays = true;
-    await this.#context
-      .update(number, ({ state: now }) => ({
-        ...now,
-        records: now.records.map((one) =>
-          one.trip.number === record.trip.number ? { ...one, replays: compared } : one,
-        ),
-      }))
-      .finally(() => (this.#isStoringReplays = false));
   }
 }
 

@@ -21,7 +21,7 @@ const RETRY_AFTER_MS = 3000;
 
 /** Replays one trip's errands in the job pool. */
 export class TripReplays {
-  readonly #deps: Pick<BoardDeps, 'store' | 'jobs' | 'clock'>;
+  readonly #deps: BoardDeps;
   readonly #cluster: Cluster;
   readonly #trip: Trip;
   /** `operations`: how many the cluster had, because a second partition brings more errands. */
@@ -30,14 +30,15 @@ export class TripReplays {
   #failures = 0;
   #dueAt = -Infinity;
 
-  constructor(deps: Pick<BoardDeps, 'store' | 'jobs' | 'clock'>, cluster: Cluster, trip: Trip) {
+  constructor(deps: BoardDeps, cluster: Cluster, trip: Trip) {
     this.#deps = deps;
     this.#cluster = cluster;
     this.#trip = trip;
   }
 
-  get hasFailed(): boolean {
-    return this.#failures >= TRIES_MAX;
+  /** False once there is a result, or the replays have been given up. */
+  get isPending(): boolean {
+    return this.result === null && this.#failures < TRIES_MAX;
   }
 
   /** Null until `prepare` has replayed all errands so far. */
@@ -47,8 +48,8 @@ export class TripReplays {
 
   /** Starts the replays if they are due. Throws StoreError, and what `Jobs.run` throws. */
   async prepare(): Promise<void> {
-    const { clock } = this.#deps;
-    if (this.#isRunning || this.hasFailed || this.result !== null || clock.now() < this.#dueAt) return;
+    const { clock, onChange } = this.#deps;
+    if (this.#isRunning || !this.isPending || clock.now() < this.#dueAt) return;
     this.#isRunning = true;
     try {
       this.#last = { operations: this.#operations, replayed: await this.#replayAll() };
@@ -58,6 +59,7 @@ export class TripReplays {
       throw error;
     } finally {
       this.#isRunning = false;
+      onChange();
     }
   }
 

@@ -37,8 +37,7 @@ export function headlineOf(live: LiveCluster, { phase, content }: RoundView<'sho
     return info(shopText('question'), t('design.count', { count: content.designs }));
   if (live.pastView === null) {
     if (phase === 'catch-up') return info(t('healed'), t('healed.detail'));
-    if (result !== null) {
-      if (comparison === null) return info(shopText('replaying'));
+    if (result !== null && comparison !== null) {
       if (comparison === 'failed')
         return { ...revealText(result, trip.design, null), detail: t('replayFailed') };
       return phase === 'compare'

@@ -34,8 +34,10 @@ export const guide: Guide = (context) => {
     case 'paint':
       return partitionStep(context, trip);
     case 'catch-up':
-      return shopCatchUpOf(simulation, trip).state === 'running'
-        ? { prompt: common.parts('catchUp'), next: 'nodes' }
+      if (shopCatchUpOf(simulation, trip).state === 'running')
+        return { prompt: common.parts('catchUp'), next: 'nodes' };
+      return content.isReplaying
+        ? { prompt: t.parts('replaying'), next: 'nodes' }
         : { prompt: t.parts('healed'), next: roundAction(cluster, common('reveal'), 'reveal') };
     default:
       return resultStep(context, content, trip, phase === 'compare');

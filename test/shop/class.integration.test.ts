@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { bestDesignOf, scoresOf, suggestedChangeOf } from '../../shared/boards/shop/costs.ts';
 import { FEATURES, type Design } from '../../shared/boards/shop/design.ts';
 import { revealHeadline, shoppingHeadline } from '../../shared/boards/shop/headline.ts';
+import { healDueAt } from '../../shared/boards/shop/price-drop.ts';
 import { isHarmed, isUnserved } from '../../shared/boards/shop/receipts.ts';
 import { groupBy } from '../../shared/checker/history.ts';
 import { shopStory } from '../../server/classrooms/teaching/round/shop/records.ts';
@@ -192,6 +193,23 @@ test('a restart at each step loses nothing and counts nothing twice, also for a 
   expect(viewOf(latecomer).receipt).toHaveLength(4);
 });
 
+test('a shop that grows for returning students keeps their designs, unless it has been open', async () => {
+  const shop = await ShoppingClass.open(6, 5);
+  const [student] = shop.room.students;
+  const restart = async () => {
+    expect(await shop.room.cue({ kind: 'ready-setup', setup: 'shop' })).toEqual(OK);
+    await shop.room.pass(500);
+  };
+  await shop.send(student, { kind: 'design', design: MIXED });
+  await restart();
+  expect([shop.round.phase, shop.simulation.header.nodes.length]).toEqual(['design', 12]);
+  expect(viewOf(student).design).toEqual(MIXED);
+  await shop.move('warm-up');
+  expect(shop.view).toMatchObject({ designs: 1, trip: { design: MIXED } });
+  await restart();
+  expect(shop.view).toMatchObject({ designs: 0, trip: null });
+});
+
 describe('an odd cut', () => {
   async function shopDuring(shop: ShoppingClass, cut: object): Promise<void> {
     await shop.cut(cut);
@@ -216,6 +234,7 @@ describe('an odd cut', () => {
     await shopDuring(shop, { kind: 'shape', shape: 'sides', sides: 3 });
     expect(shoppingHeadline(shop.sides, all('cp'))).toMatchObject({ sides: 3, features: FEATURES });
     expect(shop.sides.map(({ price }) => price)).toEqual([20, 20, 20]);
+    expect(healDueAt(shop.simulation, shop.view.trip)).toBeLessThan(shop.simulation.now);
     await shop.healAndReveal();
     expectAgreement(shop);
     expect(shop.view.comparison.price.cp.errors).toBe(4);

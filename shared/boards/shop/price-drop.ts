@@ -6,6 +6,9 @@ import { hasMajority } from './copies.ts';
 import { SHOP_REF_PREFIX } from './errands.ts';
 import { keyOf, SALE_PRICE, storeView, type Trip } from './trip.ts';
 
+/** A CP errand waits this long for a majority. Virtual milliseconds. */
+const TIMEOUT_MS = 10_000;
+
 /** The shop's own writes of the sale price. Only the last one can have been confirmed. */
 export function priceDropsIn(operations: readonly OperationRecord[], trip: Trip): OperationRecord[] {
   const key = keyOf(trip, 'price');
@@ -16,6 +19,14 @@ export function priceDropsIn(operations: readonly OperationRecord[], trip: Trip)
 export function priceDroppedAt(operations: readonly OperationRecord[], trip: Trip): number | null {
   const last = priceDropsIn(operations, trip).at(-1);
   return last?.class === 'ok' ? last.returned : null;
+}
+
+/** An earlier heal would serve a waiting errand, and make CP look free. Without a majority, the drop's retries never end. */
+export function healDueAt({ world: { operations } }: Simulation, trip: Trip): number {
+  const retries = priceDropsIn(operations, trip).slice(1);
+  return (
+    (operations.findLast((operation) => !retries.includes(operation))?.invoked ?? -Infinity) + TIMEOUT_MS
+  );
 }
 
 export function priceDropRefPrefix({ number }: Trip): string {

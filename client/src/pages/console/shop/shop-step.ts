@@ -2,6 +2,7 @@ import { shopCatchUpOf } from '../../../../../shared/boards/shop/copies.ts';
 import { DEFAULT_COSTS, HARM_KINDS, suggestedChangeOf } from '../../../../../shared/boards/shop/costs.ts';
 import { FEATURES } from '../../../../../shared/boards/shop/design.ts';
 import type { ShopMove, ShopView } from '../../../../../shared/boards/shop/model.ts';
+import { healDueAt } from '../../../../../shared/boards/shop/price-drop.ts';
 import { hasCut } from '../../../../../shared/round/network.ts';
 import type { PhaseMove } from '../../../../../shared/round/phases.ts';
 import { euros } from '../../../features/boards/shop/shop-text.ts';
@@ -10,9 +11,6 @@ import { t as roundText } from '../round/messages.ts';
 import { growCluster, lessonStep, networkStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
-
-/** A CP errand waits this long for a majority. An earlier heal would serve it, and make CP look free. Virtual milliseconds. */
-const TIMEOUT_MS = 10_000;
 
 /** Returns a function that sends the move. */
 type Cue = (move: PhaseMove | ShopMove) => () => unknown;
@@ -27,8 +25,7 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   const cue: Cue = (move) => () => classroom.cues.round(move, round.number);
   if (phase === 'paint' || hasCut(simulation.world)) {
     const heal = networkStep(clusterConsole, 'heal', t('heal.hint'));
-    const isShopping = live.now - (simulation.world.operations.at(-1)?.invoked ?? -Infinity) < TIMEOUT_MS;
-    return phase === 'paint' && isShopping
+    return phase === 'paint' && content.trip !== null && live.now < healDueAt(simulation, content.trip)
       ? { label: t('shopping'), hint: heal.hint, options: [heal] }
       : heal;
   }
@@ -36,11 +33,11 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   // The new act opens with the design.
   if (phase === 'lobby') return { label: t('design'), hint: t('design.hint'), press: grow ?? cue('design') };
   if (phase === 'design' || content.trip === null) {
-    const options = [
-      controlsMove(clusterConsole, t('overrule')),
-      ...(grow === null ? [] : [{ label: t('grow'), press: grow }]),
-    ];
-    return { label: t('open'), hint: t('open.hint'), press: cue('warm-up'), options };
+    const open = { label: t('open'), hint: t('open.hint'), press: cue('warm-up') };
+    const overrule = controlsMove(clusterConsole, t('overrule'));
+    return grow === null
+      ? { ...open, options: [overrule] }
+      : { ...open, label: t('grow'), press: grow, options: [open, overrule] };
   }
   if (phase === 'warm-up') return networkStep(clusterConsole, 'cut', t('cut.hint'));
   if (phase === 'catch-up') {

@@ -56,6 +56,9 @@ class ShopBoard implements ServerBoard<'shop'> {
   }
 
   open(): ShopState {
+    // A shop that restarts before it has opened, to give everybody a node, keeps its designs.
+    const before = this.#context.stored.history.all.at(-2)?.round?.state;
+    if (before !== undefined && 'trips' in before && before.trips === 0) return before;
     const overruled = byFeature(() => null);
     return { designs: {}, overruled, costs: DEFAULT_COSTS, trips: 0, opened: null, records: [] };
   }

@@ -3,14 +3,12 @@ import { DEFAULT_COSTS, suggestedChangeOf } from '../../../../../../../shared/bo
 import { FEATURES } from '../../../../../../../shared/boards/shop/design.ts';
 import { revealHeadline } from '../../../../../../../shared/boards/shop/headline.ts';
 import type { ShopView } from '../../../../../../../shared/boards/shop/model.ts';
+import { healDueAt } from '../../../../../../../shared/boards/shop/price-drop.ts';
 import { featureOfKey, type Trip } from '../../../../../../../shared/boards/shop/trip.ts';
 import type { OperationRecord } from '../../../../../../../shared/sim/operation.ts';
 import { networkAction, roundAction, type Guide, type GuideContext, type GuideStep } from '../../guide.ts';
 import { t as common } from '../../messages.ts';
 import { t } from './messages.ts';
-
-/** A CP errand waits this long for a majority, so an earlier heal would let it succeed. Virtual milliseconds. */
-const TIMEOUT_MS = 10_000;
 
 export const guide: Guide = (context) => {
   const { cluster, simulation, node } = context;
@@ -53,8 +51,7 @@ function ownErrands({ simulation, node }: GuideContext, trip: Trip): OperationRe
 /** The heal waits for all errands, because the bots run each one only after the player. */
 function partitionStep(context: GuideContext, trip: Trip): GuideStep {
   if (ownErrands(context, trip).length < FEATURES.length) return { prompt: t.parts('shop'), next: 'player' };
-  const { now, world } = context.simulation;
-  return now >= (world.operations.at(-1)?.invoked ?? 0) + TIMEOUT_MS
+  return context.simulation.now >= healDueAt(context.simulation, trip)
     ? { prompt: common.parts('partition'), next: networkAction(context.cluster, 'heal') }
     : { prompt: t.parts('othersShop'), next: 'nodes' };
 }

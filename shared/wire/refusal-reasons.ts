@@ -62,6 +62,8 @@ export const REFUSAL_REASONS = {
   'not-painting': [],
   'cluster-starting': [],
   'no-strokes-left': [],
+  'no-reads-left': [],
+  'still-waiting': [],
   'node-down': [],
   'not-switching': [],
   'just-switched': [],

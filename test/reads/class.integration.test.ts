@@ -7,7 +7,12 @@ import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 
 const OK = { ok: true };
-const refusal = (text: string) => ({ ok: false, code: 'refused', message: expect.stringContaining(text) });
+const refusal = (text: string, reason?: string) => ({
+  ok: false,
+  code: 'refused',
+  message: expect.stringContaining(text),
+  ...(reason && { reason }),
+});
 const ownOf = (student: Screen) => student.latest['own-round'].round.content;
 
 /** A seeded class in the warm-up, with a price. */
@@ -124,16 +129,16 @@ test('requests are bounded and refused outside their step, and restarts lose and
   const read = (stage: string, choice: string, number: number) =>
     send(student, { kind: 'read', stage, choice, number });
   expect(await read('cut', 'own', 1)).toMatchObject({ reason: 'other-step' });
-  expect(await read('healthy', 'own', 2)).toMatchObject(refusal('next read is 1'));
+  expect(await read('healthy', 'own', 2)).toMatchObject(refusal('next read is 1', 'still-waiting'));
   expect(await read('healthy', 'leader', 1)).toMatchObject(refusal('choice'));
   expect(await send(student, { kind: 'predict', prediction: 'stale-error' })).toMatchObject({
     reason: 'other-step',
   });
   const write = { ref: newRef(), request: { kind: 'write', key: 'price', value: 1 } };
-  expect(await room.settle(student.send('operate', write))).toMatchObject(refusal('buttons'));
+  expect(await room.settle(student.send('operate', write))).toMatchObject(refusal('buttons', 'other-step'));
   for (let number = 1; number <= READS_MAX; number++)
     expect(await read('healthy', 'own', number)).toEqual(OK);
-  expect(await read('healthy', 'majority', 1)).toMatchObject(refusal('all 8 reads'));
+  expect(await read('healthy', 'majority', 1)).toMatchObject(refusal('all 8 reads', 'no-reads-left'));
 
   await auction.command(CUT);
   await room.pass(9000);
@@ -141,7 +146,7 @@ test('requests are bounded and refused outside their step, and restarts lose and
   await room.restart('kill');
   expect(await read('cut', 'majority', 1)).toEqual(OK);
   expect(await read('healthy', 'own', READS_MAX)).toEqual(OK);
-  expect(await read('cut', 'majority', 2)).toMatchObject(refusal('Wait for the answer'));
+  expect(await read('cut', 'majority', 2)).toMatchObject(refusal('Wait for the answer', 'still-waiting'));
   const latecomer = await room.join();
   await room.pass(500);
   await auction.readAll(['own'], [latecomer]);
@@ -196,7 +201,7 @@ test('a teacher who overwrites the price or crashes a node does not upset the re
   await auction.readAll(['majority'], [inB]);
   await auction.command({ kind: 'crash', node: auction.reads()[0].node, disk: 'kept' });
   expect(await auction.send(inA, { kind: 'read', stage: 'cut', choice: 'own', number: 2 })).toMatchObject(
-    refusal('down'),
+    refusal('down', 'node-down'),
   );
   expect((await auction.reveal()).cut).toMatchObject({
     own: { stale: 1 },

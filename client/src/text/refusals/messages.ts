@@ -98,6 +98,8 @@ export const t = defineMessages({
   'reason.not-painting': 'Painting is closed for that picture. Wait for the next round.',
   'reason.cluster-starting': 'The cluster is still starting. Try again in a moment.',
   'reason.no-strokes-left': 'You have used all your strokes. Wait for the next round.',
+  'reason.no-reads-left': 'You have used all your reads.',
+  'reason.still-waiting': 'Wait for the answer to your last read.',
   'reason.node-down': 'Your node is down. Try again when it is back.',
   'reason.not-switching': 'Nodes can be switched only while the class tries to lose the quorum.',
   'reason.just-switched': 'Your node was switched a moment ago. Try again in a few seconds.',

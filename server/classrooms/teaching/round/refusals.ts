@@ -9,6 +9,7 @@ export const CATCHING_UP = refusal(
   'catching-up',
 );
 export const NOT_REVEALED = refusal('refused', 'reveal the result first', 'not-revealed');
+export const NODE_DOWN = refusal('refused', 'Your node is down. Try again when it is back.', 'node-down');
 export const CLUSTER_STARTING = refusal(
   'too-fast',
   'The cluster is still starting. Try again in a moment.',

@@ -40,4 +40,7 @@
   tr > :first-child {
     padding-inline-start: var(--space-1);
   }
+  tr > :not(:first-child) {
+    white-space: nowrap;
+  }
 </style>

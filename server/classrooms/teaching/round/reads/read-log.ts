@@ -13,10 +13,18 @@ import type { Refusal } from '../../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { BOARD_REF_PREFIX } from '../board.ts';
+import { NODE_DOWN } from '../refusals.ts';
 
-const NO_READS_LEFT = refusal('refused', `You have used all ${READS_MAX} reads. Wait for the next step.`);
-const STILL_WAITING = refusal('refused', 'Wait for the answer to your last read, then ask again.');
-const NODE_DOWN = refusal('refused', 'Your node is down. Ask again when it is back.');
+const NO_READS_LEFT = refusal(
+  'refused',
+  `You have used all ${READS_MAX} reads. Wait for the next step.`,
+  'no-reads-left',
+);
+const STILL_WAITING = refusal(
+  'refused',
+  'Wait for the answer to your last read, then ask again.',
+  'still-waiting',
+);
 
 /** `reader`: a person, or the node of a bot. */
 export type ReadKey = {
@@ -104,7 +112,7 @@ export class ReadLog {
     const earlier = this.readsOf(reader, stage, choice);
     if (this.readsOf(reader, stage).length >= READS_MAX) return NO_READS_LEFT;
     if (number !== earlier.length + 1)
-      return refusal('refused', `number: your next read is ${earlier.length + 1}`);
+      return refusal('refused', `number: your next read is ${earlier.length + 1}`, 'still-waiting');
     if (!isRunning(this.cluster.sequencer.simulation.world, node)) return NODE_DOWN;
     return earlier.some((read) => read.node === node && this.isWaiting(read)) ? STILL_WAITING : null;
   }

@@ -97,7 +97,11 @@ class ReadsBoard implements ServerBoard<'reads'> {
   }
 
   refuseOperate(): Refusal {
-    return refusal('refused', 'In this round, read with the buttons for your own copy and for a majority.');
+    return refusal(
+      'refused',
+      'In this round, read with the buttons for your own copy and for a majority.',
+      'other-step',
+    );
   }
 
   async tick(round: ReadsRound, cluster: Cluster): Promise<void> {

@@ -10,10 +10,13 @@ export const SHOP_CLOSED = refusal(
   'The shop is closed now. Wait for the next step.',
   'other-step',
 );
-export const NODE_DOWN = refusal('refused', 'Your node is down. Try again when it is back.', 'node-down');
 export const NO_RETRY = refusal('refused', 'attempt: an errand can be sent again only after an error');
 export const OUTCOME_UNKNOWN = refusal(
   'refused',
   'Your last request may still take effect, so it cannot be sent again. Your receipt will tell.',
 );
-export const ONLY_ERRANDS = refusal('refused', 'In the shop, send an errand with round-request.');
+export const ONLY_ERRANDS = refusal(
+  'refused',
+  'In the shop, send an errand with round-request.',
+  'other-step',
+);

@@ -13,7 +13,8 @@ import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Refusal } from '../../../../../shared/wire/refusals.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
-import { NODE_DOWN, NO_RETRY, OUTCOME_UNKNOWN } from './refusals.ts';
+import { NODE_DOWN } from '../refusals.ts';
+import { NO_RETRY, OUTCOME_UNKNOWN } from './refusals.ts';
 
 /** How often the shop looks whether it can lower the price. Virtual milliseconds. */
 const DROP_CHECK_MS = 250;

@@ -1,9 +1,9 @@
 import { findSetup } from '../../../shared/boards/setups.ts';
 import { studentNodesOf } from '../../../shared/round/class-size.ts';
+import { linkCommandsOf } from '../../../shared/round/network.ts';
 import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import { locationOf, laterRecording } from '../../../shared/classroom/recording-id.ts';
 import type { Command } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { hasHadFault } from '../../../shared/teaching/grading/grading.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/planning/plan.ts';
@@ -196,7 +196,7 @@ export class Acts {
     if (added.length === 0) return full;
     const links =
       position === null
-        ? simulations.slice(0, 1).flatMap(qualitiesOf)
+        ? simulations.slice(0, 1).flatMap(({ world }) => linkCommandsOf(world))
         : clusterOfLesson(position.lesson).commands;
     const hold = simulations[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
     await this.#removeLeftovers(added);
@@ -388,11 +388,4 @@ function kindsOf(headers: readonly Header[]): Header[] {
     if (!kinds.has(kind)) kinds.set(kind, header);
   }
   return [...kinds.values()];
-}
-
-/** Slow or lossy links, as of continents far from each other. */
-function qualitiesOf({ world }: Simulation): Command[] {
-  return world.faults.flatMap((fault): Command[] =>
-    fault.kind === 'link' ? [{ kind: 'link', ...fault.links, ...fault.quality }] : [],
-  );
 }

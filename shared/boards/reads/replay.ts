@@ -3,6 +3,7 @@ import type { Simulation } from '../../engine/api.ts';
 import type { Command } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
+import { linkCommandsOf } from '../../round/network.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { isBid, PRICE_KEY } from './auction.ts';
 import { judgeOf, outcomeOf, type Outcome } from './results.ts';
@@ -32,9 +33,7 @@ export function replayOf({ header, world }: Simulation, reads: ReadonlySet<Opera
     const request = kind === 'read' ? { kind, options: options ?? {} } : ({ kind: 'write', value } as const);
     return { at, command: { kind: 'operate', node, operation: { ...request, key: PRICE_KEY } } };
   });
-  const distances = world.faults.flatMap((fault): Command[] =>
-    fault.kind === 'link' ? [{ kind: 'link', ...fault.links, ...fault.quality }] : [],
-  );
+  const distances = linkCommandsOf(world);
   return { header: { ...header, groups: world.groups as Header['groups'] }, distances, steps };
 }
 

@@ -11,6 +11,7 @@ import { summarize } from '../../shared/boards/reads/results.ts';
 
 const READS: JudgedRead[] = [
   ['healthy', 'majority', 'fresh', 20, 20, 420, false],
+  ['healthy', 'own', 'stale', 20, 25, 0, false],
   ['cut', 'own', 'stale', 25, 40, 0, true],
   ['cut', 'majority', 'error', null, 45, 10_000, true],
 ];
@@ -47,6 +48,10 @@ test('a button sends one read for a double tap, and shows the wait and then the 
     /Error\s*waited 10 s\s*just now\s*context deadline exceeded/,
   );
   expect(button.disabled).toBe(false);
+  // A quick answer is followed by a pause.
+  Object.assign(read, { invoked: 10_900 });
+  await rerender({ nodeView: nodeView(11_100) });
+  expect(button.disabled).toBe(true);
 });
 
 test('a changed prediction is sent after the one that is under way', async () => {

@@ -85,6 +85,13 @@ test.each([4, 30, 130])('%i students feel the wait, the stale answer and the err
   await room.pass(9000);
   await auction.readAll();
   await room.pass(10_000);
+  expect(auction.round().content).toMatchObject({
+    readers: students,
+    progress: {
+      own: { answers: students, errors: 0 },
+      majority: { answers: inB.length, errors: inA.length },
+    },
+  });
   // A phone is sent nothing that its node does not know.
   const ids = [expect.any(String)];
   expect(ownOf(inA[0])).toEqual({
@@ -176,6 +183,7 @@ test('without a majority anywhere the price stays, so bots get errors but no sta
   expect(summary.blamed.stale).toBe(0);
   expect(summary.blamed.errors).toBeGreaterThan(5);
   expect(rightPredictionOf(summary)).toBeNull();
+  expect(auction.round().content.readers).toBe(0);
 });
 
 test('a read from the warm-up that the cut interrupts counts for the cut', async () => {
@@ -187,6 +195,21 @@ test('a read from the warm-up that the cut interrupts counts for the cut', async
     healthy: { majority: { errors: 0 } },
     cut: { majority: { errors: 1 } },
   });
+});
+
+test('the reveal waits for a read that is under way, and includes a second partition', async () => {
+  const auction = await openAuction(4);
+  const [inA] = auction.on('A');
+  await auction.command(CUT);
+  await auction.room.pass(6000);
+  await auction.readAll(['majority'], [inA]);
+  await auction.command(HEAL);
+  await auction.room.until(() => auction.round().content.canReveal);
+  expect(auction.reads()[0].returned).not.toBeNull();
+  await auction.command(CUT);
+  await auction.readAll(['own'], [inA]);
+  await auction.reveal();
+  expect(ownOf(inA).result.reads.map(([, choice]) => choice)).toEqual(['majority', 'own']);
 });
 
 test('a teacher who overwrites the price or crashes a node does not upset the reveal', async () => {

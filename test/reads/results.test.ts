@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { isBlamed, judgeOf } from '../../shared/boards/reads/results.ts';
+import type { JudgedRead } from '../../shared/boards/reads/model.ts';
+import { isBlamed, judgeOf, summarize } from '../../shared/boards/reads/results.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 
 const operation = (fields: object) => ({ key: 'price', class: 'ok', ...fields }) as OperationRecord;
@@ -39,4 +40,20 @@ test('a fault is blamed only for harm that the replay lacks, and never for repli
     false,
     false,
   ]);
+});
+
+test('the typical wait is the median of the answers, and the replay’s lag counts as stale', () => {
+  const reads = [300, 100, 200, 10_000, 10_000].map((waitMs): JudgedRead => [
+    'cut',
+    'majority',
+    waitMs < 10_000 ? 'fresh' : 'error',
+    20,
+    20,
+    waitMs,
+    false,
+  ]);
+  expect(summarize(reads, ['lagging', 'stale', 'error', 'fresh'], [])).toMatchObject({
+    cut: { majority: { fresh: 3, errors: 2, medianMs: 200, longestMs: 10_000 } },
+    control: { stale: 2, errors: 1 },
+  });
 });

@@ -11,7 +11,7 @@ describe('a lesson with', () => {
   test('MongoDB: what only the old primary has is rolled back', async () => {
     const lesson = await Lesson.start(stage, 'mongodb', ['n1', 'n2', 'n4']);
     const { consolePage } = lesson;
-    await consolePage.getByText('leader: n1').first().waitFor();
+    await consolePage.getByText('Writes are accepted; n1 leads.').first().waitFor();
     await operate(lesson.at('n4'), 'Write', 'red');
     await latestOperation(lesson.at('n4'), /write colour = red.*OK/s);
     for (const page of lesson.phones) await holds(page, 'red');

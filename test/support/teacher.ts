@@ -5,12 +5,15 @@ type Point = { readonly x: number; readonly y: number };
 type Box = Point & { readonly width: number; readonly height: number };
 
 const REST_MS = 150;
+/** Chromium counts a quicker second tap as a double tap, whose second half the console ignores. */
+const DOUBLE_TAP_MS = 600;
 
 const centre = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
 
 /** Uses the console with a mouse, or with a finger if the page has a touch screen, and counts presses and gestures. */
 export class Teacher {
   presses = 0;
+  #tappedAt = -Infinity;
   readonly #page: Page;
   readonly #touchScreen: CDPSession | null;
 
@@ -36,7 +39,10 @@ export class Teacher {
   async press(target: Locator): Promise<void> {
     this.presses++;
     await target.click({ trial: true });
-    await (this.#touchScreen === null ? target.click() : target.tap());
+    if (this.#touchScreen === null) return target.click();
+    await setTimeout(Math.max(0, this.#tappedAt + DOUBLE_TAP_MS - performance.now()));
+    await target.tap();
+    this.#tappedAt = performance.now();
   }
 
   /** A short, slightly slanted stroke down the gap between two groups that are side by side. */

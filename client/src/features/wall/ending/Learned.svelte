@@ -73,7 +73,7 @@
     gap: 0.5em 1.2em;
   }
   .hasPodium {
-    grid-template-areas: 'title podium' 'lessons podium' 'shares replays';
+    grid-template-areas: 'title title' 'lessons podium' 'shares replays';
   }
   header {
     display: flex;

@@ -3,6 +3,7 @@ import { sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
 import { hasCut } from '../../../../../shared/round/network.ts';
 import { isRevealed } from '../../../../../shared/round/phases.ts';
 import type { RoundView } from '../../../../../shared/wire/round.ts';
+import { CONTROL } from '../controls/controls.ts';
 import { t as dashboardText } from '../dashboard/messages.ts';
 import { endMerge, mergeableKey, mergeOptionsOf, startMerge } from '../guidance/merge-moves.ts';
 import { t as guideText } from '../guidance/messages.ts';
@@ -30,7 +31,7 @@ export function plainStepOf(clusterConsole: ClusterConsole): RoundStep {
 }
 
 function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
-  const { classroom, live } = clusterConsole;
+  const { classroom, live, commands } = clusterConsole;
   const { merge, cues } = classroom;
   const { simulation, situation } = live;
   const round = classroom.roundOn('plain');
@@ -58,7 +59,8 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
         ];
   if (round === null || simulation === null || situation === null) return cut;
   // Another cluster is still cut.
-  if (round.phase === 'paint') return { ...networkStep(clusterConsole, 'heal', hint), options: [cut] };
+  if (round.phase === 'paint')
+    return { label: roundText('heal'), hint, press: () => commands.healAll(CONTROL), options: [cut] };
   if (isRevealed(round.phase)) return resultStep(clusterConsole, round, merging);
   if (round.phase === 'catch-up') {
     const state = catchUpState(simulation, situation);

@@ -49,6 +49,11 @@ export class Commands extends ControlStatuses {
     return this.#sendAll(control, translated, isEverywhere ? 'everywhere' : 'command');
   }
 
+  /** Heals every cluster, also if other commands go only to the one in view. */
+  healAll(control: string): Promise<boolean> {
+    return this.#sendAll(control, [{ kind: 'heal', between: null }], 'everywhere');
+  }
+
   /** Ends every cluster, and with them the class. */
   end(control: string): Promise<boolean> {
     return this.#sendAll(control, [{ kind: 'end' }], 'everywhere');

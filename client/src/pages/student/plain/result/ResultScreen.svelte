@@ -33,6 +33,8 @@
   const own = $derived(atNode.filter(({ operation }) => seat.pendingRequests.sent.has(operation)));
   const lines = $derived(own.length > 0 ? own : atNode);
   const worst = $derived(worstOf(own));
+  // The student may have sent some all the same: from another tab, or beyond the few that are listed.
+  const isNodeOnly = $derived(own.length === 0 && truths.length > 0);
 </script>
 
 {#if runs === null || runs === 'failed'}
@@ -51,12 +53,11 @@
   </RoundFrame>
 {:else}
   <RoundFrame
-    heading={t(`heading.${worst}`)}
+    heading={t(isNodeOnly ? 'atNode' : `heading.${worst}`)}
     tone={worst === 'idle' ? 'plain' : worst === 'fine' ? 'ok' : 'fail'}
     {buttons}
   >
     {#if runs.length > 0}<p><b>{headline.text}</b> {headline.detail}</p>{/if}
-    {#if lines.length > own.length}<h3>{t('atNode')}</h3>{/if}
     {#each lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)}
       {@const { operation } = line}
       <section class="card">

@@ -12,10 +12,11 @@ export const STUDENT_NODES_MAX = 1000;
 
 /**
  * Whether a cluster is laid out for a whole class to act at once: the canvas, or a large ready set-up, for which the
- * server sets `minorityNodes`.
+ * server sets `minorityNodes`. A smaller cluster with that setting comes from a program's own form.
  */
-export function isClassSized(header: Pick<Header, 'workload' | 'knobs'>): boolean {
-  return isCanvas(header) || Number(header.knobs['minorityNodes'] ?? 0) > 0;
+export function isClassSized(header: Pick<Header, 'workload' | 'nodes' | 'knobs'>): boolean {
+  const { nodes, knobs } = header;
+  return isCanvas(header) || (Number(knobs['minorityNodes'] ?? 0) > 0 && nodes.length > FULL_MEMBERS_MAX);
 }
 
 /** The nodes at which students can sit. In a class-sized cluster, bots run the hubs: their traffic would swamp a phone. */

@@ -1,7 +1,14 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { resultHeadline } from '../../client/src/features/boards/plain/verdict-text.ts';
+import { givenParts } from '../../server/classrooms/views/given-parts.ts';
+import { QueueFull } from '../../server/jobs/errors.ts';
+import { JobQueue } from '../../server/jobs/queue.ts';
+import { bySystem } from '../../shared/boards/plain/verdict.ts';
 import { SYSTEM_IDS } from '../../shared/describe/system-id.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
+import { CATCH_UP_MAX_MS } from '../../shared/round/network.ts';
+import { CUT, HEAL } from '../support/guided-run.ts';
+import { VirtualClass } from '../teaching/virtual-class.ts';
 import { ownViewOf, PlainClass } from './plain-class.ts';
 
 const write = (value: string) => ({ kind: 'write', key: 'colour', value });
@@ -24,6 +31,9 @@ test('the tables of systems cover those that the engine offers', () => {
 test('a round is revealed after its heal, survives a restart, and is compared on the other systems', async () => {
   const plain = await PlainClass.open('last-write-wins');
   expect(await plain.tryMove('reveal')).toEqual(refused('round-not-played'));
+  expect(await plain.room.cue({ kind: 'round', act: 2, round: 1, move: 'warm-up' })).toEqual(
+    refused('other-act'),
+  );
   expect(await plain.tryMove('design')).toEqual(refused('other-step'));
   await playSplit(plain);
   expect(await plain.tryMove('compare')).toEqual(refused('not-revealed'));
@@ -57,6 +67,10 @@ test('a round is revealed after its heal, survives a restart, and is compared on
     { unserved: 2 },
     { conflicting: 1 },
   ]);
+  const before = [plain.round, ownViewOf(plain.in('A'))];
+  await plain.room.restart('kill');
+  await plain.room.pass(600);
+  expect([plain.round, ownViewOf(plain.in('A'))]).toEqual(before);
   expect(plain.room.errors).toEqual([]);
 });
 
@@ -66,6 +80,7 @@ test('a cut after the reveal begins a round that is judged alone, and a late cue
   await plain.heal();
   await plain.show('reveal');
   await plain.cut();
+  expect(plain.round.number).toBe(2);
   expect(await plain.tryMove('warm-up', 1)).toEqual({ ok: true });
   expect(await plain.tryMove('compare', 1)).toEqual(refused('other-act'));
   expect(plain.round).toMatchObject({ number: 2, phase: 'paint', content: { verdicts: null } });
@@ -109,4 +124,87 @@ test('of several clusters, the wall gets each system and a student their own', a
     expect(ownViewOf(student).content.runs).toMatchObject([
       { verdict: verdicts[student.latest['part'].cluster - 1] },
     ]);
+  expect(bySystem([verdicts[0], verdicts[0]])).toMatchObject([{ requests: 2 * verdicts[0].requests }]);
+  await plain.show('compare');
+  for (const student of plain.room.students)
+    expect(ownViewOf(student).content.runs[0].tally === null).toBe(student.latest['part'].cluster === 2);
+});
+
+test('the reveal waits for copies that differ, but not for ever', async () => {
+  const plain = await PlainClass.open('last-write-wins');
+  await playSplit(plain);
+  const everybody = { nodes: plain.simulation.header.nodes };
+  await plain.command({ kind: 'link', from: everybody, to: everybody, oneWay: false, delay: 60_000 });
+  await plain.command(HEAL);
+  expect(await plain.tryMove('reveal')).toEqual(refused('catching-up'));
+  await plain.room.pass(CATCH_UP_MAX_MS);
+  expect(await plain.tryMove('reveal')).toEqual({ ok: true });
+});
+
+test('a crashed majority is not blamed on the cut, and failed replays can be tried again', async () => {
+  const plain = await PlainClass.open('etcd');
+  for (const node of ['n2', 'n4', 'n5']) await plain.command({ kind: 'crash', node, disk: 'kept' });
+  await plain.cut();
+  await plain.send(plain.room.at('n1'), write('blue'), 12_000);
+  await plain.heal();
+  const spy = vi.spyOn(JobQueue.prototype, 'add').mockImplementation(() => {
+    throw new QueueFull();
+  });
+  onTestFinished(() => spy.mockRestore());
+  expect(await plain.show('reveal')).toBe('failed');
+  spy.mockRestore();
+  await plain.tryMove({ kind: 'retry' });
+  await plain.room.pass(1000);
+  expect(plain.round.content.verdicts.map(({ unserved, unrelated }) => [unserved, unrelated])).toEqual([
+    [0, 1],
+  ]);
+});
+
+test('a busy node lists the requests that came to harm before its latest', async () => {
+  const plain = await PlainClass.open('last-write-wins');
+  await playSplit(plain);
+  await plain.heal();
+  for (let i = 0; i < 12; i++) await plain.send(plain.in('A'), READ, 100);
+  await plain.show('reveal');
+  expect(truthsOf(plain.in('A'))).toEqual(['stale', ...Array(11).fill('fresh')]);
+});
+
+test('the replays of a round stop once the class has begun the next', async () => {
+  const plain = await PlainClass.open('last-write-wins');
+  const forms = Array(6).fill({ system: 'last-write-wins', nodes: 2 });
+  await plain.room.cue({ kind: 'act', forms, overflow: 'share' });
+  await plain.room.pass(1000);
+  await plain.command(CUT);
+  await plain.heal();
+  let replays = 0;
+  const { add } = JobQueue.prototype;
+  const spy = vi.spyOn(JobQueue.prototype, 'add').mockImplementation(function (job, now) {
+    if (job.request.task === 'judgeRound' && ++replays === 1) void plain.tryMove('warm-up', 1);
+    add.call(this, job, now);
+  });
+  onTestFinished(() => spy.mockRestore());
+  await plain.tryMove('reveal');
+  await plain.room.until(() => plain.round.number === 2);
+  await plain.room.pass(3000);
+  expect(replays).toBeLessThan(forms.length);
+});
+
+test('a live round counts as given from its first reveal on', () => {
+  const given = (act: object) =>
+    givenParts({
+      history: { all: [{ lesson: null, ...act }] },
+      questions: { current: { asked: [] } },
+    } as never);
+  const reads = (results: object[]) => ({ setup: 'reads', round: { phase: 'warm-up', state: { results } } });
+  const canvas = (record: object) => ({ canvas: { phase: 'warm-up' }, rounds: [record] });
+  expect([reads([]), canvas({}), { round: { phase: 'reveal' } }].flatMap(given)).toEqual([]);
+  expect([reads([{ summary: {} }]), canvas({ result: {} })].flatMap(given)).toEqual([
+    'live-reads',
+    'live-class',
+  ]);
+});
+
+test('a form with hubs and a minority of its own seats a student at every node', async () => {
+  const form = { system: 'last-write-wins', nodes: 5, knobs: { hubs: 3, minorityNodes: 1 } };
+  expect((await VirtualClass.open({ form }, 5)).students).toHaveLength(5);
 });

@@ -13,6 +13,7 @@ import { isRevealed } from '../../../../../shared/round/phases.ts';
 import { engineOf, recordedRunOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
+import { Cancelled } from '../../../../jobs/errors.ts';
 import { StoreError } from '../../../../stores/store.ts';
 import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
 import { OTHER_STEP } from '../refusals.ts';
@@ -135,8 +136,11 @@ class PlainBoard implements ServerBoard<'plain'> {
   }
 
   /** One job for each replay keeps a large class within the time limit. */
-  async #judge({ state }: PlainRound, cluster: Cluster, system: string | null): Promise<JudgedRound> {
-    const { store, jobs } = this.#context;
+  async #judge({ number, state }: PlainRound, cluster: Cluster, system: string | null): Promise<JudgedRound> {
+    const { store, jobs, stored } = this.#context;
+    const { clusters, round } = stored.history.current;
+    // The class has moved on, and its next jobs would wait behind hundreds of replays.
+    if (round?.number !== number || !clusters.includes(cluster.id)) throw new Cancelled();
     const { text, ...latest } = await recordedRunOf(store, cluster);
     const { seq, now } = state.until[cluster.id] ?? latest;
     // A crash may have lost the last entries before the reveal.

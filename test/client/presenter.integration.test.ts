@@ -107,6 +107,8 @@ beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
   sessionStorage.clear();
+  // On a lesson's last slide, the console asks what the class has had.
+  vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ ok: true, given: [] })));
   open();
 });
 afterEach(() => {

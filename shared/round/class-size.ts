@@ -10,17 +10,13 @@ export const HUBS = 5;
 /** Further students share nodes. */
 export const STUDENT_NODES_MAX = 1000;
 
-/**
- * Whether a cluster is laid out for a whole class to act at once: the canvas, or a large ready set-up, for which the
- * server sets `minorityNodes`. A smaller cluster with that setting comes from a program's own form.
- */
-export function isClassSized(header: Pick<Header, 'workload' | 'nodes' | 'knobs'>): boolean {
-  const { nodes, knobs } = header;
-  return isCanvas(header) || (Number(knobs['minorityNodes'] ?? 0) > 0 && nodes.length > FULL_MEMBERS_MAX);
+/** Whether a cluster is laid out for a whole class to act at once: the canvas, or a large ready set-up. */
+export function isClassSized(header: Header): boolean {
+  return isCanvas(header) || (header.setup !== undefined && header.nodes.length > FULL_MEMBERS_MAX);
 }
 
 /** The nodes at which students can sit. In a class-sized cluster, bots run the hubs: their traffic would swamp a phone. */
-export function studentNodesOf(header: Pick<Header, 'workload' | 'nodes' | 'knobs'>): readonly NodeId[] {
+export function studentNodesOf(header: Header): readonly NodeId[] {
   const { nodes, knobs } = header;
   const hubs = new Set(isClassSized(header) ? hubsOf(nodes, knobs) : []);
   return hubs.size === 0 || hubs.size === nodes.length ? nodes : nodes.filter((node) => !hubs.has(node));

@@ -1,11 +1,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { resultHeadline } from '../../client/src/features/boards/plain/verdict-text.ts';
+import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
 import { givenParts } from '../../server/classrooms/views/given-parts.ts';
 import { QueueFull } from '../../server/jobs/errors.ts';
 import { JobQueue } from '../../server/jobs/queue.ts';
 import { bySystem } from '../../shared/boards/plain/verdict.ts';
 import { SYSTEM_IDS } from '../../shared/describe/system-id.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
+import { studentNodesOf } from '../../shared/round/class-size.ts';
 import { CATCH_UP_MAX_MS } from '../../shared/round/network.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { VirtualClass } from '../teaching/virtual-class.ts';
@@ -207,4 +209,6 @@ test('a live round counts as given from its first reveal on', () => {
 test('a form with hubs and a minority of its own seats a student at every node', async () => {
   const form = { system: 'last-write-wins', nodes: 5, knobs: { hubs: 3, minorityNodes: 1 } };
   expect((await VirtualClass.open({ form }, 5)).students).toHaveLength(5);
+  const hall = { ...form, nodes: 120, knobs: { hubs: 5, minorityNodes: 40 } };
+  expect(studentNodesOf(setupFrom(hall, { cluster: 100, classroom: 1000 }, 0).header)).toHaveLength(120);
 });

@@ -108,6 +108,7 @@ export function headerOf(
       engine: currentEngine.number,
       id: drawn.id,
       opened: isoTime(wall),
+      ...(form.setup === undefined ? {} : { setup: form.setup }),
       system,
       knobs: withMinoritySize(form, settingsOf('', system, knobs, count), students),
       ...(stores === undefined ? {} : { stores: storesFrom(form, students) }),

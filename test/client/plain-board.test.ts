@@ -45,7 +45,7 @@ test.each([
 test.each([
   ['You sent no request in this round', [], []],
   ['Requests at your node', ['stale'], []],
-  ['Your requests came to no harm', ['stale', 'fresh'], ['n1-1']],
+  ['The partition did your requests no harm', ['stale', 'fresh'], ['n1-1']],
   ['You were given a stale answer', ['conflicting', 'stale'], ['n1-0', 'n1-1']],
 ])('a phone says “%s” only if it knows that', (name, listed, sent) => {
   const truths = listed.map((truth, i) => ({ id: `n1-${i}`, truth }));

@@ -6,7 +6,7 @@ export const t = defineMessages({
   'heading.stale': 'You were given a stale answer',
   'heading.unserved': 'The partition turned you away',
   'heading.conflicting': 'You met conflicting versions',
-  'heading.fine': 'Your requests came to no harm',
+  'heading.fine': 'The partition did your requests no harm',
   'heading.idle': 'You sent no request in this round',
   told: 'You were told',
   true: 'What was true',

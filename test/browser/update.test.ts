@@ -62,13 +62,13 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await consolePage.getByText('3 of 5 here').waitFor();
     await consolePage.getByRole('button', { name: /^Pause all/ }).click();
     await wall.getByText('EYES UP').waitFor();
-    await grace.getByText(/Your teacher has paused time|Paused: eyes up$/).waitFor();
+    await grace.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
 
     // A reload brings the new page, and the same node.
     const node = await nodeOf(before);
     await before.context().unrouteAll();
     await before.reload();
-    await before.getByText(/Your teacher has paused time|Paused: eyes up$/).waitFor();
+    await before.getByText('Your teacher has paused time').waitFor();
     await holds(before, 'orange');
     await expect.poll(() => nodeOf(before)).toBe(node);
 

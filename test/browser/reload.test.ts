@@ -24,7 +24,8 @@ const phases: readonly {
   {
     name: 'healed',
     commands: [{ kind: 'heal', between: null }],
-    wall: /Healed\. Nothing was tested/,
+    // A reloaded wall tells the heal's outcome only if its snapshot is from before the heal.
+    wall: /Healed\. Nothing was tested|Everybody can write/,
     student: /n\d/,
   },
   {

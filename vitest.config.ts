@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
-import { normalizePath } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { loaders } from './scripts/support/loaders.ts';
 
@@ -55,6 +55,11 @@ const uiPlugins = () => [
   svelteTesting(),
   loaders(),
 ];
+/** A story's steps refer to the components that draw them. Tests without a DOM read only the steps' text. */
+const emptyComponents = (): Plugin => ({
+  name: 'empty-components',
+  load: (id) => (id.endsWith('.svelte') ? 'export default () => {};' : null),
+});
 
 export default defineConfig({
   test: {
@@ -107,6 +112,7 @@ export default defineConfig({
       },
       {
         extends: true,
+        plugins: [emptyComponents()],
         test: {
           name: 'integration',
           include: integration,
@@ -128,6 +134,7 @@ export default defineConfig({
       },
       {
         extends: true,
+        plugins: [emptyComponents()],
         test: {
           name: 'webkit',
           include: webkit,
@@ -138,6 +145,7 @@ export default defineConfig({
       },
       {
         extends: true,
+        plugins: [emptyComponents()],
         test: {
           name: 'sweeps',
           include: sweeps,

@@ -10,10 +10,8 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 const SCRIPTS_MAX = 150_000;
 /** In the shop, a phone runs two databases. */
 const SHOP_SCRIPTS_MAX = 160_000;
-/** A phone that is not in English fetches one more file, once. */
+/** A phone that is not in English fetches one more file, once. The long pseudo-language must fit too. */
 const TRANSLATION_MAX = 24_000;
-/** The pseudo-language, which no student loads, is longer than any real one. */
-const PSEUDO_TRANSLATION_MAX = 27_000;
 const built = path.join(import.meta.dirname, '../../dist/client');
 
 /** The build does not compress very small files. */
@@ -72,10 +70,7 @@ describe('the student’s page', () => {
       (name) => /^translation-.*\.js$/.test(name) && scripts.some((script) => script.includes(name)),
     );
     expect(translations.length).toBeGreaterThan(3);
-    for (const name of translations)
-      expect(bytesOf(`assets/${name}`), name).toBeLessThan(
-        name.includes('en-XA') ? PSEUDO_TRANSLATION_MAX : TRANSLATION_MAX,
-      );
+    for (const name of translations) expect(bytesOf(`assets/${name}`), name).toBeLessThan(TRANSLATION_MAX);
   });
 
   test('leads to other pages by loading them, and they lead back', async () => {

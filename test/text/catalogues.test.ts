@@ -163,7 +163,10 @@ test('a translation’s mistakes are found', () => {
 });
 
 test('every refusal reason has a message, which uses only the values that the server sends', () => {
-  const messages = readCatalogue(path.join(root, 'text/refusals/messages.ts'));
+  const messages = {
+    ...readCatalogue(path.join(root, 'text/refusals/messages.ts')),
+    ...readCatalogue(path.join(root, 'text/refusals/instructor/messages.ts')),
+  };
   const worded = Object.keys(messages).flatMap((key) => /^reason\.(.+)/.exec(key)?.[1] ?? []);
   expect(worded.sort()).toEqual(Object.keys(REFUSAL_REASONS).sort());
   for (const [reason, values] of Object.entries(REFUSAL_REASONS))

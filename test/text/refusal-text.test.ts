@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
+import { instructorFailureText } from '../../client/src/text/refusals/instructor/refusal-text.ts';
 import { failureText } from '../../client/src/text/refusals/refusal-text.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor } from '../support/browser-line.ts';
@@ -18,7 +19,7 @@ test('only a connection that asks for reasons gets them, and its page words them
   const detailed = await current.request('people', action);
   expect(plain).toEqual({ ok: false, code: 'refused', message: 'node: there is no student at n2' });
   expect(detailed).toEqual({ ...plain, reason: 'empty-node', values: { node: 'n2' } });
-  expect(!detailed.ok && failureText(detailed)).toBe('There is no student at n2.');
+  expect(!detailed.ok && instructorFailureText(detailed)).toBe('There is no student at n2.');
 });
 
 test.each([

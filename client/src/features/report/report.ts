@@ -3,7 +3,7 @@ import { locationOf } from '../../../../shared/classroom/recording-id.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
 import { LOCALE } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import { capConclusion } from '../story/trade-off-text.ts';
+import { capConclusion } from '../story/conclusion/trade-off-text.ts';
 import type { EnclosedPlayer, ReportContent, ReportedRun, ReportedStory } from './content.ts';
 import { escape } from '../../text/escape.ts';
 import { questionSection } from './questions.ts';

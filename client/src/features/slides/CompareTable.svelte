@@ -3,7 +3,7 @@
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { legendOf, rowsOf } from './comparison.ts';
   import Verdict from './Verdict.svelte';
-  import { t } from './messages.ts';
+  import { t } from '../../text/figures/messages.ts';
 
   type Props = { readonly columns: readonly string[]; readonly runs: readonly ComparedRun[] };
   const { columns, runs }: Props = $props();

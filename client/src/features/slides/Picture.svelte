@@ -2,7 +2,7 @@
   import type { Scene } from '../../../../shared/scene/scene.ts';
   import Stage from '../../diagrams/stage/Stage.svelte';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
-  import { t } from './messages.ts';
+  import { t } from '../../text/figures/messages.ts';
 
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
   type Props = {

@@ -30,7 +30,6 @@ export const t = defineMessages({
   waitingFor: 'Paused: waiting for {who}',
   waitingForMany: 'Paused: waiting for {nodes} nodes. Check your phone.',
   deciding: '{count, plural, one {# student is} other {# students are}} deciding. Check your phone.',
-  loadingPicture: 'Loading the picture…',
   classVotes: 'Votes',
   finished: '{finished} of {of} clusters finished',
   endedDifferently:
@@ -72,7 +71,4 @@ export const t = defineMessages({
   noGrade: 'The run did not decide this question.',
   clustersDiffer: 'The outcome differed between clusters.',
   goalReachedIn: 'Reached in {count, plural, one {# cluster} other {# clusters}}.',
-  runs: 'Run',
-  requestCount: '{count, plural, one {# request} other {# requests}}',
-  untested: 'Not tested',
 });

@@ -18,23 +18,7 @@ export const t = defineMessages({
   'system.split-brain': 'System: last write wins',
   'system.merge': 'System: vector clocks',
 
-  'next.question': 'Next: the question',
-  'next.cut': 'Next: the cut',
-  'next.heal': 'Next: the heal',
-  'next.answer': 'Next: the prediction',
-  'next.dropOut': 'Next: switching off',
-  'next.merge': 'Next: the merge',
-  'next.result': 'Next: the result',
-  'next.round': 'Next round',
-  'next.lesson': 'Next: a lesson',
-  'next.comparison': 'Next: compare',
-  'next.step': 'Next',
-  back: 'Back',
-  again: 'Play again',
-  restart: 'Start again',
   chapters: 'Chapters',
-  progress: 'Step {number} of {count}',
-  analyse: 'Analyse',
 
   'state.preparing': 'This part is being replayed. It will appear in a moment.',
   'state.damaged': 'The recording of this part is damaged, so some or all of it is missing.',
@@ -137,10 +121,6 @@ export const t = defineMessages({
   'freePlay.clusters': 'The counts cover {count, number} clusters.',
 
   soFar: 'That is the class so far.',
-
-  'seen.either': 'You saw consistency without availability, and the reverse.',
-  'seen.consistency': 'You saw consistency without availability.',
-  'seen.availability': 'You saw availability without consistency.',
 
   theorem: 'The CAP theorem: during a network partition, no system can guarantee both.',
 

@@ -47,54 +47,26 @@ export const t = defineMessages({
   'reason.empty-name': 'Enter a name with at least one visible character.',
   'reason.reserved-name': 'This name could be mistaken for the instructor’s. Choose another.',
   'reason.student-left': 'That student has left the class.',
-  'reason.student-moved': 'That student is no longer at this node.',
-  'reason.empty-node': 'There is no student at {node}.',
-  'reason.unknown-address': '{url} is not an address of this server. Choose one from the list.',
 
   'reason.class-closed': 'The lesson or the class has been closed.',
   'reason.unknown-cluster': 'That cluster is no longer running.',
-  'reason.too-many-acts': 'A classroom can have at most {max, number} acts. Open a new classroom.',
   'reason.too-many-nodes': 'That needs {nodes, number} nodes, but this server allows {max, number}.',
   'reason.too-many-clusters': 'At most {max, number} clusters can run at a time.',
-  'reason.kill-disabled':
-    'Killing this server is disabled. Its operator can allow it with the KILLABLE setting.',
-  'reason.kill-needs-password': 'Sign in with the instructor password to kill the server.',
 
-  'reason.not-paused': 'Pause time first.',
-  'reason.future-moment': 'That moment has not happened yet.',
-  'reason.cannot-replay': 'The recording can’t be replayed to that point.',
   'reason.superseded': 'A later action replaced this one.',
 
   'reason.no-question': 'There is no current question.',
   'reason.vote-closed': 'The vote is closed.',
   'reason.vote-open': 'Close the question first.',
-  'reason.second-vote-taken': 'There has already been a second vote.',
-  'reason.too-many-questions': 'A classroom can have at most {max, number} questions. Open a new classroom.',
-  'reason.question-undecided':
-    'The run has not answered this question yet. It will be graded as soon as it has.',
-  'reason.question-too-costly': 'Grading this question takes too much computation. Ask about a simpler fact.',
-  'reason.question-not-gradable': 'This question has no correct answer to grade.',
 
   'reason.merge-over': 'This merge is over.',
-  'reason.merge-open': 'Finish the open merge first.',
-  'reason.merge-in-lesson': 'Leave the lesson for free play first.',
   'reason.merge-elsewhere': 'This merge is in another cluster.',
-  'reason.no-conflict': '{key} has no conflict to merge.',
-  'reason.no-lost-writes': '{key} has no lost writes.',
   'reason.unknown-version': 'Choose one of the conflicting versions.',
-  'reason.no-proposal': 'No running node has a proposal to write.',
 
-  // The canvas
-  'reason.no-canvas': 'The class is not painting a picture. Start one under Change system.',
+  // Rounds and the canvas
   'reason.other-picture': 'The class has moved on to another picture.',
   'reason.other-act': 'The class has moved on to another round.',
-  'reason.still-partitioned': 'Heal the network first.',
-  'reason.round-not-played': 'Cut and heal the network first.',
-  'reason.catching-up': 'The copies are still catching up. Try again in a moment.',
   'reason.not-revealed': 'Reveal the result first.',
-  'reason.not-compared': 'Compare the three systems first.',
-  'reason.nothing-to-merge': 'This system keeps no conflicting versions to merge.',
-  'reason.no-majority-vote': 'This step needs etcd, with a vote for every node.',
   'reason.not-painting': 'Painting is closed for that picture. Wait for the next round.',
   'reason.cluster-starting': 'The cluster is still starting. Try again in a moment.',
   'reason.no-strokes-left': 'You have used all your strokes. Wait for the next round.',
@@ -103,7 +75,6 @@ export const t = defineMessages({
   'reason.node-down': 'Your node is down. Try again when it is back.',
   'reason.not-switching': 'Nodes can be switched only while the class tries to lose the quorum.',
   'reason.just-switched': 'Your node was switched a moment ago. Try again in a few seconds.',
-  'reason.no-bot-left': 'No bot is left to switch.',
 
   // Merging cells of the canvas
   'reason.not-merging': 'The class is not merging this picture now.',

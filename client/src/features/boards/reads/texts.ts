@@ -4,7 +4,6 @@ import {
   type OwnResult,
   type Summary,
 } from '../../../../../shared/boards/reads/model.ts';
-import type { RoundView } from '../../../../../shared/wire/round.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 
@@ -18,16 +17,6 @@ export function waitText(ms: number): string {
 
 export function predictionTexts(): string[] {
   return PREDICTIONS.map((prediction) => t(`prediction.${prediction}`));
-}
-
-export function headlineOf({ phase, content: { summary } }: RoundView<'reads'>): HeadlineText {
-  if (summary !== null) return resultHeadline(summary);
-  const step = phase === 'predict' || phase === 'paint' || phase === 'catch-up' ? phase : 'warm-up';
-  return {
-    text: t(`${step}.headline`),
-    detail: t(`${step}.detail`),
-    tone: step === 'warm-up' ? 'ok' : 'info',
-  };
 }
 
 export function resultHeadline(summary: Summary): HeadlineText {

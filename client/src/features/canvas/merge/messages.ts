@@ -19,18 +19,8 @@ export const t = defineMessages({
   'ruling.last-painter': 'The last painter keeps the cell.',
   'ruling.larger-side': 'The larger side keeps the cell.',
 
-  'term.merge': 'MERGE',
-  'term.conflict': 'CONFLICT',
-  choosing: 'Rivals, who keeps your cell?',
-  'choosing.how': 'Your phone names your rival. Talk first, then both choose.',
-  conflict: '{cells, plural, one {# cell conflicts} other {# cells conflict}} again.',
-  'conflict.why': 'Rivals wrote different choices at once. The database cannot decide this.',
   left: '{cells, plural, one {# cell is} other {# cells are}} still disputed.',
-  'left.next': 'One rule will have to decide {cells, plural, one {it} other {them all}}.',
-  vote: 'Who keeps the {cells, plural, one {last cell} other {remaining # cells}}?',
-  'vote.how': 'Vote for one rule on your phone. There is no right answer.',
   'vote.closed': 'The vote is closed.',
-  applying: 'The rule is being applied, cell by cell.',
   merged: 'Merged: {promises, plural, one {# promise} other {# promises}} had to be broken.',
   'merged.why': 'We could choose who loses. No rule can give one cell to two people.',
 });

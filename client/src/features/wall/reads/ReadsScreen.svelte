@@ -1,6 +1,6 @@
 <script lang="ts">
-  import ReadsPicture from '../../boards/reads/ReadsPicture.svelte';
-  import { headlineOf } from '../../boards/reads/texts.ts';
+  import ReadsPicture from '../../boards/reads/stage/ReadsPicture.svelte';
+  import { headlineOf } from '../../boards/reads/stage/headline.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import BoardScreen from '../round/BoardScreen.svelte';
   import { useGestures } from '../state/gestures.ts';

@@ -2,7 +2,7 @@ import { quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
 import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
 import { dropOutHeadline } from '../../../features/canvas/drop-out/drop-out-headline.ts';
 import { headlineText } from '../../../features/canvas/headline-text.ts';
-import { mergeHeadline } from '../../../features/canvas/merge/merge-headline.ts';
+import { mergeHeadline } from '../../../features/canvas/merge/headline/merge-headline.ts';
 import type { HeadlineText } from '../../../features/round/headline.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 

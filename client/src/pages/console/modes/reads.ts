@@ -1,4 +1,4 @@
-import { headlineOf } from '../../../features/boards/reads/texts.ts';
+import { headlineOf } from '../../../features/boards/reads/stage/headline.ts';
 import ConsolePicture from '../reads/ConsolePicture.svelte';
 import ReadsGuide from '../reads/ReadsGuide.svelte';
 import { readsStepOf } from '../reads/reads-step.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ReadsPicture from '../../../features/boards/reads/ReadsPicture.svelte';
+  import ReadsPicture from '../../../features/boards/reads/stage/ReadsPicture.svelte';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
 

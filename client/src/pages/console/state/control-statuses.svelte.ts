@@ -1,6 +1,6 @@
 import type { ClientEventName } from '../../../../../shared/wire/events.ts';
 import type { Connection, RequestResult } from '../../../net/connection.ts';
-import { failureText } from '../../../text/refusals/refusal-text.ts';
+import { instructorFailureText } from '../../../text/refusals/instructor/refusal-text.ts';
 import { t } from '../messages.ts';
 
 const RECONNECTED_NOTICE_MS = 10_000;
@@ -55,7 +55,7 @@ export class ControlStatuses {
     // A late reply must not overwrite the status of a newer request from the same control.
     if (status?.kind === 'asked' && status.number === number) {
       const isOffline = !reply.ok && reply.code === 'offline';
-      const text = reply.ok ? reply.note : failureText(reply);
+      const text = reply.ok ? reply.note : instructorFailureText(reply);
       this.#set(control, text === undefined ? null : { kind: 'told', text, isOffline });
     }
     return reply.ok;

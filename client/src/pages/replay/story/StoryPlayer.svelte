@@ -7,6 +7,7 @@
   import type { LoadedStory, StoryRequest } from '../../../features/story/story-loader.svelte.ts';
   import { storyPath, toolsPath } from '../../../features/story/story-path.ts';
   import { t as common } from '../../../text/messages.ts';
+  import { t as playerText } from './messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -81,13 +82,13 @@
             back: place.address,
           })}
         >
-          {t('analyse')}
+          {playerText('analyse')}
         </a>
       {/if}
       <div
         class="progress"
         role="img"
-        aria-label={t('progress', { number: index + 1, count: places.length })}
+        aria-label={playerText('progress', { number: index + 1, count: places.length })}
       >
         {#each sections as one (one.id)}
           {@const done = places.slice(0, index + 1).filter((each) => each.section === one).length}
@@ -101,7 +102,7 @@
       <main tabindex="0" data-step={step.key}>
         <StepView {step} isWide={wide.current} />
         {#if step.figure?.kind === 'cut' || step.figure?.kind === 'moment'}
-          <button class="again" type="button" onclick={() => showing++}>{t('again')}</button>
+          <button class="again" type="button" onclick={() => showing++}>{playerText('again')}</button>
         {:else if chapter === null}
           {#if !isLinked}<div class="save"><SaveButton {loaded} {request} /></div>{/if}
           <nav aria-label={t('title.ending')}>
@@ -112,7 +113,7 @@
       </main>
     {/key}
     <footer>
-      <Button size="l" aria-disabled={index === 0} onclick={() => go(index - 1)}>{t('back')}</Button>
+      <Button size="l" aria-disabled={index === 0} onclick={() => go(index - 1)}>{playerText('back')}</Button>
       <Button
         size="l"
         tone={chapter === null ? 'plain' : 'primary'}

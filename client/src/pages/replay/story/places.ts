@@ -1,4 +1,4 @@
-import { t } from '../../../features/story/messages.ts';
+import { t } from './messages.ts';
 import type { Section, StoryStep } from '../../../features/story/step.ts';
 
 /** One step among all steps of a story. `address` names it in a link, such as `2-1-3/result`. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MERGE_RULES } from '../../../../../../shared/canvas/merge/model.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';
-  import { mergeBoardOf, mergeHeadline } from '../../../canvas/merge/merge-headline.ts';
+  import { mergeBoardOf, mergeHeadline } from '../../../canvas/merge/headline/merge-headline.ts';
   import { t as mergeText } from '../../../canvas/merge/messages.ts';
   import { ruleVoteOf } from '../../../canvas/merge/rule-vote.ts';
   import Fitted from '../../../slides/Fitted.svelte';

@@ -1,10 +1,11 @@
-import { hasCut } from '../../../../../shared/round/network.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
-import type { MergeBoard } from '../../../../../shared/wire/cell-merge.ts';
-import type { HeadlineText } from '../../round/headline.ts';
+import { hasCut } from '../../../../../../shared/round/network.ts';
+import type { Simulation } from '../../../../../../shared/engine/api.ts';
+import type { CanvasView } from '../../../../../../shared/wire/canvas.ts';
+import type { MergeBoard } from '../../../../../../shared/wire/cell-merge.ts';
+import type { HeadlineText } from '../../../round/headline.ts';
+import { t as mergeText } from '../messages.ts';
+import { ruleVoteOf } from '../rule-vote.ts';
 import { t } from './messages.ts';
-import { ruleVoteOf } from './rule-vote.ts';
 
 /** Null unless this cluster is merging. */
 export function mergeBoardOf({ cellMerge }: CanvasView, { header }: Simulation): MergeBoard | null {
@@ -18,10 +19,11 @@ export function mergeHeadline(canvas: CanvasView, simulation: Simulation): Headl
   const { step, ruling } = canvas.cellMerge;
   const { cellsLeft: cells, brokenPromises: promises, pairs } = board;
   const common = { tone: 'info', term: t('term.merge') } as const;
-  if (cells === 0) return { text: t('merged', { promises }), tone: 'fail', detail: t('merged.why') };
-  if (ruling !== null) return { ...common, text: t(`ruling.${ruling.rule}`), detail: t('applying') };
+  if (cells === 0)
+    return { text: mergeText('merged', { promises }), tone: 'fail', detail: mergeText('merged.why') };
+  if (ruling !== null) return { ...common, text: mergeText(`ruling.${ruling.rule}`), detail: t('applying') };
   if (step === 'vote') {
-    const detail = t(ruleVoteOf(canvas.votes)?.isOpen === true ? 'vote.how' : 'vote.closed');
+    const detail = ruleVoteOf(canvas.votes)?.isOpen === true ? t('vote.how') : mergeText('vote.closed');
     return { ...common, text: t('vote', { cells }), detail };
   }
   if (pairs.conflicting > 0) {
@@ -30,5 +32,5 @@ export function mergeHeadline(canvas: CanvasView, simulation: Simulation): Headl
   }
   return pairs.open > 0
     ? { ...common, text: t('choosing'), detail: t('choosing.how') }
-    : { ...common, text: t('left', { cells }), detail: t('left.next', { cells }) };
+    : { ...common, text: mergeText('left', { cells }), detail: t('left.next', { cells }) };
 }

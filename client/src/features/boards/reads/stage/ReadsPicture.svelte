@@ -1,14 +1,15 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { currentPrice } from '../../../../../shared/boards/reads/auction.ts';
-  import { CHOICES, rightPredictionOf } from '../../../../../shared/boards/reads/model.ts';
-  import type { RoundView } from '../../../../../shared/wire/round.ts';
-  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
-  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+  import { currentPrice } from '../../../../../../shared/boards/reads/auction.ts';
+  import { CHOICES, rightPredictionOf } from '../../../../../../shared/boards/reads/model.ts';
+  import type { RoundView } from '../../../../../../shared/wire/round.ts';
+  import LiveStage from '../../../../diagrams/stage/live/LiveStage.svelte';
+  import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
+  import { t as readsText } from '../messages.ts';
+  import PredictionChart from '../PredictionChart.svelte';
+  import ResultTable from '../ResultTable.svelte';
+  import { priceText, waitText } from '../texts.ts';
   import { t } from './messages.ts';
-  import PredictionChart from './PredictionChart.svelte';
-  import ResultTable from './ResultTable.svelte';
-  import { priceText, waitText } from './texts.ts';
 
   /** The cluster beside the price or the prediction, and after the reveal the result. */
   type Props = Pick<ComponentProps<typeof LiveStage>, 'children'> & {
@@ -29,7 +30,7 @@
     <div class="result"><ResultTable {summary} /></div>
     {#if voters > 0}
       <aside class="votes">
-        <h2>{t('predicted')}</h2>
+        <h2>{readsText('predicted')}</h2>
         <PredictionChart votes={summary.votes} right={rightPredictionOf(summary)} />
       </aside>
     {/if}
@@ -51,8 +52,8 @@
         {#each CHOICES as choice (choice)}
           {@const { answers, errors, medianMs } = progress[choice]}
           <section>
-            <h2>{t(`choice.${choice}`)}</h2>
-            <p class="text-soft">{t('column.median')}</p>
+            <h2>{readsText(`choice.${choice}`)}</h2>
+            <p class="text-soft">{readsText('column.median')}</p>
             <p class="wait">{answers === 0 ? '–' : waitText(medianMs)}</p>
             <p>{t('answers', { answers })}</p>
             <p class={errors > 0 ? 'text-fail text-strong' : 'text-soft'}>{t('errors', { errors })}</p>

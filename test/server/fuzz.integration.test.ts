@@ -125,6 +125,7 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
   const room = await openClass(url, { nodes: 3 });
   const classroom = app.registry.classroomOf(room.id);
   if (classroom === undefined) throw new Error('no classroom');
+  const opening = classroom.act.first.cluster;
   const line: Connection = {
     open: true,
     congested: false,
@@ -183,14 +184,16 @@ test('[I10] whatever is said by whom, the process lives, every answer is one of 
   expect(taken).toBeGreaterThan(200);
   // The end stands still, so that the file and the simulation can be compared.
   await classroom.act.first.cluster.submit({ kind: 'end' }, 'the-end-of-it', true);
-  const digest = classroom.act.first.cluster.sequencer.simulation.digest();
-  const { recording, damage } = readRecording(await (await fetch(`${url}/api/recordings/${room.id}`)).text());
-  expect(damage).toBeNull();
-  if (recording === null) throw new Error('no recording');
-  const replay = new Replay(recording);
-  replay.play(classroom.act.first.cluster.sequencer.simulation.now);
-  expect(endOf(recording)).toBe(classroom.act.first.cluster.sequencer.simulation.now);
-  expect(replay.simulation.digest()).toBe(digest);
+  // A cue may have begun another act.
+  for (const { id, sequencer } of new Set([opening, classroom.act.first.cluster])) {
+    const { recording, damage } = readRecording(await (await fetch(`${url}/api/recordings/${id}`)).text());
+    expect(damage).toBeNull();
+    if (recording === null) throw new Error('no recording');
+    const replay = new Replay(recording);
+    replay.play(sequencer.simulation.now);
+    expect(endOf(recording)).toBe(sequencer.simulation.now);
+    expect(replay.simulation.digest()).toBe(sequencer.simulation.digest());
+    console.log(`${count} requests, ${taken} taken, ${recording.entries.length} entries`);
+  }
   expect({}).not.toHaveProperty('polluted');
-  console.log(`${count} requests, ${taken} taken, ${recording.entries.length} entries`);
 });

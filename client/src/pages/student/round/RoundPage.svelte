@@ -24,7 +24,10 @@
   const phase = $derived(view?.phase ?? 'lobby');
   const question = $derived(student.foreground === 'poll' ? student.voting.question : null);
 
+  // Free play also shows before the server has named the activity, which may be a lesson.
+  const isRound = $derived(student.round.view !== null || student.painting.view !== null);
   $effect(() => {
+    if (!isRound) return;
     if (takesRequests(phase) || phase === 'design' || phase === 'reveal' || phase === 'merge')
       untrack(vibrate);
   });

@@ -22,6 +22,12 @@ export interface TestServer {
   stop(): Promise<void>;
 }
 
+/** The ports of servers that a test has killed or stopped. */
+const interruptedPorts = new Set<number>();
+/** Chromium's errors for a request whose server ends. Which one it reports depends on how far the request had come. */
+const LOST_CONNECTION =
+  /net::ERR_(CONNECTION_(ABORTED|CLOSED|RESET)|SOCKET_NOT_CONNECTED|EMPTY_RESPONSE|CONTENT_LENGTH_MISMATCH|INCOMPLETE_CHUNKED_ENCODING)/;
+
 /** A real server process, started as `npm start` starts it. */
 export class ServerProcess implements TestServer {
   readonly dataDir = mkdtempSync(path.join(tmpdir(), 'quorum-call-browser-'));
@@ -82,6 +88,7 @@ export class ServerProcess implements TestServer {
     const child = this.#process;
     if (child === null || child.exitCode !== null) return;
     const gone = once(child, 'exit');
+    interruptedPorts.add(this.#port);
     child.kill(signal);
     await gone;
     this.#process = null;
@@ -222,7 +229,9 @@ export class BrowserClass {
       const isInterrupted =
         /ERR_CONNECTION_RESET|ERR_EMPTY_RESPONSE|status of 50[23]/.test(message.text()) &&
         /\/assets\//.test(message.location().url);
-      if (message.type() === 'error' && !isLostServer && !isForgotten && !isInterrupted) {
+      const isCutOff =
+        interruptedPorts.has(Number(new URL(this.origin).port)) && LOST_CONNECTION.test(message.text());
+      if (message.type() === 'error' && !isLostServer && !isForgotten && !isInterrupted && !isCutOff) {
         this.#errors.push(`${page.url()}: ${message.text()}`);
       }
     });

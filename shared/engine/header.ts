@@ -21,7 +21,7 @@ export const Header = v.strictObject({
   id: v.pipe(v.string(), v.regex(/^[A-Za-z0-9-]{1,64}$/, 'must be 1 to 64 letters, digits or hyphens')),
   /** When the classroom was opened, ISO 8601. Informational only. */
   opened: v.nullable(v.pipe(v.string(), v.isoTimestamp())),
-  /** The ready set-up that it was opened for, unless that is on the canvas. It does not affect the run. */
+  /** The ready set-up that it was opened for, unless that is on the canvas. Any value caps TCP's retransmission delay. */
   setup: v.optional(Name),
   system: v.string(),
   knobs: KnobValues,

@@ -18,15 +18,14 @@ import { isCanvas } from '../workloads/canvas.ts';
 import { definitionOf } from '../workloads/definition.ts';
 import { driverFor } from '../workloads/driver.ts';
 import { findWorkload, WORKLOADS } from '../workloads/index.ts';
-import { isLiveShop } from '../workloads/shop.ts';
 import type { Workload } from '../workloads/workload.ts';
 import type { Choice, Plan } from './api.ts';
 import { Header, HeaderError } from './header.ts';
 import { planWith, type NodeComponents } from './seated.ts';
 
 /**
- * Linux's `net.ipv4.tcp_rto_max_ms` in the canvas and the shop. With the default, a class could wait as long after the
- * heal as the partition had lasted.
+ * Linux's `net.ipv4.tcp_rto_max_ms` on the canvas and in ready set-ups. With the default, a class could wait as long after
+ * the heal as the partition had lasted.
  */
 const LIVE_RTO_MAX_MS = 5000;
 
@@ -49,7 +48,7 @@ export function setupOf(header: Header): Setup {
     ...definitionOf(system, driver, knobs, header),
     groups: header.groups,
     network: header.network,
-    ...(isCanvas(header) || isLiveShop(header) ? { rtoMaxMs: LIVE_RTO_MAX_MS } : {}),
+    ...(isCanvas(header) || header.setup !== undefined ? { rtoMaxMs: LIVE_RTO_MAX_MS } : {}),
     seed: header.seed,
   };
 }

@@ -24,11 +24,3 @@ export const shop: Workload = {
   ],
   freeKeys: false,
 };
-
-/** The shop that a class designs has its AP features in a store named `ap`, and the others in the main store. */
-export function isLiveShop(cluster: {
-  readonly workload: string;
-  readonly stores?: object | undefined;
-}): boolean {
-  return cluster.workload === shop.id && cluster.stores !== undefined && 'ap' in cluster.stores;
-}

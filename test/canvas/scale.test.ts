@@ -9,7 +9,7 @@ import { compileScript } from '../../shared/simulate/compile.ts';
 import { CUT, HEAL, request } from '../support/guided-run.ts';
 
 /** A canvas cluster after its first election. A has 40% of the nodes. */
-function start(system: string, count: number) {
+function start(system: string, count: number, changes = {}) {
   const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   const groups = { A: nodes.slice(0, 0.4 * count), B: nodes.slice(0.4 * count) };
   const { header } = compileScript({
@@ -21,7 +21,7 @@ function start(system: string, count: number) {
     until: 1,
     steps: [],
   });
-  const simulation = createSimulation(header);
+  const simulation = createSimulation({ ...header, ...changes });
   const pass = (ms: number) => simulation.advance(simulation.now + ms);
   function give(command, ms = 0) {
     simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
@@ -64,15 +64,22 @@ test.each([
   },
 );
 
-test('etcd catches up within seconds of a heal that just misses a retransmission', () => {
-  const { simulation, pass, give, paint } = start('etcd', 5);
-  give(CUT, 5000);
-  paint('n5', 0);
-  pass(55_000);
-  expect(assess(simulation).diverged).toBe(1);
-  give(HEAL, 6000);
-  expect(assess(simulation).diverged).toBe(0);
-});
+test.each([
+  ['on the canvas', {}, 0],
+  ['in a ready set-up', { workload: 'key-value', setup: 'reads' }, 0],
+  ['but not in other clusters', { workload: 'key-value' }, 1],
+])(
+  'etcd catches up within seconds of a heal that just misses a retransmission %s',
+  (_, changes, diverged) => {
+    const { simulation, pass, give } = start('etcd', 5, changes);
+    give(CUT, 5000);
+    give(request('n5', 'write', 'c0', 'first'), 10);
+    pass(55_000);
+    expect(assess(simulation).diverged).toBe(1);
+    give(HEAL, 6000);
+    expect(assess(simulation).diverged).toBe(diverged);
+  },
+);
 
 test.each(['etcd', 'vector-clock'])(
   '%s replicas share a view of equal data, which later writes leave alone',

@@ -9,7 +9,6 @@ import type { TimelineEvent } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { BotLoad, Person } from '../../../shared/wire/watch.ts';
 import { isClassSized } from '../../../shared/round/class-size.ts';
-import { isLiveShop } from '../../../shared/workloads/shop.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
@@ -318,7 +317,7 @@ export class LiveCluster {
     this.#listener?.onUpdate();
     this.now = simulation.now;
     // A hall's shop has thousands of keys in two stores, and draws its picture without the situation and the narrator.
-    const isHallShop = isLarge(simulation.world) && isLiveShop(simulation.header);
+    const isHallShop = isLarge(simulation.world) && simulation.header.setup === 'shop';
     const restMs = isLarge(simulation.world)
       ? Math.min(LARGE.restFactor * this.#situationCostMs, isHallShop ? LARGE.shopRestMaxMs : LARGE.restMaxMs)
       : 0;

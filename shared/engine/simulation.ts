@@ -32,6 +32,8 @@ export class Simulation {
   readonly world: World;
   readonly #snapshots: SnapshotLog;
   #class: ClassState;
+  /** Whether a caller may hold the table of seats. If not, a thousand seats are changed without a copy for each. */
+  #areSeatsShared = true;
   #seq: number;
 
   /** Starts at time 0, or from a saved state. Throws HeaderError. */
@@ -60,6 +62,7 @@ export class Simulation {
   }
 
   get class(): ClassState {
+    this.#areSeatsShared = true;
     return this.#class;
   }
 
@@ -111,7 +114,11 @@ export class Simulation {
     const command = entry.command;
     switch (command.kind) {
       case 'seat':
+        this.#setSeat(command.node, { by: command.by, is: 'here' });
+        return;
       case 'presence':
+        this.#setSeat(command.node, { by: this.#class.seats[command.node]?.by ?? 'bot', is: command.is });
+        return;
       case 'hold':
       case 'pace':
       case 'policy':
@@ -133,19 +140,26 @@ export class Simulation {
     return {
       seq: this.#seq,
       world: this.world.save(),
-      class: this.#class,
+      class: this.class,
       snapshots: clone(this.#snapshots.state),
     };
   }
 
   /** The whole state, not copied: use it before the simulation advances. */
   get state(): SimulationState {
-    return { seq: this.#seq, world: this.world.state, class: this.#class, snapshots: this.#snapshots.state };
+    return { seq: this.#seq, world: this.world.state, class: this.class, snapshots: this.#snapshots.state };
   }
 
   /** Equal exactly when two simulations have the same state. */
   digest(): string {
     return digestOf(this.state);
+  }
+
+  #setSeat(node: NodeId, seat: SeatState): void {
+    const seats = this.#areSeatsShared ? copyOf(this.#class.seats) : this.#class.seats;
+    seats[node] = seat;
+    this.#class = { ...this.#class, seats };
+    this.#areSeatsShared = false;
   }
 }
 
@@ -184,20 +198,8 @@ function initialClassState(header: Header): ClassState {
   };
 }
 
-function withSeat(seats: Table<SeatState>, node: NodeId, seat: SeatState): Table<SeatState> {
-  const changed = copyOf(seats);
-  changed[node] = seat;
-  return changed;
-}
-
-function changeClass(state: ClassState, command: ClassCommand): ClassState {
+function changeClass(state: ClassState, command: Exclude<ClassCommand, { node: NodeId }>): ClassState {
   switch (command.kind) {
-    case 'seat':
-      return { ...state, seats: withSeat(state.seats, command.node, { by: command.by, is: 'here' }) };
-    case 'presence': {
-      const by = state.seats[command.node]?.by ?? 'bot';
-      return { ...state, seats: withSeat(state.seats, command.node, { by, is: command.is }) };
-    }
     case 'hold':
       return { ...state, held: command.held };
     case 'pace':

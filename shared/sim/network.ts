@@ -112,10 +112,20 @@ export class Network {
     return [Math.floor(link / this.#size), link % this.#size];
   }
 
-  wholeLinks(among: readonly number[], now: number): number[] {
-    return among.flatMap((from) =>
-      among.filter((to) => from !== to && this.isConnected(from, to, now)).map((to) => this.link(from, to)),
-    );
+  /** Applies `change`, and returns the links between these nodes that it has disconnected, in their order. */
+  linksDisconnectedBy(change: () => void, among: readonly number[], now: number): number[] {
+    // Flags in a flat array: a cluster of 1,000 has a million links.
+    const wasConnected = new Uint8Array(among.length ** 2);
+    let pair = 0;
+    for (const from of among)
+      for (const to of among) wasConnected[pair++] = Number(this.isConnected(from, to, now));
+    change();
+    const links: number[] = [];
+    pair = 0;
+    for (const from of among)
+      for (const to of among)
+        if (wasConnected[pair++] === 1 && !this.isConnected(from, to, now)) links.push(this.link(from, to));
+    return links;
   }
 
   quality(from: number, to: number): Quality {

@@ -145,9 +145,7 @@ export class Transport {
    */
   changeLinks(change: () => void, up: readonly number[], now: number): void {
     const hubs = this.#rules.hasBeat ? up.filter((node) => this.#rules.isHub(node)) : [];
-    const connected = this.#network.wholeLinks(hubs, now);
-    change();
-    const cut = connected.filter((link) => !this.#network.isConnected(...this.#network.endsOf(link), now));
+    const cut = this.#network.linksDisconnectedBy(change, hubs, now);
     for (let lane = 0; lane < this.#rules.lanes; lane++) {
       const next = this.#rules.beatAfter(now, lane);
       const links = cut.filter((link) => this.#isHealthy(link, lane));

@@ -51,10 +51,13 @@ function logOf({ logs, server: { id, wal } }: HBaseState): LogView[] {
       return entry.kind === 'edit' ? [{ key: entry.key, value: entry.cell.value, state }] : [];
     });
   };
-  const copies = keysOf(logs).flatMap((name) =>
-    name === id ? [] : edits(logs[name]?.entries ?? [], Infinity),
-  );
-  return [...copies, ...edits(wal.entries, wal.synced)].slice(-LOG_VIEW.writes);
+  let latest = edits(wal.entries, wal.synced);
+  // Every restart of a server leaves another log behind, so only as many are read as the view shows.
+  for (const name of keysOf(logs).reverse()) {
+    if (latest.length >= LOG_VIEW.writes) break;
+    if (name !== id) latest = [...edits(logs[name]?.entries ?? [], Infinity), ...latest];
+  }
+  return latest.slice(-LOG_VIEW.writes);
 }
 
 export function describeState(state: HBaseState): string {

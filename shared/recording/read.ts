@@ -46,7 +46,7 @@ type Start = { readonly seq: number; readonly at: number };
 export type ResumePosition = Omit<RecordingPosition, 'bytes'> & { readonly header: Header };
 
 /** Characters read between yields: a few milliseconds of work. */
-const YIELD_EVERY = 512 * 1024;
+const YIELD_EVERY = 32 * 1024;
 
 /** Reads the valid prefix of a recording. Never throws: errors are reported in `damage`. */
 export function readRecording(text: string): RecordingReadResult {

@@ -9,6 +9,7 @@ import { createSimulation } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { FakeClock } from '../support/clock.ts';
 import { CUT, request } from '../support/guided-run.ts';
+import { newRef } from '../teaching/virtual-class.ts';
 import { PaintingClass } from './painting-class.ts';
 
 const STUDENTS = 1000;
@@ -115,4 +116,28 @@ test('once the result stands, the reveal builds no more views', async () => {
   onTestFinished(() => views.mockRestore());
   await painting.room.pass(2000);
   expect(views).not.toHaveBeenCalled();
+});
+
+test('a reveal that takes long to publish lets other work in, and is acknowledged when every phone has it', async () => {
+  const painting = await PaintingClass.inPartition('last-write-wins');
+  const { room } = painting;
+  await painting.heal();
+  const countRevealed = () =>
+    room.students.filter(({ latest }) => latest['painting'].painting.phase === 'reveal').length;
+  const [now, studentView] = [room.clock.now.bind(room.clock), Snapshot.prototype.studentView];
+  const counts = new Set<number>();
+  let spentMs = 0;
+  room.clock.now = () => now() + spentMs;
+  const views = vi.spyOn(Snapshot.prototype, 'studentView').mockImplementation(function (...viewer) {
+    spentMs += 20;
+    room.clock.after(0, () => counts.add(countRevealed()));
+    return studentView.apply(this, viewer);
+  });
+  onTestFinished(() => views.mockRestore());
+  const cue = { kind: 'canvas', move: 'reveal', picture: painting.round.picture.number };
+  const atAcknowledgement = await room.settle(
+    room.teacher.send('cue', { ref: newRef(), cue }).then(countRevealed),
+  );
+  expect(atAcknowledgement).toBe(room.students.length);
+  expect([...counts].filter((count) => count > 0 && count < room.students.length)).not.toEqual([]);
 });

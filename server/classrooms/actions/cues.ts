@@ -45,7 +45,7 @@ export class Cues {
       if (error instanceof QueueFull) return refusal('too-fast', error.message);
       throw error;
     } finally {
-      screens.publishAll();
+      await screens.publishAllInSlices();
     }
   }
 

@@ -53,8 +53,8 @@ export class LegacyLessonAdapter implements ViewAdapter {
     node: NodeId,
   ): readonly Message[] {
     // Old clients play a card under their own request ID, so only one of the students who share a node may get it.
-    const isFirstAtNode = (cluster.seats.whoIsAt(node) ?? person) === person;
-    const card = isFirstAtNode ? this.#lessons.driver?.playerOf(cluster.id)?.cardAt(node) : null;
+    const dealt = this.#lessons.driver?.playerOf(cluster.id)?.cardAt(node) ?? null;
+    const card = dealt !== null && (cluster.seats.whoIsAt(node) ?? person) === person ? dealt : null;
     // The key is the step, because two consecutive cards can have the same request.
     return insertBefore(
       view,

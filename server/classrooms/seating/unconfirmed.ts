@@ -43,7 +43,7 @@ export class Unconfirmed {
   /** A browser has just been given the seat. */
   seated(person: PersonId): void {
     this.returned(person);
-    this.#seatedAt.set(person, this.#clock.now());
+    if (this.#roster.isUnconfirmed(person)) this.#seatedAt.set(person, this.#clock.now());
   }
 
   /** Whether a browser stores nothing: after a reload it will not find its seat. */

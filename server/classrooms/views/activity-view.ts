@@ -44,22 +44,27 @@ export function activityMessages(
   hasPoll: boolean,
 ): (student: Participant) => Message {
   const common = classStep(driver, stored.roster, ['vote', 'goal'].includes(taskOf(driver)));
+  const commonKey = JSON.stringify({ ...common?.step, figure: common?.step.figure?.kind });
   return (student) => {
     const view = activityView(driver, stored, student, hasPoll);
-    const step = common && ownStep(common, driver, stored, student);
-    const key = JSON.stringify([view, step && { ...step, figure: step.figure?.kind }]);
-    return message('activity', { activity: step === undefined ? view : { ...view, step } }, key);
+    if (common === undefined) return message('activity', { activity: view });
+    const own = ownStep(common, driver, stored, student);
+    const step = (): PhoneStep => ({ ...common.step, ...own });
+    return {
+      event: 'activity',
+      key: commonKey + JSON.stringify([view, own]),
+      payload: () => ({ activity: { ...view, step: step() } }),
+    };
   };
 }
 
 function ownStep(
-  { answers, isTeamVote, ...step }: ClassStep,
+  { step, answers, isTeamVote }: ClassStep,
   driver: LessonDriver,
   stored: Stored,
   student: Participant,
-): PhoneStep {
+): Pick<PhoneStep, 'nodeSince' | 'result' | 'teammates'> {
   return {
-    ...step,
     nodeSince: step.nodeSince === null ? null : step.nodeSince + (student.player.timeline?.offset ?? 0),
     result: answers && resultOf(driver, student, [answers]),
     teammates: isTeamVote ? teammatesOf(stored, student) : null,

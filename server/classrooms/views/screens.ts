@@ -1,7 +1,8 @@
 import { isClassSized } from '../../../shared/round/class-size.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Clock } from '../../base/clock.ts';
+import { sleep, type Clock } from '../../base/clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
+import type { SeatedStudent } from '../../clusters/seats/seats.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ScreenConnections } from './screen-connections.ts';
 import { Publisher, type Message } from './publisher.ts';
@@ -13,6 +14,8 @@ const ROUND_MS = 250;
 const STUDENTS_PER_ROUND = 100;
 /** A larger cluster is published as a whole, and the next students wait this long for each of its own. */
 const REST_PER_STUDENT_MS = 1;
+/** Publishing to a hall yields after this long, so that its clock and its requests keep going. */
+const SLICE_MS = 30;
 /** Consoles and walls also show what changes without an event, such as a phone that has stopped answering. */
 const REFRESH_MS = 1000;
 
@@ -95,14 +98,13 @@ export class Screens {
   }
 
   publishAll(): void {
-    const sources = this.#sources();
-    const snapshot = new Snapshot(sources);
-    this.#roundAt = this.#clock.now();
-    this.#isClassStale = false;
-    this.#stale.clear();
-    this.#urgent.clear();
-    this.#publishScreens(sources, snapshot);
-    for (const seated of sources.act.seated) this.publishCluster(seated, snapshot);
+    const snapshot = this.#beginPublishingAll();
+    for (const seated of this.#sources().act.seated) this.publishCluster(seated, snapshot);
+  }
+
+  /** Like `publishAll`, but lets other work run in between if the class is large. */
+  publishAllInSlices(): Promise<void> {
+    return this.#publishInSlices(this.#sources().act.seated, this.#beginPublishingAll());
   }
 
   publishCluster(seated: SeatedCluster, snapshot = new Snapshot(this.#sources())): void {
@@ -122,6 +124,33 @@ export class Screens {
   ): boolean {
     const view = snapshot.studentView(seated, person, node);
     return this.#publisher.publish(connection, this.#adapter.adaptStudentView(view, seated, person, node));
+  }
+
+  /** Publishes to consoles and walls, and returns the snapshot for the students. */
+  #beginPublishingAll(): Snapshot {
+    const sources = this.#sources();
+    const snapshot = new Snapshot(sources);
+    this.#roundAt = this.#clock.now();
+    this.#isClassStale = false;
+    this.#stale.clear();
+    this.#urgent.clear();
+    this.#publishScreens(sources, snapshot);
+    return snapshot;
+  }
+
+  async #publishInSlices(clusters: readonly SeatedCluster[], first: Snapshot): Promise<void> {
+    const students: (readonly [SeatedCluster, SeatedStudent])[] = [];
+    for (const seated of clusters) seated.cluster.seats.notify((student) => students.push([seated, student]));
+    let [snapshot, sliceEnd] = [first, this.#clock.now() + SLICE_MS];
+    for (const [seated, { person, node, connection }] of students) {
+      if (this.#clock.now() > sliceEnd) {
+        await sleep(this.#clock, 0);
+        // An outdated snapshot could overwrite a view that was published meanwhile.
+        [snapshot, sliceEnd] = [new Snapshot(this.#sources()), this.#clock.now() + SLICE_MS];
+      }
+      if (seated.cluster.seats.holds(person, connection))
+        this.publishStudent(seated, person, node, connection, snapshot);
+    }
   }
 
   /** A phone that gets a new view also gets its node's latest inputs, so that the two agree. */
@@ -149,13 +178,16 @@ export class Screens {
     if (this.#isClassStale) for (const seated of sources.act.seated) this.#stale.add(seated);
     this.#isClassStale = false;
     if (now < this.#studentsDueAt) return;
+    const due: SeatedCluster[] = [];
     let students = 0;
     for (const seated of this.#stale) {
       if (students >= STUDENTS_PER_ROUND) break;
-      this.publishCluster(seated, snapshot);
+      this.#stale.delete(seated);
+      due.push(seated);
       students += seated.cluster.seats.connected;
     }
     this.#studentsDueAt = now + students * REST_PER_STUDENT_MS;
+    void this.#publishInSlices(due, snapshot);
   }
 
   #publishScreens(sources: ViewSources, snapshot: Snapshot): void {

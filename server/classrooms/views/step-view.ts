@@ -9,8 +9,9 @@ import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { exerciseView } from './exercise-view.ts';
 
-/** The part of a step that is the same on every phone. `nodeSince` is in script time. */
-export type ClassStep = Omit<PhoneStep, 'result' | 'teammates'> & {
+export type ClassStep = {
+  /** The part that is the same on every phone. `nodeSince` is in script time. */
+  readonly step: Omit<PhoneStep, 'result' | 'teammates'>;
   /** The question that the slide answers. */
   readonly answers: 'prediction' | 'apply' | null;
   readonly isTeamVote: boolean;
@@ -29,7 +30,7 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
   const hasFigure = !hasNode && !(showsExercise && spec.kind === 'reveal');
   const figure = hasFigure ? figureOf(driver, roster, slide, index) : null;
   const holds = !hasNode && driver.rehearsal?.stills[index]?.holds === true;
-  return {
+  const step: ClassStep['step'] = {
     slide: index,
     isReview,
     heading: headingOf(driver, slide),
@@ -39,8 +40,11 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
     figure,
     nodeSince: hasNode ? Math.max(slide.picture.since, plan.slides[index - 1]?.until ?? 0) : null,
     showsExercise,
-    answers: spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null,
     isResultDelayed: figure !== null && slideKind(spec).keepsPhonesWaiting?.(spec) === true,
+  };
+  return {
+    step,
+    answers: spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null,
     isTeamVote:
       !isReview && (spec.kind === 'ballot' || (spec.kind === 'exercise' && spec.task.kind === 'team-trial')),
   };

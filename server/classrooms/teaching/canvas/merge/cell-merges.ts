@@ -151,8 +151,9 @@ function checkChoice(
   { cell, keep }: Choice,
   takesChoices: boolean,
 ): Refusal | null {
-  const pair = pairOf(disputes, person);
-  if (pair?.cell !== cell) return NOT_YOUR_CELL;
+  const atCell = disputes.filter((dispute) => dispute.cell === cell);
+  const pair = pairOf(atCell, person);
+  if (pair === undefined) return NOT_YOUR_CELL;
   if (!pair.rivals.some(({ value }) => value === keep)) return NO_SUCH_VERSION;
   if (rivalOf(pair, person)?.choice === keep) return null;
   if (pair.stage !== 'choosing') return CELL_DECIDED;

@@ -19,6 +19,7 @@ export class CellWriter {
   readonly #cluster: Cluster;
   readonly #picture: Picture;
   readonly #merges: ReadonlyMap<number | null, readonly OperationRecord[]>;
+  #running: readonly NodeId[] | null = null;
 
   constructor(cluster: Cluster, picture: Picture) {
     this.#cluster = cluster;
@@ -69,12 +70,13 @@ export class CellWriter {
   async #write(cell: number, attempt: string, writes: readonly CellWrite[]): Promise<boolean> {
     const key = cellKey(this.#picture, cell);
     // One node would put two writes in order, so each needs its own. Another stands in for a node that is down.
-    const free = new Set(this.#world.nodes.filter((node) => isRunning(this.#world, node)));
-    const [anyNode] = free;
-    const own = writes.map(({ node }) => (free.delete(node) ? node : undefined));
-    const standIns = [...free];
+    const running = (this.#running ??= this.#world.nodes.filter((node) => isRunning(this.#world, node)));
+    const own = writes.map(({ node }, i) =>
+      running.includes(node) && writes.findIndex((write) => write.node === node) === i ? node : undefined,
+    );
+    const standIns = running.filter((node) => !own.includes(node));
     const merges = writes.flatMap(({ keep }, i) => {
-      const node = own[i] ?? standIns.shift() ?? anyNode;
+      const node = own[i] ?? standIns.shift() ?? running[0];
       return node === undefined ? [] : [{ node, operation: { kind: 'merge', key, value: keep } as const }];
     });
     if (merges.length === 0) return false;

@@ -14,6 +14,7 @@ import { isLeftToRule, winnerBy } from '../../../../../shared/canvas/merge/rules
 import type { Picture } from '../../../../../shared/canvas/picture.ts';
 import { hasCut } from '../../../../../shared/round/network.ts';
 import type { CellConflict, PictureResult } from '../../../../../shared/canvas/results.ts';
+import { groupBy } from '../../../../../shared/checker/history.ts';
 import type { World } from '../../../../../shared/engine/api.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
@@ -96,9 +97,9 @@ export class ClusterMerge {
       this.#cluster.sequencer.simulation.plan.system.canMerge === true ? result.conflicts : [];
     const missingFrom = (disputes: readonly Dispute[]): Dispute[] => {
       const known = new Set(disputes.map(({ cell }) => cell));
-      return conflicts.flatMap((one) =>
-        known.has(one.cell) ? [] : disputeOf(one, result.strokes, this.#world),
-      );
+      const unknown = conflicts.filter(({ cell }) => !known.has(cell));
+      const strokes = groupBy(unknown.length > 0 ? result.strokes : [], ({ cell }) => cell);
+      return unknown.map((one) => disputeOf(one, strokes.get(one.cell) ?? [], this.#world));
     };
     const { state } = this.#deps;
     const stored = state.disputesIn(this.#cluster.id);

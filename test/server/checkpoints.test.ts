@@ -28,3 +28,24 @@ test('a checkpoint that a restart would need does not wait for the rest that a s
   };
   expect([await isTaken(false), await isTaken(false), await isTaken(true)]).toEqual([true, false, true]);
 });
+
+test('a checkpoint that blocks the class gives way to an urgent command, and stays due', async () => {
+  let now = 0;
+  // Every step of the copy fills a slice, as in a large cluster.
+  const clock = { now: () => (now += 10), after: (_: number, task: () => void) => queueMicrotask(task) };
+  const simulation = createSimulation(headerFor('etcd', 30, 5));
+  const checkpointer = new Checkpointer(simulation.save());
+  const checkpoints = new Checkpoints({ checkpointer, lastAt: 0 }, clock, expect.fail);
+  simulation.advance(CHECKPOINT_EVERY);
+  const isTaken = async (isUrgent: boolean) => {
+    await checkpoints.pass(
+      simulation,
+      { bytes: 0, chain: '', seq: 0, at: simulation.now },
+      false,
+      () => isUrgent,
+    );
+    await checkpoints.settled();
+    return checkpoints.made !== null;
+  };
+  expect([await isTaken(true), await isTaken(false)]).toEqual([false, true]);
+});

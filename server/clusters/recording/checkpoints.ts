@@ -3,7 +3,7 @@ import type { Simulation, State } from '../../../shared/engine/api.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
-import type { Clock } from '../../base/clock.ts';
+import { sleep, type Clock } from '../../base/clock.ts';
 import { PeakLoadGate } from './peak-load.ts';
 import { Slices } from './slices.ts';
 import { CpuBudget } from './cpu-budget.ts';
@@ -65,26 +65,38 @@ export class Checkpoints {
    * Starts a checkpoint if one is due or a restart snapshot needs one. Resolves when the simulation may continue.
    * `place`: the current position in the recording.
    */
-  async pass(simulation: Simulation, place: RecordingPosition, isWanted: boolean): Promise<void> {
+  async pass(
+    simulation: Simulation,
+    place: RecordingPosition,
+    isWanted: boolean,
+    isUrgent?: () => boolean,
+  ): Promise<void> {
     if (this.#pending !== null || this.#isBuilding) return;
     const isDue = this.#checkpointer.isDue(simulation, this.#lastAt) && this.#cpuBudget.rested;
     // A wanted checkpoint ignores the CPU budget: it is already known to be worth its cost.
     if ((isDue || (isWanted && !this.#wasSkipped)) && this.#peakLoad.admits(simulation))
-      await this.take(simulation, place);
+      await this.take(simulation, place, isUrgent);
   }
 
-  /** Starts a checkpoint. Resolves when the simulation may continue. */
-  async take(simulation: Simulation, place: RecordingPosition): Promise<void> {
-    this.#lastAt = simulation.now;
+  /**
+   * Starts a checkpoint. Resolves when the simulation may continue. Copying 1,000 full members takes half a second, so
+   * the copy is abandoned as soon as `isUrgent`, and the checkpoint stays due.
+   */
+  async take(simulation: Simulation, place: RecordingPosition, isUrgent?: () => boolean): Promise<void> {
     const copySlices = new Slices(this.#checkpointer.copy(simulation), this.#clock);
-    let source: CheckpointSource;
+    let copied: readonly [CheckpointSource] | null;
     try {
-      source = await copySlices.finish(BLOCKING_DELAY_MS);
+      while ((copied = copySlices.next()) === null) {
+        if (isUrgent?.() === true) return;
+        await sleep(this.#clock, BLOCKING_DELAY_MS);
+      }
     } catch (error) {
+      this.#lastAt = simulation.now;
       // No restart is needed: the next delta is still based on the previous checkpoint.
       return this.#reportSkipped(error);
     }
-    this.#settled = this.#build(source, place, copySlices.costMs);
+    this.#lastAt = simulation.now;
+    this.#settled = this.#build(copied[0], place, copySlices.costMs);
     // Older formats require the line directly after the entry that it describes.
     if (simulation.header.version < LATE_SINCE) await this.settled();
   }

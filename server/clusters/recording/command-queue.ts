@@ -38,6 +38,10 @@ export class CommandQueue {
     return this.#waiting.length;
   }
 
+  get hasDurable(): boolean {
+    return this.#waiting.some(({ durable }) => durable);
+  }
+
   push(command: Command, options: SubmitOptions): Promise<Recorded> {
     // Student requests must leave room for pauses, partitions and horizon entries.
     const isRateLimited = command.kind === 'operate' && !this.#budget.take(this.#clock.now());

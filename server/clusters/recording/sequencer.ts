@@ -159,7 +159,7 @@ export class Sequencer {
     if (this.#health.kind !== 'well') return;
     const { seq, now } = this.simulation;
     const entries = batch.map(({ command, ref }, i): Entry => ({ seq: seq + 1 + i, at: now, command, ref }));
-    const written = await this.#write(entries);
+    const written = await this.#write(entries, batch);
     if (written === 'yes') {
       this.#apply(entries, batch);
       return;
@@ -174,9 +174,14 @@ export class Sequencer {
   }
 
   /** Returns whether the entries were recorded. On failure it also updates the health. */
-  async #write(entries: readonly Entry[]): Promise<'yes' | 'no' | 'perhaps'> {
+  async #write(
+    entries: readonly Entry[],
+    batch: readonly QueuedCommand[],
+  ): Promise<'yes' | 'no' | 'perhaps'> {
+    // Durable commands are those that people wait for: the instructor's, and seats.
+    const isUrgent = (): boolean => batch.some(({ durable }) => durable) || this.#queue.hasDurable;
     try {
-      await this.#writer.write(this.simulation, entries);
+      await this.#writer.write(this.simulation, entries, isUrgent);
       return 'yes';
     } catch (error) {
       if (error instanceof StoreError && error.kind === 'unwritable') this.cannotRecord(error.message);
@@ -227,7 +232,7 @@ export class Sequencer {
       const until = Math.max(this.simulation.class.horizon, this.simulation.now);
       const seq = this.simulation.seq + 1;
       const entry: Entry = { seq, at: this.simulation.now, command: { kind: 'horizon', until }, ref: null };
-      if ((await this.#write([entry])) !== 'yes') return;
+      if ((await this.#write([entry], [])) !== 'yes') return;
       this.#apply([entry], []);
       this.#cancelProbe?.();
       this.#cancelProbe = null;

@@ -8,6 +8,8 @@ export class Medium {
   readonly recordings = new Map<string, string>();
   readonly sides = new Map<string, string>();
   readonly snapshots = new Map<string, string>();
+  /** Calls on recordings. */
+  readonly counts = { appends: 0, syncs: 0 };
   /** While it is set, every write waits for it. */
   stall: Promise<void> | null = null;
   isFull = false;
@@ -24,14 +26,20 @@ export function openMemoryStore(medium: Medium): Store & { kill(): void } {
     change();
   };
   const textOf = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
-  const logOf = (id: string): RecordingLog => ({
-    get length() {
-      return Buffer.byteLength(recordings.get(id) ?? '');
-    },
-    append: (lines) => write(() => recordings.set(id, recordings.get(id) + textOf(lines))),
-    sync: async () => undefined,
-    close: async () => undefined,
-  });
+  const logOf = (id: string): RecordingLog => {
+    const log = {
+      length: Buffer.byteLength(recordings.get(id) ?? ''),
+      append: (lines) =>
+        write(() => {
+          recordings.set(id, recordings.get(id) + textOf(lines));
+          log.length += Buffer.byteLength(textOf(lines));
+          medium.counts.appends++;
+        }),
+      sync: async () => void medium.counts.syncs++,
+      close: async () => undefined,
+    };
+    return log;
+  };
   return {
     kill: () => void (isAlive = false),
     list: async () => [...recordings].map(([id, text]) => ({ id, bytes: text.length, touched: 0 })),

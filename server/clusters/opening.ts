@@ -1,4 +1,10 @@
-import { Checkpointer, entryLine, headerLine, type Recording } from '../../shared/recording/recording.ts';
+import {
+  Checkpointer,
+  endOf,
+  entryLine,
+  headerLine,
+  type Recording,
+} from '../../shared/recording/recording.ts';
 import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
 import { patch } from '../../shared/base/delta.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
@@ -12,6 +18,7 @@ import type { OpenedRecording, Pause, RecordingLog, Store } from '../stores/stor
 import { noteHeard, type HeardTable } from './seats/feeds.ts';
 import { SnapshotError, type RestartSnapshot } from './recording/restart-snapshot.ts';
 import { noteStopped } from './seats/stopped-nodes.ts';
+import { isScripted, type SharedRuns } from './shared-runs.ts';
 import { RequestIds } from './recording/request-ids.ts';
 
 /** An open recording and the state needed to continue it. */
@@ -52,13 +59,14 @@ const SLICE_MS = 10;
 
 const VERSION: ResumeError = { kind: 'version' };
 
-/** Creates a recording with `commands` applied at time 0. Throws StoreError. */
+/** Creates a recording with `commands` applied at time 0. `runs`: null outside a lesson. Throws StoreError. */
 export async function createRecording(
   store: Store,
   header: Header,
   commands: readonly Command[] = [],
+  runs: SharedRuns | null = null,
 ): Promise<ResumedRecording> {
-  const simulation = createSimulation(header);
+  const simulation = runs?.join(header) ?? createSimulation(header);
   const checkpointer = new Checkpointer(simulation.save());
   const lines: string[] = [];
   let chain = CHAIN_START;
@@ -98,6 +106,7 @@ export async function continueRecording(
   name: string,
   snapshot: RestartSnapshot | null,
   pause: Pause,
+  runs: SharedRuns | null = null,
 ): Promise<ResumedRecording> {
   const { recording, chain, damage } = found.reading;
   if (recording === null || found.log === null) {
@@ -119,19 +128,49 @@ export async function continueRecording(
     if (ref !== null) requestIds.recorded(ref, seq);
   }
   const heard: HeardTable = snapshot?.heard ?? new Map<NodeId, Map<NodeId, number>>();
+  const lastCheckpoint = recording.checkpoints.at(-1)?.at ?? 0;
+  const opened = { log: found.log, chain, lastCheckpoint, requestIds, heard, stopped };
+  const shared =
+    snapshot === null && runs !== null ? await replayShared(recording, runs, heard, pause) : null;
+  if (shared !== null) {
+    // Its checkpoints have not been read, so the next one cannot be a delta.
+    const checkpointer = new Checkpointer(null);
+    if (recording.checkpoints.length > 0) checkpointer.restart();
+    return { ...opened, simulation: shared, checkpointer, snapshotOffset: 0, wrongCheckpoint: null };
+  }
   const replay = await replayToEnd(recording, snapshot, heard, pause);
   return {
+    ...opened,
     simulation: replay.simulation,
-    log: found.log,
-    chain,
     checkpointer: snapshot === null ? checkpointerAfter(replay) : checkpointerFrom(snapshot, recording),
-    lastCheckpoint: recording.checkpoints.at(-1)?.at ?? 0,
-    requestIds,
-    heard,
-    stopped,
     snapshotOffset: snapshot?.place.bytes ?? null,
     wrongCheckpoint: replay.states.firstUnsound ?? replay.disagreement,
   };
+}
+
+/** Replays an undisturbed cluster on the run that it shares, and fills `heard`. Null if it needs a replay of its own. */
+async function replayShared(
+  recording: Recording,
+  runs: SharedRuns,
+  heard: HeardTable,
+  pause: Pause,
+): Promise<Simulation | null> {
+  await pause();
+  try {
+    const simulation = recording.entries.every(isScripted) ? runs.join(recording.header) : null;
+    if (simulation === null) return null;
+    simulation.world.onInput = (node, input) => noteHeard(heard, node, input);
+    for (const entry of recording.entries) {
+      simulation.advance(entry.at);
+      if (!simulation.isShared || simulation.refuse(entry.command) !== null) return null;
+      simulation.apply(entry);
+    }
+    simulation.advance(endOf(recording));
+    return simulation;
+  } catch {
+    // The ordinary replay meets the same fault, and reports it.
+    return null;
+  }
 }
 
 /** Replays to the end and fills `heard`. Throws CannotOpen or SnapshotError. */

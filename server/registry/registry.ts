@@ -2,6 +2,7 @@ import { classroomOf } from '../../shared/classroom/recording-id.ts';
 import type { RoomCode } from '../../shared/classroom/room-code.ts';
 import type { Header } from '../../shared/engine/header.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
+import { SharedRuns } from '../clusters/shared-runs.ts';
 import { describeError } from '../monitoring/log.ts';
 import { drawBelow } from '../base/secrets.ts';
 import { alone } from '../owners/alone.ts';
@@ -327,7 +328,9 @@ export class Registry {
     if (stored.history.current.results !== null) return null;
     const opened: ResumedRecording[] = [];
     try {
-      await this.#reopener.openAll(stored.history.current.clusters, opened, pause, () => this.#makeRoom());
+      const { clusters, lesson } = stored.history.current;
+      const runs = lesson === null ? null : new SharedRuns();
+      await this.#reopener.openAll(clusters, opened, { pause, makeRoom: () => this.#makeRoom(), runs });
       if (opened.length === 0) {
         // The class has ended, but a crash may have come before its results were stored.
         if (this.#tooLarge.has(id)) return null;

@@ -2,12 +2,22 @@ import { loadEngine } from '../platform/load-engine.ts';
 import { describeError, type Log } from '../monitoring/log.ts';
 import { loadSnapshot, type RestartSnapshot } from '../clusters/recording/restart-snapshot.ts';
 import { CannotOpen, continueRecording, type ResumedRecording } from '../clusters/opening.ts';
+import type { SharedRuns } from '../clusters/shared-runs.ts';
 import { StoreError, StoreUnavailable, type Pause, type Store } from '../stores/store.ts';
 import type { DamagedRecordings } from './damaged.ts';
 import { TooManyClassrooms } from './not-now.ts';
 
 /** How many recordings of one class are opened concurrently, so that their waits for the store overlap. */
 const AT_ONCE = 16;
+
+/** What all recordings of one class are opened with. */
+export type OpeningContext = {
+  readonly pause: Pause;
+  /** Called before a recording is loaded into memory. */
+  readonly makeRoom: () => Promise<void>;
+  /** Null outside a lesson. */
+  readonly runs: SharedRuns | null;
+};
 
 /** Opens recordings to resume them: from the restart snapshot, or from the start if that is unusable. */
 export class Reopener {
@@ -22,14 +32,9 @@ export class Reopener {
   }
 
   /** Adds those that can be resumed to `opened`, in order. Throws StoreError, and as `#open` does; the caller closes what was added. */
-  async openAll(
-    ids: readonly string[],
-    opened: ResumedRecording[],
-    pause: Pause,
-    makeRoom: () => Promise<void>,
-  ): Promise<void> {
+  async openAll(ids: readonly string[], opened: ResumedRecording[], context: OpeningContext): Promise<void> {
     for (let from = 0; from < ids.length; from += AT_ONCE) {
-      const group = ids.slice(from, from + AT_ONCE).map((id) => this.#open(id, pause, makeRoom));
+      const group = ids.slice(from, from + AT_ONCE).map((id) => this.#open(id, context));
       const results = await Promise.allSettled(group);
       for (const result of results)
         if (result.status === 'fulfilled' && result.value !== null) opened.push(result.value);
@@ -44,14 +49,15 @@ export class Reopener {
   }
 
   /**
-   * Null if the recording has ended or cannot resume, in which case the reason is noted. `makeRoom` is called before
-   * one is loaded into memory. Throws TooManyClassrooms, and whatever `pause` throws.
+   * Null if the recording has ended or cannot resume, in which case the reason is noted. Throws TooManyClassrooms,
+   * and whatever `pause` throws.
    */
-  async #open(id: string, pause: Pause, makeRoom: () => Promise<void>): Promise<ResumedRecording | null> {
+  async #open(id: string, context: OpeningContext): Promise<ResumedRecording | null> {
+    const { pause } = context;
     if (await this.#damaged.isLasting(id)) return null;
     try {
       const snapshot = await loadSnapshot(this.#store, id, pause);
-      if (snapshot !== null) return await this.#openFrom(id, snapshot, pause, makeRoom);
+      if (snapshot !== null) return await this.#openFrom(id, snapshot, context);
       this.#log.info(
         { recording: id },
         'no restart snapshot from this version; replaying the recording instead',
@@ -61,15 +67,14 @@ export class Reopener {
       await pause();
       this.#log.warn({ recording: id, ...describeError(error) }, 'ignored an unusable restart snapshot');
     }
-    return this.#openFrom(id, null, pause, makeRoom);
+    return this.#openFrom(id, null, context);
   }
 
   /** Opens a recording from its start, or from its restart snapshot. Throws if the snapshot does not match. */
   async #openFrom(
     id: string,
     marked: RestartSnapshot | null,
-    pause: Pause,
-    makeRoom: () => Promise<void>,
+    { pause, makeRoom, runs }: OpeningContext,
   ): Promise<ResumedRecording | null> {
     const found = await this.#damaged.open(id, { from: marked?.place ?? null, pause });
     if (found === undefined) return null;
@@ -85,7 +90,7 @@ export class Reopener {
       }
       await makeRoom();
       if (recording !== null) await loadEngine(recording.header);
-      const opened = await continueRecording(found, id, snapshot, pause);
+      const opened = await continueRecording(found, id, snapshot, pause, runs);
       this.#reportCheckpoint(id, opened);
       return opened;
     } catch (error) {

@@ -49,6 +49,11 @@ export type ClassCommand = v.InferOutput<typeof ClassCommand>;
 export const Command = v.variant('kind', [ClusterCommand, ClassCommand, EmitCommand]);
 export type Command = v.InferOutput<typeof Command>;
 
+/** Whether a command concerns only the class, and leaves the cluster as it is. */
+export function isClassCommand(command: Command): command is ClassCommand {
+  return ClassCommand.options.some(({ entries }) => entries.kind.literal === command.kind);
+}
+
 /** A command with its sequence number and virtual time. Sequence numbers start at 1 and have no gaps. */
 export const Entry = v.strictObject({
   seq: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),

@@ -13,6 +13,7 @@ function open() {
     run: 'run',
     now: 0,
     reportEveryMs: 5000,
+    retainedInputs: 1000,
     openRequests: 0,
     nodeDigest: () => 'digest',
     sendSeat: () => undefined,

@@ -15,6 +15,7 @@ import { createRecording, type ResumedRecording } from '../../clusters/opening.t
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { groupsBy, groupsOf } from '../../clusters/seats/seating.ts';
+import { SharedRuns } from '../../clusters/shared-runs.ts';
 import { mayBeWritten, type Store } from '../../stores/store.ts';
 import type { ClassOptions } from '../setup/start-class.ts';
 import { deal, dealInGroups, dealRoles, type Dealt, type Guest, type Table } from '../seating/dealing.ts';
@@ -68,6 +69,8 @@ export class Acts {
   /** An act that is about to begin, or a cluster more. */
   #change: { readonly ref: string | null; readonly done: Promise<RequestResult<object>> } | null = null;
   readonly #seating = new Set<Promise<unknown>>();
+  /** Those of the latest act. */
+  #runs = new SharedRuns();
 
   constructor(deps: ActsDeps) {
     this.#deps = deps;
@@ -161,7 +164,8 @@ export class Acts {
       throw error;
     }
     const places = this.#deal(guests, headers, next);
-    const opened = await this.#create(headers, (header) => [
+    this.#runs = new SharedRuns();
+    const opened = await this.#create(headers, lesson !== null, (header) => [
       ...takenBy(places, header.id),
       ...this.#settings(lesson !== null),
       ...commands,
@@ -200,7 +204,11 @@ export class Acts {
         : clusterOfLesson(position.lesson).commands;
     const hold = simulations[0]?.class.held === true ? [{ kind: 'hold', held: true } as const] : [];
     await this.#removeLeftovers(added);
-    const opened = await this.#create(added, () => [...this.#settings(position !== null), ...hold, ...links]);
+    const opened = await this.#create(added, position !== null, () => [
+      ...this.#settings(position !== null),
+      ...hold,
+      ...links,
+    ]);
     await this.#orRemove(opened, () =>
       history.changeCurrent(({ clusters }) => ({ clusters: [...clusters, ...added.map(({ id }) => id)] })),
     );
@@ -325,10 +333,13 @@ export class Acts {
   /** All of these recordings, or none. Throws StoreError. */
   async #create(
     headers: readonly Header[],
+    isLesson: boolean,
     begin: (header: Header) => Command[],
   ): Promise<ResumedRecording[]> {
     const made = await Promise.allSettled(
-      headers.map((header) => createRecording(this.#deps.store, header, begin(header))),
+      headers.map((header) =>
+        createRecording(this.#deps.store, header, begin(header), isLesson ? this.#runs : null),
+      ),
     );
     const opened = made.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
     const failed = made.find((one) => one.status === 'rejected');

@@ -1,5 +1,6 @@
 import type { Entry } from '../../../shared/engine/command.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
+import { asShared } from '../../../shared/engine/sharing/shared-simulation.ts';
 import { contentOf } from '../../../shared/recording/codec.ts';
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';
@@ -11,7 +12,8 @@ import type { Recorder } from './recorder.ts';
 
 /**
  * Writes entries, preceded by any finished checkpoint, and updates the restart snapshot from the checkpoints.
- * Checkpoints are only an optimization for readers, so one that fails is skipped.
+ * Checkpoints are only an optimization for readers, so one that fails is skipped. Clusters that share a run get no
+ * restart snapshot, because they reopen faster by replaying that run together.
  */
 export class RecordingWriter {
   readonly #recorder: Recorder;
@@ -35,11 +37,13 @@ export class RecordingWriter {
 
   /**
    * Appends entries. The simulation must not change until this resolves. If it throws StoreError, none was appended,
-   * unless the kind is `unknown`.
+   * unless the kind is `unknown`. `isUrgent`: whether a command is waiting that no checkpoint may delay.
    */
-  async write(simulation: Simulation, entries: readonly Entry[]): Promise<void> {
-    const isWanted = this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
-    await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted);
+  async write(simulation: Simulation, entries: readonly Entry[], isUrgent?: () => boolean): Promise<void> {
+    const shared = asShared(simulation);
+    const isWanted = shared === null && this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
+    if (shared?.isBetweenStops !== true)
+      await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted, isUrgent);
     await this.#append(simulation, entries);
   }
 
@@ -59,7 +63,7 @@ export class RecordingWriter {
       return this.#recorder.append(contents, sync);
     }
     this.#checkpoints.written();
-    this.#snapshotWriter.passed(made.place, made.state);
+    if (asShared(simulation) === null) this.#snapshotWriter.passed(made.place, made.state);
   }
 
   #placeOf({ seq, now }: Simulation): RecordingPosition {
@@ -90,7 +94,7 @@ export class RecordingWriter {
   async #writeSnapshot(simulation: Simulation): Promise<void> {
     await Promise.all([this.#snapshotWriter.settled(), this.#checkpoints.settled()]);
     if (simulation.class.ended) return this.#snapshotWriter.remove();
-    if (!this.#snapshotWriter.isBehind) return;
+    if (!this.#snapshotWriter.isBehind || asShared(simulation) !== null) return;
     if (this.#checkpoints.made === null) {
       await this.#checkpoints.take(simulation, this.#placeOf(simulation));
       await this.#checkpoints.settled();

@@ -8,6 +8,17 @@ const FRAME_GAP_MAX_MS = 1000;
 const CLASS_REPORTS_PER_SECOND = 30;
 export const REPORT_EVERY_MIN_MS = 5000;
 
+const RETAINED_INPUTS = { perPhone: 1000, perClass: 50_000 };
+
+/**
+ * How many inputs a feed retains. One cluster's nodes share their messages, but hundreds of small clusters do not, and
+ * their nodes are cheap to send whole.
+ */
+export function retainedInputsFor(students: number, clusterNodes: number): number {
+  const { perPhone, perClass } = RETAINED_INPUTS;
+  return Math.min(perPhone, Math.max(perClass, perPhone * clusterNodes) / students);
+}
+
 /** `students`: in all clusters of the class. */
 export function cadenceFor(students: number): Cadence {
   return {

@@ -10,8 +10,7 @@ type SentFrame = {
   readonly at: number;
 };
 
-/** How many inputs are retained for a reconnecting browser, and for how long (real time). */
-const RETAINED_INPUTS = 1000;
+/** How long inputs are retained for a reconnecting browser, in real time. */
 const RETENTION_MS = 10_000;
 /** The interval between frames when time passes but the node has no inputs. */
 const IDLE_FRAME_MS = 1000;
@@ -24,9 +23,12 @@ export interface FeedSource {
   readonly now: number;
   /** Real milliseconds between two digest reports. */
   readonly reportEveryMs: number;
+  /** How many inputs are retained for a reconnecting browser. */
+  readonly retainedInputs: number;
   /** How many of the node's requests have no outcome yet. */
   readonly openRequests: number;
-  nodeDigest(): string;
+  /** Null if it would be expensive now. The report then waits for a later frame. */
+  nodeDigest(): string | null;
   /** Sends the node's full state. */
   sendSeat(connection: Connection): void;
 }
@@ -155,10 +157,11 @@ export class Feed {
   }
 
   #emit(before: number, inputs: readonly unknown[], realNow: number): void {
-    const report = realNow >= this.#reportAt;
+    const digest = realNow >= this.#reportAt ? this.#source.nodeDigest() : null;
+    const report = digest !== null;
     if (report) {
       this.#reportAt = realNow + this.#source.reportEveryMs;
-      this.#expectedDigest = { inputs: this.#before, digest: this.#source.nodeDigest(), at: realNow };
+      this.#expectedDigest = { inputs: this.#before, digest, at: realNow };
     }
     const { run, now } = this.#source;
     this.#connection?.send('frame', { run, now, before, inputs, report });
@@ -177,9 +180,10 @@ export class Feed {
       this.#hasNewRequest = false;
       if (this.#requests > 0) this.#requests = this.#source.openRequests;
     }
+    const { retainedInputs } = this.#source;
     let dropped = 0;
     for (const { at, count } of this.#sent) {
-      if (this.#retained <= RETAINED_INPUTS && at >= realNow - RETENTION_MS) break;
+      if (this.#retained <= retainedInputs && at >= realNow - RETENTION_MS) break;
       this.#retained -= count;
       dropped++;
     }

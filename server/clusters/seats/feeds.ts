@@ -1,12 +1,13 @@
 import { streamSeed } from '../../../shared/base/random.ts';
 import type { Simulation, PackedSeat } from '../../../shared/engine/api.ts';
+import { asShared } from '../../../shared/engine/sharing/shared-simulation.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { noteArrival } from '../../../shared/wire/last-heard.ts';
 import type { Clock } from '../../base/clock.ts';
 import { TICK_MS } from '../ticker.ts';
-import { cadenceFor, REPORT_EVERY_MIN_MS } from './cadence.ts';
+import { cadenceFor, REPORT_EVERY_MIN_MS, retainedInputsFor } from './cadence.ts';
 import type { Connection, PersonId } from './connection.ts';
 import { Feed } from './feed.ts';
 
@@ -97,10 +98,16 @@ export class Feeds {
         get reportEveryMs() {
           return cadenceFor(classSize()).reportEveryMs;
         },
-        get openRequests() {
-          return simulation.world.node(node).pending?.length ?? 0;
+        get retainedInputs() {
+          return retainedInputsFor(classSize(), simulation.header.nodes.length);
         },
-        nodeDigest: () => simulation.world.nodeDigest(node),
+        get openRequests() {
+          return (
+            asShared(simulation)?.openRequestsAt(node) ?? simulation.world.node(node).pending?.length ?? 0
+          );
+        },
+        nodeDigest: () =>
+          asShared(simulation)?.isBetweenStops === true ? null : simulation.world.nodeDigest(node),
         sendSeat: (connection) => this.#sendSeat(person, node, connection),
       },
       simulation.world.node(node).inputs,

@@ -1,12 +1,9 @@
 import { canonical } from '../../base/json.ts';
 import { instructorRef } from '../../classroom/requesters.ts';
-import { ClassCommand, type Entry } from '../../engine/command.ts';
+import { isClassCommand, type Entry } from '../../engine/command.ts';
 import type { LessonStep } from '../planning/steps.ts';
 
 const LESSON_REF = new RegExp(`^(?:${instructorRef('')})?lesson-(\\d+|pace)-(\\d+)$`);
-const CLASS_COMMANDS: ReadonlySet<string> = new Set(
-  ClassCommand.options.map(({ entries }) => entries.kind.literal),
-);
 
 /** How far one cluster has come in the script. It is derived from the recording, so it survives any restart. */
 export type ClusterProgress = {
@@ -70,7 +67,7 @@ export function nodeOfCard(step: LessonStep | undefined): string | null {
 
 /** Whether an entry acts on the run. The distances that a cluster is opened with are nobody's step. */
 export function isStepOrExtra({ at, command, ref }: Entry): boolean {
-  return !CLASS_COMMANDS.has(command.kind) && !(at === 0 && ref === null);
+  return !isClassCommand(command) && !(at === 0 && ref === null);
 }
 
 /** Takes the next entry of the cluster's recording into account. */

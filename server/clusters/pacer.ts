@@ -1,3 +1,4 @@
+import { asShared } from '../../shared/engine/sharing/shared-simulation.ts';
 import { DECISION_WINDOW } from '../../shared/sim/decision.ts';
 import type { Clock } from '../base/clock.ts';
 import type { DecisionGate } from './decision-gate.ts';
@@ -12,6 +13,9 @@ const SLICE = { min: 2, max: 20, timesNodes: 100 };
 /** How far the horizon runs ahead, and how much is left when it is extended, in real milliseconds. */
 const HORIZON_MS = 1500;
 const RENEW_MS = 500;
+
+/** Clusters that share a run advance in strides of this many real milliseconds, so that many get equal frames. */
+const SHARED_STRIDE_MS = 250;
 
 /** How far a step searches for the next event, and the horizon's increment meanwhile, in virtual milliseconds. */
 const STEP_REACH = 60_000;
@@ -81,8 +85,10 @@ export class Pacer {
     }
     const pace = simulation.class.pacePerMille;
     this.#dueMicros = Math.min(this.#dueMicros + elapsed * pace, CATCH_UP_MS * pace);
-    const due = Math.floor(this.#dueMicros / 1000);
-    const end = Math.min(simulation.now + due, simulation.class.horizon, this.#limit ?? Infinity);
+    const dueUntil = simulation.now + Math.floor(this.#dueMicros / 1000);
+    const limit = Math.min(simulation.class.horizon, this.#limit ?? Infinity);
+    const stride = asShared(simulation) === null ? 1 : Math.ceil((SHARED_STRIDE_MS * pace) / 1000);
+    const end = dueUntil >= limit ? limit : dueUntil - (dueUntil % stride);
     const advanced = end > simulation.now ? this.#advance(end) : 0;
     this.#dueMicros -= advanced * 1000;
     this.#renewHorizon(pace);

@@ -19,9 +19,10 @@ export class FrameCompressor {
 
   compress(frame: ServerPayload<'frame'>): string {
     const dictionary = this.#dictionary;
-    if (frame.inputs.some((value) => sharedMessage(value)?.isBatch === true)) {
+    const whole = sharedMessage(frame.inputs);
+    if (whole?.isBatch === true || frame.inputs.some((value) => sharedMessage(value)?.isBatch === true)) {
       this.#dictionary = '';
-      return aroundBatches(frame);
+      return aroundInputs(frame, whole?.text ?? aroundBatches(frame.inputs));
     }
     const json = asciiJson(frame);
     this.#dictionary = json.slice(0, DICTIONARY_LENGTH);
@@ -34,7 +35,10 @@ type SharedMessage = { readonly isBatch: boolean; readonly text: string };
 
 const sharedMessages = new WeakMap<object, SharedMessage>();
 
-/** A hub sends one frozen message to hundreds of nodes, so that is encoded only once. Null for other values. */
+/**
+ * A hub sends one frozen message to hundreds of nodes, and a shared run one frozen list of inputs, so those are encoded
+ * only once. Null for other values.
+ */
 function sharedMessage(value: unknown): SharedMessage | null {
   if (typeof value !== 'object' || value === null || !Object.isFrozen(value)) return null;
   let message = sharedMessages.get(value);
@@ -47,11 +51,15 @@ function sharedMessage(value: unknown): SharedMessage | null {
 }
 
 /** Repetitions are relative, so compressed pieces can be joined. The little that surrounds them stays as it is. */
-function aroundBatches({ run, now, before, inputs, report }: ServerPayload<'frame'>): string {
+function aroundBatches(inputs: readonly unknown[]): string {
   const pieces = inputs.map((value) =>
     typeof value === 'number' ? value : (sharedMessage(value)?.text ?? asciiJson(value)),
   );
-  return `{"run":${asciiJson(run)},"now":${now},"before":${before},"inputs":[${pieces.join()}],"report":${report}}`;
+  return `[${pieces.join()}]`;
+}
+
+function aroundInputs({ run, now, before, report }: ServerPayload<'frame'>, inputs: string): string {
+  return `{"run":${asciiJson(run)},"now":${now},"before":${before},"inputs":${inputs},"report":${report}}`;
 }
 
 const NON_ASCII = /[\u0080-\uffff]/;

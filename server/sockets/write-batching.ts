@@ -9,10 +9,8 @@ export interface EngineSocket {
   on(event: 'packetCreate' | 'flush' | 'drain', listener: () => void): unknown;
 }
 
-/** The connections that are collecting a batch, oldest first, with the transport that is paused meanwhile. */
-const batches = new Map<object, EngineTransport>();
-/** A task that writes to a whole hall sends its older batches as it goes, so the network is not idle until its end. */
-const BATCHES_MAX = 16;
+/** The connections that are collecting a batch, with the transport that is paused meanwhile. */
+const batches = new WeakMap<object, EngineTransport>();
 
 /**
  * Sends all packets that one task creates for a WebSocket, such as a view and an acknowledgement, in one system call.
@@ -25,8 +23,6 @@ export function batchWrites(socket: EngineSocket): void {
     transport.writable = false;
     batches.set(socket, transport);
     process.nextTick(sendBatch, socket);
-    const [oldest = socket] = batches.keys();
-    if (batches.size > BATCHES_MAX) sendBatch(oldest);
   });
   socket.on('flush', () => socket.request.socket.cork());
   socket.on('drain', () => socket.request.socket.uncork());

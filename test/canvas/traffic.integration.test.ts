@@ -119,8 +119,10 @@ test('once the result stands, the reveal builds no more views', async () => {
 });
 
 test('a reveal that takes long to publish lets other work in, and is acknowledged when every phone has it', async () => {
-  const painting = await PaintingClass.inPartition('last-write-wins');
+  const painting = await PaintingClass.open('last-write-wins', 101, 5);
   const { room } = painting;
+  await painting.move('predict');
+  await painting.command(CUT);
   await painting.heal();
   const countRevealed = () =>
     room.students.filter(({ latest }) => latest['painting'].painting.phase === 'reveal').length;

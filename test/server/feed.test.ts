@@ -13,6 +13,7 @@ function open() {
     run: 'run',
     now: 0,
     reportEveryMs: 5000,
+    isShared: false,
     retainedInputs: 1000,
     openRequests: 0,
     nodeDigest: () => 'digest',
@@ -59,4 +60,15 @@ test('a request is news when it begins and when it ends, and not in between', ()
   expect(newsAfter({ kind: 'operation', request: { kind: 'read', key: 'colour' } }, 1)).toBe(true);
   expect([newsAfter(timer, 1), feed.awaitsOutcome]).toEqual([false, true]);
   expect([newsAfter(timer, 0), feed.awaitsOutcome]).toEqual([true, false]);
+});
+
+test('a shared feed takes more inputs after a frame that had none', () => {
+  const { feed, source, frames, flush } = open();
+  source.isShared = true;
+  for (const at of [1000, 3000]) {
+    feed.take({ at, random: 0, input: { kind: 'start' } });
+    flush(at);
+    flush(at + 1000);
+  }
+  expect(frames.map(({ before }) => before)).toEqual([0, 1, 1, 2]);
 });

@@ -102,7 +102,7 @@ export class Screens {
     for (const seated of this.#sources().act.seated) this.publishCluster(seated, snapshot);
   }
 
-  /** Like `publishAll`, but lets other work run in between if the class is large. */
+  /** Like `publishAll`, but lets other work run in between if a cluster is large. */
   publishAllInSlices(): Promise<void> {
     return this.#publishInSlices(this.#sources().act.seated, this.#beginPublishingAll());
   }
@@ -143,7 +143,8 @@ export class Screens {
     for (const seated of clusters) seated.cluster.seats.notify((student) => students.push([seated, student]));
     let [snapshot, sliceEnd] = [first, this.#clock.now() + SLICE_MS];
     for (const [seated, { person, node, connection }] of students) {
-      if (this.#clock.now() > sliceEnd) {
+      // Small clusters would start their scenes in between, and delay the slide on other phones.
+      if (seated.cluster.seats.connected > STUDENTS_PER_ROUND && this.#clock.now() > sliceEnd) {
         await sleep(this.#clock, 0);
         // An outdated snapshot could overwrite a view that was published meanwhile.
         [snapshot, sliceEnd] = [new Snapshot(this.#sources()), this.#clock.now() + SLICE_MS];

@@ -56,6 +56,11 @@ export class Checkpoints {
     return this.#pending;
   }
 
+  /** The virtual time of the last checkpoint. */
+  get lastAt(): number {
+    return this.#lastAt;
+  }
+
   /** The time that the last checkpoint took to create. */
   get costMs(): number {
     return this.#costMs;

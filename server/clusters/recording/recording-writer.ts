@@ -10,6 +10,9 @@ import type { SnapshotWriter } from './snapshot-writer.ts';
 import { Checkpoints, contentAfter } from './checkpoints.ts';
 import type { Recorder } from './recorder.ts';
 
+/** Virtual milliseconds between checkpoints in a shared run. One more at its end lets readers verify the replay. */
+const SHARED_CHECKPOINT_EVERY = 120_000;
+
 /**
  * Writes entries, preceded by any finished checkpoint, and updates the restart snapshot from the checkpoints.
  * Checkpoints are only an optimization for readers, so one that fails is skipped. Clusters that share a run get no
@@ -41,9 +44,15 @@ export class RecordingWriter {
    */
   async write(simulation: Simulation, entries: readonly Entry[], isUrgent?: () => boolean): Promise<void> {
     const shared = asShared(simulation);
-    const isWanted = shared === null && this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
-    if (shared?.isBetweenStops !== true)
-      await this.#checkpoints.pass(simulation, this.#placeOf(simulation), isWanted, isUrgent);
+    const place = this.#placeOf(simulation);
+    if (shared === null) {
+      const isWanted = this.#snapshotWriter.isWanted(this.#checkpoints.costMs);
+      await this.#checkpoints.pass(simulation, place, isWanted, isUrgent);
+    } else if (entries.some(({ command }) => command.kind === 'end')) {
+      await this.#checkpoints.pass(simulation, place, true);
+      await this.#checkpoints.settled();
+    } else if (!shared.isBetweenStops && simulation.now - this.#checkpoints.lastAt >= SHARED_CHECKPOINT_EVERY)
+      await this.#checkpoints.pass(simulation, place, false);
     await this.#append(simulation, entries);
   }
 

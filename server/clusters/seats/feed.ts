@@ -1,6 +1,7 @@
 import { flatten } from '../../../shared/wire/frame.ts';
 import type { SeatInput } from '../../../shared/sim/timeline.ts';
 import type { Connection } from './connection.ts';
+import { sharedFrameInputs } from './shared-frames.ts';
 
 /** The inputs of one frame: a browser has all of them or none. */
 type SentFrame = {
@@ -21,6 +22,8 @@ const LATE_MS = 2500;
 export interface FeedSource {
   readonly run: string;
   readonly now: number;
+  /** Whether other clusters get the very same input objects. */
+  readonly isShared: boolean;
   /** Real milliseconds between two digest reports. */
   readonly reportEveryMs: number;
   /** How many inputs are retained for a reconnecting browser. */
@@ -41,6 +44,7 @@ export class Feed {
   #before: number;
   #pending: unknown[] = [];
   #count = 0;
+  #lastInput: SeatInput | null = null;
   #sent: SentFrame[] = [];
   #retained = 0;
   #sentAt = 0;
@@ -62,6 +66,7 @@ export class Feed {
   take(input: SeatInput): void {
     flatten(input, this.#pending);
     this.#count++;
+    this.#lastInput = input;
     if (input.input.kind !== 'operation') return;
     this.#hasNewRequest = true;
     this.#requests++;
@@ -142,7 +147,9 @@ export class Feed {
       return true;
     }
     if (this.#count === 0 && !timePassed) return false;
-    const [before, flat] = [this.#before, this.#pending];
+    const before = this.#before;
+    const last = this.#count > 0 && this.#source.isShared ? this.#lastInput : null;
+    const flat = last === null ? this.#pending : sharedFrameInputs(last, this.#pending);
     this.#retainPending(realNow);
     this.#emit(before, flat, realNow);
     return true;

@@ -95,6 +95,9 @@ export class Feeds {
         get now() {
           return simulation.now;
         },
+        get isShared() {
+          return asShared(simulation) !== null;
+        },
         get reportEveryMs() {
           return cadenceFor(classSize()).reportEveryMs;
         },

@@ -1,3 +1,7 @@
+// The entry points for ring changes. The administrator's tool repeats its request every second, and gets the reply
+// `moving` until the command ends. `movement`, `removal` and `lastResorts` hold the commands in progress on this node,
+// and `moved` holds the result of the last one that finished.
+
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { BROKEN_PIPE } from '../common/admin-task.ts';
@@ -49,6 +53,8 @@ export function onMovementMessage(ctx: StepContext, from: NodeId, message: Movem
       return;
     case 'stream-rows':
       receiveRows(ctx, from, message);
+      // A leaving node pushes rows unasked, and needs an acknowledgement. Requested rows answer a bootstrap or a
+      // removal, and each handler ignores a session ID that is not its own.
       if (!message.asked) send(ctx, from, { kind: 'stream-taken', id: message.id });
       else {
         onStreamed(ctx, from, message.id);

@@ -28,6 +28,7 @@ export function closeConnections(ctx: StepContext, node: NodeId): void {
   for (const connection of [GOSSIP, REQUESTS, STREAMING]) close(ctx, node, connection);
 }
 
+/** The connection that carries a message. */
 function lane({ kind }: Message): number {
   switch (kind) {
     case 'syn':

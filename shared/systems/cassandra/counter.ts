@@ -32,6 +32,7 @@ export function startIncrement(
   const { key, by, consistency } = request;
   const required = blockFor(consistency, state.knobs.replicationFactor);
   const up = replicasOf(state, key).filter((node) => isAlive(state, node));
+  // This node is first in the list if it is a replica, so it then leads the increment itself.
   const leader = up[0];
   if (leader === undefined || up.length < required) {
     respond(ctx, requester, { kind: 'unavailable', consistency, required, alive: up.length });
@@ -63,6 +64,7 @@ export function leadIncrement(
   const { state } = ctx;
   const name = shardName(state.durable.id);
   const shard = lookUp(rowOf(state, key), name);
+  // The new total needs a later timestamp (`at`) than the old one, or it would lose the merge.
   const at = Math.max(nextTimestamp(ctx), (shard?.at ?? 0) + 1);
   startWrite(ctx, requester, {
     key,

@@ -17,7 +17,10 @@ import { send, type StepContext } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 import { onMutated } from './write.ts';
 
-/** Handles a request to this replica, or a response to something that this node coordinates. */
+/**
+ * Handles a message from another node or from this one: a request to this replica, or a response to something that this
+ * node coordinates. messages.ts describes each kind.
+ */
 export function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
   if (!acceptsMessage(state, message)) return;
@@ -127,6 +130,7 @@ function onAnswer(ctx: StepContext, from: NodeId, message: Message & { kind: Ans
   const work = lookUp(ctx.state.work, message.id);
   if (work === undefined) return;
   if (message.kind === 'mutated' && work.kind === 'write') onMutated(ctx, from, work);
+  // For a read, `mutated` acknowledges a read repair.
   if (message.kind === 'mutated' && work.kind === 'read' && onRepaired(from, work))
     completeRead(ctx, work, work.result);
   if (message.kind === 'incremented' && work.kind === 'increment') onIncremented(ctx, work);

@@ -44,6 +44,9 @@ type Output = DriverOutput<CassandraDriverShape>;
 /**
  * The Java driver with a single contact point: the student's own node, which coordinates every request. It never
  * retries: under the default policy, a write timeout is left to the application.
+ *
+ * It also plays the administrator's tool for `join` and `leave`. Such a command is kept in `errands`, and its
+ * `errand-<id>` timer repeats the request every second until the reply is no longer `moving`.
  */
 export const cassandraDriver: Driver<CassandraDriverShape> = {
   init: ({ self, knobs }) => ({ self, consistency: knobs.consistency, pending: {}, requests: 0 }),
@@ -100,9 +103,10 @@ function startAdminTask(state: CassandraDriverState, operation: Operation, now: 
   return sendRequest(task);
 }
 
+/** Sends or polls an admin command. `again` tells the node that it has acknowledged this command before. */
 function sendRequest({ operation, to, request: id, isHeard: again }: AdminTask): Output[] {
-  const atMachine = { kind: operation.kind === 'join' ? 'join' : 'leave' } as const;
-  const request: Request = { ...(removalOf(operation) ?? atMachine), again };
+  const joinOrLeave = { kind: operation.kind === 'join' ? 'join' : 'leave' } as const;
+  const request: Request = { ...(removalOf(operation) ?? joinOrLeave), again };
   return [
     { kind: 'set-timer', timer: `errand-${operation.id}`, after: ADMIN_POLL_MS },
     { kind: 'request', to, id, request },

@@ -41,7 +41,7 @@ export function errorOf(failure: Failure): string {
   }
 }
 
-/** A write that timed out may have taken effect (`info`). A rejected request or a read has definitely failed. */
+/** A write that timed out may have taken effect (`info`). A rejected request or a failed read has not (`fail`). */
 export function classOf(failure: Failure): 'fail' | 'info' {
   switch (failure.kind) {
     case 'write-timeout':

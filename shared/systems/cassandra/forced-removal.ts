@@ -1,4 +1,6 @@
-// The two forced ways to take a node off the ring. Neither re-replicates its data.
+// The two forced ways to take a node off the ring. Neither re-replicates its data. Commands in progress are kept in
+// `state.lastResorts`, and the `last-resort` timer checks them every second. Their caller (`tool`) gets the reply
+// `moving` at once, and `moved` or `move-failed` at the end.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { generationOf } from './heartbeats.ts';
@@ -25,6 +27,7 @@ export function forceRemovals(ctx: StepContext, tool: AdminCaller): void {
     ['LEAVING', 'REMOVING'].includes(statusOf(state, node) ?? '') || node === removal?.node;
   const leaving = state.nodes.filter((node) => node !== self && isLeaving(node));
   for (const node of leaving) dropFromRing(ctx, node);
+  // A removal that is already streaming needs no help: it ends when its timer finds the node LEFT.
   if (removal?.stage === 'announce') {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(removal.node), 'info'));
   }
@@ -69,6 +72,7 @@ function startForcedRemoval(ctx: StepContext, command: ForcedRemoval): void {
   schedulePoll(ctx, 'last-resort');
 }
 
+/** A command's wait is over. If its victim stayed silent, drops it and waits again for gossip. Otherwise it ends. */
 function advanceCommand(ctx: StepContext, command: ForcedRemoval): void {
   const { victim, tool } = command;
   const error = victim === null ? null : stillAliveError(ctx.state, victim);

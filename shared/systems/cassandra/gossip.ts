@@ -33,6 +33,7 @@ export function onGossip(ctx: StepContext): void {
   const up = peers.filter((node) => node !== state.self && !down.includes(node));
   const target = up.length > 0 ? pick(ctx, up) : null;
   if (target !== null) sendSyn(ctx, target);
+  // Try a down peer with probability down / (up + 1), so that a healed partition is noticed.
   if (randomBelow(nextRandom(ctx), up.length + 1) < down.length) sendSyn(ctx, pick(ctx, down));
   const seeds = seedsFor(state);
   const isTargetSeed = target !== null && seeds.includes(target);
@@ -47,6 +48,10 @@ export function gossipToSeeds(ctx: StepContext): void {
   for (const seed of seedsFor(ctx.state)) sendSyn(ctx, seed);
 }
 
+/**
+ * Handles one step of an exchange: `syn` lists the sender's heartbeats, `ack` returns newer ones (`news`) and asks for
+ * those that it lacks (`wanted`), and `ack2` supplies them. Nodes are identified by their index in the node list.
+ */
 export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipMessage): void {
   if (message.kind !== 'echo' && message.kind !== 'echo-ok' && message.statuses !== undefined) {
     learnStatuses(ctx, message.statuses);
@@ -111,6 +116,7 @@ function applyHeartbeats(ctx: StepContext, news: HeartbeatUpdates): void {
     const isRestart = generationOf(heartbeat) > generationOf(known);
     if (isRestart && !isAlive(state, node)) firstArrival(state.arrivals, index, state.round);
     else arrive(state.arrivals, index, state.round);
+    // A peer that has restarted counts as down until it answers an echo, even if its absence went unnoticed.
     if (isRestart) state.down[node] ??= now;
     if (!isAlive(state, node)) send(ctx, node, { kind: 'echo' });
   }
@@ -125,6 +131,7 @@ function markAlive(ctx: StepContext, node: NodeId): void {
   if (lookUp(state.durable.hints, node) !== undefined) dispatchHints(ctx);
 }
 
+/** Marks down each peer whose φ, the failure detector's measure of how overdue its heartbeat is, is too high. */
 function convictSilentPeers(ctx: StepContext): void {
   const { state, now } = ctx;
   const peers = peersOf(state);

@@ -1,6 +1,6 @@
 // A gossip heartbeat packs Cassandra's generation (the restart count) and version into one ordered number.
 
-/** The first heartbeat of an incarnation. It is higher than any of an earlier incarnation. */
+/** The first heartbeat after a node's nth start (its incarnation, from 1). It is higher than all earlier ones. */
 export function firstHeartbeat(incarnation: number): number {
   return Math.max(0, incarnation - 1) * VERSIONS_PER_GENERATION;
 }
@@ -10,5 +10,5 @@ export function generationOf(heartbeat: number): number {
   return Math.floor(heartbeat / VERSIONS_PER_GENERATION);
 }
 
-/** At one heartbeat a second, this is more than any class needs. */
+/** At one heartbeat a second, this lasts for more than 100 days. */
 const VERSIONS_PER_GENERATION = 10_000_000;

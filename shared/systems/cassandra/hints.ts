@@ -6,6 +6,7 @@ import { logEvent, markDirty, setTimer } from '../common/step-context.ts';
 import { isAlive, send, type StepContext } from './step-context.ts';
 import type { CassandraState, Hint } from './types.ts';
 
+/** In both types, `hint` is the hint's ID. */
 type HintEntries = readonly (readonly [key: string, hint: number, cells: Cells])[];
 type HintAcks = readonly (readonly [key: string, hint: number])[];
 
@@ -19,6 +20,7 @@ export function storeHint(ctx: StepContext, owner: NodeId, key: string, cells: C
   if (owner === state.self || !isInWindow(state, owner, ctx.now)) return false;
   const ownerHints = (state.durable.hints[owner] ??= {});
   const before = lookUp(ownerHints, key);
+  // Writes to one key are merged into one hint, which takes a new ID from the counter `hinted`.
   ownerHints[key] = {
     id: ++state.durable.hinted,
     cells: before === undefined ? cells : mergeCells(before.cells, cells),
@@ -44,6 +46,7 @@ export function scheduleHintDispatch(ctx: StepContext): void {
   setTimer(ctx, 'hints', DISPATCH_INTERVAL_MS);
 }
 
+/** Sends one batch of hints to each replica that is up. They are kept until it acknowledges them. */
 export function dispatchHints(ctx: StepContext): void {
   const { state } = ctx;
   const { hints } = state.durable;
@@ -69,6 +72,7 @@ export function onHints(ctx: StepContext, from: NodeId, entries: HintEntries): v
 
 export function onHintsOk(ctx: StepContext, from: NodeId, acks: HintAcks): void {
   const ownerHints = lookUp(ctx.state.durable.hints, from) ?? {};
+  // A hint whose ID has changed since it was sent contains a newer write, so it must be kept.
   const done = acks.filter(([key, hint]) => lookUp(ownerHints, key)?.id === hint);
   deleteHints(
     ctx,

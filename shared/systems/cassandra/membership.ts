@@ -44,6 +44,7 @@ export type StreamSession = {
 
 /** A `nodetool removenode` in progress, at the node that coordinates it. */
 export type Removal = {
+  /** The dead node. */
   readonly node: NodeId;
   readonly tool: AdminCaller;
   /** The dead node's gossip generation when the removal began. */
@@ -71,6 +72,7 @@ export type ForcedRemoval = {
   readonly tool: AdminCaller;
   /** The node to assassinate, and its heartbeat at the start. Null while only waiting for the result to spread. */
   readonly victim: { readonly node: NodeId; readonly heartbeat: number } | null;
+  /** When the current wait ends. */
   readonly until: number;
 };
 

@@ -1,3 +1,5 @@
+// The messages between Cassandra nodes. Where a request has an `id`, its response repeats it.
+
 import type { Table } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -16,6 +18,7 @@ export type Ballot = { readonly at: number; readonly node: NodeId };
 /** A Paxos proposal. Its cells are empty for a read, or if the condition failed. */
 export type Proposal = { readonly ballot: Ballot; readonly cells: Cells };
 
+/** A replica's state for one key: the highest ballot promised, and the latest proposals accepted and committed. */
 export type PaxosState = {
   readonly promised: Ballot;
   readonly accepted: Proposal | null;
@@ -33,6 +36,7 @@ export type GossipMessage =
   | {
       readonly kind: 'ack';
       readonly news: HeartbeatUpdates;
+      /** Indexes in the node list. */
       readonly wanted: readonly number[];
       readonly statuses?: Statuses;
     }
@@ -42,6 +46,7 @@ export type GossipMessage =
   | { readonly kind: 'echo-ok' };
 
 export type DataMessage =
+  /** A write or read repair. `mutated` acknowledges it, and also acknowledges a Paxos commit. */
   | { readonly kind: 'mutate'; readonly id: string; readonly key: string; readonly cells: Cells }
   | { readonly kind: 'mutated'; readonly id: string }
   /** Asks a replica to lead an increment: to add it to its shard and replicate the shard. */
@@ -53,11 +58,13 @@ export type DataMessage =
       readonly consistency: Consistency;
     }
   | { readonly kind: 'incremented'; readonly id: string }
+  /** Answered by `data` with the row or, if `digest` is true, by `digest` with its hash. */
   | { readonly kind: 'read'; readonly id: string; readonly key: string; readonly digest: boolean }
   | { readonly kind: 'data'; readonly id: string; readonly key: string; readonly cells: Cells }
   | { readonly kind: 'digest'; readonly id: string; readonly key: string; readonly digest: number }
   | {
       readonly kind: 'hints';
+      /** Writes that the receiver missed. `hint` is the hint's ID. */
       readonly entries: readonly (readonly [key: string, hint: number, cells: Cells])[];
     }
   /** Acknowledges hints, by key and hint ID. */

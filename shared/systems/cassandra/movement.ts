@@ -1,3 +1,8 @@
+// A node's own bootstrap (`join`) or decommission (`leave`), advanced by a timer that fires every second.
+// - Bootstrap: `contact` (learn the cluster's state from a peer), `announce` (JOINING), `stream`, then NORMAL.
+// - Decommission: `announce` (LEAVING), `stream`, then `farewell` (keep gossiping LEFT for a while).
+// The command's caller (`tool`) gets the reply `moving` at once, and `moved` or `move-failed` at the end.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -32,6 +37,7 @@ export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' 
     logEvent(ctx, 'role', `${state.self}: LEAVING: waits until all know`);
     state.movement = { ...movement, stage: 'announce', until: now + RING_DELAY };
   } else if (statusOf(state, state.self) === 'JOINING') {
+    // This retries a bootstrap whose streaming failed. JOINING has already been announced, so there is no wait.
     state.movement = { ...movement, stage: 'announce', until: now };
   } else {
     resetForBootstrap(ctx);
@@ -78,6 +84,7 @@ export function onMovementTimer(ctx: StepContext): void {
       } else stream(ctx, movement);
       return;
     case 'farewell':
+      // If no peer is up to hear of the departure, keep announcing it for up to STREAM_TIMEOUT more.
       if (isOver && (isDepartureKnown(state) || now >= movement.until + STREAM_TIMEOUT))
         depart(ctx, movement);
       return;

@@ -7,7 +7,7 @@ import { isServing, normalNodesOf, statusOf } from './statuses.ts';
 import { isAlive } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
-/** Checks that this node can start as a new node. */
+/** Checks that a bootstrap can start here: this node is not a member, and is not already joining or leaving. */
 export function checkStart(state: CassandraState): string | null {
   if (isServing(state)) return MOVEMENT_ERRORS.exists(state.self);
   return state.movement === undefined ? null : MOVEMENT_ERRORS.running;
@@ -27,6 +27,7 @@ export function checkLeave(state: CassandraState): string | null {
   const status = statusOf(state, state.self);
   if (state.movement?.kind === 'leave') return MOVEMENT_ERRORS.leaving;
   if (status === 'LEAVING') return null;
+  // A spare machine that is not bootstrapping runs no server for `nodetool` to connect to.
   if (status === null && state.movement === undefined) return REMOVAL_ERRORS.noServer;
   if (status !== 'NORMAL') return MOVEMENT_ERRORS.noMember;
   const staying = normalNodesOf(state);

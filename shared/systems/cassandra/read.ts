@@ -22,6 +22,9 @@ import type { ReadWork, Requester } from './work.ts';
  * Coordinates a read (service/reads/AbstractReadExecutor.java). It contacts as many replicas as the level requires:
  * one for the row, and the others for a digest. If they match, that row is the result. On a mismatch all send their
  * rows, and the newest version of each cell wins. If replicas are slow, it speculatively tries others.
+ *
+ * The stages are `digests`, then `rows` after a mismatch, then `repair` while stale replicas are updated. The timer
+ * `wait-<id>` is the read timeout, and `more-<id>` triggers the speculative retry.
  */
 export function startRead(
   ctx: StepContext,
@@ -59,15 +62,15 @@ export function startRead(
   replicas.slice(0, required).forEach((node, index) => sendRequest(ctx, work, node, index > 0));
 }
 
-export function onData(ctx: StepContext, responders: NodeId, work: ReadWork, cells: Cells): void {
+export function onData(ctx: StepContext, from: NodeId, work: ReadWork, cells: Cells): void {
   if (work.stage === 'repair') return;
-  work.rows[responders] = cells;
+  work.rows[from] = cells;
   advanceRead(ctx, work);
 }
 
-export function onDigest(ctx: StepContext, responders: NodeId, work: ReadWork, digest: number): void {
+export function onDigest(ctx: StepContext, from: NodeId, work: ReadWork, digest: number): void {
   if (work.stage !== 'digests') return;
-  work.digests[responders] = digest;
+  work.digests[from] = digest;
   advanceRead(ctx, work);
 }
 
@@ -104,6 +107,7 @@ export function onReadTimeout(ctx: StepContext, work: ReadWork): void {
 
 export function completeRead(ctx: StepContext, work: ReadWork, cells: Cells): void {
   const { asker: requester, column } = work;
+  // A lightweight transaction on this node needs the raw cells, and resumes later in the same step.
   if (requester.kind === 'transaction')
     ctx.ended.push({ id: requester.id, outcome: { kind: 'cells', cells } });
   else
@@ -120,6 +124,7 @@ function advanceRead(ctx: StepContext, work: ReadWork): void {
   else resolveRows(ctx, work);
 }
 
+/** Once enough replicas have responded, at least one of them with the row, returns it or starts the `rows` stage. */
 function compareDigests(ctx: StepContext, work: ReadWork): void {
   const responders = respondersOf(work);
   const [first] = keysOf(work.rows);
@@ -151,6 +156,7 @@ function resolveRows(ctx: StepContext, work: ReadWork): void {
     {},
   );
   if (ctx.state.knobs.readRepair === 'BLOCKING') startReadRepair(ctx, work, result);
+  // `startReadRepair` changes the stage only if it found a stale replica.
   if (work.stage === 'repair') restartSpeculationTimer(ctx, work);
   else completeRead(ctx, work, result);
 }

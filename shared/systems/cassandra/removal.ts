@@ -1,3 +1,9 @@
+// `nodetool removenode` takes a dead node off the ring. A node can play two roles in it:
+// - The coordinator (`state.removal`) waits RING_DELAY in case the node restarts (stage `announce`), gossips it as
+//   REMOVING, waits for its new owners (stage `stream`), and finally gossips it as LEFT.
+// - A new owner (`state.restorations`) sees REMOVING in gossip, fetches the ranges that it gains, and sends `restored`
+//   to the coordinator, which the status names in `by`.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { movesOf } from '../common/ring.ts';
@@ -14,9 +20,9 @@ import type { CassandraState } from './types.ts';
 import type { Reply } from './requests.ts';
 
 /**
- * Starts `nodetool removenode` (service/StorageService.java, removeNode). A dead node cannot stream its rows, so
- * each new owner fetches each range from one other live replica. Rows which that replica has missed are then
- * missing on the new owner too, until the next repair.
+ * Starts a removal at its coordinator (service/StorageService.java, removeNode), and tells the caller, `tool`, that it
+ * is in progress (`moving`). A dead node cannot stream its rows, so each new owner fetches each range from one other
+ * live replica. Rows which that replica has missed are then missing on the new owner too, until the next repair.
  */
 export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId): void {
   const { state, now } = ctx;
@@ -32,7 +38,10 @@ export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId):
   replyToAdmin(ctx, tool, { kind: 'moving' });
 }
 
-/** Starts streaming the ranges that this node gains from each node that is being removed. */
+/**
+ * Starts fetching the ranges that this node gains from each REMOVING node. It runs at startup, when gossip brings
+ * statuses, and when this node announces a removal itself.
+ */
 export function restoreRanges(ctx: StepContext): void {
   const { state, now } = ctx;
   for (const node of keysOf(state.durable.statuses ?? {})) {
@@ -41,6 +50,7 @@ export function restoreRanges(ctx: StepContext): void {
     const { by, version } = entry;
     if (statusOf(state, state.self) !== 'NORMAL') continue;
     const existing = lookUp(state.restorations ?? {}, node);
+    // Gossip repeats a status many times, but each removal must start only one restoration.
     if (existing?.version === version && existing.by === by) continue;
     const restoration = { by, version, until: now + STREAM_TIMEOUT, streams: streamsToRestore(state, node) };
     (state.restorations ??= {})[node] = restoration;
@@ -49,6 +59,7 @@ export function restoreRanges(ctx: StepContext): void {
   }
 }
 
+/** Runs every second while this node has either role in a removal. */
 export function onRemovalTimer(ctx: StepContext): void {
   const { state } = ctx;
   for (const node of keysOf(state.restorations ?? {})) {
@@ -60,7 +71,7 @@ export function onRemovalTimer(ctx: StepContext): void {
     schedulePoll(ctx, 'removal');
 }
 
-/** Records that a source has sent its rows for a removed node's ranges. */
+/** Records that a source has sent its rows for the restoration whose streaming session is `id`. */
 export function onRowsOfRemoved(ctx: StepContext, from: NodeId, id: string): void {
   const { restorations = {} } = ctx.state;
   for (const node of keysOf(restorations)) {
@@ -98,14 +109,15 @@ function retryRestoration(ctx: StepContext, node: NodeId, restoration: Restorati
   advanceRestoration(ctx, node, restoration);
 }
 
+/** Requests the missing rows or, if no source is left to wait for, reports to the coordinator. */
 function advanceRestoration(ctx: StepContext, node: NodeId, { by, streams }: Restoration): void {
   if (streams.waiting.length > 0) requestRows(ctx, streams);
   else send(ctx, by, { kind: 'restored', node });
 }
 
-function dropSources(restoration: Restoration, isOut: (source: NodeId) => boolean): void {
+function dropSources(restoration: Restoration, shouldDrop: (source: NodeId) => boolean): void {
   const { streams } = restoration;
-  restoration.streams = { ...streams, waiting: streams.waiting.filter((source) => !isOut(source)) };
+  restoration.streams = { ...streams, waiting: streams.waiting.filter((source) => !shouldDrop(source)) };
 }
 
 function advanceRemoval(ctx: StepContext, removal: Removal): void {
@@ -116,10 +128,12 @@ function advanceRemoval(ctx: StepContext, removal: Removal): void {
     return;
   }
   if (statusOf(state, node) !== 'REMOVING') {
+    // Someone else has changed the status. If the node is now LEFT, the removal has still succeeded (`moved`).
     const isGone = statusOf(state, node) === 'LEFT';
     endRemoval(ctx, removal, isGone ? { kind: 'moved' } : failure(REMOVAL_ERRORS.changed(node), 'info'));
     return;
   }
+  // Stop waiting for new owners that are themselves leaving or gone.
   const members = normalNodesOf(state);
   removal.waiting = removal.waiting.filter((owner) => members.includes(owner));
   if (removal.waiting.length === 0) complete(ctx, removal);
@@ -158,6 +172,7 @@ function complete(ctx: StepContext, removal: Removal): void {
   endRemoval(ctx, removal, { kind: 'moved' });
 }
 
+/** `fail` means that the command had no effect, and `info` that it may have had one. */
 function failure(error: string, outcome: 'fail' | 'info'): Reply {
   return { kind: 'move-failed', class: outcome, error };
 }

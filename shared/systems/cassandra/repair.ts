@@ -25,6 +25,9 @@ import type { Requester, RepairWork } from './work.ts';
  * Starts `nodetool repair` on this node (repair/RepairJob.java). It is the only anti-entropy, and an operator must
  * run it. Each neighbour sends a Merkle tree of the keys that it shares with this node. Rows in differing leaves
  * are fetched, merged and pushed back. If a neighbour is marked down, the repair fails before it starts.
+ *
+ * Each stage is one round trip: `trees` (`validate`, answered by `tree`), `streams` (`fetch`, `stream`) and `pushes`
+ * (`push`, `pushed`). A bucket is the index of a leaf.
  */
 export function startRepair(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
@@ -89,7 +92,7 @@ export function onRepairTimeout(ctx: StepContext, work: RepairWork): void {
   endWork(ctx, work);
 }
 
-/** The timeout of a repair, in ms. It is enough for a class's few keys. */
+/** The timeout of a whole repair, in ms. It is enough for the few keys of a simulated cluster. */
 const REPAIR_TIMEOUT = 10_000;
 
 /** Moves to the next stage once every neighbour has answered the current one. */

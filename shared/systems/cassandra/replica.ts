@@ -51,8 +51,8 @@ export const cassandra: Protocol<CassandraShape> = {
 };
 
 /**
- * A class starts with a cluster in its steady state: every node is up, and heartbeats arrive once a second. A
- * restarted node knows its peers from disk, and treats them as down until it hears from them (see onStart).
+ * A run starts with the cluster in its steady state: every node is up, and heartbeats arrive once a second. A restarted
+ * node knows its peers from disk, and treats them as down until it hears from them (see onStart).
  */
 function init(config: Config<CassandraKnobs>, durable: Durable | null): CassandraState {
   const { self, nodes, members, incarnation } = config;
@@ -130,6 +130,7 @@ function onStart(ctx: StepContext): void {
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   const requester = { kind: 'driver', id } as const;
+  // Only admin commands have the field `again`. Unlike statements, they also reach a node that is not serving.
   if ('again' in request) onToolRequest(ctx, { node: from, id }, request);
   else if (isServing(ctx.state)) onStatement(ctx, requester, request);
   else respond(ctx, requester, { kind: 'not-serving' });
@@ -165,6 +166,7 @@ function onStatement(ctx: StepContext, requester: Requester, request: Exclude<Re
   }
 }
 
+/** `last-resort` polls forced removals. `more-<id>` is a speculative retry, and `wait-<id>` a timeout or backoff. */
 function onTimer(ctx: StepContext, timer: Timer): void {
   if (timer === 'gossip') onGossip(ctx);
   else if (timer === 'hints') onHintsTimer(ctx);

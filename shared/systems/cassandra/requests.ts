@@ -1,3 +1,5 @@
+// What the driver sends to its coordinator, and the replies. A null `column` means that none was named.
+
 import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { Consistency } from './consistency.ts';
 import type { AdminRequest } from './membership.ts';
@@ -38,6 +40,7 @@ export type Request =
       readonly by: number;
       readonly consistency: Consistency;
     }
+  /** `nodetool repair`. */
   | { readonly kind: 'repair' }
   | AdminRequest;
 
@@ -70,14 +73,17 @@ export type Reply =
       readonly consistency: Consistency;
       readonly required: number;
       readonly received: number;
+      /** True if some replica sent the row itself, and not just a digest. */
       readonly hasData: boolean;
     }
   /** A conditional write was `accepted` by some replicas, but not by a quorum. It may still take effect. */
   | { readonly kind: 'cas-unknown'; readonly accepted: number }
   | { readonly kind: 'invalid'; readonly error: string }
+  /** The node has not joined the ring, or has left it. */
   | { readonly kind: 'not-serving' }
   | {
       readonly kind: 'repair-failed' | 'move-failed';
+      /** `fail`: the command had no effect. `info`: it may have had one. */
       readonly class: 'fail' | 'info';
       readonly error: string;
     };

@@ -1,4 +1,6 @@
-// The gossip statuses of nodes, and the ring that follows from them.
+// The gossip statuses of nodes, and the ring that follows from them. A node goes from JOINING to NORMAL, and then
+// through LEAVING (decommission) or REMOVING (removed by another node) to LEFT. Only changed statuses are stored: a
+// node without an entry is NORMAL if it was an initial member, and otherwise a spare machine.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import { firstArrival } from '../../data/phi-accrual.ts';
@@ -67,13 +69,14 @@ export function learnStatuses(ctx: StepContext, statuses: Statuses): void {
     if (!isLater(incoming, known)) continue;
     const isNew = !peersOf(state).includes(node);
     setStatus(ctx, node, incoming);
+    // A new peer starts as up, with fresh failure detector statistics.
     if (!isNew || node === state.self) continue;
     delete state.down[node];
     firstArrival(state.arrivals, state.nodes.indexOf(node), state.round);
   }
 }
 
-/** Forgets a joining node that has been down for 30 seconds (a "fat client" timeout). */
+/** Marks a joining node as LEFT, without a new version, once it has been down for 30 s (the "fat client" timeout). */
 export function forgetSilentJoiners(ctx: StepContext): void {
   const { state, now } = ctx;
   for (const node of keysOf(state.durable.statuses ?? {})) {
@@ -109,6 +112,7 @@ const JOINER_TIMEOUT = 30_000;
 /** True if `incoming` is the later status. Concurrent removals of one node are ordered alike on every node. */
 function isLater(incoming: StatusEntry, known: StatusEntry | undefined): boolean {
   if (incoming.version !== known?.version) return incoming.version > (known?.version ?? 0);
+  // The versions are equal. Between two removals, LEFT beats REMOVING, and then the lower coordinator (`by`) wins.
   if (incoming.by === undefined || known.by === undefined) return false;
   return incoming.status === known.status ? incoming.by < known.by : incoming.status === 'LEFT';
 }

@@ -1,3 +1,6 @@
+// The context in which a node handles one input, and the helpers that coordinators share: sending, IDs and timestamps,
+// finding a key's replicas, and tracking the requests in progress (`work`).
+
 import { randomAt } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
@@ -58,6 +61,7 @@ export function pendingReplicasOf(state: CassandraState, key: string): NodeId[] 
   return [...new Set(future)].filter((node) => !owners.includes(node));
 }
 
+/** The nodes on the ring: `ring` once a status has changed, and until then the initial members. */
 export function ringOf({ ring, members, nodes }: CassandraState): readonly NodeId[] {
   return ring ?? members ?? nodes;
 }
@@ -66,6 +70,7 @@ function nearestFirst({ self }: CassandraState, nodes: readonly NodeId[]): NodeI
   return [...nodes.filter((node) => node === self), ...nodes.filter((node) => node !== self)];
 }
 
+/** True unless this node's failure detector has marked `node` as down. */
 export function isAlive(state: CassandraState, node: NodeId): boolean {
   return lookUp(state.down, node) === undefined;
 }

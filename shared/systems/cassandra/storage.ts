@@ -1,3 +1,6 @@
+// A replica's rows. A row is a set of named cells, each with a write timestamp (`at`, in µs). A deleted cell stays as a
+// tombstone, with the time of deletion in `deleted` (ms), until compaction purges it.
+
 import { canonical } from '../../base/json.ts';
 import { streamSeed } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';

@@ -1,4 +1,6 @@
-// Streaming for ring changes: which nodes exchange which rows.
+// Streaming for ring changes: which nodes exchange which rows. `before` and `after` are the rings before and after the
+// change or, in a `RangeMove`, one token range's replicas in those rings. A joining node, or a new owner of a dead
+// node's ranges, requests rows with `stream-ask`. A leaving node sends them unasked.
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

@@ -1,4 +1,4 @@
-// Timeouts and reply helpers shared by the admin commands.
+// Timeouts and reply helpers shared by the admin commands. The tool is their caller, such as `nodetool`.
 
 import { setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
@@ -19,7 +19,7 @@ export function replyToAdmin(ctx: StepContext, { node, id }: AdminCaller, reply:
   ctx.outputs.push({ kind: 'reply', to: node, id, reply });
 }
 
-/** Sends the final reply, and remembers it in case it is lost and the tool polls again. */
+/** Sends the final reply, and keeps it in `state.moved` in case it is lost and the tool polls again. */
 export function finishCommand(ctx: StepContext, tool: AdminCaller, reply: Reply): void {
   ctx.state.moved = { ...tool, reply };
   replyToAdmin(ctx, tool, reply);

@@ -32,7 +32,7 @@ import type { Ballot, PaxosState } from './messages.ts';
  * 1. Prepare a ballot at a quorum, and first complete any unfinished proposal.
  * 2. Read the row at a quorum.
  * 3. Propose the write if its condition holds. Otherwise, and for a read, propose an empty update.
- * 4. Commit.
+ * 4. Commit the write, if the condition held. An empty update is not committed.
  *
  * On meeting a higher ballot, it backs off for up to 100 ms and starts again, until the contention timeout.
  */
@@ -86,6 +86,7 @@ export function startTransaction(
   prepare(ctx, work);
 }
 
+/** Counts a promise. A higher ballot means contention, and a lower one is a late answer to an earlier attempt. */
 export function onPromise(ctx: StepContext, from: NodeId, work: TransactionWork, paxos: PaxosState): void {
   if (work.stage !== 'prepare') return;
   if (isAfter(paxos.promised, work.ballot)) {
@@ -112,6 +113,8 @@ export function onProposed(
   if (accepts >= quorumFor(ctx, work)) {
     onAccepted(ctx, work);
   } else if (isSafeToRetry(work) ? accepts + outstanding < quorumFor(ctx, work) : outstanding === 0) {
+    // The proposal has failed. One that is safe to retry gives up as soon as a quorum is impossible. A client's write
+    // waits for every answer, because if even one replica accepted it, a later proposer may still complete it.
     if (accepts === 0 || isSafeToRetry(work)) backOff(ctx, work);
     else fail(ctx, work, { kind: 'cas-unknown', accepted: accepts });
   }
@@ -125,6 +128,7 @@ export function onPartEnded(ctx: StepContext, work: TransactionWork, outcome: Pa
   else fail(ctx, work, outcome);
 }
 
+/** The `wait-<id>` timer ends the backoff in the stage `pause`. In any other stage it is a timeout. */
 export function onTransactionTimer(ctx: StepContext, work: TransactionWork): void {
   if (work.stage === 'pause') {
     prepare(ctx, work);
@@ -162,6 +166,7 @@ function onPromises(ctx: StepContext, work: TransactionWork): void {
     propose(ctx, work, withBallotTimestamp(accepted.cells, work.ballot), true);
     return;
   }
+  // Replicas that missed the latest commit get it first, and the round starts again, so that the read sees it.
   const behind = answers.filter(
     (answer) => !isSame(answer.committed?.ballot ?? NO_BALLOT, committed?.ballot ?? NO_BALLOT),
   );
@@ -189,6 +194,7 @@ function onRow(ctx: StepContext, work: TransactionWork, cells: Cells): void {
   propose(ctx, work, proposed, false);
 }
 
+/** `finishing` is true if the cells are those of an unfinished earlier proposal, and not this client's write. */
 function propose(ctx: StepContext, work: TransactionWork, cells: Cells, finishing: boolean): void {
   const { id, key, ballot } = work;
   work.proposal = { ballot, cells };

@@ -31,15 +31,19 @@ export type CassandraKnobs = {
   readonly replicationFactor: number;
   /** The default consistency level. */
   readonly consistency: Consistency;
+  /** The failure detector's suspicion level (φ) above which a silent node is marked down. */
   readonly phiConvictThreshold: number;
+  /** How long a node may be down before hints are no longer stored for it. */
   readonly maxHintWindow: number;
   readonly readRepair: 'BLOCKING' | 'NONE';
   /** How long each stage of a read waits before trying other replicas, or 0 for never. */
   readonly speculativeRetry: number;
+  /** How long tombstones are kept. */
   readonly gcGrace: number;
   readonly writeTimeout: number;
   readonly readTimeout: number;
   readonly counterTimeout: number;
+  /** How long a lightweight transaction is retried under contention. */
   readonly casContentionTimeout: number;
 };
 
@@ -54,6 +58,7 @@ export type CassandraState = {
   futures?: readonly (readonly NodeId[])[];
   /** This node's own bootstrap or decommission in progress. */
   movement?: Movement;
+  /** The `nodetool removenode` that this node is coordinating. */
   removal?: Removal;
   /** Re-replications in progress, by removed node. */
   restorations?: Table<Restoration>;
@@ -61,6 +66,7 @@ export type CassandraState = {
   lastResorts?: readonly ForcedRemoval[];
   /** The last finished admin command's caller and reply, kept in case the reply was lost and the caller polls. */
   moved?: AdminCaller & { readonly reply: Reply };
+  /** Every machine in the simulation, including spares that are not on the ring. */
   readonly nodes: readonly NodeId[];
   readonly knobs: CassandraKnobs;
   readonly durable: Durable;
@@ -74,6 +80,7 @@ export type CassandraState = {
   readonly down: Table<number>;
   /** The requests that this node is coordinating, by ID. */
   readonly work: Table<Work>;
+  /** How many times this node has started, counting from 1. */
   readonly incarnation: number;
   /** The counter behind request IDs: how many have been issued since this process started. */
   started: number;
@@ -85,6 +92,7 @@ export type CassandraState = {
   compacting: boolean;
 };
 
+/** What a node keeps on disk, and so still has after a restart. */
 export type Durable = {
   /** Identifies this disk's counter shard. A replacement disk must not continue the old shard. */
   id: string;

@@ -37,9 +37,11 @@ export function view(state: CassandraState, onlyKey?: string): ReplicaView {
   if (foreign.length > 0) facts.push(['left until nodetool cleanup', foreign.join(', ')]);
   const plain = { term: null, leader: null, data, facts, hints: hintsOf(state) };
   const { statuses } = state.durable;
+  // Membership is shown only if the cluster has spare machines or its ring has changed.
   if (statuses === undefined && state.members === undefined) return { role: 'replica', ...plain };
   const status = statusOf(state, state.self);
   if (status !== null && status !== 'NORMAL') facts.push(['status', status]);
+  // Status versions only grow, so their sum serves as a version number for this node's view of the ring.
   const version = keysOf(statuses ?? {}).reduce(
     (sum, node) => sum + (lookUp(statuses ?? {}, node)?.version ?? 0),
     0,

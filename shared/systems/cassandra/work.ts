@@ -1,3 +1,6 @@
+// The state that a coordinator keeps for each request in progress. `required` is always the number of replicas that
+// must respond for the consistency level.
+
 import type { Table } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -31,6 +34,7 @@ export type WriteWork = {
   readonly success: Reply;
   /** Replicas that have not answered yet. */
   waiting: NodeId[];
+  /** The number of acknowledgements. At level ANY, stored hints count too. */
   received: number;
   /** True once the requester has been told of success. */
   told: boolean;
@@ -60,6 +64,7 @@ export type ReadWork = {
   contacted: number;
   /** What it waits for. `digests`: one row and digests. `rows`: full rows, after a mismatch. `repair`: repair acks. */
   stage: 'digests' | 'rows' | 'repair';
+  /** The responses so far, by replica. */
   readonly rows: Table<Cells>;
   readonly digests: Table<number>;
   /** During read repair: the merged row, and the replicas known to have the columns that were read. */
@@ -84,6 +89,7 @@ export type TransactionWork = {
   readonly participants?: number;
   /** The contention deadline, in ms. */
   readonly deadline: number;
+  /** `commit` waits for the commit of another proposer's proposal. `pause` is the backoff after contention. */
   stage: 'prepare' | 'read' | 'propose' | 'commit' | 'pause';
   ballot: Ballot;
   /** The highest ballot timestamp seen. The next ballot must exceed it. */
@@ -104,11 +110,13 @@ export type Answer = {
   readonly committed: Proposal | null;
 };
 
+/** A `nodetool repair`. Its `neighbours` are the nodes that share a token range with this one. */
 export type RepairWork = {
   readonly kind: 'repair';
   readonly id: string;
   readonly asker: Requester;
   readonly neighbours: readonly NodeId[];
+  /** What it waits for: Merkle trees, the differing rows, or acknowledgements of the merged rows. */
   stage: 'trees' | 'streams' | 'pushes';
   /** The Merkle tree leaves in which each neighbour differs from this node. */
   readonly differing: Table<readonly number[]>;

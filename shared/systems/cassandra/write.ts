@@ -80,6 +80,7 @@ export function startCommit(
   });
 }
 
+/** `success` is the reply that the requester gets once enough replicas have acknowledged. */
 type Write = { key: string; cells: Cells; type: WriteType; consistency: Consistency; success: Reply };
 
 function sendWrite(
@@ -116,11 +117,13 @@ function sendWrite(
     );
   }
   for (const node of replicas) {
+    // Every down replica gets a hint, but only at ANY does that count as an acknowledgement.
     if (!up.includes(node) && storeHint(ctx, node, key, cells) && consistency === 'ANY') work.received++;
   }
   advanceWrite(ctx, work);
 }
 
+/** Counts a replica's acknowledgement of a write or commit. */
 export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void {
   if (!work.waiting.includes(from)) return;
   work.waiting = work.waiting.filter((node) => node !== from);
@@ -147,6 +150,7 @@ function requiredFor(state: CassandraState, key: string, consistency: Consistenc
   return consistency === 'ANY' ? required : required + pendingReplicasOf(state, key).length;
 }
 
+/** Reports success once (`told`), but keeps the write until all replicas answer, since silent ones need hints. */
 function advanceWrite(ctx: StepContext, work: WriteWork): void {
   if (!work.told && work.received >= work.required) {
     work.told = true;

@@ -1,3 +1,6 @@
+// The administrator's tool, which runs in the client. job.ts describes its steps. Most steps send one request to each
+// of `job.targets` in turn (`askNext`), and `onStepDone` then chooses the next step.
+
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import { callWithTimeout, type ClientContext } from './client.ts';
@@ -68,6 +71,7 @@ function sendRequest(ctx: ClientContext, job: Job, node: NodeId): void {
   callWithTimeout(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT_MS);
 }
 
+/** The other steps carry on past a failed server: `bootstrap` needs only one, and undoing a change is best effort. */
 function mustAllAnswer(step: JobStep): boolean {
   return ['check', 'interim', 'change', 'farewell', 'repair', 'restore'].includes(step);
 }
@@ -129,6 +133,7 @@ function checkMetadata(ctx: ClientContext, job: Job, current: Cluster): void {
   startStep(ctx, job, 'check', isClearRebalance(job) ? nodes : nodes.filter(isAsked));
 }
 
+/** The servers' metadata has been collected. Refuses the job, or plans its batches and makes the first change. */
 function runJob(ctx: ClientContext, job: Job): void {
   const { nodes, knobs } = ctx.state;
   const { kind, key } = job.operation;
@@ -162,6 +167,7 @@ function plan(job: Job, current: Cluster, final: Cluster): void {
   job.clusters = batchesOf(current, final, typeof size === 'number' ? size : Number.MAX_SAFE_INTEGER);
 }
 
+/** Switches the servers to the next batch's cluster.xml. After the last batch, a leaving node is removed from it. */
 function startBatch(ctx: ClientContext, job: Job): void {
   const { kind, key } = job.operation;
   const [before, after] = job.clusters.slice(job.batch);
@@ -189,6 +195,7 @@ function onBatchSwitched(ctx: ClientContext, job: Job): void {
   ctx.outputs.push({ kind: 'set-timer', timer: `job-${job.operation.id}`, after: 1000 * seconds });
 }
 
+/** Starts or polls the current fetch. After the last one, begins the next batch, or undoes this one if any failed. */
 function requestTask(ctx: ClientContext, job: Job): void {
   const task = job.tasks[job.task];
   if (task !== undefined) sendRequest(ctx, job, task.stealer);
@@ -215,6 +222,7 @@ function onStealAnswer(ctx: ClientContext, job: Job, reply: Reply | null): void 
   requestTask(ctx, job);
 }
 
+/** Starts a step that gives `cluster`, with a new version number, to each target. */
 function pushCluster(
   ctx: ClientContext,
   job: Job,

@@ -27,6 +27,9 @@ export interface VoldemortDriverShape extends DriverTypes {
   readonly reply: Reply;
 }
 
+/**
+ * `probe` pings unavailable servers, `call-` times out a request, and `job-` ends an admin job's pause or poll wait.
+ */
 export type Timer = 'probe' | `call-${number}` | `job-${string}`;
 
 /** The membership fields are absent unless a run uses them, so that other runs keep their state digests. */
@@ -47,6 +50,7 @@ export type ClientState = {
   readonly tasks: Table<Task>;
   /** Outstanding requests, by request ID. */
   readonly calls: Table<Call>;
+  /** The last request ID issued. */
   requests: number;
   /** For each key, the vector clock that this client last read or wrote. */
   readonly read: Table<VectorClock>;
@@ -54,6 +58,7 @@ export type ClientState = {
   probing: boolean;
 };
 
+/** An outstanding request to `node`. `purpose` says what it is for, and `task` and `job` are operation IDs. */
 export type Call = { readonly node: NodeId } &
   /** `refreshes` is the task's count when the request was sent. Replies from before a metadata refresh are ignored. */
   (
@@ -69,6 +74,7 @@ export type Call = { readonly node: NodeId } &
         readonly write: Slop['write'];
         readonly tried: readonly NodeId[];
       }
+    /** A read repair, or the failure detector's ping. No operation waits for these. */
     | { readonly purpose: 'repair' | 'probe' }
   );
 

@@ -14,7 +14,7 @@ export type Cluster = {
   readonly owners: readonly NodeId[];
 };
 
-/** The cluster.xml of a new cluster, in which all nodes have equally many partitions. */
+/** The cluster.xml of a new cluster, in which the initial members (`founders`) have equally many partitions. */
 export function initialCluster(founders: readonly NodeId[]): Cluster {
   return { version: 0, nodes: founders, owners: partitionsOf(founders) };
 }

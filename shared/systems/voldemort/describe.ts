@@ -1,3 +1,5 @@
+// One-line descriptions of Voldemort's messages, requests, replies and state, for traces and screens.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';

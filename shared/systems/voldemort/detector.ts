@@ -7,6 +7,7 @@ export type Detector = { readonly servers: Table<ServerStats> };
 export type ServerStats = {
   /** The start of the current counting interval, in milliseconds. */
   since: number;
+  /** The number of requests that ended in this interval, and how many of them got a reply. */
   total: number;
   successes: number;
   /** The number of failed connection attempts. */

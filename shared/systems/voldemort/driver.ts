@@ -34,6 +34,10 @@ import { mergedValue } from '../common/cart.ts';
 /**
  * Voldemort's Java client (client/DefaultStoreClient.java). A put without a version reads the current versions first. A
  * set update or compare-and-set is an optimistic read-modify-write, attempted up to three times.
+ *
+ * Each operation is a `Task` that runs the stages of pipeline.ts. A function returns a `StageResult` when a stage has
+ * ended, and null when there is nothing more to do in this step. If a server rejects the key, the client fetches
+ * cluster.xml again (a bootstrap) and repeats the stage. Joins and leaves go to administrator.ts.
  */
 export const voldemortDriver: Driver<VoldemortDriverShape> = {
   init: ({ self, nodes, members, incarnation, knobs }) => ({
@@ -104,7 +108,7 @@ function startTask(ctx: ClientContext, operation: Operation): void {
   else proceed(ctx, task, startOperation(ctx, task));
 }
 
-/** A write with the option `versioned` overwrites the version last read, if any. All others read first. */
+/** An operation reads first, except a `versioned` write of a key whose vector clock this client already knows. */
 function startOperation(ctx: ClientContext, task: Task): StageResult | null {
   const { kind, key, value = null, options } = task.operation;
   const read = lookUp(ctx.state.read, key);
@@ -114,6 +118,7 @@ function startOperation(ctx: ClientContext, task: Task): StageResult | null {
   return startGet(ctx, task);
 }
 
+/** Passes a reply, or null for a failed request, to whatever sent it. Replies from before a refresh are ignored. */
 function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | null): void {
   if (call?.purpose === 'slop' && reply === null) onSlopFailed(ctx, call);
   if (call?.purpose === 'job') onJobAnswer(ctx, call.job, call.node, reply);
@@ -148,6 +153,7 @@ function onDisconnected(ctx: ClientContext, node: NodeId): void {
   }
 }
 
+/** Acts on a stage's result. The next stage may end at once, for example if too few owners are up, hence the loop. */
 function proceed(ctx: ClientContext, task: Task, ended: StageResult | null): void {
   for (let next = ended; next !== null;) next = onStageEnded(ctx, task, next);
   // Keep a finished task while replies are outstanding: an owner that fails late needs a hint (slop) stored for it.
@@ -190,6 +196,7 @@ function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versione
     const values = concurrentOf(found).map(({ value }) => value);
     return startPut(ctx, task, unstampedVersion(clock, mergedValue(values, task.operation)));
   }
+  // Only the `siblings` resolver leaves several versions, and only `merge` can handle them.
   if (versions.length > 1) {
     const values = versions.map((one) => `[${describeValue(one.value)}, ${versionText(one)}]`).join(', ');
     const error = `Unresolved versions returned from get(${key}) = [${values}]`;
@@ -240,10 +247,12 @@ function compareAndSet(
   return null;
 }
 
+/** A version to put. The pipeline sets its timestamp (`at`) and increments its clock when it picks a master. */
 function unstampedVersion(clock: VectorClock, value: StoredValue): Versioned {
   return { clock, at: 0, value };
 }
 
+/** The result of a successful write. Also remembers a put's clock, for the next `versioned` write. */
 function resultOf({ read }: ClientState, { operation, write }: Task): Result {
   if (write === null || 'deleted' in write) return {};
   read[operation.key] = write.clock;

@@ -1,3 +1,5 @@
+// What the administrator's tool concludes from the metadata that each server returned (`found`, by node).
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import { type Cluster, isSameLayout, partitionsAt } from './cluster.ts';
 import type { Job } from './job.ts';
@@ -33,6 +35,7 @@ export function formerCluster(found: Job['found']): Cluster | undefined {
   const support = (layout: Cluster): number =>
     servers.filter(({ cluster }) => isSameLayout(cluster, layout)).length;
   const stealer = servers.find(({ isRebalancing }) => isRebalancing);
+  // Such a server has moved on from its `source`, while another server is back on that layout.
   const missedRollback = servers.find(
     ({ source, cluster }) => source !== null && !isSameLayout(source, cluster) && support(source) > 0,
   );

@@ -3,7 +3,10 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Job } from './job.ts';
 import type { Request } from './types.ts';
 
-/** The request that the job's current step sends to a server. */
+/**
+ * The request that the current step of a join or leave sends to a server. job.ts describes the steps. `setting` is the
+ * cluster.xml to install outside a batch, and `before` and `after` are those on either side of the current batch.
+ */
 export function requestOf(job: Job, node: NodeId): Request {
   const { step, setting, clusters, batch, isBegun } = job;
   const [before = setting, after = setting] = clusters.slice(batch);
@@ -24,6 +27,7 @@ export function requestOf(job: Job, node: NodeId): Request {
       return { kind: 'change-state', cluster: rollback ? before : after, source: before, tasks, rollback };
     }
     case 'undo':
+      // As in the real tool, this names no tasks, so a server with unfinished ones stays in the rebalancing state.
       return { kind: 'change-state', cluster: before, source: before, tasks: [], rollback: true };
     case 'steal': {
       const task = job.tasks[job.task];

@@ -1,28 +1,40 @@
+// The state of an administrator's join or leave, which administrator.ts drives. cluster.xml lists the servers and the
+// owner of each partition. Every job begins with `bootstrap` and `check`, and continues as follows:
+// - Join: `interim`, then `change`, `pause` and `steal` for each batch of partitions, then optionally `repair`.
+// - Leave: the same batches, then `farewell`, then optionally `repair`.
+// - `clear-rebalance`: only `restore`.
+
 import type { Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Cluster } from './cluster.ts';
 import type { StealTask } from './plan.ts';
 import type { Metadata } from './types.ts';
 
-/** The steps of a join or leave (administrator.ts). Each contacts its servers one at a time. */
+/** A step sends its requests one at a time. `pause` sends none. */
 export type JobStep =
-  /** Get cluster.xml from the first server that responds, then check every server's metadata. */
+  /** Ask the nodes in turn, until one supplies a cluster.xml. */
   | 'bootstrap'
+  /** Collect the servers' metadata, to see whether they agree and whether one is still rebalancing. */
   | 'check'
   /** Add the new server to cluster.xml, without partitions. */
   | 'interim'
-  /** For each batch: switch all servers, pause, and have the new owners (stealers) fetch their partitions. */
+  /** Give every server the batch's cluster.xml, and the tasks that it must fetch. */
   | 'change'
+  /** Wait while the new owners proxy requests to the old ones. A batch without tasks skips this and `steal`. */
   | 'pause'
+  /** Start each fetch task on its new owner (the stealer), and poll it until it ends. */
   | 'steal'
-  /** Remove the emptied node from cluster.xml. Optionally, have the servers delete keys that they no longer own. */
+  /** Remove the leaving node, which now has no partitions, from cluster.xml. */
   | 'farewell'
+  /** Have the servers delete the keys that they no longer own. */
   | 'repair'
-  /** For `clear-rebalance`, instead of the above: restore the cluster.xml from before a failed change everywhere. */
+  /** Give the servers the cluster.xml from before a failed change, and clear their rebalancing state. */
   | 'restore'
-  /** After a failure, `revert` undoes `interim` or `farewell`, `rollback` a `change`, and `undo` a `steal`. */
+  /** `interim` or `farewell` failed: give `fallback` to the servers that had accepted the new cluster.xml. */
   | 'revert'
+  /** `change` failed: the servers that had switched return to the previous cluster.xml, and drop their tasks. */
   | 'rollback'
+  /** A fetch failed: all servers return to the previous cluster.xml, but keep unfinished tasks and fetched data. */
   | 'undo';
 
 export type Job = {
@@ -36,7 +48,9 @@ export type Job = {
   readonly found: Table<Metadata>;
   /** The highest version of cluster.xml that any server can have. */
   version: number;
-  /** The cluster.xml being set, and the one to restore if that fails. */
+  /**
+   * The cluster.xml that `interim`, `farewell`, `restore` or `revert` sends, and the one that `revert` goes back to.
+   */
   setting: Cluster;
   fallback: Cluster;
   /** The cluster.xml before the first batch and after each batch. */
@@ -44,11 +58,11 @@ export type Job = {
   /** The index of the current batch, and its fetch tasks. */
   batch: number;
   tasks: readonly StealTask[];
-  /** The index of the current task, whether it has started, and the tasks that have failed. */
+  /** The index of the current task, whether its stealer has reported it running, and the tasks that have failed. */
   task: number;
   isBegun: boolean;
   failed: StealTask[];
-  /** The error to report once the rollback has finished. */
+  /** The error to report once `revert`, `rollback` or `undo` has finished. */
   error: string;
 };
 

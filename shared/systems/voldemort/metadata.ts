@@ -1,4 +1,5 @@
-// A server's metadata: its cluster.xml and its rebalancing state.
+// A server's metadata: its cluster.xml (the servers, and the owner of each partition) and its rebalancing state. That
+// state is the previous cluster.xml (`source`), and the tasks that it has yet to fetch from former owners (donors).
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

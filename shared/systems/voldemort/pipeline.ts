@@ -1,4 +1,6 @@
-// The stages of a client operation (get, put and delete), each with its quorum.
+// The stages of a client operation (get, put and delete), each with its quorum. driver.ts starts them and passes on
+// replies. Functions return null until the stage ends. `task.nodes` holds the key's available owners, `asked` counts
+// those contacted, and `told` is true once the outcome is settled, although late replies may still arrive.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import { compareClocks, incremented, type VectorClock } from '../../data/vector-clock.ts';
@@ -81,6 +83,7 @@ export function restartStage(ctx: ClientContext, task: Task): StageResult | null
 /** One invalid-metadata reply ends the stage, whatever other owners did (store/routed/action/AbstractAction.java). */
 function onInvalidMetadata(task: Task): StageResult {
   const { stage, master, failed } = task;
+  // Another owner may have applied the write, so a later failure must be reported as an unknown outcome.
   if (stage === 'delete' || master !== null || failed.length > 0) task.isDoubtful = true;
   task.waiting = [];
   return { kind: 'outdated' };
@@ -120,6 +123,7 @@ function readRepair(ctx: ClientContext, task: Task, versions: readonly Versioned
   }
 }
 
+/** Offers the put to the next owner. If none is left, the outcome is unknown: a silent one may have applied it. */
 function askNextMaster(ctx: ClientContext, task: Task): StageResult | null {
   const node = task.nodes[task.asked];
   const { base } = task;
@@ -174,6 +178,7 @@ function onWriteResponse(
  */
 function checkWriteQuorum(ctx: ClientContext, task: Task): StageResult | null {
   const { requiredWrites, preferredWrites, routingTimeout } = ctx.state.knobs;
+  // Wait for the preferred number of writes, but not for more owners than can still succeed.
   const wanted = Math.min(Math.max(requiredWrites, preferredWrites), task.nodes.length - task.failed.length);
   const isLate = ctx.now - task.started >= routingTimeout;
   if (task.waiting.length > 0 && !isLate && (task.successes < requiredWrites || task.successes < wanted))
@@ -181,6 +186,7 @@ function checkWriteQuorum(ctx: ClientContext, task: Task): StageResult | null {
   task.told = true;
   if (task.successes < requiredWrites)
     return quorumFailure(task.stage, requiredWrites, task.successes, 'info');
+  // The owners that were skipped as unavailable, and those that failed, get the write later as a slop (a hint).
   handOff(ctx, task, [
     ...ownersOf(ctx.state, keyOf(task)).filter((owner) => !task.nodes.includes(owner)),
     ...task.failed,
@@ -214,8 +220,8 @@ function sendRequest(ctx: ClientContext, task: Task, node: NodeId, request: Requ
   task.asked++;
   task.waiting.push(node);
   const { operation, refreshes } = task;
-  const round = refreshes === undefined ? {} : { refreshes };
-  call(ctx, { node, purpose: 'task', task: operation.id, ...round }, request);
+  const refreshField = refreshes === undefined ? {} : { refreshes };
+  call(ctx, { node, purpose: 'task', task: operation.id, ...refreshField }, request);
 }
 
 function quorumFailure(

@@ -1,4 +1,5 @@
-// Plans a rebalance: the final cluster.xml, its batches, and each batch's fetch tasks.
+// Plans a rebalance: the final cluster.xml, its batches, and each batch's fetch tasks. A cluster.xml lists the servers
+// (`nodes`) and each partition's primary owner (`owners`, indexed by partition number).
 
 import type { NodeId } from '../../sim/operation.ts';
 import { type Cluster, partitionsAt, replicasOf } from './cluster.ts';
@@ -11,8 +12,8 @@ export type StealTask = {
 };
 
 /**
- * The final cluster.xml when a node joins. It takes widely spaced partitions from the nodes that have the most. The
- * real tool uses a randomised search (tools/Repartitioner.java).
+ * The final cluster.xml when a node joins. `interim` already lists it, without partitions. It takes widely spaced
+ * partitions from the nodes that have the most. The real tool uses a randomised search (tools/Repartitioner.java).
  */
 export function withPartitions(interim: Cluster, node: NodeId): Cluster {
   const owners = [...interim.owners];

@@ -18,6 +18,7 @@ export function onSteal(ctx: StepContext, { task, again }: AdminRequest & { kind
   const { donor } = task;
   const known = lookUp(state.fetches ?? {}, donor);
   if (known !== undefined) return { kind: 'stealing', status: known.status };
+  // `again` marks a poll. This server does not know the fetch, for example because it has restarted.
   if (again) return { kind: 'refused', error: 'No operation found' };
   if (state.durable.rebalancing?.tasks.some((other) => other.donor === donor) !== true) {
     return { kind: 'refused', error: `Voldemort server ${state.self} not in rebalancing state` };
@@ -49,6 +50,7 @@ export function onFetched(
   const { rebalancing } = state.durable;
   const fetch = lookUp(state.fetches ?? {}, donor);
   if (rebalancing === undefined || fetch?.status !== 'running') return;
+  // Ignore a late answer to an earlier fetch from the same donor.
   if (fetch.task.partitions.join() !== partitions.join()) return;
   for (const [key, versions] of entries) for (const version of versions) put(ctx, key, version);
   fetch.status = 'done';

@@ -1,3 +1,7 @@
+// Gets, puts and deletes at a server, including the detour during a rebalance: the request is kept in `state.proxied`,
+// `proxy-get` asks the donor for its versions, and when `proxy-got` brings them, they are stored and the request is
+// served. If the donor crashes or times out, the request fails.
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -23,6 +27,7 @@ export function onKeyRequest(ctx: StepContext, from: NodeId, id: number, request
   else proxyToDonor(ctx, { from, id, request, donor });
 }
 
+/** The donor has answered. `number` identifies the proxied request, whereas `id` is the client's own request ID. */
 export function onProxyGot(ctx: StepContext, number: number, versions: readonly Versioned[]): void {
   const proxied = takeProxied(ctx, number);
   if (proxied === undefined) return;

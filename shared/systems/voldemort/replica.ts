@@ -82,11 +82,12 @@ function onDisconnected(ctx: StepContext, from: NodeId): void {
   onFetchFailed(ctx, from);
 }
 
+/** `slops` runs the slop pusher. `proxy-<id>` and `steal-<donor>` time out a proxied request and a partition fetch. */
 function onTimer(ctx: StepContext, timer: VoldemortShape['timer']): void {
-  const [what, which = ''] = timer.split('-');
-  if (what === 'slops') onSlopTimer(ctx);
-  else if (what === 'proxy') onProxyTimeout(ctx, Number(which));
-  else if (what === 'steal') onFetchTimeout(ctx, timer.slice('steal-'.length));
+  const [kind, proxyId = ''] = timer.split('-');
+  if (kind === 'slops') onSlopTimer(ctx);
+  else if (kind === 'proxy') onProxyTimeout(ctx, Number(proxyId));
+  else if (kind === 'steal') onFetchTimeout(ctx, timer.slice('steal-'.length));
 }
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
@@ -141,6 +142,7 @@ function onAdminRequest(ctx: StepContext, request: AdminRequest): Reply {
   }
 }
 
+/** Handles another server's message: slop delivery (`push`), or a rebalance's proxying (`proxy-`) and fetching. */
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { data } = ctx.state.durable;
   switch (message.kind) {

@@ -42,6 +42,7 @@ export function onSlopTimer(ctx: StepContext): void {
   schedulePush(ctx);
 }
 
+/** Sets the slop pusher's timer if there are slops, unless it is already set (`pushing`). */
 export function schedulePush(ctx: StepContext): void {
   const { state } = ctx;
   if (state.pushing || keysOf(state.durable.slops).length === 0 || !isMember(state)) return;
@@ -49,6 +50,7 @@ export function schedulePush(ctx: StepContext): void {
   setTimer(ctx, 'slops', state.knobs.slopInterval);
 }
 
+/** Applies the writes that another node kept for this one. All are acknowledged, even obsolete ones. */
 export function applySlops(ctx: StepContext, from: NodeId, slops: readonly Slop[]): void {
   for (const { key, write } of slops) {
     if ('deleted' in write) remove(ctx, key, write.deleted);

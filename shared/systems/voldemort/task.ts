@@ -2,7 +2,7 @@ import type { Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Slop, Versioned } from './types.ts';
 
-/** The state of one operation in the client's pipeline. */
+/** The state of one client operation. It usually runs a `get` stage, and a write then runs `put` or `delete`. */
 export type Task = {
   readonly operation: Operation;
   stage: 'get' | 'put' | 'delete';
@@ -13,20 +13,24 @@ export type Task = {
   /** The owners considered available when the stage began, and how many of them have been contacted. */
   nodes: readonly NodeId[];
   asked: number;
+  /** The owners whose replies are outstanding, and how many have succeeded in this stage. */
   waiting: NodeId[];
   successes: number;
   /** The owners that did not acknowledge the write. If it succeeds, another node keeps it for them (a slop). */
   failed: NodeId[];
+  /** The versions that each owner returned in the `get` stage. */
   readonly found: Table<readonly Versioned[]>;
-  /** The value to write, before (`base`) and after (`write`) the master's clock entry is incremented. */
+  /** The version to put, before the master's entry in its vector clock is incremented. */
   base: Versioned | null;
+  /** What is sent to the owners: the incremented version, or the clock of a delete. */
   write: Slop['write'] | null;
   /** The first owner that accepted the put. */
   master: NodeId | null;
   /** True once the outcome is settled. Late replies may still arrive. */
   told: boolean;
-  /** The number of metadata refreshes, and whether the write may have been applied before one of them. */
+  /** How often cluster.xml was fetched again because a server rejected the key. */
   refreshes?: number;
+  /** True if some owner may have applied the write before such a rejection. */
   isDoubtful?: boolean;
 };
 

@@ -1,3 +1,6 @@
+// A Voldemort server's state, and what clients, tools and other servers send it. In a rebalance, the new owner of a
+// partition (the stealer) fetches it from a former owner (the donor).
+
 import type { Table } from '../../base/table.ts';
 import type { VectorClock } from '../../data/vector-clock.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
@@ -11,6 +14,7 @@ export interface VoldemortShape extends ProtocolTypes {
   readonly state: VoldemortState;
   readonly durable: Durable;
   readonly message: Message;
+  /** `slops` runs the slop pusher. The others are the timeouts of a proxied request and of a fetch from a donor. */
   readonly timer: 'slops' | `proxy-${number}` | `steal-${NodeId}`;
   readonly request: Request;
   readonly reply: Reply;
@@ -32,6 +36,7 @@ export type VoldemortKnobs = {
   /** Whether other nodes store the writes that an owner missed (slops), and how often they try to deliver them. */
   readonly hintedHandoff: boolean;
   readonly slopInterval: number;
+  /** How long the client waits for an owner's reply. */
   readonly routingTimeout: number;
 };
 
@@ -63,6 +68,7 @@ export type ProxiedRequest = {
 export type Fetch = { readonly task: StealTask; status: 'running' | 'done' | 'failed' };
 
 export type Durable = {
+  /** The concurrent versions of each key. */
   readonly data: Table<readonly Versioned[]>;
   /** The slops stored for each other node, in arrival order. */
   readonly slops: Table<readonly Slop[]>;
@@ -90,6 +96,7 @@ export type Slop = {
 /** The requests that only a key's owners accept. */
 export type KeyRequest =
   | { readonly kind: 'get'; readonly key: string }
+  /** `repair` marks a read repair, which differs only in how it is logged and described. */
   | { readonly kind: 'put'; readonly key: string; readonly versioned: Versioned; readonly repair: boolean }
   /** Deletes every version that the clock covers, without leaving a tombstone. */
   | { readonly kind: 'delete'; readonly key: string; readonly clock: VectorClock };
@@ -115,6 +122,7 @@ export type Request =
   | AdminRequest
   /** Requests the server's metadata, for tools and for bootstrapping clients. */
   | { readonly kind: 'metadata' }
+  /** Asks the server to store a write that `owner` missed. */
   | { readonly kind: 'slop'; readonly owner: NodeId; readonly key: string; readonly write: Slop['write'] }
   /** The failure detector's probe. */
   | { readonly kind: 'ping' };
@@ -136,7 +144,9 @@ export type Reply =
   /** Treated as no response: the node runs no server, or cannot reach the donor that it needs. */
   | { readonly kind: 'unreachable'; readonly error: string }
   | { readonly kind: 'metadata'; readonly metadata: Metadata }
+  /** The answer to `steal`. */
   | { readonly kind: 'stealing'; readonly status: Fetch['status'] }
+  /** An admin request was rejected. */
   | { readonly kind: 'refused'; readonly error: string };
 
 /** Servers exchange messages only to push slops and to rebalance. */
@@ -146,11 +156,13 @@ export type Message =
   | { readonly kind: 'proxy-got'; readonly id: number; readonly versions: readonly Versioned[] }
   /** Forwards a put to the donor, in case the rebalance is rolled back. */
   | { readonly kind: 'proxy-put'; readonly key: string; readonly versioned: Versioned }
+  /** Asks a donor for all keys of these partitions. */
   | { readonly kind: 'fetch'; readonly partitions: readonly number[] }
   | {
       readonly kind: 'fetched';
       readonly partitions: readonly number[];
       readonly entries: readonly (readonly [key: string, versions: readonly Versioned[]])[];
     }
+  /** Delivers slops to their owner, which acknowledges their IDs with `pushed`. */
   | { readonly kind: 'push'; readonly slops: readonly Slop[] }
   | { readonly kind: 'pushed'; readonly ids: readonly number[] };

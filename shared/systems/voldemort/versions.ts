@@ -1,3 +1,5 @@
+// How versions of a value are compared and resolved. Each has a vector clock, and its writer's timestamp in `at`.
+
 import { canonical } from '../../base/json.ts';
 import { compareClocks, describeClock, joinClocks, type VectorClock } from '../../data/vector-clock.ts';
 import type { StoredValue, Value } from '../../sim/operation.ts';
@@ -16,8 +18,9 @@ export function concurrentOf(versions: readonly Versioned[]): Versioned[] {
 }
 
 /**
- * Applies the client's resolver. The time-based one keeps the newest timestamp, with a vector clock that
- * covers all versions, so the next write discards the others (TimeBasedInconsistencyResolver.java).
+ * Applies the client's resolver. The time-based one keeps the newest timestamp, with a vector clock that covers all
+ * versions, so the next write discards the others (TimeBasedInconsistencyResolver.java). `union` merges the values as
+ * sets, and `siblings` leaves the conflict to the application.
  */
 export function resolve(versions: readonly Versioned[], resolver: VoldemortKnobs['resolver']): Versioned[] {
   const [first, ...others] = concurrentOf(versions);

@@ -35,6 +35,7 @@ export function view(state: VoldemortState, onlyKey?: string): ReplicaView {
     })),
   );
   const plain = { term: null, leader: null, data, facts, hints };
+  // Membership is shown only if the cluster has spare machines or cluster.xml has changed.
   if (durable.cluster === undefined && members === undefined) return { role: 'server', ...plain };
   if (durable.rebalancing !== undefined && isRebalancing(state)) {
     const donors = durable.rebalancing.tasks.map(({ donor }) => donor);

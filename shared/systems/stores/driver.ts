@@ -12,7 +12,11 @@ import {
   type Tagged,
 } from './parts.ts';
 
-/** Combines the drivers of all stores into one. `storeFor` returns the name of the store that holds a key. */
+/**
+ * In a cluster that runs several systems (stores), combines their clients into one driver. Each input goes to the
+ * driver of its store, and that driver's requests and timers are tagged so that replies and timeouts find their way
+ * back. `storeFor` returns the name of the store that holds a key.
+ */
 export function storesDriver(stores: Stores, storeFor: (key: string) => string): Driver {
   const { names } = stores;
   const driverIn = (name: string): Driver => stores.system(name).driver;
@@ -50,6 +54,7 @@ export function storesDriver(stores: Stores, storeFor: (key: string) => string):
       const states = state as Table<object>;
       switch (input.kind) {
         case 'disconnected': {
+          // A server's death concerns every store. A refused request concerns only the store encoded in its ID.
           const { refused } = input;
           if (refused === undefined) return names.flatMap((name) => step(states, name, input, env));
           const store = names[refused % names.length] ?? MAIN_STORE;

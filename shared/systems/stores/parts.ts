@@ -1,10 +1,11 @@
+// One cluster can run several systems side by side, each as a named store. Their states are kept in one table, and
+// their messages and timers are tagged with the store's name. This file has the helpers for both.
+
 import { assert } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { RunnableSystem } from '../system.ts';
 
-/**
- * One cluster can run several systems, each as a named store. This is the name of the main store, for all other keys.
- */
+/** The name of the main store, which holds every key that does not start with another store's name and a slash. */
 export const MAIN_STORE = '';
 
 /** The stores of a cluster, as the combined protocol and driver see them. */
@@ -26,6 +27,7 @@ export function perStore<T>(names: readonly string[], make: (name: string) => T)
   return entries;
 }
 
+/** One store's entry in a table that `perStore` built. */
 export function partOf<T>(parts: Table<T>, name: string): T {
   const part = lookUp(parts, name);
   assert(part !== undefined, `there is no store ${name}`);

@@ -12,7 +12,10 @@ import type {
 import { perStore, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
 import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
 
-/** Combines the protocols of all stores into one. Messages, timers and requests are tagged with their store. */
+/**
+ * In a cluster that runs several systems (stores), combines their replicas into one protocol. A node's state is a table
+ * with one entry per store. Outputs are tagged with their store, and the tag routes each input back to it.
+ */
 export function storesProtocol(stores: Stores): Protocol {
   const { names } = stores;
   const protocolIn = (name: string): Protocol => stores.system(name).protocol;
@@ -41,7 +44,8 @@ export function storesProtocol(stores: Stores): Protocol {
     channel: isStream ? 'stream' : 'datagram',
     connections: names.some((name) => protocolIn(name).connections),
     ...(lanes.count === 0 ? {} : { streams: sharedStreams(stores, lanes) }),
-    // A node is spared a connection only if no store needs it.
+    // Hubs are the only nodes that connect to all others. An empty list means that every node is a hub, so if one store
+    // has no hubs, the combination has none either.
     hubs: (nodes, knobs) => {
       const hubs = names.map((name) => protocolIn(name).hubs?.(nodes, stores.knobs(name, knobs)) ?? []);
       return hubs.some(({ length }) => length === 0) ? [] : [...new Set(hubs.flat())];
@@ -119,7 +123,10 @@ function tagOutput(store: string, output: Output<ProtocolTypes>, lanes: Lanes): 
 
 const taggedMessages = new WeakMap<object, Tagged<{ message: object }>>();
 
-/** A hub sends one frozen message to all its nodes, and it must stay one object to be encoded only once. */
+/**
+ * Tags a message with its store. A hub broadcasts one frozen object to all its nodes, so that it is encoded only once.
+ * The tagged copy is cached to preserve that.
+ */
 function tagMessage(store: string, message: object): Tagged<{ message: object }> {
   if (!Object.isFrozen(message)) return { store, message };
   const known = taggedMessages.get(message);
@@ -129,7 +136,10 @@ function tagMessage(store: string, message: object): Tagged<{ message: object }>
   return tagged;
 }
 
-/** Merges the views of a node's replicas. `parts` keeps the originals for each store's `judge`. */
+/**
+ * Merges the views of a node's replicas. The role comes from the first store in which the node leads, or else from the
+ * main store. `parts` keeps the originals for each store's `judge`.
+ */
 function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaView): ReplicaView {
   const parts = perStore(names, viewIn);
   const views = names.map((name) => partOf(parts, name));
@@ -153,10 +163,10 @@ function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaV
 
 type Data = ReplicaView['data'];
 
-/** By the first table, then by the second. */
+/** A cache of merged tables, keyed by the first table and then by the second. */
 const mergedTables = new WeakMap<Data, WeakMap<Data, Data>>();
 
-/** Nodes that are attached to hubs share immutable tables, so they can share the merged one too. */
+/** Merges the stores' data. Nodes attached to hubs share immutable tables, so for them the result is cached too. */
 function mergeData(views: readonly ReplicaView[]): Data {
   const tables = views.map(({ data }) => data);
   if (views.some(({ hub }) => hub === undefined)) return Object.assign({}, ...tables) as Data;

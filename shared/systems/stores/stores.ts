@@ -31,7 +31,8 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
   };
   const storeFor = (key: string): string => storeName(stores, key);
   const systems = all.names.map((name) => all.system(name));
-  // A side is judged for every key in turn, and a large class has thousands.
+  // Caches each store's status for the latest side of a partition, because `judgeKey` asks for it once per key, and a
+  // large class has thousands of keys.
   const statusesOn = memoizeLast((_: readonly SideMember[]) => new Map<string, SideStatus>());
   return {
     ...main,
@@ -66,6 +67,7 @@ export function withStores(main: RunnableSystem, stores: Table<Store>): Runnable
   };
 }
 
+/** The nodes on one side of a partition, each with the view of only this store's replica. */
 function membersIn(name: string, members: readonly SideMember[]): SideMember[] {
   return members.map(({ node, view }) => ({ node, view: lookUp(view.parts ?? {}, name) ?? view }));
 }

@@ -1,3 +1,5 @@
+// Combines the TCP connections of several systems (stores) that run in one cluster. Each store keeps its own.
+
 import { failInvariant } from '../../base/assert.ts';
 import type { ProtocolTypes, StreamsOf } from '../../sim/protocol.ts';
 import type { Stores, Tagged } from './parts.ts';
@@ -24,10 +26,12 @@ export function sharedLanes(stores: Stores): Lanes {
   };
 }
 
+/** Answers each question about a message or lane by removing its tag and asking the store that it belongs to. */
 export function sharedStreams(stores: Stores, lanes: Lanes): StreamsOf<ProtocolTypes> {
   const streamsOf = (store: string) => stores.system(store).protocol.streams;
   return {
     lanes: lanes.count,
+    // One queue limit applies to all lanes: the default of 100, or more if a store needs it.
     waitingMax: Math.max(100, ...stores.names.map((name) => streamsOf(name)?.waitingMax ?? 0)),
     lane: (tagged, knobs) => {
       const { store, message } = tagged as Tagged<{ message: object }>;

@@ -4,7 +4,7 @@ import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../sim/d
 import { Value, type NodeId, type Operation, type Outcome, type StoredValue } from '../../sim/operation.ts';
 import { bodyOf, describeBody, parseFields, type Fields, type Line } from './messages.ts';
 
-/** The Maelstrom workloads whose requests a client can send. */
+/** The Maelstrom workloads that a client supports: a linearizable key-value store, a grow-only counter and set. */
 export const SERVICES = ['lin-kv', 'g-counter', 'g-set'] as const;
 export type Service = (typeof SERVICES)[number];
 
@@ -17,6 +17,7 @@ const KEY_DOES_NOT_EXIST = 20;
 /** Maelstrom's error codes for a request that certainly had no effect. */
 const DEFINITE_ERRORS: readonly number[] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, 22, 30];
 
+/** What a read must return in each workload, and how an error message describes that. */
 const READ_VALUES: Readonly<Record<Service, { schema: v.GenericSchema<StoredValue>; expected: string }>> = {
   'lin-kv': { schema: Value, expected: 'a written value, or null if there is none' },
   'g-counter': { schema: v.pipe(v.number(), v.safeInteger()), expected: 'a whole number' },
@@ -26,6 +27,7 @@ const READ_VALUES: Readonly<Record<Service, { schema: v.GenericSchema<StoredValu
 type ClientState = {
   readonly self: NodeId;
   readonly service: Service;
+  /** The operations in progress, by request ID, which also names their timeout timer. `requests` is the last ID. */
   readonly pending: Table<Operation>;
   requests: number;
 };
@@ -37,7 +39,11 @@ interface ClientShape extends DriverTypes {
   readonly reply: Line;
 }
 
-/** A Maelstrom client. It sends each request once, to its own node. */
+/**
+ * The client of a student's program, using the JSON protocol of Maelstrom (Jepsen's workbench). It sends each request
+ * once, to its own node. The outcome is `fail` only for an error that rules out any effect. After a timeout, a
+ * malformed reply or any other error it is `info` (unknown).
+ */
 export const client: Driver<ClientShape> = {
   init: ({ self, knobs }) => ({ self, service: knobs.service, pending: {}, requests: 0 }),
   step,
@@ -68,6 +74,7 @@ function step(state: ClientState, input: DriverInput<ClientShape>): DriverOutput
   }
 }
 
+/** Ends an operation with the body of its reply, or with null after a timeout. */
 function finish(state: ClientState, id: string, reply: Fields | null): DriverOutput<ClientShape>[] {
   const operation = lookUp(state.pending, id);
   if (operation === undefined) return [];

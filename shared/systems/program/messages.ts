@@ -1,6 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 
-/* Maelstrom's messages: one JSON object per line, with `src`, `dest` and `body`. */
+// Parses and routes what a student's program prints. It uses the protocol of Maelstrom (Jepsen's workbench): one JSON
+// object per line, with `src`, `dest` and `body`. Nodes are named n1, n2, …, and their clients c1, c2, ….
 
 /** A message, request or reply, as the line that the program printed. */
 export type Line = { readonly text: string };

@@ -16,7 +16,10 @@ interface RelayShape extends ProtocolTypes {
   readonly reply: Line;
 }
 
-/** A replica that only relays: its inputs go to a program outside the engine, whose output comes back in `emit`. */
+/**
+ * Stands in for a student's program, which runs outside the simulation and speaks Maelstrom's JSON protocol. Each
+ * message, request or timer becomes a `pipe` output for the program. What it prints comes back later through `emit`.
+ */
 export const relay: Protocol<RelayShape> = {
   name: 'program',
   channel: 'datagram',
@@ -30,6 +33,7 @@ export const relay: Protocol<RelayShape> = {
   describeState: ({ copies }) => copies.map(({ key, value }) => `${key}=${JSON.stringify(value)}`).join(' '),
 };
 
+/** The line for the program to read. A null line only wakes it, because one of its timers is due. */
 function pipe({ self, nodes }: RelayState, input: Input<RelayShape>): Output<RelayShape>[] {
   switch (input.kind) {
     case 'message':
@@ -47,6 +51,10 @@ function pipe({ self, nodes }: RelayState, input: Input<RelayShape>): Output<Rel
   }
 }
 
+/**
+ * Turns a program's output into effects. `lines` (stdout) become messages and replies, and any others are dropped here.
+ * `notes` (stderr) are logged. `wake` is the delay in ms until its next timer, and `exit` is the reason why it ended.
+ */
 function emit(
   state: RelayState,
   { lines, notes = [], copies, wake, exit }: ProgramOutput,

@@ -8,7 +8,7 @@ const BOOTSTRAP_TIMEOUT = 1000;
 
 /**
  * A founding member that starts on an empty disk first asks its peers whether it has run before, and exits if it has
- * (etcdserver, isMemberBootstrapped). It takes no part in Raft until then.
+ * (etcdserver, isMemberBootstrapped): it may have forgotten votes and entries. It takes no part in Raft meanwhile.
  */
 export function startBootstrap(ctx: StepContext): void {
   for (const other of ctx.state.others) send(ctx, other, { kind: 'bootstrap-check' });
@@ -16,8 +16,8 @@ export function startBootstrap(ctx: StepContext): void {
 }
 
 /**
- * Tells the sender that it has run before if anything is committed here, unless it was ever removed: a re-added member
- * may start with no data.
+ * A peer's side of the check. If anything is committed here, the sender counts as having run before. The exception is a
+ * member that was once removed, because it may rejoin with no data.
  */
 export function onBootstrapCheck(ctx: StepContext, from: NodeId): void {
   const { log, commit } = ctx.state;
@@ -31,6 +31,7 @@ export function onBootstrapped({ state }: StepContext): void {
   if (state.isBootstrapping === true) throw new Panic(`member ${state.self} has already been bootstrapped`);
 }
 
+/** No peer has objected within the timeout, so the member starts with its empty log. */
 export function endBootstrap(ctx: StepContext): void {
   delete ctx.state.isBootstrapping;
   markDirty(ctx);

@@ -40,6 +40,7 @@ export function view(state: RaftState, onlyKey?: string): ReplicaView {
   };
 }
 
+/** The latest writes and deletes in the log, oldest first, each marked as committed or not. */
 function logOf({ log, commit }: RaftState): LogView[] {
   const writes: LogView[] = [];
   const end = Math.max(0, log.length - LOG_VIEW.entries);
@@ -102,6 +103,7 @@ export function describeMessage(message: RaftMessage): string {
     case 'propose':
       return `please propose ${describeProposal(message.proposal)}`;
     case 'read-index':
+      // Request IDs start at a new million with each restart, so only the remainder is shown.
       return `which index must a read wait for? (request ${message.id % 1_000_000} of ${message.member})`;
     case 'read-index-reply':
       return `read from index ${message.index} on (request ${message.id % 1_000_000})`;

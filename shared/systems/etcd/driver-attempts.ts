@@ -1,4 +1,6 @@
-// How the etcd client sends a request, retries it and finishes the operation.
+// How the etcd client sends a request, retries it and finishes the operation. A request is retried only if it cannot
+// have changed the store. If it may have, the operation ends as `info` (outcome unknown). `open.asked` keeps the
+// request for retries, `open.request` is its ID, and `open.harmless` says that it was read-only or never sent.
 
 import { randomBelow } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';

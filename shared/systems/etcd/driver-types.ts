@@ -2,9 +2,12 @@ import type { Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Reply, Request, TimedRequest } from './messages.ts';
 
+// The state of the simulated etcd client (the "driver"), which turns each operation into requests to a member.
+
 export type EtcdDriver = {
   readonly knobs: EtcdDriverKnobs;
   readonly state: EtcdDriverState;
+  /** `deadline-` and `retry-` end in an operation's ID. `session-` (expiry) and `keepalive-` end in a lease's ID. */
   readonly timer: `deadline-${string}` | `retry-${string}` | `session-${string}` | `keepalive-${string}`;
   readonly request: TimedRequest;
   readonly reply: Reply;
@@ -40,6 +43,7 @@ export type OpenOperation = {
   asked: Request | null;
   /** The ID of the outstanding request, or 0 during a backoff. Replies to other IDs are ignored. */
   request: number;
+  /** The requests sent for this operation so far, not counting refused connections. */
   attempts: number;
   /** How often the connection was refused, which lengthens the backoff. Absent if it never was. */
   dials?: number;

@@ -28,6 +28,9 @@ type Output = DriverOutput<EtcdDriver>;
  * write that may have been proposed, which could then be applied twice. That write ends as `info` (outcome unknown).
  * Each operation has its own connection, like a run of `etcdctl`. Cart (set) updates use etcd's usual recipe: a read,
  * then a transaction conditional on the revision read.
+ *
+ * The simulator calls `step` for each operation, reply and timer. An operation stays in `state.open` until it
+ * finishes; `asked` is its latest request, and `harmless` says that this request cannot have changed the store.
  */
 export const etcdDriver: Driver<EtcdDriver> = {
   refused: () => CONNECTION_REFUSED,
@@ -137,6 +140,7 @@ function onReply(state: EtcdDriverState, id: number, reply: Reply, random: numbe
   }
 }
 
+/** A read has returned. That finishes a `read`; a cart update now writes the changed set back. */
 function onRange(state: EtcdDriverState, open: OpenOperation, reply: Reply & { kind: 'range' }): Output[] {
   const { kind, key, value } = open.operation;
   if (kind === 'read') {
@@ -159,13 +163,14 @@ function onStatus(state: EtcdDriverState, open: OpenOperation, leader: NodeId | 
 }
 
 function onTimer(state: EtcdDriverState, timer: string): Output[] {
-  const at = timer.indexOf('-');
-  const [kind, name] = [timer.slice(0, at), timer.slice(at + 1)];
+  const dash = timer.indexOf('-');
+  const [kind, name] = [timer.slice(0, dash), timer.slice(dash + 1)];
   if (kind === 'session' || kind === 'keepalive') return onSessionTimer(state, kind, name);
   const open = state.open[name];
   if (open === undefined) return [];
   if (timer.startsWith('retry-')) return open.asked === null ? [] : [sendRequest(state, open, open.asked)];
   if (timer.startsWith('deadline-')) {
+    // Even if a lock's latest request only reads, an earlier one has put the client in the queue.
     const hadNoEffect = open.harmless && open.operation.kind !== 'lock';
     const outcome = { class: hadNoEffect ? 'fail' : 'info', error: 'context deadline exceeded' } as const;
     return [...leaveLockQueue(state, open), ...finish(state, open, outcome)];

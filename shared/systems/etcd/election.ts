@@ -1,4 +1,6 @@
-// Raft leader election, with PreVote.
+// Raft leader election as etcd runs it. A node whose election timeout passes first asks whether it could win (PreVote),
+// which changes no term. If a majority agrees, it increments its term and asks for real votes, and with a majority of
+// those it becomes leader. `choose` marks the decisions that students can make by hand; otherwise Raft's rule applies.
 
 import { freeze } from '../../base/json.ts';
 import { randomBelow } from '../../base/random.ts';
@@ -59,6 +61,7 @@ export function becomeFollower(ctx: StepContext, term: number, leader: NodeId | 
 export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessage): void {
   const { state } = ctx;
   const isPreVote = message.kind === 'pre-vote';
+  // A node may repeat its vote, cast one if it has no vote and no leader yet, or grant a pre-vote for a later term.
   const canVote =
     state.vote === from ||
     (state.vote === null && state.leader === null) ||
@@ -86,10 +89,11 @@ export function onVoteReply(ctx: StepContext, from: NodeId, message: VoteReply):
   state.votes[from] ??= message.granted;
   const replies = (replyBounds.get(state.votes) ?? unorderedKeysOf(state.votes).length) + 1;
   replyBounds.set(state.votes, replies);
+  // Count only when enough replies may have arrived to win or to lose.
   if (replies >= state.quorum || replies > countVoters(state) - state.quorum) tally(ctx);
 }
 
-/** An upper bound on a campaign's replies. It is no part of the state, and only skips tallies that cannot decide. */
+/** An upper bound on each campaign's replies. This cache is outside the state: it only avoids needless counting. */
 const replyBounds = new WeakMap<RaftState['votes'], number>();
 
 function decideVote(ctx: StepContext, candidate: NodeId, message: VoteMessage, isAllowed: boolean): boolean {
@@ -192,6 +196,7 @@ function becomeLeader(ctx: StepContext): void {
   broadcastAppend(ctx);
 }
 
+/** Enters `term`, and clears the election, replication and read state that belonged to the previous role. */
 function reset(ctx: StepContext, term: number): void {
   const { state } = ctx;
   if (state.term !== term) {

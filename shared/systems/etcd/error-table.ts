@@ -1,7 +1,10 @@
 import { etcdDriver } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** The errors of etcd's client and `etcdctl`, verbatim (etcdserver/errors, raft.go, clientv3). */
+/**
+ * The errors of etcd's client and `etcdctl`, verbatim (etcdserver/errors, raft.go, clientv3), each with its cause. The
+ * class `fail` means that the operation had no effect, and `info` that its outcome is unknown.
+ */
 export const ETCD_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'etcdserver: request timed out',

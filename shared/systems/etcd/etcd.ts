@@ -203,6 +203,7 @@ function hasCaches(knobs: Knobs): boolean {
   return Number(knobs['hubs']) > 0;
 }
 
+/** Says what one side of a partition can do, from whether its running nodes include a majority and a leader. */
 function judge(running: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const voters = latestVoters(running, nodes.slice(0, nodes.length - Number(knobs['learners'] ?? 0)));
   const voting = new Set(voters);

@@ -5,6 +5,9 @@ import { send } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { TermMessage } from './messages.ts';
 
+// Raft heartbeats, which assert leadership and spread the commit index. Their `context` numbers the latest linearizable
+// read that the leader must confirm (0 if none). Followers echo it, proving that they still follow this leader.
+
 export type HeartbeatMessage = Extract<TermMessage, { kind: 'heartbeat' }>;
 
 /** Sends heartbeats. Up-to-date followers share one message object, as these are most of an idle cluster's traffic. */

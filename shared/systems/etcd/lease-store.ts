@@ -1,5 +1,8 @@
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 
+// Leases and lock queues in etcd's replicated store. A key's `created` is the revision at which it was created. Expiry
+// is not decided here: the leader times leases, and revokes them through the log (leases.ts).
+
 /** A granted lease: its TTL in ms, and the attached keys, which are deleted when it ends. */
 export type Lease = { readonly ttl: number; readonly keys: readonly string[] };
 

@@ -62,11 +62,13 @@ export function onRenew(
   send(ctx, from, { kind: 'renewed', lease, to, request, found: renew(ctx, lease) });
 }
 
+/** Relays the leader's answer to the client (request `request` of node `to`). `found`: the lease still exists. */
 export function onRenewed(ctx: StepContext, message: Extract<RaftMessage, { kind: 'renewed' }>): void {
   const { lease, to, request, found } = message;
   reply(ctx, to, request, { kind: 'kept-alive', lease, found });
 }
 
+/** Restarts a lease's countdown at its full TTL. Returns false if the lease no longer exists. */
 function renew({ state, now }: StepContext, lease: string): boolean {
   const found = state.store.leases === undefined ? undefined : lookUp(state.store.leases, lease);
   if (found === undefined) return false;

@@ -1,4 +1,6 @@
-// The client side of locks: etcd's concurrency.Session and concurrency.Mutex.
+// The client side of locks: etcd's concurrency.Session and concurrency.Mutex. The client obtains a lease (its session),
+// keeps it alive, and queues for the lock by creating a key under that lease. The oldest key holds the lock, and its
+// revision is the fencing token. The timer `keepalive-…` renews the lease; `session-…` fires if no renewal succeeds.
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { DriverOutput } from '../../sim/driver.ts';
@@ -58,7 +60,7 @@ export function nextLockRequest(state: EtcdDriverState, lease: string, reply: Re
   }
 }
 
-/** Marks the lock as held. Returns false if the session's key is gone. */
+/** Marks the lock as held, given the final read of the session's key. False if that key (`modified` is 0) is gone. */
 export function takeLock(
   state: EtcdDriverState,
   lease: string,

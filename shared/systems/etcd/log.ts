@@ -5,6 +5,8 @@ import { describeProposal } from './words.ts';
 import type { RaftState } from './types.ts';
 import type { Entry } from './messages.ts';
 
+// A member's Raft log: comparing logs, appending a leader's entries and committing. Indexes start at 1.
+
 export function lastIndex(state: RaftState): number {
   return state.log.length;
 }
@@ -35,16 +37,17 @@ export function lastPossibleMatch(state: RaftState, index: number, term: number)
  */
 export function appendEntries(ctx: StepContext, entries: readonly Entry[]): void {
   const { state } = ctx;
-  const first = entries.findIndex((entry) => termAt(state, entry.index) !== entry.term);
-  if (first < 0) return;
-  const from = entries[first]?.index ?? 0;
+  const firstNew = entries.findIndex((entry) => termAt(state, entry.index) !== entry.term);
+  if (firstNew < 0) return;
+  const from = entries[firstNew]?.index ?? 0;
   if (from <= state.commit) panic(`entry ${from} conflict with committed entry [committed(${state.commit})]`);
   const dropped = state.log.splice(from - 1);
   if (dropped.length > 0) logEvent(ctx, 'truncate', describeTruncation(state, dropped));
-  for (let i = first; i < entries.length; i++) state.log.push(entries[i] as Entry);
+  for (let i = firstNew; i < entries.length; i++) state.log.push(entries[i] as Entry);
   markDirty(ctx);
 }
 
+/** Raises the commit index. An index beyond the log means that entries were lost, on which etcd panics. */
 export function commitTo(ctx: StepContext, index: number): void {
   const { state } = ctx;
   if (index <= state.commit) return;

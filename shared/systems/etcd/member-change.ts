@@ -1,4 +1,6 @@
-// Validates and applies committed membership changes.
+// Validates and applies committed membership changes (`etcdctl member add`, `promote` and `remove`). Every member does
+// so at the same log index, and so reaches the same result. An added member counts as `unstarted` until it announces
+// itself with a `member-publish` entry.
 
 import { unreachable } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
@@ -34,14 +36,14 @@ export function changeMembers(state: RaftState, index: number, change: MemberCha
   membership.unstarted = membership.unstarted.filter((other) => other !== node);
   if (kind === 'member-publish') return null;
   membership.index = index;
-  const others = state.nodes.filter((other) => other !== node);
+  const otherNodes = state.nodes.filter((other) => other !== node);
   const learners = (state.learners ?? []).filter((other) => other !== node);
   switch (kind) {
     case 'member-add':
       delete membership.removed[node];
       membership.unstarted = [...membership.unstarted, node];
       if (node !== state.self) state.peers[node] = createNewPeer(state.log.length + 1);
-      setMembers(state, [...others, node], change.learner ? [...learners, node] : learners);
+      setMembers(state, [...otherNodes, node], change.learner ? [...learners, node] : learners);
       return null;
     case 'member-promote':
       setMembers(state, state.nodes, learners);
@@ -49,7 +51,7 @@ export function changeMembers(state: RaftState, index: number, change: MemberCha
     case 'member-remove':
       membership.removed[node] = index;
       delete state.peers[node];
-      setMembers(state, others, learners);
+      setMembers(state, otherNodes, learners);
       return null;
     default:
       return unreachable(kind);

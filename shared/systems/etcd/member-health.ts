@@ -1,4 +1,5 @@
-// The checks that a membership change must pass before it is proposed.
+// The checks that an etcd membership change must pass before it is proposed, so that it cannot cost the cluster its
+// quorum. A member is "started" once it has announced itself in the log, and healthy after 5 s of unbroken connection.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { isMemberChange } from './member-change.ts';
@@ -69,6 +70,7 @@ function checkRemoval(ctx: StepContext, node: NodeId): string | null {
   if (countStarted(state, others) < majorityOf(others.length)) return NOT_STARTED;
   // Removing a member that is down cannot cost the current quorum.
   if (node !== state.self && !isConnectedSince(ctx, node, ctx.now)) return null;
+  // The healthy voters that remain must be a majority of the smaller cluster.
   const left = countConnected(ctx, voters) - 1;
   return left < 1 + Math.floor((voters.length - 1) / 2) ? UNHEALTHY : null;
 }

@@ -1,4 +1,6 @@
-// What a node does when it is added to the cluster or removed from it.
+// What an etcd node does when it is added to the cluster or removed from it. An added member announces that it has
+// started (`publish`). A removed one stops when it applies its removal, or when a peer answers it with `gone`. If it
+// has been added again since, it replies `back`. Both messages carry the log index of the change that they report.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

@@ -1,5 +1,7 @@
 import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 
+// Everything that etcd sends or logs: log commands, client requests and replies, and the messages between members.
+
 /**
  * The commands in the log. `put-if` is a transaction that compares the key's mod revision. `put-if-value` compares
  * its value, with null for an absent key. `lock` adds a session to a lock's queue.
@@ -25,17 +27,21 @@ export type Request =
   | { readonly kind: 'status' }
   | { readonly kind: 'move-leader'; readonly node: NodeId }
   | { readonly kind: 'keep-alive'; readonly lease: string }
+  /** `watch` reports changes from revision `start` on (null: from now). `watch-lock` waits for the lock `key`. */
   | { readonly kind: 'watch'; readonly key: string; readonly start: number | null }
   | { readonly kind: 'watch-lock'; readonly key: string; readonly lease: string };
 
 /**
- * A request with its client's deadline (gRPC's grpc-timeout and stream reset). No member starts it after `until`,
- * which is on the clock of the client's node. With `requireLeader` (clientv3.WithRequireLeader), a member that
+ * A request with its client's deadline `until`, by the clock of the client's node. No member starts a request after its
+ * deadline (gRPC's grpc-timeout and stream reset). With `requireLeader` (clientv3.WithRequireLeader), a member that
  * knows of no leader rejects it.
  */
 export type TimedRequest = Request & { readonly until?: number; readonly requireLeader?: true };
 
-/** A member's replies. `revision` is the store's revision, and `modified` the key's mod revision (0 if absent). */
+/**
+ * A member's replies. `revision` is the store's revision, and `modified` that of the key's last change (0 if absent).
+ * `found` is the value that `put-if-value` compared, or, for a lease, whether it still existed.
+ */
 export type Reply =
   | {
       readonly kind: 'range';
@@ -101,6 +107,7 @@ export type TermMessage =
   | { readonly kind: 'timeout-now'; readonly term: number }
   | { readonly kind: 'pre-vote-reply' | 'vote-reply'; readonly term: number; readonly granted: boolean }
   | AppendMessage
+  /** The follower's log matches the leader's up to `index`. */
   | { readonly kind: 'append-reply'; readonly term: number; readonly index: number }
   | {
       readonly kind: 'append-reject';
@@ -111,11 +118,12 @@ export type TermMessage =
       readonly hint: number;
       readonly hintTerm: number;
     }
-  /** `context` identifies the latest pending ReadIndex request, or is 0 if there is none. */
+  /** `context` numbers the latest read that awaits confirmation (ReadIndex), or is 0. The reply echoes it. */
   | { readonly kind: 'heartbeat'; readonly term: number; readonly commit: number; readonly context: number }
   | { readonly kind: 'heartbeat-reply'; readonly term: number; readonly context: number }
   | { readonly kind: 'read-index-reply'; readonly term: number; readonly id: number; readonly index: number };
 
+/** Raft's AppendEntries. The follower accepts it only if its entry at `prevIndex` has the term `prevTerm`. */
 export type AppendMessage = {
   readonly kind: 'append';
   readonly term: number;
@@ -128,6 +136,7 @@ export type AppendMessage = {
 /** All messages between members. Forwarded requests carry no term, so any leader may accept them. */
 export type RaftMessage =
   | TermMessage
+  /** A proposal forwarded to the leader. `serial` is the sender's sequence number, which exposes duplicates. */
   | { readonly kind: 'propose'; readonly proposal: Proposal; readonly serial: number }
   /** The leader rejected a forwarded membership change. */
   | { readonly kind: 'refused'; readonly id: string; readonly error: string }
@@ -138,8 +147,9 @@ export type RaftMessage =
   | { readonly kind: 'gone'; readonly index: number }
   /** Reply to `gone`: the sender has been added again, and is in the configuration at `index`. */
   | { readonly kind: 'back'; readonly index: number }
+  /** `member` asks the leader up to which index it must apply the log before serving a linearizable read. */
   | { readonly kind: 'read-index'; readonly member: NodeId; readonly id: number }
-  /** A client's lease keep-alive, forwarded to the leader. */
+  /** A lease keep-alive, forwarded to the leader. `to` and `request` identify the client's node and request. */
   | { readonly kind: 'renew'; readonly lease: string; readonly to: NodeId; readonly request: number }
   | {
       readonly kind: 'renewed';

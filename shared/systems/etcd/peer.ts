@@ -1,9 +1,10 @@
-// The progress and connection record that a node keeps for each other member.
+// The record that a member keeps for each other member: replication progress and connection health. To save memory in
+// large clusters, peers share one record (`state.silent`) until theirs has to differ, and then get a copy.
 
 import type { NodeId } from '../../sim/operation.ts';
 import type { Peer, RaftState } from './types.ts';
 
-/** rafthttp's ConnReadTimeout: a connection that is silent for longer counts as broken. */
+/** rafthttp's ConnReadTimeout. After a longer silence, health checks and timeout errors count a peer as lost. */
 export const CONNECTION_SILENCE_MS = 5000;
 
 /** The initial record of a peer. `next` is the first entry to send it. */
@@ -21,7 +22,7 @@ export function createPeer(next: number): Peer {
   };
 }
 
-/** The record of a newly added member, which is not connected yet. */
+/** The record of a newly added member. `heardAt` (its last message) is so far back that it counts as disconnected. */
 export function createNewPeer(next: number): Peer {
   return { ...createPeer(next), heardAt: -CONNECTION_SILENCE_MS - 1 };
 }

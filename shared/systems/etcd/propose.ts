@@ -8,6 +8,9 @@ import type { StepContext } from './step-context.ts';
 import type { PendingRequest, RaftState } from './types.ts';
 import type { Proposal } from './messages.ts';
 
+// How a write enters Raft. A member forwards the proposal to the leader, which appends it to the log or rejects it. The
+// client waits in `state.pending` of its own member, under the proposal's ID, until that member applies the entry.
+
 /**
  * What the leader's own clients get during a leadership transfer (raft.go, ErrProposalDropped). Forwarded proposals
  * and membership changes are dropped silently: etcd waits for Raft's result only on an ordinary local proposal.
@@ -51,6 +54,7 @@ export function proposerOf(id: string): NodeId {
   return id.split('/').slice(0, -2).join('/');
 }
 
+/** Appends the proposal, unless it is an inadmissible membership change or leadership is being transferred. */
 function proposeAsLeader(ctx: StepContext, from: NodeId, proposal: Proposal): void {
   const { id, command } = proposal;
   const verdict = isMemberChange(command) ? admitChange(ctx, command) : 'take';

@@ -9,7 +9,8 @@ import { isVoter } from './voters.ts';
 
 /**
  * The leader's side of a linearizable read (ReadIndex, Ongaro 2014 §6.4): record the commit index, confirm
- * leadership with a round of heartbeats, then return the index to the requesting member.
+ * leadership with a round of heartbeats, then return the index to the requesting member. Each read gets an
+ * increasing number, its `context`, which heartbeats carry and followers echo; `readAck` is a peer's highest echo.
  */
 export function onReadIndex(ctx: StepContext, member: NodeId, id: number): void {
   const context = enqueue(ctx, member, id);
@@ -19,6 +20,7 @@ export function onReadIndex(ctx: StepContext, member: NodeId, id: number): void 
 /** Queues a read. Returns the context to broadcast in a heartbeat, or 0 if no heartbeat is needed now. */
 function enqueue(ctx: StepContext, member: NodeId, id: number): number {
   const { state } = ctx;
+  // A sole voter cannot have been replaced, so it needs no confirmation.
   if (state.quorum === 1) {
     confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;
@@ -64,10 +66,13 @@ export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
   for (const read of done) confirm(ctx, read);
 }
 
-/** An upper bound on a read's acknowledgements. Kept outside the state, it only skips counts that must fail. */
+/** An upper bound on each read's acknowledgements. It is outside the state, and only avoids needless counting. */
 const ackBounds = new WeakMap<ReadRequest, number>();
 
-/** Call for each acknowledgement that covers the oldest read. `isFirst`: it is its sender's first to do so. */
+/**
+ * False if the oldest read cannot have a quorum yet. Must be called for each acknowledgement that covers that read.
+ * `isFirst` is true if this is the first such acknowledgement from its sender.
+ */
 function mayBeConfirmed(state: RaftState, oldest: ReadRequest, isFirst: boolean): boolean {
   const known = ackBounds.get(oldest);
   const bound =

@@ -12,7 +12,8 @@ const RETRY_MS = 500;
 
 /**
  * The member's side of linearizable reads, like etcd's linearizableReadLoop. One round at a time asks the leader
- * for a read index. Reads that arrive meanwhile are batched into the next round.
+ * for a read index (its confirmed commit index), waits until this member has applied the log that far, and then
+ * answers from the local store. Reads that arrive meanwhile are batched into the next round.
  */
 export function startRead(ctx: StepContext, waiter: ReadWaiter): void {
   ctx.state.nextReads.push(waiter);
@@ -68,6 +69,7 @@ function requestReadIndex(ctx: StepContext): number {
   return id;
 }
 
+/** Accepts a read index only if it answers one of this round's requests. An earlier one could miss a newer write. */
 function confirmRound(ctx: StepContext, id: number, index: number): void {
   const round = ctx.state.readRound;
   if (round === null || round.index !== null || id < round.firstId || id > round.lastId) return;

@@ -15,7 +15,10 @@ import type { StepContext } from './step-context.ts';
 import { noteContact } from './timeout.ts';
 import type { RaftMessage, TermMessage } from './messages.ts';
 
-/** Handles a message from another member. */
+/**
+ * Routes a message from another etcd member. Messages of the server layer (bootstrap, forwarded client requests,
+ * notices of removal) have no term and go straight to their handlers. Raft's own must first pass the term check.
+ */
 export function onMessage(ctx: StepContext, from: NodeId, message: RaftMessage): void {
   if (message.kind === 'bootstrapped') return onBootstrapped(ctx);
   if (message.kind === 'bootstrap-check') return onBootstrapCheck(ctx, from);
@@ -41,6 +44,7 @@ function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolea
   const { kind, term } = message;
   if (term > state.term) {
     if (kind === 'vote' || kind === 'pre-vote') {
+      // A node that has recently heard from a leader ignores candidates, unless that leader is handing over.
       if (isInLease(state) && !('transfer' in message)) return false;
       if (kind === 'pre-vote') return true;
     }

@@ -26,13 +26,16 @@ import type { Entry, RaftMessage } from './messages.ts';
  * Raft (Ongaro 2014) as etcd runs it, with etcd's server around it: PreVote, CheckQuorum with the voters' lease,
  * ReadIndex, and a key-value store with revisions. Every decision needs a majority, so at most one side of a
  * partition makes progress, and every acknowledged write is in the log of every later leader.
+ *
+ * The simulator calls `init` whenever a member starts, and `step` for each message, timer and client request. A step
+ * runs the input's handler, then lets the server apply what has been committed and answer its clients.
  */
 export const raft: Protocol<Raft> = {
   name: 'raft',
   // rafthttp keeps TCP streams between members. Raft itself is safe under datagrams too.
   channel: 'stream',
   connections: true,
-  // A silent stream stays open. The read timeout of 5 s has no effect in etcd 3.5, because NewTransport sets
+  // A silent stream stays open. rafthttp's read timeout of 5 s has no effect in etcd 3.5, because NewTransport sets
   // `DialContext`, which Go prefers to the `Dial` of NewTimeoutTransport.
   streams: {
     lanes: 2,
@@ -43,7 +46,7 @@ export const raft: Protocol<Raft> = {
     repeats,
     // rafthttp's link heartbeats: every third of ConnReadTimeout, starting once the members have connected.
     beat: (lane) => (lane === 0 ? { first: 500, every: 1667 } : { every: 1667 }),
-    // These forward a client's request.
+    // The messages that forward a client's request. A member that resumes after a pause handles these last.
     asks: ({ kind }) => kind === 'propose' || kind === 'read-index',
   },
   electionTimer: 'election',
@@ -143,6 +146,7 @@ const handlers: Handlers<Raft, StepContext> = {
   closed: (ctx, from) => loseConnection(ctx.state, from),
 };
 
+/** True if this input can lead to a decision that students may make by hand: granting a vote or claiming leadership. */
 function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): boolean {
   if (input.kind === 'timer')
     return role === 'candidate' && (input.timer === 'election' || elapsed + 1 >= timeout);
@@ -199,6 +203,7 @@ function onTimer(ctx: StepContext, timer: RaftTimer): void {
   }
 }
 
+/** One tick of Raft's clock. A leader sends heartbeats and checks its quorum; others count towards an election. */
 function tick(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'tick', state.heartbeatMs);

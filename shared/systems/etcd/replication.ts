@@ -1,4 +1,7 @@
-// Raft log replication: sending appends, tracking each follower's progress, and advancing the commit index.
+// Raft log replication. The leader appends a proposal and sends it to each follower, which acknowledges or rejects it.
+// An entry of the leader's term is committed once it is on a majority. For each follower, `match` is the last index
+// known to be there, and `next` the next to send. In `probe` mode the leader searches for where the logs agree, one
+// append at a time; in `replicate` mode it pipelines them.
 
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -62,8 +65,10 @@ export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage)
   send(ctx, from, { kind: 'append-reply', term: state.term, index });
 }
 
+/** The follower's log matches up to `index`: record that, commit what is now on a majority, and send it more. */
 export function onAppendReply(ctx: StepContext, from: NodeId, peer: Peer, index: number): void {
   peer.active = true;
+  // A reply that confirms nothing new is stale, unless it answers a probe: then it shows where the logs agree.
   const hasAdvanced = index > peer.match || (index === peer.match && peer.mode === 'probe');
   if (!hasAdvanced) return;
   peer.match = index;
@@ -154,7 +159,7 @@ export function maybeCommit(ctx: StepContext): boolean {
   return true;
 }
 
-/** True if a quorum of logs extends beyond the commit index. A cheap test that spares most replies the sort. */
+/** True if a quorum of logs extends beyond the commit index. This cheap test usually avoids a sort. */
 function isMajorityAhead(state: RaftState): boolean {
   let ahead = 0;
   for (const other of state.others) {
@@ -170,7 +175,7 @@ function isMajorityAhead(state: RaftState): boolean {
  */
 const followersAhead = new WeakMap<RaftState, number>();
 
-/** Call for each reply that takes a follower beyond the commit index. */
+/** False if a majority is not yet possible. Must be called for each reply that takes a follower beyond `commit`. */
 function mayCompleteMajority(state: RaftState): boolean {
   const bound = (followersAhead.get(state) ?? state.others.length) + 1;
   followersAhead.set(state, bound);

@@ -4,7 +4,11 @@ import type { EtcdDriverState } from './driver-types.ts';
 import { heldSession, openSession } from './locks.ts';
 import type { Request } from './messages.ts';
 
-/** The first request that the client sends for an operation. Most operations need only this one. */
+/**
+ * The first request that the etcd client sends for an operation. Most need only this one. `add` and `remove` read the
+ * set before writing it back, `lead` first finds the leader, and `lock` first obtains a lease. For `join`, `leave` and
+ * `lead`, the operation's `key` names a node.
+ */
 export function firstRequest(state: EtcdDriverState, operation: Operation): Request {
   const { kind, key, value, expected, options } = operation;
   switch (kind) {

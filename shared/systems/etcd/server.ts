@@ -1,4 +1,6 @@
-// etcd's server around the Raft node: it accepts client requests, applies committed entries and replies.
+// etcd's server around the Raft node. A write is proposed to Raft, and its client waits in `state.pending` until this
+// member applies the committed entry (`advanceServer`) or the request times out. A read (`range`) is answered from the
+// local store: at once if it is serializable, and otherwise after the leader has confirmed that the store is current.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { startLease, forgetExpiry, onKeepAlive } from './leases.ts';
@@ -42,6 +44,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
     reply(ctx, from, id, { kind: 'error', code: 'refused', error: CONNECTION_REFUSED });
     return;
   }
+  // A restarted member holds requests back until its announcement (`member-publish`) has been applied.
   const { startup } = ctx.state;
   if (startup !== undefined) {
     startup.requests = startup.requests.filter(([, , held]) => (held.until ?? 0) > ctx.now);
@@ -166,6 +169,7 @@ export function replay(state: RaftState): void {
   }
 }
 
+/** Discards what depended on the old leader, and submits the proposals that were waiting for a new one. */
 function onLeaderChange(ctx: StepContext): void {
   const { state } = ctx;
   state.seenLeader = state.leader;
@@ -182,7 +186,7 @@ function applyNext(ctx: StepContext): void {
   const { state } = ctx;
   const entry = state.log[state.applied++] as Entry;
   if (entry.proposal === null) {
-    // The first commit of a term: a read-index request may have come too early for the leader.
+    // A new leader's no-op is committed, so it can now confirm reads. Ask again without waiting for the timer.
     retryRead(ctx);
     return;
   }

@@ -6,13 +6,15 @@ import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import { attach, grant, lockKey, revoke, type Lease } from './lease-store.ts';
 import type { Command, Reply } from './messages.ts';
 
-/** A key as etcd's API shows it. `modified` is the revision of its last change, `version` counts changes. */
+// etcd's key-value store: the state machine to which every member applies the committed log.
+
+/** `created` and `modified` are the revisions of a key's creation and last change. `version` counts its changes. */
 export type KeyValue = {
   readonly value: StoredValue;
   readonly created: number;
   readonly modified: number;
   readonly version: number;
-  /** The member that proposed its last plain put. Not part of etcd's API: it tells timed-out writes apart. */
+  /** The proposing member, if the last change was a plain put. Not in etcd's API: it tells timed-out writes apart. */
   readonly via?: NodeId;
 };
 

@@ -4,6 +4,9 @@ import type { StepContext } from './step-context.ts';
 import type { PendingRequest, RaftState } from './types.ts';
 import { countVoters, isVoter } from './voters.ts';
 
+// When a client's request times out at an etcd member, and which error it gets. The error depends on whether the
+// connections to peers held: `heardAt` is the time of a peer's last message, `connectedSince` of its last reconnect.
+
 /** etcd's ReqTimeout in ms: five seconds plus two election timeouts, to allow for a leader election. */
 export function requestTimeout(state: RaftState): number {
   return 5000 + 2 * electionMs(state);
@@ -13,7 +16,7 @@ export function requestTimeout(state: RaftState): number {
 export function explainTimeout(ctx: StepContext, { start }: PendingRequest): string {
   const { state } = ctx;
   const { electedAt } = state;
-  // `electedAt` is set only on a member that became leader itself.
+  // This member became leader itself within two election timeouts after the request arrived.
   if (electedAt !== null && start > electedAt - 2 * electionMs(state) && start < electedAt) {
     return 'etcdserver: request timed out, possibly due to previous leader failure';
   }
@@ -35,6 +38,7 @@ export function noteContact(ctx: StepContext, from: NodeId): void {
   peer.heardAt = ctx.now;
 }
 
+/** True if a follower has not been connected to its leader, or a leader to a majority, ever since `start`. */
 function hasLostConnection(ctx: StepContext, start: number): boolean {
   const { state } = ctx;
   if (state.leader === null) return false;

@@ -3,6 +3,11 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Store } from './store.ts';
 import type { Entry, Proposal, RaftMessage, Reply, Request, TimedRequest } from './messages.ts';
 
+// The state of one etcd member. It has two layers: the Raft node, which elects a leader and replicates the log, and the
+// server around it, which applies committed entries to the key-value store and answers clients. "Ongaro 2014" is the
+// Raft dissertation. Wherever a client is waiting, `to` is its node and `request` the ID that the reply must carry.
+
+/** The types with which the simulator runs this protocol. `knobs` are its settings; `durable` survives a crash. */
 export type Raft = {
   readonly knobs: RaftKnobs;
   readonly state: RaftState;
@@ -35,33 +40,40 @@ export type RaftKnobs = {
 };
 
 export type RaftTimer =
+  /** Advances Raft's logical clock, once per heartbeat interval. */
   | 'tick'
+  /** Forces an election timeout. Only a user's `timeout` command fires it; ordinary timeouts are counted in ticks. */
   | 'election'
+  /** Ends the wait of a member with an empty disk for peers to say that it has run before. */
   | 'bootstrap'
+  /** Repeats the proposal by which a member announces that it has started. */
   | 'publish'
+  /** Stops a leader shortly after it has removed itself from the cluster. */
   | 'stop'
+  /** `read-retry` asks the leader for a read index again, and `read-timeout` fails the reads that wait for it. */
   | 'read-retry'
   | 'read-timeout'
+  /** Times out the client request behind the proposal with this number. */
   | `request-${number}`;
 
-/** A `pre-candidate` runs a pre-vote. A `candidate` has incremented its term and runs the election. */
+/** A `pre-candidate` asks whether it could win (PreVote). A `candidate` has incremented its term and asks for votes. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** etcd's HardState and log: what survives a crash. */
+/** What survives a crash: the log and etcd's HardState (current term, vote in that term, commit index). */
 export type RaftDurable = {
   readonly term: number;
   readonly vote: NodeId | null;
   readonly commit: number;
   readonly log: Entry[];
-  /** The disk is still empty: the next start checks again whether the member has run before. */
+  /** Set while a member that lost its disk is not yet cleared to start, so that the next start checks again. */
   readonly isBootstrapping?: true;
 };
 
-/** What a node knows about another member. The fields up to `readAck` are the leader's, and reset with each term. */
+/** What a node knows about another member. Only a leader uses the fields up to `readAck`; they reset with each term. */
 export type Peer = {
   /** The highest index known to be replicated on the peer. Invariant: `match < next`. */
   match: number;
-  /** The next entry to send. */
+  /** The index of the next entry to send. */
   next: number;
   /** `probe`: one append at a time until the logs match. `replicate`: appends are pipelined. */
   mode: 'probe' | 'replicate';
@@ -69,17 +81,20 @@ export type Peer = {
   paused: boolean;
   /** True if the peer has replied since the last quorum check. */
   active: boolean;
-  /** The latest read confirmation (see `readContext`) that the peer has acknowledged in this term. */
+  /** The highest `readContext` (see RaftState) that the peer has echoed in a heartbeat reply in this term. */
   readAck: number;
   /** When the peer's last message arrived, in ms. */
   heardAt: number;
-  /** When the connection came up. As in etcd's transport (rafthttp), over five seconds of silence break it. */
+  /** When the connection came up, in ms. Over five seconds of silence count as a break (rafthttp's read timeout). */
   connectedSince: number;
   /** The sequence number of the last proposal accepted from the peer, to drop duplicates. */
   serial: number;
 };
 
-/** A read that may use the commit index `index` once a majority has acknowledged a heartbeat with its `context`. */
+/**
+ * A linearizable read at the leader: request `id` of `member`. `index` is the commit index when it was queued. The read
+ * may use that index once a majority has acknowledged a heartbeat with its `context`, or a later one.
+ */
 export type ReadRequest = {
   readonly member: NodeId;
   readonly id: number;
@@ -87,12 +102,13 @@ export type ReadRequest = {
   readonly context: number;
 };
 
-/** A client's linearizable read, waiting at its member. The reply goes to node `to`, under the ID `request`. */
+/** A client's linearizable read, waiting at the member that received it. */
 export type ReadWaiter = { readonly to: NodeId; readonly request: number; readonly key: string };
 
-/** A client's change that is waiting at its member. `start`: the node's clock when it arrived. */
+/** A client's write or membership change, waiting to be applied. `start` is the member's clock when it arrived. */
 export type PendingRequest = { readonly to: NodeId; readonly request: number; readonly start: number };
 
+/** A client request that a restarted member holds back until it may serve again. */
 export type HeldRequest = readonly [from: NodeId, id: number, request: TimedRequest];
 
 export type RaftState = {
@@ -103,16 +119,18 @@ export type RaftState = {
   others: readonly NodeId[];
   /** Members that receive the log but do not vote or count towards a quorum. Absent if there are none. */
   learners?: readonly NodeId[];
-  /** Absent if there are no spare nodes and the membership has never changed. */
+  /** Absent if the membership has never changed and there are no spare nodes (non-members that can join later). */
   membership?: Membership;
   /** Set if --strict-reconfig-check is off. */
   readonly laxReconfig?: true;
-  /** Present while a member that lost its disk asks whether it may start. */
+  /** Set while a member that lost its disk asks its peers whether it has run before. It takes no part in Raft. */
   isBootstrapping?: true;
-  /** Present from a restart until the member applies its `member-publish` proposal. Client requests wait for that. */
+  /** Set after a restart, until the `member-publish` proposal with this ID is applied. Client `requests` wait. */
   startup?: { proposal: string; requests: HeldRequest[] };
+  /** Counts this node's starts, from 1. It keeps IDs unique across restarts. */
   readonly incarnation: number;
   readonly heartbeatMs: number;
+  /** The minimum election timeout, in ticks of `heartbeatMs`. */
   readonly electionTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
@@ -120,14 +138,15 @@ export type RaftState = {
   readonly leaseReads?: true;
   /** Set if a new leader appends no empty entry. */
   readonly skipsNoOp?: true;
-  /** A majority of all voters, reachable or not. */
+  /** The size of a majority of all voters, reachable or not. */
   quorum: number;
 
   term: number;
+  /** The candidate that this node voted for in the current term. */
   vote: NodeId | null;
   /** Entry `i` is at `log[i - 1]`. */
   readonly log: Entry[];
-  /** Invariant: `applied <= commit <= log.length`. */
+  /** The last committed index, and the last one applied to the store. Invariant: `applied <= commit <= log.length`. */
   commit: number;
   applied: number;
 
@@ -137,16 +156,18 @@ export type RaftState = {
   elapsed: number;
   /** The randomized election timeout, in ticks. */
   timeout: number;
+  /** The replies to this node's current campaign, by voter: true if the vote was granted. */
   votes: Table<boolean>;
-  /** The records of the peers that no longer share `silent`. */
+  /** The peers that have a record of their own. A peer gets one when its record first changes individually. */
   readonly peers: Table<Peer>;
-  /** One record shared by all other peers. Otherwise each of a thousand nodes would keep a thousand records. */
+  /** The record shared by all peers not in `peers`. Otherwise a thousand nodes would keep a thousand records each. */
   readonly silent: Peer;
   /** The target of the leadership transfer in progress, if any. */
   transferee?: NodeId;
 
   /** A counter that numbers the reads that this leader must confirm. Heartbeats carry it, and their replies echo it. */
   readContext: number;
+  /** At the leader: the reads that wait for a majority to confirm its leadership, oldest first. */
   readQueue: ReadRequest[];
   /** Reads that came before this leader had committed anything in its term. */
   earlyReads: { readonly member: NodeId; readonly id: number }[];
@@ -167,7 +188,7 @@ export type RaftState = {
   forwarded: number;
   /** The ID of the last read-index request, which asks the leader how far to apply the log before a read. */
   readIds: number;
-  /** Reads that arrived during the current round, and wait for the next. */
+  /** Reads are batched: `readRound` is the batch in progress, and `nextReads` have arrived since it began. */
   nextReads: ReadWaiter[];
   readRound: ReadRound | null;
   /** Each lease's expiry time on the leader's clock. Absent until this node times a lease as leader. */
@@ -176,11 +197,14 @@ export type RaftState = {
   watchers?: Watcher[];
   /** Pending move-leader requests. Absent if there are none. */
   moves?: LeaderMove[];
-  /** Replies to this member's read-index requests that are not yet processed. */
+  /** The leader's replies to read-index requests (request `id`, log `index`), processed at the end of the step. */
   confirmed: { readonly id: number; readonly index: number }[];
 };
 
-/** Reads that share one read index, requested under IDs `firstId` to `lastId`. `index` is null until confirmed. */
+/**
+ * A batch of reads that share one read index: the log index that must be applied before they are answered. `index` is
+ * null until the leader confirms it. Each retry has a new ID; a reply to any from `firstId` to `lastId` counts.
+ */
 export type ReadRound = {
   readonly waiters: readonly ReadWaiter[];
   readonly firstId: number;
@@ -200,7 +224,7 @@ export type Membership = {
 /** A move-leader request that waits until `node` is the leader. */
 export type LeaderMove = { readonly to: NodeId; readonly request: number; readonly node: NodeId };
 
-/** A client watching a key for changes, or a lock until it is first in the queue. */
+/** A client that waits for a key to change at revision `from` or later, or for its `lease` to be first for a lock. */
 export type Watcher = { readonly to: NodeId; readonly request: number } & (
   | { readonly kind: 'key'; readonly key: string; readonly from: number }
   | { readonly kind: 'lock'; readonly lock: string; readonly lease: string }

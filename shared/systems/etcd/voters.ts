@@ -2,7 +2,7 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { RaftState } from './types.ts';
 
-/** True if this node belongs to the cluster: it is neither a spare nor removed. */
+/** True if this node belongs to the etcd cluster: it is neither a spare (not yet added) nor removed. */
 export function isMember({ self, nodes, membership }: RaftState): boolean {
   if (membership === undefined) return true;
   return nodes.includes(self) && lookUp(membership.removed, self) === undefined;

@@ -10,7 +10,8 @@ import type { WatchEvent } from './messages.ts';
 
 /**
  * Watches a key on this member's local store. Events arrive complete and in order, but late if the member lags.
- * `start` is the first revision to report, or null for future changes only.
+ * `start` is the first revision to report, or null for future changes only. The watch ends with its first batch of
+ * events, which goes to node `to` as the reply to `request`.
  */
 export function watchKey(
   ctx: StepContext,
@@ -25,6 +26,7 @@ export function watchKey(
   add(ctx, { kind: 'key', to, request, key, from });
 }
 
+/** Replies once the session with this lease is first in the lock's queue. */
 export function watchLock(ctx: StepContext, to: NodeId, request: number, lock: string, lease: string): void {
   add(ctx, { kind: 'lock', to, request, lock, lease });
 }
@@ -42,6 +44,7 @@ function add(ctx: StepContext, watcher: Watcher): void {
   if (!notify(ctx, watcher)) (ctx.state.watchers ??= []).push(watcher);
 }
 
+/** Replies to the watcher if what it waits for has happened. Returns true if so, which ends the watch. */
 function notify(ctx: StepContext, watcher: Watcher): boolean {
   const { state } = ctx;
   const { to, request } = watcher;

@@ -40,6 +40,9 @@ import type { Reply, TimedRequest } from '../messages.ts';
 import { FIRST_REVISION, type StoreEvent } from '../store.ts';
 import type { Answer, Forward } from './messages.ts';
 
+// A cache node of a large etcd cluster. It attaches to one member, receives that member's changes as `batch` messages,
+// and can move to another member that makes an `offer`. Requests go to the member as `forward` and return as `answer`.
+
 interface CacheShape extends ProtocolTypes {
   readonly knobs: HubKnobs;
   readonly state: CacheState;
@@ -49,6 +52,7 @@ interface CacheShape extends ProtocolTypes {
   readonly reply: Reply;
 }
 
+/** `modified` is the revision of the key's last change. */
 type CachedKey = { readonly value: StoredValue; readonly modified: number };
 
 /** The store as it was at `revision`. */
@@ -67,12 +71,12 @@ const handlers: Handlers<CacheShape, Context> = {
   start: (ctx) => startAttachment(ctx, ctx.state.attachment, () => ctx.state.disk.revision),
   message: (ctx, from, message) => {
     const { attachment, disk } = ctx.state;
-    const silent = isAnswering(attachment) ? null : attachment.hub;
+    const silentHub = isAnswering(attachment) ? null : attachment.hub;
     if (message.kind === 'batch') onBatch(ctx, from, message);
     else if (message.kind === 'offer') onOffer(ctx, attachment, from, message, () => disk.revision);
     else if (message.kind === 'answer') onAnswer(ctx, message);
-    // Silence alone fails no request. The old connection is given up only when there is a new one.
-    if (silent !== null && isAnswering(attachment)) interruptRequests(ctx, silent);
+    // Silence alone fails no request. Those sent to a silent member fail only once a member answers again.
+    if (silentHub !== null && isAnswering(attachment)) interruptRequests(ctx, silentHub);
   },
   timer: (ctx, timer) => {
     const { state } = ctx;

@@ -23,6 +23,9 @@ import { raft } from '../replica.ts';
 import type { Raft, RaftDurable, RaftKnobs, RaftState, RaftTimer } from '../types.ts';
 import type { Answer, Forward } from './messages.ts';
 
+// An etcd member in a cluster where most nodes are caches. It wraps the ordinary Raft member and adds two things: a
+// `feed` that sends the store's changes to subscribed caches, and the client requests that caches `forward`.
+
 interface MemberShape extends ProtocolTypes {
   readonly knobs: RaftKnobs;
   readonly state: MemberState;
@@ -58,6 +61,7 @@ const handlers: Handlers<MemberShape, Context> = {
     const { feed, raft: state } = ctx.state;
     if (message.kind === 'forward') onForward(ctx, from, message);
     else if (isHubMessage(message)) {
+      // A restarted member serves no caches until it has announced itself through Raft.
       if (state.startup === undefined) onFeedMessage(ctx, feed, { leader: state.leader }, from, message);
     } else if (message.kind !== 'answer') stepRaft(ctx, { kind: 'message', from, message });
   },
@@ -106,6 +110,7 @@ function onRequest(ctx: Context, from: NodeId, id: number, request: Request): vo
   else stepRaft(ctx, { kind: 'request', from, id, request });
 }
 
+/** Passes an input to the wrapped member, and has the feed tell the caches if the leader has changed. */
 function stepRaft(ctx: Context, input: Input<Raft>): void {
   const { raft: state, feed } = ctx.state;
   const { leader } = state;

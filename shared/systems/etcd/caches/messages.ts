@@ -8,6 +8,7 @@ export type Forward = {
   readonly timeoutMs?: number;
 };
 
+/** The member's reply to the forwarded request `id`, which the cache relays to its client. */
 export type Answer = { readonly kind: 'answer'; readonly id: number; readonly reply: Reply };
 
 export type ProxyMessage = Forward | Answer;

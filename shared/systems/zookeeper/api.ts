@@ -1,4 +1,5 @@
-// The client protocol: the requests, replies and watch events that a client and its server exchange.
+// ZooKeeper's client protocol: the requests, replies and watch events that a client and its server exchange. A znode is
+// a node of the data tree. A zxid is a transaction's position in the order of all writes.
 
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
 
@@ -30,6 +31,7 @@ export type ClientBody =
   | {
       readonly kind: 'connect';
       readonly xid: number;
+      /** The session to resume, or null to open one. `timeout` is the requested session timeout, in ms. */
       readonly session: string | null;
       readonly timeout: number;
       /** The latest zxid that the client has seen. A server that is behind it rejects the connection. */
@@ -52,6 +54,7 @@ export type ClientRequest =
       readonly ephemeral: boolean;
       readonly sequential: boolean;
     }
+  /** `set` and `delete` succeed only if the znode has this `version`; -1 matches any. */
   | { readonly kind: 'set'; readonly path: string; readonly value: StoredValue; readonly version: number }
   | { readonly kind: 'delete'; readonly path: string; readonly version: number }
   /** Adds or removes a voting server (`reconfig -add`, `reconfig -remove`). */
@@ -68,6 +71,7 @@ export type ServerBody =
     }
   | { readonly kind: 'expired' }
   | { readonly kind: 'answer'; readonly xid: number; readonly zxid: number; readonly answer: Answer }
+  /** A watch on `path` has fired. */
   | { readonly kind: 'event'; readonly path: string };
 
 export type Answer =

@@ -1,4 +1,5 @@
-// Zab's broadcast phase at the leader: propose, collect acknowledgements, commit.
+// Zab's broadcast phase at the ZooKeeper leader. Each write gets the next transaction ID (zxid), is logged and proposed
+// to the learners (followers and observers), and commits in zxid order once a quorum has acknowledged it.
 
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -26,7 +27,10 @@ export function propose(
   commit(ctx, role);
 }
 
-/** A sync is answered once all that was proposed before it is committed (Leader.processSync). It needs no quorum. */
+/**
+ * Handles a client's sync, forwarded by the learner `to` (null for the leader's own client). It is answered once
+ * everything proposed before it is committed (Leader.processSync), and needs no quorum of its own.
+ */
 export function sync(ctx: StepContext, to: NodeId | null, connection: string, xid: number): void {
   const { role } = ctx.state;
   if (role.kind !== 'leading') return;
@@ -62,6 +66,7 @@ export function onReconfigured(ctx: StepContext): void {
 }
 
 function answerSyncs(ctx: StepContext, role: Leading): void {
+  // A sync is done when the first unapplied transaction, if there is one, was proposed after it.
   const isDone = ({ zxid }: Leading['syncs'][number]): boolean =>
     (ctx.state.log[ctx.state.applied]?.zxid ?? Infinity) > zxid;
   const done = role.syncs.filter(isDone);

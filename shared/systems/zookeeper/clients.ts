@@ -1,4 +1,6 @@
-// Applies committed transactions, and sends the resulting replies and watch events to this server's clients.
+// Applies committed transactions at a ZooKeeper server, and sends the resulting replies and watch events to its
+// clients. Only the server named in a transaction's `origin` replies. A client's `underWay` counts its unfinished
+// writes, syncs and handshakes; adding its connection to `ctx.released` resumes the reads that wait behind them.
 
 import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';

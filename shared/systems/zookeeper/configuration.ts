@@ -1,4 +1,5 @@
-// Quorums and dynamic reconfiguration: which servers vote.
+// ZooKeeper's quorums and dynamic reconfiguration: which servers vote. `state.configurations` lists the voter sets in
+// the log, and `state.inForce` is the latest known to be committed. Each is identified by its transaction ID (zxid).
 
 import type { NodeId } from '../../sim/operation.ts';
 import type { ErrorCode } from './api.ts';

@@ -12,6 +12,7 @@ export type Endpoint<Body> = {
   /** The number of bodies sent. `unacknowledged` holds those that the other end is not known to have. */
   sent: number;
   unacknowledged: Body[];
+  /** The number of bodies received in order. */
   received: number;
   /** True if a resend has already been requested for the current gap. */
   asked: boolean;
@@ -54,6 +55,7 @@ export function receiveFrame<Sent, Taken>(
   end: Endpoint<Sent>,
   frame: Exclude<Frame<Taken>, { kind: 'closed' }>,
 ): { body: Taken | null; answers: Frame<Sent>[] } {
+  // Keep only the bodies that the frame does not acknowledge.
   const outstanding = end.sent - frame.received;
   if (outstanding < end.unacknowledged.length) {
     end.unacknowledged = outstanding <= 0 ? [] : end.unacknowledged.slice(-outstanding);
@@ -65,6 +67,7 @@ export function receiveFrame<Sent, Taken>(
         end.asked = false;
         return { body: frame.body, answers: [] };
       }
+      // A duplicate is ignored. A gap triggers one resend request.
       return { body: null, answers: frame.serial <= end.received || end.asked ? [] : [resendRequest(end)] };
     case 'ping':
       return { body: null, answers: frame.sent > end.received ? [resendRequest(end)] : [] };

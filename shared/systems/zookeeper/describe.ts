@@ -36,6 +36,7 @@ export function view(state: ZabState, onlyKey?: string): ReplicaView {
   };
 }
 
+/** The latest writes and deletes in the log, oldest first. Those already applied are shown as committed. */
 function logOf({ log, applied }: ZabState): LogView[] {
   const skipped = Math.max(0, log.length - LOG_VIEW.entries);
   const writes = log.slice(skipped).flatMap(({ change }, i): LogView[] => {

@@ -1,4 +1,7 @@
-// A new leader's discovery and synchronization phases (Zab): agree on an epoch, then align the followers' logs.
+// How a newly elected ZooKeeper leader takes office (Zab's discovery and synchronization). Each step needs a quorum:
+// 1. `discovery`: learners (followers and observers) report their epochs, and the leader picks a higher one.
+// 2. `epoch`: they accept it, and report their last transaction ID (zxid).
+// 3. `sync`: they adopt the leader's history. After a startup delay (`start`, timer `open`), the leader serves.
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -89,6 +92,10 @@ function synchronise(ctx: StepContext, role: Leading, from: NodeId, learner: Lea
   }
 }
 
+/**
+ * A learner has accepted the epoch. `currentEpoch` is null if it had done so before, and then it does not count towards
+ * the quorum. The leader gives up if a voter's history is newer than its own. A latecomer is synchronized at once.
+ */
 export function onAckEpoch(
   ctx: StepContext,
   role: Leading,

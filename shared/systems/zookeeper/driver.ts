@@ -55,6 +55,9 @@ const SERVERS_MAX = 5;
  * ZooKeeper's Java client, with Curator's lock recipe. The first operation opens the session. It tries the local server
  * first, and moves on to others if that has no leader. A write that is in flight when the connection breaks has an
  * unknown outcome. The client learns that its session has expired only when it reaches a server again.
+ *
+ * Each step first passes its input to the session handle (handle.ts), then advances the open operations by the events
+ * that the handle reports. An operation's `asked` is its outstanding request, and `xid` is that request's ID.
  */
 export const zooKeeperDriver: Driver<ZooKeeperDriver> = {
   refused: () => 'java.net.ConnectException: Connection refused',
@@ -180,7 +183,7 @@ function onEvent(step: Step, event: ClientEvent): void {
   }
 }
 
-/** On a connection loss, locks and established watches wait for the next connection. Other operations end. */
+/** Locks and established watches wait for the next connection. Others end, as `info` (unknown) if they wrote. */
 function onConnectionLoss(step: Step, open: OpenOperation): void {
   const { kind } = open.operation;
   if (kind === 'lock' || (kind === 'watch' && open.seen !== null)) {

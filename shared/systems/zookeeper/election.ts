@@ -1,4 +1,7 @@
-// Leader election (FastLeaderElection). The server with the most recent history wins.
+// ZooKeeper's leader election (FastLeaderElection). Each server votes for itself, and switches to any better vote that
+// it hears, so the most recent history (epoch, then last transaction ID, or zxid) wins. Once a quorum agrees, it waits
+// briefly for a better vote and then decides. A latecomer joins the leader that a quorum already follows.
+// Timers: `notify` resends the vote after `patience` ms of silence, `tell` sends a changed vote, `finalize` decides.
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -8,7 +11,10 @@ import type { StepContext } from './step-context.ts';
 import { lastZxid } from './log.ts';
 import type { Looking, Notification, ReceivedVote, Vote, ZabState } from './types.ts';
 
-/** In ms: zookeeper.fastleader.minNotificationInterval, which is also the wait for a better vote, and its maximum. */
+/**
+ * The bounds of the resend interval in ms (zookeeper.fastleader.minNotificationInterval and its maximum). The minimum
+ * is also the final wait for a better vote.
+ */
 const WAIT_MIN = 200;
 const WAIT_MAX = 60_000;
 
@@ -107,6 +113,7 @@ export function onNotification(ctx: StepContext, from: NodeId, message: Notifica
   return null;
 }
 
+/** Handles the vote of another looking server. A later round discards the votes so far; a better vote is adopted. */
 function onLookingVote(ctx: StepContext, role: Looking, from: NodeId, message: Notification): void {
   const { state } = ctx;
   const isNewRound = message.round > state.round;
@@ -154,6 +161,7 @@ function onSettledVote(ctx: StepContext, role: Looking, from: NodeId, message: N
   return endElection(ctx, vote);
 }
 
+/** True if a quorum backs this vote and its leader says that it leads, or is this server in the current round. */
 function hasEstablishedLeader(state: ZabState, votes: Table<ReceivedVote>, received: ReceivedVote): boolean {
   const { leader } = received.vote;
   if (!isQuorum(state, (node) => agrees(votes, node, received))) return false;

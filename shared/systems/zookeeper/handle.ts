@@ -14,6 +14,10 @@ import {
   type Link,
 } from './link.ts';
 
+// The session handling of ZooKeeper's client library (ClientCnxn). It connects to one server after another until one
+// accepts, sends the queued requests, and reports replies and connection changes as events to its user, the driver.
+// Timers: `zk-connect` tries the next server, `zk-ping` pings or retransmits, `zk-silence` gives up on a silent server.
+
 /** A client's ZooKeeper handle: one session, and its connection to one server at a time. */
 export type ClientState = {
   /** The connect string, in the order in which servers are tried. */
@@ -25,8 +29,9 @@ export type ClientState = {
   session: string | null;
   /** The negotiated session timeout. Until the first connection, the requested one. */
   granted: number;
-  /** The latest zxid that the client has seen. */
+  /** The latest transaction ID that the client has seen. A server that is behind it refuses the connection. */
   zxid: number;
+  /** The current connection or connection attempt. */
   link: Link | null;
   /** The index of the last server that accepted the client. `tries` counts the connection attempts from there. */
   home: number;
@@ -105,6 +110,7 @@ export function onServerFrame(step: ClientStep, from: NodeId, id: number, frame:
   const { state } = step;
   const { link } = state;
   if (link === null || link.end.connection !== id) {
+    // The frame belongs to a connection that this client has given up, so tell the server to close it.
     if (frame.kind !== 'closed') sendFrame(step, from, closeFrame(frame.connection), id);
     return;
   }
@@ -170,6 +176,7 @@ function connect(step: ClientStep): void {
   const body: ClientBody = { kind: 'connect', xid: 0, session, timeout, zxid, readOnly };
   step.outputs.push({ kind: 'set-timer', timer: 'zk-silence', after: timeoutOf(state, link) });
   sendFrame(step, server, dataFrame(link.end, body), link.end.connection);
+  // Retransmit the attempt, except to the first server: the ZooKeeper driver lists the local one first.
   if (server !== state.servers[0])
     step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CONNECT_RETRY_MS });
 }

@@ -21,6 +21,10 @@ import { cancelTimer, close, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Leading, Learner, LearnerBody } from './types.ts';
 
+// The ZooKeeper leader's timers, and its handling of messages from learners (followers and observers). It first
+// establishes its epoch (discovery.ts), then orders writes (broadcast.ts). Setting `ctx.quit` to a reason makes it step
+// down: when no quorum has synchronized within initLimit (timer `init`), or when it later loses its quorum.
+
 /** Becomes the leader (Leader.lead). Before it serves, a quorum must agree on a new epoch and get its history. */
 export function startLeading(ctx: StepContext): void {
   const { state } = ctx;
@@ -138,6 +142,7 @@ function onLearnerBody(
   }
 }
 
+/** A learner's first acknowledgement is for the history (NEWLEADER). Later ones are for proposals. */
 function onAck(ctx: StepContext, role: Leading, from: NodeId, learner: Learner, zxid: number): void {
   learner.acknowledged = Math.max(learner.acknowledged, zxid);
   if (learner.phase !== 'sync') {

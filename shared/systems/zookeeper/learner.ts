@@ -1,4 +1,6 @@
-// The follower's side of Zab. ZooKeeper calls followers and observers "learners".
+// The follower's side of Zab. ZooKeeper calls followers and observers "learners". A learner sends `follower-info`,
+// accepts the epoch in `leader-info`, adopts the history in `new-leader`, and serves clients after `up-to-date`. From
+// then on it logs and acknowledges each `proposal`, and applies it on `commit`. Setting `ctx.quit` starts an election.
 
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -117,6 +119,7 @@ function onLeaderBody(ctx: StepContext, role: Following, body: LeaderBody): void
   }
 }
 
+/** Accepts the leader's epoch unless it is outdated. A null `currentEpoch` keeps a repeat from counting twice. */
 function onLeaderInfo(ctx: StepContext, role: Following, epoch: number): void {
   const { state } = ctx;
   if (epoch < state.acceptedEpoch) {

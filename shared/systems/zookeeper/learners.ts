@@ -1,4 +1,6 @@
-// The leader's records of its learners (ZooKeeper's LearnerHandler).
+// A ZooKeeper leader's records of its learners, that is, followers and observers (LearnerHandler). A learner's phase
+// goes from `info` (connected) through `epoch` (accepted the epoch) and `sync` (was sent the history) to `synced`
+// (acknowledged it). It is dropped after its `deadline`, a tick that each message postpones once it is synced.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -17,6 +19,7 @@ export function learnerOf(
 ): Learner | null {
   const known = lookUp(role.learners, from);
   if (known?.connection === connection) return known;
+  // Only `follower-info` opens a connection, and its ID must be higher than any accepted from this learner before.
   const { accepted } = ctx.state;
   if (body.kind !== 'follower-info' || connection <= (lookUp(accepted, from) ?? 0)) return null;
   accepted[from] = connection;

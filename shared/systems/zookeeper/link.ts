@@ -2,9 +2,13 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { ClientBody } from './api.ts';
 import { receiveFrame, type Endpoint, type Frame } from './connection.ts';
 
+// The timing of a ZooKeeper client's connection (ClientCnxn): when it pings, retransmits and gives up on a server.
+// handle.ts calls these functions. `granted` is the session timeout that the server granted, in ms.
+
 /** A client's connection to its current server. */
 export type Link = {
   readonly server: NodeId;
+  /** This end of the connection, which numbers frames and retransmits lost ones. */
   readonly end: Endpoint<ClientBody>;
   /** `calling`: no reply yet. `connecting`: the server has replied, but there is no session yet. */
   phase: 'calling' | 'connecting' | 'connected';
@@ -33,11 +37,9 @@ type Caller = {
   readonly outputs: ClientOutput[];
 };
 
-/**
- * These stand in for TCP's retransmission. A client with an unanswered request pings after the first delay,
- * doubling it each time. An unanswered connection attempt is repeated after the second, as SYNs are at first.
- */
+/** In place of TCP's retransmission, a client with an unanswered request pings after this delay, then doubles it. */
 const RETRANSMIT_PING_MS = 840;
+/** An unanswered connection attempt is repeated after this delay, as TCP's first SYN is. */
 export const CONNECT_RETRY_MS = 1000;
 
 /** How long a server may be silent: ClientCnxn's connectTimeout, and its readTimeout once there is a session. */
@@ -48,6 +50,7 @@ export function timeoutOf({ granted, servers }: Caller['state'], { phase }: Link
 /** Retransmits an unanswered connection request, and schedules the next retry. */
 export function retryConnect(step: Caller, { server, end }: Link): void {
   const { connection } = end;
+  // Act as if the server had asked for a resend of everything.
   const { answers } = receiveFrame(end, { kind: 'resend', connection, received: 0 });
   for (const frame of answers) sendFrame(step, server, frame, connection);
   step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after: CONNECT_RETRY_MS });
@@ -58,8 +61,8 @@ export function retryConnect(step: Caller, { server, end }: Link): void {
  * every ten seconds.
  */
 export function schedulePing(step: Caller, link: Link): void {
-  const quiet = Math.floor(step.state.granted / 3);
-  const idle = Math.min(quiet > 2000 ? quiet - 1000 : quiet, 10_000);
+  const halfReadTimeout = Math.floor(step.state.granted / 3);
+  const idle = Math.min(halfReadTimeout > 2000 ? halfReadTimeout - 1000 : halfReadTimeout, 10_000);
   const after = link.unanswered.length > 0 ? RETRANSMIT_PING_MS * 2 ** Math.max(0, link.pings - 1) : idle;
   step.outputs.push({ kind: 'set-timer', timer: 'zk-ping', after });
 }

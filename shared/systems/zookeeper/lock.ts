@@ -13,6 +13,7 @@ export function firstLockRequest({ key, id, value }: Operation): ClientRequest {
   return { kind: 'create', path: ownPrefix(key, id), value: value ?? id, ephemeral: true, sequential: true };
 }
 
+/** The next step of an acquisition: create our znode, list the contenders, watch the predecessor, and list again. */
 export function onLockAnswer(open: OpenOperation, answer: Answer): NextStep {
   const { key } = open.operation;
   switch (answer.kind) {
@@ -24,6 +25,7 @@ export function onLockAnswer(open: OpenOperation, answer: Answer): NextStep {
     case 'children':
       return onContenders(open, answer.names);
     case 'znode':
+      // The answer is about our own znode: it was just created, or was looked up for its token.
       if (open.path === null || answer.path === open.path) {
         open.path = answer.path;
         open.token = answer.znode?.created ?? null;
@@ -49,6 +51,7 @@ function onContenders(open: OpenOperation, names: readonly string[]): NextStep {
   // Our znode is missing, so the create request was lost: send it again.
   if (own === undefined) return { kind: 'ask', request: firstLockRequest(open.operation) };
   open.path = `${key}/${own}`;
+  // The reply to the create was lost, so fetch the znode to learn its token.
   if (open.token === null) return { kind: 'ask', request: exists(open.path, false) };
   const predecessor = queue[position - 1];
   if (predecessor !== undefined) return { kind: 'ask', request: exists(`${key}/${predecessor}`, true) };

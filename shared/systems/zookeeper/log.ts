@@ -1,4 +1,5 @@
-// The transaction log, and its synchronization with a leader's (DIFF, TRUNC, SNAP).
+// A ZooKeeper server's transaction log, ordered by transaction ID (zxid), and its synchronization with a leader's. The
+// leader sends the missing transactions (DIFF), first has the learner drop extra ones (TRUNC), or sends all (SNAP).
 
 import { assert } from '../../base/assert.ts';
 import { freeze } from '../../base/json.ts';
@@ -58,7 +59,7 @@ export function historyFor(state: ZabState, epoch: number, length: number, zxid:
   return { kind: 'new-leader', epoch, mode: 'snap', after: 0, transactions: state.log.slice(0, length) };
 }
 
-/** Replaces the log with the leader's history. Any entries that this drops were never committed. */
+/** Makes the log match the leader's history. What this drops was never committed, unless a server has lost its disk. */
 export function adoptHistory(ctx: StepContext, { mode, after, transactions }: History): void {
   const { state } = ctx;
   if (mode === 'diff') {
@@ -106,6 +107,7 @@ function commonPrefixLength(log: readonly Transaction[], other: readonly Transac
   return differing < 0 ? log.length : differing;
 }
 
+/** The index of the last transaction at or before `zxid`, or -1. */
 function lastAt(log: readonly Transaction[], zxid: number): number {
   return log.findLastIndex((transaction) => transaction.zxid <= zxid);
 }

@@ -1,13 +1,15 @@
 import { type Operation, type Outcome } from '../../sim/operation.ts';
 import type { ClientRequest } from './api.ts';
 
+// The ZooKeeper client's record of an operation, such as a write or a lock, which may take several requests.
+
 /** An operation in progress. `asked` is its outstanding request, or null while it awaits a watch or a connection. */
 export type OpenOperation = {
   readonly operation: Operation;
   asked: ClientRequest | null;
   /** The ID of that request, or 0. */
   xid: number;
-  /** True if it has sent a write. */
+  /** True once it has submitted a write. If the connection is then lost, the outcome is unknown. */
   hasChanged: boolean;
   /** For a watch: the zxid of the key's last change (0 if absent), or null until that is known. */
   seen: number | null;

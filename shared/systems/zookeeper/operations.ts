@@ -1,4 +1,6 @@
-// How each client operation maps to a sequence of ZooKeeper requests.
+// How each client operation maps to a sequence of ZooKeeper requests. The driver calls `firstRequest`, then `onAnswer`
+// for each reply. Both return the next step: send a request (`ask`), `wait` for a watch, or `finish`. `open.asked` is
+// the request being answered. A `version` of -1 makes a write unconditional, and a cart is a set stored in one znode.
 
 import { failInvariant } from '../../base/assert.ts';
 import { isMembershipChange, type Operation, type StoredValue, type Value } from '../../sim/operation.ts';
@@ -109,6 +111,7 @@ function onCartAnswer({ operation, asked }: OpenOperation, kind: 'add' | 'remove
   return store(key, items, found);
 }
 
+/** Compare-and-set: read, compare at the client, then write conditionally on the version read. */
 function onCasAnswer({ operation, asked }: OpenOperation, answer: Answer): NextStep {
   const { key, value, expected } = operation;
   const found = znodeOf(answer);

@@ -34,6 +34,9 @@ import type { Vote, Zab, ZabDurable, ZabKnobs, ZabMessage, ZabState, ZabTimer } 
  * Zab, ZooKeeper's atomic broadcast (Junqueira, Reed, Serafini 2011), as ZooKeeper 3.9 runs it, with the server
  * around it. The server with the most recent history is elected, and orders all writes. Every write needs a quorum,
  * but reads come from each server's own memory, and so may be stale.
+ *
+ * The simulator calls `init` whenever a server starts, and `step` for each message, timer and client request. This
+ * file routes them, and moves the server between its roles: looking (an election), following and leading.
  */
 export const zab: Protocol<Zab> = {
   name: 'zab',
@@ -58,7 +61,8 @@ function init(config: Config<ZabKnobs>, durable: ZabDurable | null): ZabState {
   const { self, nodes, members, knobs, incarnation } = config;
   const { tickTime, initLimit, syncLimit, readOnlyMode, reconfigEnabled } = knobs;
   const log = durable?.log ?? [];
-  const nobody: Vote = { leader: self, sid: 0, zxid: 0, epoch: 0 };
+  // The server starts an election at once, which supplies the real votes.
+  const placeholder: Vote = { leader: self, sid: 0, zxid: 0, epoch: 0 };
   const state: ZabState = {
     self,
     nodes,
@@ -81,8 +85,8 @@ function init(config: Config<ZabKnobs>, durable: ZabDurable | null): ZabState {
     tree: createTree(),
     role: {
       kind: 'looking',
-      own: nobody,
-      vote: nobody,
+      own: placeholder,
+      vote: placeholder,
       received: {},
       settled: {},
       patience: 0,
@@ -91,7 +95,7 @@ function init(config: Config<ZabKnobs>, durable: ZabDurable | null): ZabState {
       telling: false,
     },
     round: 0,
-    vote: nobody,
+    vote: placeholder,
     opened: 0,
     sessions: 0,
     accepted: {},
@@ -122,6 +126,7 @@ function step(state: ZabState, input: Input<Zab>, env: StepEnvironment): Effects
     quit: null,
   };
   dispatchInput(ctx, input, handlers);
+  // Handlers defer two things to here: giving up the role (`quit`), and resuming clients' queued requests.
   while (ctx.quit !== null) lookForLeader(ctx, ctx.quit);
   for (const connection of ctx.released) processQueue(ctx, connection);
   return ctx;
@@ -205,7 +210,7 @@ function enterElectedRole(ctx: StepContext, leader: NodeId | null): void {
   else startFollowing(ctx, leader);
 }
 
-/** Returns to LOOKING, closing the connections of clients and peers. The whole log counts in the election. */
+/** Returns to LOOKING, closing all client and peer connections. The whole log is applied, committed or not. */
 function lookForLeader(ctx: StepContext, reason: string): void {
   const { state } = ctx;
   ctx.quit = null;

@@ -13,7 +13,11 @@ import { childrenOf, type Change } from './tree.ts';
 import type { ClientConnection, Transaction, ZabState } from './types.ts';
 import { makeZxid } from './zxid.ts';
 
-/** Handles a client's frame, in the server around Zab: reads are served locally, and writes go to the leader. */
+// The client-facing side of a ZooKeeper server. A client connects, opens or resumes a session, and then sends requests,
+// which are processed in order. Reads are answered from local memory. Writes and syncs go to the leader, and are
+// answered later (clients.ts); `underWay` counts those still open. An `xid` is the client's ID for a request.
+
+/** Handles one frame of connection `id` from a client on node `from`: data, a ping, a resend request or a close. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, frame: Frame<ClientBody>): void {
   const { state } = ctx;
   const name = `${from}/${id}`;
@@ -79,14 +83,15 @@ function openClient(
 }
 
 /**
- * A leader's zxid starts at its new epoch (Leader.startZkServer), so it also accepts clients that saw writes since
- * lost with a disk.
+ * The latest transaction ID (zxid) that a connecting client may have seen. At a leader this is at least the start of
+ * its epoch (Leader.startZkServer), so it also accepts clients that saw writes which were later lost with a disk.
  */
 function processedZxid(state: ZabState): number {
   const { role } = state;
   return Math.max(appliedZxid(state), role.kind === 'leading' ? makeZxid(role.epoch, 0) : 0);
 }
 
+/** Opens a session through the log, or checks with the leader that the client's existing one has not expired. */
 function onConnect(
   ctx: StepContext,
   name: string,

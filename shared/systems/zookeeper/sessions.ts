@@ -2,8 +2,8 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import type { Leading, ZabState } from './types.ts';
 
 /**
- * Records activity in a session. Only the leader expires sessions (SessionTrackerImpl), counting in ticks, rounded
- * up. Followers report the sessions that they have heard from.
+ * Records activity in a client's session. Only the leader expires sessions (SessionTrackerImpl): it moves the session's
+ * expiry to the first tick after its timeout. A follower notes the session, and reports it in its next ping reply.
  */
 export function touchSession(state: ZabState, session: string): void {
   const { role } = state;

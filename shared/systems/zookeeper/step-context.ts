@@ -10,6 +10,7 @@ export interface StepContext extends StepContextOf<Zab> {
   quit: string | null;
 }
 
+/** Records an event for traces and screens, labelled with the current epoch. */
 export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   markOf(ctx, name, text, ctx.state.currentEpoch);
 }

@@ -5,6 +5,7 @@ import type { Zab } from './types.ts';
 const ELECTION_LANE = 0;
 export const QUORUM_LANE = 1;
 
+/** Tells the simulated network how ZooKeeper's servers use TCP, and what queues up while a link is blocked. */
 export const zabStreams: StreamsOf<Zab> = {
   lanes: 2,
   // A long queue, because a lost proposal would leave a gap. ZooKeeper's is unbounded (LearnerHandler.java).
@@ -12,7 +13,7 @@ export const zabStreams: StreamsOf<Zab> = {
   lane: ({ kind }) => (kind === 'notification' ? ELECTION_LANE : QUORUM_LANE),
   // A newer vote replaces one that is still queued.
   repeats: ({ kind }, earlier) => kind === earlier.kind && kind === 'notification',
-  // Whether a message forwards a client's request.
+  // The messages that forward a client's request. A server that resumes after a pause handles these last.
   asks: (message) => message.kind === 'to-leader' && isClientRequest(message.body.kind),
 };
 

@@ -4,8 +4,9 @@ import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { ErrorCode, Znode } from './api.ts';
 
 /**
- * The data tree that every server keeps in memory. Paths have no leading slash, and parents need not exist, as if
- * applications created them on demand (Curator's creatingParentsIfNeeded).
+ * The data tree that every ZooKeeper server keeps in memory and applies transactions to: its nodes (znodes) by path.
+ * Paths have no leading slash, and parents need not exist, as if applications created them on demand (Curator's
+ * creatingParentsIfNeeded). An ephemeral znode is deleted when the session that owns it ends.
  */
 export type Tree = {
   readonly znodes: Table<Znode>;
@@ -62,7 +63,7 @@ export function createTree(): Tree {
 /** Where ZooKeeper keeps its configuration. */
 const CONFIG_PATH = 'zookeeper/config';
 
-/** Applies a transaction. It is deterministic, so every server's tree goes through the same states. */
+/** Applies the transaction with the ID `zxid`. It is deterministic, so all servers go through the same states. */
 export function applyChange(tree: Tree, zxid: number, change: Change): TransactionResult {
   switch (change.kind) {
     case 'create-session':

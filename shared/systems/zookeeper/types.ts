@@ -4,6 +4,11 @@ import type { ClientBody, ClientRequest, ServerBody, Watch } from './api.ts';
 import type { Endpoint, Frame } from './connection.ts';
 import type { Change, Tree } from './tree.ts';
 
+// The state of one ZooKeeper server, and the messages of its replication protocol, Zab. A server is looking for a
+// leader, following one or leading. An epoch is one leader's period of office, and a zxid is a transaction's ID: its
+// epoch and a counter. An `xid` is a client's ID for a request. A learner is a follower or a non-voting observer.
+
+/** The types with which the simulator runs this protocol. `knobs` are its settings; `durable` survives a crash. */
 export type Zab = {
   readonly knobs: ZabKnobs;
   readonly state: ZabState;
@@ -40,6 +45,7 @@ export type ZabTimer =
   | 'init'
   /** The learner's socket timeout. */
   | 'silence'
+  /** `connect`: a learner tries its leader again. `read-only`: a server without a leader starts serving reads. */
   | 'connect'
   | 'read-only';
 
@@ -63,7 +69,7 @@ export type ZabDurable = {
   readonly inForce?: Configuration;
 };
 
-/** A vote for a leader. The higher epoch wins, then the higher zxid, then the higher server ID. */
+/** A vote for a leader, with that server's last zxid and epoch. The higher epoch wins, then zxid, then server ID. */
 export type Vote = {
   readonly leader: NodeId;
   /** The leader's server ID (myid): its position in the node list, from 1. */
@@ -74,6 +80,7 @@ export type Vote = {
 
 export type ServerState = 'looking' | 'following' | 'leading';
 
+/** The only election message: the sender's current vote, and whether it is still looking. */
 export type Notification = {
   readonly kind: 'notification';
   readonly vote: Vote;
@@ -86,7 +93,11 @@ export type Notification = {
   readonly isAnswer?: true;
 };
 
-/** The messages of a learner (a follower or non-voting observer) to its leader. */
+/**
+ * A learner's messages to its leader. It opens with `follower-info`, accepts the new epoch with `ack-epoch`, and sends
+ * an `ack` for the history and for each proposal. `request`, `sync` and `revalidate` (is this session still open?) are
+ * forwarded for a client, whose `connection` they name.
+ */
 export type LearnerBody =
   /** The reply to a ping: the sessions that the learner has heard from. */
   | { readonly kind: 'touched'; readonly sessions: readonly string[] }
@@ -98,7 +109,10 @@ export type LearnerBody =
   | { readonly kind: 'sync'; readonly connection: string; readonly xid: number }
   | { readonly kind: 'revalidate'; readonly connection: string; readonly session: string };
 
-/** The messages of a leader to a learner. */
+/**
+ * A leader's messages to a learner: the new epoch (`leader-info`), the history, permission to serve (`up-to-date`),
+ * then a `proposal` and a `commit` for each write. `synced` and `revalidated` answer `sync` and `revalidate`.
+ */
 export type LeaderBody =
   | { readonly kind: 'ping' }
   | { readonly kind: 'leader-info'; readonly epoch: number }
@@ -145,6 +159,7 @@ export type Looking = {
   patience: number;
   /** True while a quorum agrees, during the final wait for a better vote. */
   finalizing: boolean;
+  /** True once it has begun to serve reads without a leader. */
   readOnly: boolean;
   /** True if a changed vote is waiting to be broadcast. */
   telling: boolean;
@@ -194,7 +209,7 @@ export type Leading = {
   }[];
 };
 
-/** A follower as its leader knows it. */
+/** A follower or observer as its leader knows it. */
 export type Learner = {
   readonly connection: number;
   acceptedEpoch: number;
@@ -213,7 +228,7 @@ export type Learner = {
   deadline: number;
 };
 
-/** A client's connection at its server. */
+/** A client's connection at its server. Replies go to `node` under the connection's `id`; `end` orders the frames. */
 export type ClientConnection = {
   readonly node: NodeId;
   readonly id: number;
@@ -232,9 +247,10 @@ export type ZabState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
   readonly others: readonly NodeId[];
+  /** Counts this server's starts, from 1. It keeps IDs unique across restarts. */
   readonly incarnation: number;
   readonly knobs: ZabKnobs;
-  /** A majority of the initial voters. */
+  /** The size of a majority of the initial voters. */
   readonly quorum: number;
   /** The initial configuration, followed by those in the log. Absent if all servers vote and it never changed. */
   configurations?: readonly Configuration[];
@@ -260,6 +276,6 @@ export type ZabState = {
   sessions: number;
   /** The highest connection ID ever accepted from each learner. */
   readonly accepted: Table<number>;
-  /** Client connections, by node and request ID. */
+  /** Client connections, keyed by `node/id`. A client's `connection` in messages and transactions is this key. */
   readonly clients: Table<ClientConnection>;
 };

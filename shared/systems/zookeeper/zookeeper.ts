@@ -183,6 +183,7 @@ export const zooKeeper: RunnableSystem = {
   judge,
 };
 
+/** Says what one side of a partition can do, from whether its running servers include a quorum and a leader. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const voters = latestVoters(members, nodes);
   const quorum = Math.floor(voters.length / 2) + 1;

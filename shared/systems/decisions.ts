@@ -1,15 +1,20 @@
-// The protocol decisions that students can make by hand, and the facts shown with each.
+// The protocol decisions that students can make by hand (the setting `byHand`). At such a point a node offers some
+// options, and shows the facts that it knows. Three systems have them: the box office (nodes that sell seats),
+// two-phase commit and etcd's Raft.
 
 import type { Decision } from '../sim/decision.ts';
 import type { NodeId, StoredValue, Value } from '../sim/operation.ts';
 
-/** A sale as a node knows it. `at` is by the seller's clock. */
+/** A sale as a node knows it. `by` is the node that sold the seat, and `at` the time by that node's clock. */
 export type SaleFacts = { readonly customer: StoredValue; readonly at: number; readonly by: NodeId };
 
-/** Box office: a sale needs holds from a majority, from all, or (`unopposed`) from a majority or with no refusal. */
+/**
+ * Box office: which nodes must hold the seat for the customer before it is sold. With `unopposed`, a majority is
+ * enough, and so are fewer nodes if none has refused.
+ */
 export type SaleRule = 'majority' | 'unopposed' | 'unanimous';
 
-/** An account's balance, and how much a transaction would add to it. */
+/** An account's balance, and the amount (`by`) that a transaction would add to it. */
 export type AccountFacts = { readonly key: string; readonly balance: number; readonly by: number };
 
 /** The last entry of a Raft log: the length of the log, and the term in which that entry was written. */

@@ -1,6 +1,8 @@
 import { keysOf, lookUp } from '../base/table.ts';
 import type { OperationKind, OptionValue, OperationRequest, Value } from '../sim/operation.ts';
 
+// Per-operation options: how a system declares the ones it accepts, and how a request is validated against them.
+
 /** An option that an operation may carry, e.g. etcd's `consistency`. */
 export type OperationOption = {
   readonly name: string;
@@ -53,6 +55,7 @@ export function refuseOptions(
   return null;
 }
 
+/** Null if the value is valid. Otherwise the rest of an error message, to be appended to the option's name. */
 function refuseValue(domain: OptionDomain, value: OptionValue): string | null {
   const shown = JSON.stringify(value);
   switch (domain.kind) {

@@ -6,6 +6,9 @@ import type { Protocol, ReplicaView } from '../sim/protocol.ts';
 import type { DecisionKind } from './decisions.ts';
 import type { OperationOption } from './options.ts';
 
+// The interface through which the rest of the product sees a simulated database (`System`), and the validation of its
+// settings, which the code calls knobs. A "side" is a group of nodes that can reach each other during a partition.
+
 /** A system setting that a teacher can change, with the real system's default and its source. */
 export type Knob = {
   readonly name: string;
@@ -45,7 +48,10 @@ export type ClaimRules = {
 /** A running node on one side of a partition, as passed to `System.judge`. */
 export type SideMember = { readonly node: NodeId; readonly view: ReplicaView };
 
-/** What one side of a partition can do, as a word and a sentence. `serving`: available without needing a quorum. */
+/**
+ * What one side of a partition can do, as a `state` and a sentence for the screen. `electing`: it has a quorum but no
+ * leader yet. `serving`: it is available without needing a quorum.
+ */
 export type SideStatus = {
   readonly state: 'quorum' | 'electing' | 'no-quorum' | 'serving' | 'partly' | 'down';
   readonly leader: NodeId | null;
@@ -132,7 +138,7 @@ export class KnobError extends Error {
   override readonly name = 'KnobError';
 }
 
-/** Fills in defaults. Throws KnobError, naming the setting, if one is unknown or invalid. */
+/** Validates the `given` settings and fills in defaults. Throws KnobError, naming any unknown or invalid one. */
 export function resolveKnobs(system: System, given: unknown, nodes: number): Knobs {
   const record = v.safeParse(v.record(v.string(), v.unknown()), given ?? {});
   if (!record.success) throw new KnobError('knobs: must be an object of settings');

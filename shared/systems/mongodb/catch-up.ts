@@ -1,3 +1,6 @@
+// What a MongoDB primary does after its election: it catches up with the other members, starts accepting writes, and
+// from then on writes a periodic no-op while it is idle.
+
 import { sendHeartbeat } from './heartbeat.ts';
 import { append, compareOpTimes, knownOpTime, lastOpTime } from './oplog.ts';
 import { cancelTimer, setTimer } from '../common/step-context.ts';
@@ -20,6 +23,7 @@ export function startCatchUp(ctx: StepContext): void {
   for (const other of state.others) {
     const peer = state.peers[other];
     if (peer === undefined) continue;
+    // Restart the peer's liveness timeout. `updated` becomes true when the heartbeat succeeds or fails.
     peer.silence = 0;
     peer.updated = false;
     sendHeartbeat(ctx, other);
@@ -43,7 +47,7 @@ export function endCatchUp(ctx: StepContext): void {
   if (ctx.state.role === 'primary' && !ctx.state.writable) startAcceptingWrites(ctx);
 }
 
-/** Writes a no-op if the primary has written nothing since the last check (noop_writer.cpp). */
+/** Writes a no-op if the oplog still has the length (`lastSeen`) that it had at the last check (noop_writer.cpp). */
 export function onNoopTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (!state.writable) return;

@@ -1,3 +1,6 @@
+// MongoDB's majority commit point (`state.commit`): the index of the last oplog entry that a majority is known to
+// have, and that therefore cannot be rolled back. The primary computes it, and the other members learn it.
+
 import { apply, compareOpTimes, hasEntry, knownOpTime } from './oplog.ts';
 import { markDirty } from '../common/step-context.ts';
 import { logEvent, type StepContext } from './step-context.ts';
@@ -14,6 +17,7 @@ export function advanceCommitPoint(ctx: StepContext): void {
     .filter((voter) => !state.set.arbiters.includes(voter))
     .map((voter) => knownOpTime(state, voter))
     .sort((a, b) => compareOpTimes(b, a));
+  // The positions are sorted newest first, so this is the newest one that a majority has reached.
   const reached = opTimes[state.set.writeMajority - 1];
   if (reached === undefined || reached.term !== state.term || reached.index <= state.commit) return;
   const from = state.commit + 1;

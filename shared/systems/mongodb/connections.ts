@@ -12,6 +12,7 @@ export const COMMAND_LANE = 0;
 export const FETCH_LANE = 1;
 export const REPORT_LANE = 2;
 
+/** Tells the simulated network which lane a message uses, and which queued message it replaces. */
 export const connections: StreamsOf<MongoDb> = { lanes: 3, lane, repeats };
 
 function lane({ kind }: Message): number {

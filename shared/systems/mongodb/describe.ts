@@ -13,6 +13,7 @@ import { describeOpTime, describeValue } from './words.ts';
 /** Packs a configuration's term and version into one ordered number. */
 const VERSIONS_PER_TERM = 1_000_000;
 
+/** A member's state in the form that all systems share. A document's `at` is the oplog position of its last change. */
 export function view(state: MemberState, onlyKey?: string): ReplicaView {
   const data: Table<DataView> = {};
   const { documents } = state.data;
@@ -99,6 +100,7 @@ export function describeState(state: MemberState): string {
   return `${status}${of}, term ${state.term}${pulls}; oplog [${terms}], committed ${commit}${describeSet(state.set)}`;
 }
 
+/** `place` is the configuration's term and version. The initial one may have none, and is then not shown. */
 function describeSet({ place, members, voters, majority }: ReplicaSet): string {
   if (place === undefined) return '';
   const names = members.map((member) => (voters.includes(member) ? member : `${member} (no vote)`));

@@ -1,3 +1,5 @@
+// Translates between the simulator's operations (read, write, cas and so on) and the MongoDB driver's commands.
+
 import { failInvariant } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import type { Operation, Options, Result } from '../../sim/operation.ts';
@@ -14,7 +16,7 @@ const READ_PREFERENCES: readonly ReadPreference[] = [
   'nearest',
 ];
 
-/** Translates an operation into a MongoDB command, with the driver's bookkeeping for it. */
+/** Builds an operation's command and its initial bookkeeping; the fields are explained in driver-types.ts. */
 export function openOperation(state: MongoDriverState, operation: Operation): OpenOperation {
   const { key, options = {} } = operation;
   const causal = options['session'] === 'causal';
@@ -38,6 +40,7 @@ export function openOperation(state: MongoDriverState, operation: Operation): Op
         level: findChoice(READ_CONCERNS, options['readConcern']) ?? 'local',
         secondaryOk: preference !== 'primary',
         maxTimeMS: Number(options['maxTimeMS'] ?? 0),
+        // A causal read must see everything that its session has seen so far.
         ...(causal && state.operationTime.index > 0 ? { afterClusterTime: state.operationTime } : {}),
       },
       preference,
@@ -48,6 +51,7 @@ export function openOperation(state: MongoDriverState, operation: Operation): Op
     const change = changeOf(operation);
     return { ...common, command: { kind: 'reconfig', change }, preference: 'primary', session: null };
   }
+  // A write takes its session's next transaction number, by which the server recognises a retry.
   const session = freeSession(state);
   const number = (state.sessions[session] ?? 0) + 1;
   state.sessions[session] = number;

@@ -1,4 +1,6 @@
-// How the driver sends an operation to a server, retries it and finishes it.
+// How the MongoDB driver runs an operation: it waits for a suitable server (the `select-` timer), sends the request,
+// retransmits it (the `resend-` timer), and retries or finishes it. In an open operation, `opens` means that it needs
+// a new connection, `silence` is the time in ms without a reply, and `doubtful` that it may have taken effect.
 
 import { keysOf } from '../../base/table.ts';
 import type { Outcome } from '../../sim/operation.ts';
@@ -17,6 +19,7 @@ export function retry(
   error: string,
   env: StepEnvironment,
 ): DriverOutputs {
+  // Only writes have a session.
   const mayRetry = open.session === null ? open.command.kind === 'find' : state.knobs.retryWrites;
   if (!mayRetry || open.attempts > 1) return fail(state, open, error);
   open.server = null;
@@ -24,6 +27,7 @@ export function retry(
   return [{ kind: 'cancel-timer', timer: `resend-${open.operation.id}` }, ...waitForServer(state, open, env)];
 }
 
+/** Sends the operation now if a suitable server is known. Otherwise starts the server selection timeout. */
 export function waitForServer(
   state: MongoDriverState,
   open: OpenOperation,
@@ -38,6 +42,7 @@ export function waitForServer(
   ];
 }
 
+/** Tries again to send the operations that have no server, after a monitor has reported. */
 export function sendWaiting(state: MongoDriverState, env: StepEnvironment): DriverOutputs {
   return openOperations(state)
     .filter(({ server }) => server === null)

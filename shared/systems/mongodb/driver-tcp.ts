@@ -1,5 +1,5 @@
 /**
- * TCP retransmission between a driver and a member. The delay doubles with each attempt, so after a partition
+ * TCP retransmission between a MongoDB driver and a member. The delay doubles with each attempt, so after a partition
  * heals, a connection can stay silent for as long again as the partition lasted (RFC 6298).
  */
 
@@ -11,7 +11,7 @@ const SYN_LINEAR_MS = 5 * SYN_RETRY_MS;
 /** Linux's TCP_RTO_MAX. */
 const RTO_MAX_MS = 120_000;
 
-/** The delay until the next retransmission, after `silence` ms without a reply. */
+/** The delay until the next retransmission, after `silence` ms without a reply. `isOpening`: while connecting. */
 export function nextRetransmitDelay(silence: number, isOpening = false): number {
   if (isOpening) return silence < SYN_LINEAR_MS ? SYN_RETRY_MS : silence - SYN_LINEAR_MS + 2 * SYN_RETRY_MS;
   // The first two delays are merged, so that a slow link does not cause needless retransmissions.

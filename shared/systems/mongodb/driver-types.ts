@@ -4,9 +4,11 @@ import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Reply, Request, ServerType } from './requests.ts';
 import type { OpTime } from './entries.ts';
 
+/** The types of the simulated MongoDB Node.js driver, which monitors each member with the `hello` command. */
 export type MongoDriver = {
   readonly knobs: MongoDriverKnobs;
   readonly state: MongoDriverState;
+  /** `monitor-` drives a member's checks. `select-` ends an operation's wait for a server; `resend-` retransmits it. */
   readonly timer: `monitor-${string}` | `select-${string}` | `resend-${string}`;
   readonly request: Request;
   readonly reply: Reply;
@@ -24,6 +26,7 @@ export type MongoDriverKnobs = {
 
 export type MongoDriverState = {
   readonly self: NodeId;
+  /** Distinguishes the runs of this node, so that session IDs are not reused after a restart. */
   readonly incarnation: number;
   readonly knobs: MongoDriverKnobs;
   /** The driver's description of each member. */
@@ -73,6 +76,7 @@ export type OpenOperation = {
   server: NodeId | null;
   /** The request ID of the current attempt, or 0 if there is none. */
   request: number;
+  /** How many times a server has been selected for it. */
   attempts: number;
   /** True if an attempt may have taken effect, or may still do so. */
   doubtful: boolean;

@@ -88,6 +88,7 @@ function step(state: MongoDriverState, input: DriverInput<MongoDriver>, env: Ste
   }
 }
 
+/** Handles a monitor's `hello` reply, which may unblock waiting operations, or the reply to an operation. */
 function onReply(
   state: MongoDriverState,
   { from, id, reply }: Extract<DriverInput<MongoDriver>, { kind: 'reply' }>,
@@ -110,6 +111,7 @@ function onReply(
     case 'found':
       return finish(state, open, { class: 'ok', result: { value: reply.value } });
     case 'written':
+      // `concern` is a write concern error. The write has then been applied, but may not survive: it is `doubtful`.
       if (reply.concern === null) {
         return finish(state, open, { class: 'ok', result: resultOf(open, reply.result) });
       }
@@ -119,7 +121,8 @@ function onReply(
       return finish(state, open, { class: 'ok', result: { value: reply.members } });
     case 'error':
       if (reply.error.doubtful === true) open.doubtful = true;
-      // A retryable error that reports no new state leaves the server's description (Node.js driver, isStaleError).
+      // If the driver already knows the error's topologyVersion, it keeps its description of the server and just
+      // retries (Node.js driver, isStaleError).
       if (reply.error.retryable && reply.version !== undefined && reply.version === server?.version) {
         return retry(state, open, reply.error.message, env);
       }
@@ -216,6 +219,7 @@ function onNetworkError(
   return outputs;
 }
 
+/** Handles `monitor-<node>`, `resend-<operation>` and `select-<operation>`, the server selection timeout. */
 function onTimer(state: MongoDriverState, timer: string, env: StepEnvironment): DriverOutputs {
   const at = timer.indexOf('-');
   const name = timer.slice(at + 1);
@@ -223,6 +227,7 @@ function onTimer(state: MongoDriverState, timer: string, env: StepEnvironment): 
     const outputs: DriverOutputs = [];
     if (!onMonitorTimer(state, name, env.now, outputs)) return outputs;
     const error = `Connection to ${name}:27017 interrupted due to server monitor timeout`;
+    // A monitor timeout interrupts the operations on established connections, but not those still connecting.
     const connected = openOperations(state).filter(({ opens }) => !opens);
     return [...outputs, ...onNetworkError(state, name, error, env, connected)];
   }

@@ -1,3 +1,5 @@
+// A MongoDB secondary's election timeout. If the timer expires, the member stands for election (election.ts).
+
 import { randomBelow } from '../../base/random.ts';
 import { priorityOf } from './config.ts';
 import { setTimer } from '../common/step-context.ts';
@@ -15,7 +17,7 @@ export function resetElectionTimer(ctx: StepContext): void {
   setTimer(ctx, 'election', timeout + randomBelow(ctx.random, offset + 1));
 }
 
-/** Records contact with the current term's primary, either direct or through a sync source. */
+/** Records contact with this term's primary, direct or through a sync source, and abandons any election of its own. */
 export function notePrimary(ctx: StepContext, primary: string): void {
   const { state } = ctx;
   state.primary = primary;

@@ -1,4 +1,6 @@
-// Elections: the dry run, the real vote, and priority and catch-up takeovers.
+// MongoDB elections. When its election timeout expires, a secondary first holds a dry run, which binds no voter. If a
+// majority would vote for it, it increments the term and holds the real election. It may also challenge a live
+// primary (a takeover). `state.campaign` is the round in progress, and `set.place` the configuration's version.
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -35,6 +37,7 @@ export function onRequestVotes(ctx: StepContext, from: NodeId, message: VoteRequ
   send(ctx, from, { kind: 'vote', dryRun: message.dryRun, campaign: message.term, refusal });
 }
 
+/** Counts a vote, unless it is a duplicate or belongs to another round. `message.campaign` is the round's term. */
 export function onVote(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'vote' }>): void {
   const { campaign } = ctx.state;
   if (campaign === null || campaign.dryRun !== message.dryRun || campaign.term !== message.campaign) return;
@@ -116,6 +119,7 @@ function tally(ctx: StepContext): boolean {
     else becomePrimary(ctx, granted);
     return true;
   }
+  // The round is lost once so many have refused that the rest cannot form a majority.
   if (answers.length - granted.length > state.set.voters.length - state.set.majority) state.campaign = null;
   return false;
 }

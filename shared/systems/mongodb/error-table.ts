@@ -1,7 +1,10 @@
 import { mongoDriver } from './driver.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** The errors of MongoDB's server and its Node.js driver, verbatim. */
+/**
+ * The errors of MongoDB's server and its Node.js driver, verbatim, each with its cause. Class `fail` means that the
+ * operation definitely had no effect, and `info` that it may have taken effect.
+ */
 export const MONGODB_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'Server selection timed out after 30000 ms',

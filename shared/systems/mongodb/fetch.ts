@@ -1,4 +1,7 @@
-// Oplog replication. A secondary tails its sync source's oplog with long-polling fetches; both sides are here.
+// MongoDB's oplog replication; both sides are here. A secondary chooses a sync source and sends `fetch` with its last
+// oplog position. The source keeps the request in `state.awaiting` until it has news or the `await-` timer fires, and
+// replies with a `batch`. The secondary applies it and fetches again. While `looksLater` is set, the search for a
+// source is postponed until the `look` timer.
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -51,6 +54,7 @@ export function ensureSyncSource(ctx: StepContext): void {
     setTimer(ctx, 'look', SOURCE_RETRY_MS);
     return;
   }
+  // Setting `moved` sends the new source a position report at the end of the step.
   state.source = source;
   ctx.moved = true;
   // Start with a new connection, since the source may have used this lane to fetch from this member.
@@ -127,6 +131,7 @@ export function onNoSource(ctx: StepContext, from: NodeId): void {
   if (from === ctx.state.source) avoidSource(ctx);
 }
 
+/** Applies a batch and fetches the next. The first batch after a rollback or initial sync makes the member readable. */
 export function onBatch(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'batch' }>): void {
   const { state } = ctx;
   const { after, entries } = message;

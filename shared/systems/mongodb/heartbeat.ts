@@ -1,4 +1,7 @@
-// Heartbeats between members. They detect failures, and spread terms, oplog positions and configurations.
+// Heartbeats between replica set members. They detect failures, and spread terms, oplog positions and configurations.
+// Each member sends one to every peer, records the reply, and sends the next after an interval. `peer.unanswered` is
+// the age in ms of the outstanding heartbeat (null if there is none), and `peer.silence` the time since any news of
+// the peer. `set.place` is the term and version of this member's configuration.
 
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -38,7 +41,8 @@ export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
 
 /**
  * Sends the next heartbeat, unless one is outstanding. An outstanding one fails after ten seconds and closes its
- * connection. Returns true if the connection was closed, so that other commands on it must be sent again.
+ * connection; to a peer that is already down, it is also retried on a new connection at RETRY_AT_MS. Returns true if
+ * the connection was closed, so that other commands on it must be sent again.
  */
 export function onHeartbeatTimer(ctx: StepContext, to: NodeId): boolean {
   const { state } = ctx;
@@ -157,6 +161,7 @@ function sendHeartbeatNow(ctx: StepContext, node: NodeId): void {
   if (ctx.state.peers[node]?.unanswered === null) sendHeartbeat(ctx, node);
 }
 
+/** Records a heartbeat reply: the peer is up, its last optime is `at`, and it may be a sync source again. */
 function updatePeer(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
   const { state } = ctx;
   const peer = peerOf(state, from);

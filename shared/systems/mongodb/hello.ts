@@ -1,3 +1,6 @@
+// The server side of `hello`, the command with which MongoDB drivers monitor each member and find the primary. A
+// driver sends the topologyVersion that it last saw (`known`), and so learns of a change as soon as it happens.
+
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Reply, ServerType } from './requests.ts';
@@ -36,6 +39,7 @@ export function notifyTopologyChange(ctx: StepContext, before: string): void {
 
 /** A summary of what `hello` reports, compared before and after a step to detect changes. */
 export function topologySummary(state: MemberState): string {
+  // `place` holds the configuration's version, so a membership change counts as a change too.
   const { version = '' } = state.set.place ?? {};
   return `${typeOf(state)} ${state.primary ?? ''} ${state.writable ? state.term : ''} ${version}`;
 }
@@ -59,6 +63,7 @@ function describeSelf(state: MemberState): Reply {
   };
 }
 
+/** The topologyVersion: which run of the process this is, and a counter of the changes during that run. */
 export function versionOf(state: MemberState): string {
   return `${state.incarnation}.${state.version}`;
 }

@@ -1,3 +1,6 @@
+// How a MongoDB member switches to a new replica set configuration (a `set`). The primary installs one in a
+// reconfiguration (reconfig.ts), and the other members receive it in heartbeat replies.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { compareConfigs, configVersionOf, type ReplicaSet } from './config.ts';
 import { resetElectionTimer } from './election-timer.ts';
@@ -21,6 +24,7 @@ export function install(ctx: StepContext, set: ReplicaSet): void {
   const before = state.set;
   state.set = set;
   markDirty(ctx);
+  // The majority may have changed, so the members' oplog positions must be counted again.
   ctx.moved = true;
   const isMember = set.members.includes(state.self);
   const others = isMember ? set.members.filter((member) => member !== state.self) : [];
@@ -28,6 +32,7 @@ export function install(ctx: StepContext, set: ReplicaSet): void {
   for (const added of others.filter((other) => !state.others.includes(other)))
     state.peers[added] = createPeer();
   state.others = others;
+  // Log only a change of members or voters, and not a configuration that merely has a new term.
   if (
     state.role === 'primary' &&
     before.members.length + before.voters.length !== set.members.length + set.voters.length

@@ -1,3 +1,4 @@
+/** The settings of a simulated MongoDB replica set. Their defaults and ranges are in mongodb.ts. */
 export type MongoKnobs = {
   /** A secondary runs for election after this long without a primary. A primary without a majority steps down. */
   readonly electionTimeoutMillis: number;

@@ -3,7 +3,10 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { ConfigVersion, ReplicaSet } from './config.ts';
 import type { OplogEntry, OpTime } from './entries.ts';
 
-/** Messages between members. Each carries its sender's term, and a higher term makes a primary step down. */
+/**
+ * Messages between the members of a MongoDB replica set. Each carries its sender's term, and a higher term makes a
+ * primary step down. An optime is a position in the oplog, and `last` is always that of the sender's last entry.
+ */
 export type Message = { readonly term: number } &
   /** `config`, here and below: the term and version of the sender's configuration. Absent for the initial one. */
   (
@@ -42,8 +45,8 @@ export type Message = { readonly term: number } &
   );
 
 /**
- * Requests the entries after `after`. `commit` is the sender's commit point. `runs` lists its last entry of each term
- * since then, from which the source can tell where the two oplogs diverge.
+ * Asks the sync source for the oplog entries after `after`. `commit` is the sender's commit point. `runs` lists its
+ * last entry of each term since then, from which the source can tell where the two oplogs diverge.
  */
 export type FetchMessage = {
   readonly kind: 'fetch';
@@ -52,7 +55,7 @@ export type FetchMessage = {
   readonly runs: readonly OpTime[];
 };
 
-/** The entries after `after`, with the sender's commit point, primary, `last` optime and own sync `source`. */
+/** The reply to a fetch: the entries after `after`, with the sender's commit point, primary and own sync `source`. */
 export type BatchMessage = {
   readonly kind: 'batch';
   readonly after: OpTime;

@@ -178,6 +178,7 @@ export const mongodb: RunnableSystem = {
   voters: (nodes, knobs) => createReplicaSet(nodes, { arbiters: Number(knobs['arbiters']) }).voters,
 };
 
+/** Says whether the members on one side of a network partition can accept writes, and explains why for the screen. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const first = createReplicaSet(nodes, { arbiters: Number(knobs['arbiters']) });
   const set = withMajorities(first.members, latestVoters(members, first.voters), first.arbiters);

@@ -1,3 +1,6 @@
+// The oplog, MongoDB's replicated log of writes, and the data that results from applying it. An optime is the term
+// and index of an entry. Indexes start at 1, so entry `i` is `log[i - 1]`.
+
 import { freeze } from '../../base/json.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { markDirty } from '../common/step-context.ts';
@@ -32,7 +35,7 @@ export function knownOpTime(state: MemberState, node: NodeId): OpTime {
   return state.peers[node]?.at ?? ZERO_OPTIME;
 }
 
-/** Writes a new entry on the primary. */
+/** Writes a new entry on the primary. A null `change` is a no-op; `statement` lets a retried write be recognised. */
 export function append(ctx: StepContext, change: Change | null, statement: Statement | null): OpTime {
   const { state } = ctx;
   const entry = { term: state.term, index: state.log.length + 1, change, statement };
@@ -84,7 +87,7 @@ export function termEndsOf(state: MemberState): OpTime[] {
   return runs;
 }
 
-/** The index of the last entry that both oplogs contain, given the other's `termEndsOf`. */
+/** The index of the last entry that both oplogs contain. Searches each of the other's terms (`runs`) backwards. */
 export function findCommonPoint(state: MemberState, runs: readonly OpTime[]): number {
   let start = 0;
   let common = 0;

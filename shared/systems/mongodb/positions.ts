@@ -1,3 +1,6 @@
+// Replication progress reports. A secondary tells its sync source, the member whose oplog it copies, how far it has
+// got. Reports travel up the chain to the primary, which needs them for write concerns and as signs of life.
+
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { REPORT_LANE } from './connections.ts';
@@ -20,6 +23,7 @@ export function reportPositions(ctx: StepContext): void {
   const { state } = ctx;
   const { source, report } = state;
   if (report !== null) {
+    // Send a fresh report as soon as the outstanding one is done.
     report.isOld = true;
     return;
   }
@@ -52,6 +56,7 @@ export function onReportTimer(ctx: StepContext): void {
   reportPositions(ctx);
 }
 
+/** Records each member's reported position (`peer.at`). `ctx.moved` has it counted or forwarded after this step. */
 export function onPositions(ctx: StepContext, from: NodeId, positions: Readonly<Table<OpTime>>): void {
   const { state } = ctx;
   send(ctx, from, { kind: 'positions-reply' });

@@ -1,3 +1,6 @@
+// How a MongoDB member becomes primary, and the two reasons for which it steps down: a higher term, or lost contact
+// with a majority. `campaign` is an election in progress, and `takeover` a scheduled challenge to the primary.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { startCatchUp } from './catch-up.ts';
 import { resetElectionTimer } from './election-timer.ts';
@@ -38,8 +41,8 @@ export function updateTerm(ctx: StepContext, from: NodeId, term: number): void {
 export function checkMajority(ctx: StepContext): void {
   const { state } = ctx;
   if (state.role !== 'primary') return;
-  const heard = state.set.voters.filter((voter) => voter === state.self || !isStale(state, voter));
-  if (heard.length >= state.set.majority) return;
+  const live = state.set.voters.filter((voter) => voter === state.self || !isStale(state, voter));
+  if (live.length >= state.set.majority) return;
   stepDown(ctx, `no news of a majority for ${state.knobs.electionTimeoutMillis} ms`);
 }
 

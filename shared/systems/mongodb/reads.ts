@@ -1,3 +1,5 @@
+// The `find` command of a MongoDB member, under each read concern (`level`). An optime is a position in the oplog.
+
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { versionOf } from './hello.ts';
@@ -42,6 +44,7 @@ export function onFind(ctx: StepContext, from: NodeId, id: number, request: Find
   const error = readError(state, request);
   if (error !== null) reply(ctx, from, id, { kind: 'error', error, version: versionOf(state) });
   else if (request.level === 'linearizable') {
+    // Read now, but hold the answer back until a majority has the no-op.
     const at = append(ctx, null, null);
     const waiter = { to: from, id, at, w: 'majority', answer: find(state, request) } as const;
     awaitWriteConcern(ctx, waiter, request.maxTimeMS);
@@ -75,6 +78,7 @@ export function onReadTimer(ctx: StepContext, number: number): void {
   reply(ctx, reader.to, reader.id, { kind: 'error', error: TIME_LIMIT });
 }
 
+/** Why this member cannot serve the read, or null. `writable` is true only on a primary that has caught up. */
 function readError(
   state: MemberState,
   { level, secondaryOk, afterClusterTime }: FindRequest,

@@ -1,3 +1,7 @@
+// Membership changes on a MongoDB primary. A request waits in `state.proposed` until its configuration can be
+// installed, and then in `state.reconfigs` until a majority has it. A `set` is one configuration, and its `place` is
+// its term and version, which the initial one may lack. `to` and `id` identify the client and its request.
+
 import type { NodeId } from '../../sim/operation.ts';
 import {
   changeSet,
@@ -36,7 +40,7 @@ export function onReconfig(
   else reply(ctx, from, id, { kind: 'error', error: { ...error, retryable: false } });
 }
 
-/** Advances the primary's reconfiguration. Called at the end of every step. */
+/** Runs after every step. Once the configuration is committed, acknowledges it and installs the next, if any. */
 export function advanceReconfig(ctx: StepContext): void {
   const { state } = ctx;
   const { set } = state;
@@ -52,6 +56,7 @@ export function advanceReconfig(ctx: StepContext): void {
   delete state.reconfigs;
   promoteNewlyAdded(ctx);
   const [next, ...others] = state.proposed ?? [];
+  // A promotion installs a configuration too, which must commit before the next change.
   if (next === undefined || !isConfigCommitted(state)) return;
   if (others.length === 0) delete state.proposed;
   else state.proposed = others;
@@ -97,6 +102,7 @@ function promoteNewlyAdded(ctx: StepContext): void {
   install(ctx, changeSet(set, place, set.members, [...set.voters, ready], newlyAdded));
 }
 
+/** The configuration after a change. A new voter starts as `newlyAdded`, without its vote. */
 function nextSet(state: MemberState, change: MemberChange): ReplicaSet {
   const { set, term } = state;
   const { node } = change;

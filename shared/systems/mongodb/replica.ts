@@ -57,7 +57,7 @@ const INITIATE_MS = 500;
  * A MongoDB replica set member, protocol version 1 (src/mongo/db/repl/README.md in its source): Raft with a
  * pull-based log. Secondaries tail the oplog of the primary or of each other, and the primary applies a write
  * before any other member has it. The client's write concern decides how much replication to wait for. A write that
- * only the primary had acknowledged is rolled back if another primary is elected meanwhile.
+ * has not reached a majority may be rolled back if another primary is elected meanwhile.
  */
 export const replicaSet: Protocol<MongoDb> = {
   name: 'mongodb',
@@ -88,6 +88,7 @@ const handlers: Handlers<MongoDb, StepContext> = {
   closed: onClosed,
 };
 
+/** Handles one input and then its consequences. An `outside` node is beyond the member limit and runs no mongod. */
 function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): Effects<MongoDb> {
   const ctx: StepContext = {
     now: env.now,
@@ -111,7 +112,10 @@ function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): 
   return ctx;
 }
 
-/** Handles the consequences of the step's changes, in dependency order. */
+/**
+ * Handles the consequences of the step's changes, in dependency order. `ctx.moved` means that some member's oplog
+ * position has changed, and `ctx.grown` that this member's oplog or commit point has advanced.
+ */
 function advance(ctx: StepContext): void {
   const { state } = ctx;
   checkMajority(ctx);
@@ -160,6 +164,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
       return;
     case 'heartbeat-reply':
       if (message.set !== undefined) installNewer(ctx, message.set);
+      // The new configuration may have removed the sender, or this member.
       if (ctx.state.peers[from] === undefined) return;
       onHeartbeatReply(ctx, from, message);
       return;
@@ -217,16 +222,17 @@ function onTimer(ctx: StepContext, timer: MongoTimer): void {
       onNoopTimer(ctx);
       return;
     default:
-      onNumberedTimer(ctx, timer);
+      onPrefixedTimer(ctx, timer);
   }
 }
 
-/** Handles the timers that exist once per member, driver or waiting request. */
-function onNumberedTimer(ctx: StepContext, timer: string): void {
+/** Handles the timers named `kind-name`, which exist once per member, driver or waiting request. */
+function onPrefixedTimer(ctx: StepContext, timer: string): void {
   const at = timer.indexOf('-');
   const name = timer.slice(at + 1);
   switch (timer.slice(0, at)) {
     case 'heartbeat':
+      // A vote request shares the heartbeat's connection, so it is sent again if that was closed.
       if (onHeartbeatTimer(ctx, name)) requestVote(ctx, name);
       break;
     case 'await':

@@ -1,3 +1,6 @@
+// The commands that a MongoDB driver sends to a replica set member, and their replies. A topologyVersion identifies a
+// member's state as drivers see it, and an optime is a position in the oplog.
+
 import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 import type { OpTime, Written } from './entries.ts';
 
@@ -27,7 +30,7 @@ export type MemberChange =
   | { readonly kind: 'add'; readonly node: NodeId; readonly votes: 0 | 1 }
   | { readonly kind: 'remove'; readonly node: NodeId };
 
-/** The requests of a driver to a member. */
+/** The requests of a driver: `hello` monitors a member, `find` reads, and `reconfig` changes the membership. */
 export type Request =
   | { readonly kind: 'reconfig'; readonly change: MemberChange }
   /** `known`: the topologyVersion that the driver last saw from this member. Null asks for an immediate reply. */
@@ -36,6 +39,7 @@ export type Request =
       readonly kind: 'find';
       readonly key: string;
       readonly level: ReadConcern;
+      /** True if the read preference allows a secondary to answer. */
       readonly secondaryOk: boolean;
       /** Milliseconds; 0 for no limit. */
       readonly maxTimeMS: number;
@@ -58,6 +62,7 @@ export type ServerType = 'primary' | 'secondary' | 'arbiter' | 'other';
 export type Reply =
   | {
       readonly kind: 'hello';
+      /** The member's topologyVersion. */
       readonly version: string;
       readonly type: ServerType;
       readonly primary: NodeId | null;

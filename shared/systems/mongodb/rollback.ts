@@ -1,3 +1,7 @@
+// MongoDB's rollback. A member, typically a former primary, learns from its sync source that their oplogs diverge
+// after index `common`. It drops its later entries and rebuilds its data. It stays in the ROLLBACK state, unreadable,
+// until it has chosen a source again and fetched a batch.
+
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import { endCatchUp } from './catch-up.ts';
@@ -27,6 +31,7 @@ export function onDiverged(ctx: StepContext, from: NodeId, common: number): void
     endCatchUp(ctx);
     return;
   }
+  // There is nothing to undo, so try another source.
   if (common >= state.log.length) {
     avoidSource(ctx);
     return;

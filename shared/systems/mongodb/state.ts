@@ -7,13 +7,18 @@ import type { MemberState, MongoDurable, Peer } from './types.ts';
 import type { MongoKnobs } from './knobs.ts';
 import type { Role } from './messages.ts';
 
-/** A member's state at startup. Its term is the later of its last vote's and its last oplog entry's. */
+/**
+ * A replica set member's state at startup, restored from its disk (`durable`) if there is one. Its term is the later
+ * of its last vote's and its last oplog entry's. `nodes` is every simulated node and `members` is the initial set;
+ * the rest are spare nodes, which rs.add() can add later.
+ */
 export function init(
   { self, nodes, members, knobs, incarnation }: Config<MongoKnobs>,
   durable: MongoDurable | null,
 ): MemberState {
   const first = createReplicaSet(members, knobs);
   const isFixed = members.length === nodes.length;
+  // `place` is the configuration's term and version. The initial one has it only if there are spare nodes.
   const set = durable?.set ?? (isFixed ? first : { ...first, place: { term: 0, version: 1 } });
   // A node that is left out only by the limit of 50 initial members is no spare: it just runs a client.
   const isSpare = !members.includes(self) || set.place !== undefined;

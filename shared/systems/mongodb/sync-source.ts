@@ -1,3 +1,6 @@
+// How a MongoDB member chooses and drops its sync source, the member whose oplog it copies. With chaining, that may
+// be another secondary. fetch.ts does the copying.
+
 import type { NodeId } from '../../sim/operation.ts';
 import { FETCH_LANE } from './connections.ts';
 import type { BatchMessage } from './messages.ts';
@@ -61,7 +64,9 @@ function isEligible(state: MemberState, node: NodeId): boolean {
   if (peer?.up !== true || Object.hasOwn(state.avoided, node)) return false;
   if (peer.role !== 'primary' && peer.role !== 'secondary') return false;
   const { voters } = state.set;
+  // A voter never syncs from a non-voter.
   if (voters.includes(state.self) && !voters.includes(node)) return false;
+  // Positive if the peer's last known oplog position (`at`) is ahead of this member's.
   const lead = compareOpTimes(peer.at, lastOpTime(state));
   if (state.knobs.chaining || state.role === 'primary') return lead > 0;
   return node === state.primary && lead >= 0;

@@ -1,4 +1,6 @@
-// The driver's server discovery and monitoring, and its server selection.
+// The MongoDB driver's server discovery and monitoring, and its server selection. One monitor per member sends
+// `hello` in a loop. In a `Server`, `request` is the ID of the outstanding `hello` (0 if idle), `silence` how long
+// its reply is overdue in ms, and `version` the last topologyVersion seen, or null if the monitor must connect first.
 
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -73,7 +75,8 @@ export function onHello(
 ): boolean {
   const server = state.servers[node];
   if (server === undefined || server.request !== id) return false;
-  // The clock may have been set back in between.
+  // Only a `hello` without a version is answered at once, and so measures the round trip. The clock may have been set
+  // back in between.
   if (server.version === null) server.roundTrip = Math.max(0, now - server.askedAt);
   server.type = hello.type;
   server.error = null;
@@ -133,6 +136,7 @@ function resolveStalePrimary(
   state.electionId = Math.max(state.electionId, electionId);
   for (const other of keysOf(state.servers)) {
     const server = state.servers[other];
+    // If the sender is stale, only it is marked. Otherwise every other primary is, and is checked again.
     if (server?.type !== 'primary' || (isStale ? other !== node : other === node)) continue;
     server.type = 'unknown';
     if (other === node) continue;

@@ -7,6 +7,7 @@ import type { OpTime, Written, OplogEntry } from './entries.ts';
 import type { Role } from './messages.ts';
 import type { MongoKnobs } from './knobs.ts';
 
+/** The types of one simulated replica set member (a mongod process), as the simulation kernel needs them. */
 export type MongoDb = {
   readonly knobs: MongoKnobs;
   readonly state: MemberState;
@@ -17,7 +18,11 @@ export type MongoDb = {
   readonly reply: Reply;
 };
 
-/** `look` resumes the search for a sync source. `await-` ends a fetch's long poll, `wait-` a client's wait. */
+/**
+ * `look` resumes the search for a sync source, `fetch` times out an oplog fetch, and `report` repeats or times out a
+ * position report. `await-` ends the long poll of a member's fetch and `hello-` that of a driver's `hello`. `wait-`
+ * is the wtimeout or maxTimeMS of a client's request.
+ */
 export type MongoTimer =
   | 'election'
   | 'takeover'
@@ -34,7 +39,7 @@ export type MongoTimer =
 /** A document's value, and the oplog position of its last change. */
 export type Document = { readonly value: StoredValue; readonly at: OpTime };
 
-/** The result of applying oplog entries in order: the documents, and each session's last retryable write. */
+/** The result of applying the oplog: the documents, and each session's last write, by transaction `number`. */
 export type Data = {
   readonly documents: Table<Document>;
   readonly sessions: Table<{ readonly number: number; readonly result: Written }>;
@@ -46,6 +51,7 @@ export type RollbackFile = {
   readonly documents: readonly { readonly key: string; readonly value: StoredValue }[];
 };
 
+/** What a member keeps on disk across a restart. `commit` is the oplog index of the majority commit point. */
 export type MongoDurable = {
   /** The last vote cast in a real election, as opposed to a dry run. */
   readonly vote: Vote | null;
@@ -70,10 +76,11 @@ export type Peer = {
   askedAt: number;
   /** The moving average of the round-trip time, in ms. Null before the first reply. */
   ping: number | null;
+  /** The state that it reported in its last heartbeat reply. */
   role: Role | null;
   /** The last oplog position (optime) that it is known to have. */
   at: OpTime;
-  /** True once a heartbeat to it has succeeded or failed since this member was elected. */
+  /** False from this member's election until a heartbeat to the peer succeeds or fails. Catch-up waits for that. */
   updated: boolean;
   /** The term and version of its configuration. Absent for the initial one. */
   config?: ConfigVersion;
@@ -85,7 +92,10 @@ export type Campaign = { readonly dryRun: boolean; readonly term: number; readon
 /** A secondary's tailing cursor on this member's oplog, waiting for new entries or a new commit point. */
 export type TailingCursor = { readonly after: OpTime; readonly commit: number };
 
-/** A request that waits until `w` members have oplog entry `at`, and then gets `answer`. `number` names its timer. */
+/**
+ * A request that waits until `w` members have oplog entry `at`, and then gets `answer`. Here and below, `to` is the
+ * client's node, `id` is its request ID, and `number` names the request's `wait-` timer.
+ */
 export type Waiter = {
   readonly to: NodeId;
   readonly id: number;
@@ -103,7 +113,7 @@ export type ProposedSet = {
   readonly set: ReplicaSet;
 };
 
-/** A causal read that waits for this member to reach its `afterClusterTime`. `number` names its timer. */
+/** A causal read that waits for this member to reach its `afterClusterTime`. */
 export type Reader = {
   readonly to: NodeId;
   readonly id: number;
@@ -116,6 +126,7 @@ export type HelloWaiter = { readonly id: number };
 
 export type MemberState = {
   readonly self: NodeId;
+  /** 1 at the first start of the process, and higher after each restart. */
   readonly incarnation: number;
   readonly knobs: MongoKnobs;
   /** The current configuration. `others` lists its members except this one, or none if this one is no member. */
@@ -158,6 +169,7 @@ export type MemberState = {
   /** The position report in flight. `isOld`: positions have changed since it was sent. */
   report: { readonly to: NodeId; isOld: boolean } | null;
 
+  /** The writes and linearizable reads that are waiting for replication. */
   waiters: Waiter[];
   /** Reconfig requests waiting for a majority to install the new configuration. Absent if there are none. */
   reconfigs?: { readonly to: NodeId; readonly id: number }[];

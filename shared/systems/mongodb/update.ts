@@ -5,11 +5,11 @@ import type { ServerError, Update } from './requests.ts';
 import type { Document } from './types.ts';
 import type { Change, Written } from './entries.ts';
 
-/** Counters are changed with findOneAndUpdate, which returns the new value; lists with updateOne. */
+/** The prefixes of error messages. Counters and compare-and-set use findAndModify; lists and sets use update. */
 export const IN_FIND_AND_MODIFY = 'Plan executor error during findAndModify :: caused by :: ';
 const IN_UPDATE = 'Plan executor error during update :: caused by :: ';
 
-/** The effect of an update on a document. `after` is null if it is deleted. */
+/** The effect of an update on a document. `after` is its new content, or null if it is deleted. */
 export type UpdateOutcome =
   | { readonly kind: 'changed'; readonly after: Change['after']; readonly result: Written }
   | { readonly kind: 'unchanged'; readonly result: Written }
@@ -87,7 +87,7 @@ function changeItems(
   }
 }
 
-/** If `expected` is null this is an insert, so an existing non-null value causes a duplicate key error. */
+/** Compare-and-set. If `expected` is null this is an insert, so a non-null value causes a duplicate key error. */
 function findAndModify(
   found: Document | undefined,
   key: string,
@@ -104,6 +104,7 @@ function findAndModify(
   return { kind: 'unchanged', result: { applied: false, value: found?.value ?? null } };
 }
 
+/** Writing the value that the document already has changes nothing, and so needs no oplog entry. */
 function setValue(found: Document | undefined, value: StoredValue, result: Written): UpdateOutcome {
   if (found !== undefined && equal(found.value, value)) return { kind: 'unchanged', result };
   return { kind: 'changed', after: { value }, result };

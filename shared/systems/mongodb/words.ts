@@ -1,4 +1,5 @@
-// One-line descriptions of optimes, values, requests and replies, for traces and screens.
+// One-line descriptions of MongoDB optimes (oplog positions), values, and a driver's requests and their replies, for
+// traces and screens.
 
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';

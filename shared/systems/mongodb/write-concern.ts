@@ -1,3 +1,7 @@
+// MongoDB's write concern. The primary has already applied a write, and holds back its reply (`answer`) until `w`
+// members have oplog entry `at`. Linearizable reads wait here too. The wait ends in success, a timeout or a
+// step-down.
+
 import { countWithData } from './config.ts';
 import { knownOpTime } from './oplog.ts';
 import { TIME_LIMIT, type ServerError } from './requests.ts';
@@ -53,6 +57,7 @@ export function onWaitTimer(ctx: StepContext, number: number): void {
   const waiter = state.waiters.find((candidate) => candidate.number === number);
   if (waiter === undefined) return;
   state.waiters = state.waiters.filter((candidate) => candidate !== waiter);
+  // A `found` answer belongs to a linearizable read, whose limit is maxTimeMS.
   const error = waiter.answer.kind === 'found' ? TIME_LIMIT : TIMED_OUT;
   reply(ctx, waiter.to, waiter.id, withError(waiter.answer, error));
 }
@@ -83,12 +88,13 @@ function countReached(state: MemberState, at: OpTime): number {
   const { members, arbiters } = state.set;
   return members.filter((member) => {
     const opTime = knownOpTime(state, member);
-    // A member whose oplog ends in any other term may not have the entry.
+    // An oplog that ends in neither the entry's term nor this primary's may have diverged before the entry.
     const isSameBranch = opTime.term === at.term || opTime.term === state.term;
     return isSameBranch && !arbiters.includes(member) && opTime.index >= at.index;
   }).length;
 }
 
+/** Combines the held-back reply with a write concern error. A successful write keeps its result. */
 function withError(answer: Waiter['answer'], error: ServerError): Waiter['answer'] {
   // A failed findAndModify reports its own error, but is retried if the write concern error allows it.
   if (answer.kind === 'error' && answer.error.message.startsWith(IN_FIND_AND_MODIFY)) {

@@ -21,16 +21,18 @@ const NOT_PRIMARY: ServerError = { code: 10107, message: 'not primary', retryabl
  */
 export function onWrite(ctx: StepContext, from: NodeId, id: number, request: WriteRequest): void {
   const { state } = ctx;
+  // Ignore a retransmission of a write that is already waiting for its write concern.
   if (isWaiting(state, from, id)) return;
   if (!state.writable) {
     reply(ctx, from, id, { kind: 'error', error: NOT_PRIMARY, version: versionOf(state) });
     return;
   }
-  const done = lookUp(state.data.sessions, request.session);
-  if (done !== undefined && done.number >= request.number) {
+  // Retryable writes: `number` is the transaction number, which rises within a session and is repeated by a retry.
+  const lastWrite = lookUp(state.data.sessions, request.session);
+  if (lastWrite !== undefined && lastWrite.number >= request.number) {
     // A duplicate of an older write in the session gets no reply, because no client is waiting for it.
-    if (done.number === request.number) {
-      acknowledge(ctx, from, id, lastOpTime(state), done.result, request.concern);
+    if (lastWrite.number === request.number) {
+      acknowledge(ctx, from, id, lastOpTime(state), lastWrite.result, request.concern);
     }
     return;
   }
@@ -65,6 +67,7 @@ function write(ctx: StepContext, request: WriteRequest, after: Change['after'], 
   return append(ctx, { key, after }, { session, number, result });
 }
 
+/** Replies with the result once oplog entry `at` satisfies the write concern. */
 function acknowledge(
   ctx: StepContext,
   to: NodeId,

@@ -19,7 +19,11 @@ import {
   type StepContext,
 } from './step-context.ts';
 
-/** Handles the CLUSTER commands with which admin tools inspect and change a cluster (redis cluster_legacy.c). */
+/**
+ * Handles the CLUSTER commands with which admin tools inspect and change a cluster (redis cluster_legacy.c). `keys`
+ * is GETKEYSINSLOT, `count` is COUNTKEYSINSLOT, `values` stands for DEBUG DIGEST-VALUE, and `take` is DELSLOTS,
+ * ADDSLOTS and BUMPEPOCH in one transaction. A `range` is a numbered group of hash slots (owners.ts).
+ */
 export function onClusterRequest(
   ctx: StepContext,
   request: Exclude<ClusterRequest, { kind: 'migrate' }>,

@@ -1,4 +1,5 @@
-// Builds and sends the messages of the cluster bus.
+// Builds and sends the messages of the cluster bus, over which Redis Cluster nodes exchange pings, gossip and votes.
+// Every message has a header that describes its sender. Pings and pongs also carry gossip about a few other nodes.
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, type Table } from '../../base/table.ts';
@@ -25,7 +26,7 @@ export function broadcast(ctx: StepContext, body: BusBody): void {
   for (const node of ctx.state.nodes) if (node !== ctx.state.self) send(ctx, node, message);
 }
 
-/** The gossip section of a ping or pong, and the blacklist with each entry's remaining time. */
+/** The gossip of a ping or pong, and the nodes blacklisted by CLUSTER FORGET, each with its remaining time in ms. */
 export function gossipSection(ctx: StepContext): { gossip: Gossip[]; forgotten?: Table<number> } {
   const { forgotten } = ctx.state;
   const gossip = gossipOf(ctx);
@@ -44,6 +45,7 @@ export function ping(ctx: StepContext, to: NodeId, kind: 'ping' | 'meet'): void 
   sendOnBus(ctx, to, { kind, ...gossipSection(ctx) });
 }
 
+/** A master's slot ranges and config epoch. `apart` lists the slots that this node tracks as ranges of their own. */
 export function claimOf(state: RedisState, master: NodeId): Claim {
   const claim = { configEpoch: memberOf(state, master).configEpoch, ranges: rangesOwnedBy(state, master) };
   return state.durable.apart === undefined ? claim : { ...claim, apart: splitSlotsOf(state.durable) };

@@ -1,4 +1,6 @@
-// How a node updates its epochs, roles and slot owners from what other nodes claim on the bus.
+// How a Redis Cluster node updates its epochs, roles and slot owners from the headers of cluster bus messages. A
+// claim lists a master's slots with its configEpoch, and of two claims to a slot the higher epoch wins. Slots are
+// tracked in numbered ranges; `apart` lists the slots that were split off as ranges of their own (owners.ts).
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -102,8 +104,8 @@ export function resolveEpochCollision(ctx: StepContext, from: NodeId, claim: Cla
 
 /**
  * Transfers a demoted master's slots to its new master. If that is this node, they become unassigned until their
- * owner claims them (clusterDelNodeSlots): a replica advertises its master's epoch, which the owner's may not
- * exceed.
+ * owner claims them (clusterDelNodeSlots). They must not stay with the demoted node: it now advertises its master's
+ * epoch, which the true owner's epoch may not exceed.
  */
 function moveSlots(ctx: StepContext, from: NodeId, to: NodeId, configEpoch: number): void {
   const { state } = ctx;
@@ -155,6 +157,7 @@ function applyClaim(ctx: StepContext, claimer: NodeId, configEpoch: number, rang
   if (lostAllSlots && (state.migrationBarrier !== null || lost === ranges.length)) {
     const wasMigrated = abandoned.length > 0 && abandoned.every((range) => isMovedTo(ctx, range, claimer));
     becomeReplicaOf(ctx, claimer);
+    // `wasMaster` makes the next synchronization report lost writes, and a completed migration loses none.
     if (wasMigrated) state.replication.wasMaster = false;
     markConfigChanged(ctx);
     broadcastPong(ctx);
@@ -178,6 +181,7 @@ function isUnclaimed({ durable, unclaimed = {} }: RedisState, range: number): bo
   return owner !== null && lookUp(unclaimed, String(range)) === owner;
 }
 
+/** Records which of the claimer's ranges its claim leaves out, and drops the records that no longer apply. */
 function noteUnclaimed({ state }: StepContext, claimer: NodeId, ranges: readonly number[]): void {
   const { unclaimed = {} } = state;
   for (const range of keysOf(unclaimed)) {

@@ -9,10 +9,16 @@ const WRITABLE_DELAY = 2000;
 const REJOIN_DELAY_MIN = 500;
 const REJOIN_DELAY_MAX = 5000;
 
-/** Recomputes whether the cluster is up, as this node sees it (redis cluster_legacy.c, clusterUpdateState). */
+/**
+ * Recomputes whether the cluster is up, as this node sees it; while it is down, clients get CLUSTERDOWN. It is up if
+ * the node reaches a majority of the masters with slots (the voters) and, if full coverage is required, every slot
+ * has a working owner (redis cluster_legacy.c, clusterUpdateState).
+ */
 export function updateClusterState(ctx: StepContext): void {
   const { state, now } = ctx;
   const amMaster = isMaster(state, state.self);
+  // A master that has just started, or was just in a minority, waits before it serves again. That gives it time to
+  // learn whether a replica has taken over its slots.
   if (amMaster && !state.isClusterOk && now - state.startedAt < WRITABLE_DELAY) return;
   const reachable = reachableVoters(state).length;
   const isMinority = reachable < quorumOf(state);

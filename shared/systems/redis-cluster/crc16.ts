@@ -15,10 +15,10 @@ export function crc16(text: string): number {
 function utf8(text: string): number[] {
   return Array.from(text).flatMap((letter) => {
     const code = letter.codePointAt(0) ?? 0;
-    const tail = (shift: number): number => 0x80 | ((code >> shift) & 0x3f);
+    const continuation = (shift: number): number => 0x80 | ((code >> shift) & 0x3f);
     if (code < 0x80) return [code];
-    if (code < 0x800) return [0xc0 | (code >> 6), tail(0)];
-    if (code < 0x10000) return [0xe0 | (code >> 12), tail(6), tail(0)];
-    return [0xf0 | (code >> 18), tail(12), tail(6), tail(0)];
+    if (code < 0x800) return [0xc0 | (code >> 6), continuation(0)];
+    if (code < 0x10000) return [0xe0 | (code >> 12), continuation(6), continuation(0)];
+    return [0xf0 | (code >> 18), continuation(12), continuation(6), continuation(0)];
   });
 }

@@ -1,4 +1,7 @@
-// Failure detection: pings, PFAIL (one node's suspicion) and FAIL (agreed by a majority of the masters).
+// Redis Cluster's failure detection. A node flags a peer as PFAIL (`state.suspects`) when its ping is unanswered and
+// the peer has been silent for the node timeout. Suspicions spread by gossip, and those of masters are kept as
+// failure reports (`state.reports`). Once a majority of the masters agrees, the node flags the peer as FAIL
+// (`failed`) and broadcasts that, which allows a failover. `state.pings` holds the unanswered pings.
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -137,7 +140,7 @@ export function onPong(ctx: StepContext, node: NodeId): void {
   logEvent(ctx, 'trust', `finds that ${node} has not failed after all`);
 }
 
-/** Processes gossip about other nodes. Only masters' failure reports count; any healthy report may save a ping. */
+/** Processes gossip about other nodes. Only masters' failure reports count, but anyone's newer pong time does. */
 export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip[]): void {
   const { state, now } = ctx;
   const fromMaster = isMaster(state, from);
@@ -155,9 +158,10 @@ export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip
       (state.reports[node] ??= {})[from] = now;
       failIfAgreed(ctx, node);
     } else if (fromMaster) dropReport(state, node, from);
-    const isQuiet = !(node in state.pings) && !(node in state.reports);
+    // Adopting a gossiped pong time postpones our own ping, so it is done only for a node that nobody doubts.
+    const isUndoubted = !(node in state.pings) && !(node in state.reports);
     const isNewer = pongReceived > lastPongOf(state, node) && pongReceived <= now + CLOCK_TOLERANCE;
-    if (!isFailing && isQuiet && isNewer) setPong(state, node, pongReceived);
+    if (!isFailing && isUndoubted && isNewer) setPong(state, node, pongReceived);
   }
 }
 

@@ -38,6 +38,7 @@ function step(
 ): JedisOutput[] {
   switch (input.kind) {
     case 'start':
+      // Fill the slot cache (`services`) with CLUSTER SLOTS from the local node.
       return [{ kind: 'request', to: state.self, id: ++state.requests, request: { kind: 'slots' } }];
     case 'operation':
       if (isAdministration(input.operation.kind)) return startTool(state, input.operation, env);

@@ -9,7 +9,10 @@ import { UNBLOCKED } from './replication.ts';
 import { REFUSALS } from './serve.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** The errors of Redis, Jedis and redis-cli's cluster manager, verbatim. `…` stands for names and numbers. */
+/**
+ * The errors of Redis, Jedis and redis-cli's cluster manager, verbatim. `…` stands for names and numbers. Unless
+ * `when` says otherwise, class `fail` means that the operation had no effect, and `info` that it may have had one.
+ */
 export const REDIS_ERRORS: readonly ErrorEntry[] = [
   {
     error: REFUSALS.down,

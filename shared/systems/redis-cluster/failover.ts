@@ -1,3 +1,7 @@
+// Redis Cluster's failover. A replica whose master is flagged FAIL waits, longer if other replicas have more data,
+// then increments the epoch and asks the masters for their votes. With a majority it takes over its master's slots
+// under that epoch, and announces this to every node. `election.epoch` is null until votes have been requested.
+
 import { randomBelow } from '../../base/random.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -38,6 +42,7 @@ export function considerFailover(ctx: StepContext): void {
     scheduleElection(ctx, master);
     return;
   }
+  // While waiting, it may learn that more replicas are ahead of it. They get to go first.
   if (election.epoch === null) {
     const rank = rankOf(state, master);
     if (rank > election.rank) {
@@ -60,6 +65,7 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, head: BusHeader): 
   if (master === null || master === self || !memberOf(state, master).failed) return;
   const votedAt = state.votes[master];
   if (votedAt !== undefined && now - votedAt < VOTE_TIMEOUTS * knobs.nodeTimeout) return;
+  // Refuse if a slot that the replica wants already has an owner with a newer config epoch.
   const isOutdated = rangesOfClaim(ctx, head.claim).some((range) => {
     const owner = ownerOf(durable, range);
     return owner !== null && memberOf(state, owner).configEpoch > head.claim.configEpoch;
@@ -95,8 +101,8 @@ function isFresh({ knobs, replication }: RedisState, now: number): boolean {
   if (knobs.replicaValidityFactor === 0) return true;
   if (replication.heardAt === null) return false;
   const age = now - replication.heardAt;
-  const beyond = age > knobs.nodeTimeout ? age - knobs.nodeTimeout : age;
-  return beyond <= REPLICA_PING + knobs.nodeTimeout * knobs.replicaValidityFactor;
+  const adjustedAge = age > knobs.nodeTimeout ? age - knobs.nodeTimeout : age;
+  return adjustedAge <= REPLICA_PING + knobs.nodeTimeout * knobs.replicaValidityFactor;
 }
 
 /** The replica's rank: the number of its master's other replicas with a higher replication offset. */

@@ -5,7 +5,11 @@ import { newReplication, streamId } from './replication.ts';
 import { layoutOf, type Layout } from './slots.ts';
 import type { Durable, Member, RedisKnobs, RedisState } from './types.ts';
 
-/** A node's initial state. The cluster starts fully formed: members know each other, and replicas are attached. */
+/**
+ * A Redis Cluster node's state at startup, restored from its disk (`durable`) if there is one. On the first start
+ * (incarnation 1) the cluster is fully formed: members know each other, and replicas are attached. After a restart,
+ * the node has no replication stream and considers the cluster down. types.ts explains the fields.
+ */
 export function init(config: Config<RedisKnobs>, durable: Durable | null): RedisState {
   const { self, incarnation } = config;
   const { migrationBarrier, allowReplicaMigration, ...knobs } = config.knobs;
@@ -13,6 +17,7 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
   const { masterOf } = layout;
   const isFirst = incarnation <= 1;
   const master = masterOf.get(self) ?? null;
+  // A master and its replicas derive the same first replication ID, so they need no initial synchronization.
   const stream = streamId(master ?? self, 1, config.nodes.indexOf(master ?? self) + 1);
   const replicas = config.members.filter((node) => masterOf.get(node) === self);
   const disk = durable ?? emptyDisk(config, layout);
@@ -21,6 +26,7 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
   return {
     self,
     nodes,
+    // `founders` (the initial members) and `migrationBarrier` are stored only if they differ from their defaults.
     ...(nodes.join() === config.members.join() ? {} : { founders: config.members }),
     knobs,
     ...(barrier === MIGRATION_BARRIER ? {} : { migrationBarrier: barrier }),
@@ -53,7 +59,7 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
 function emptyDisk({ self, members, incarnation }: Config<RedisKnobs>, layout: Layout): Durable {
   const isMember = incarnation <= 1 && members.includes(self);
   const known = isMember ? members : [self];
-  const lines = known.map((node, index): [NodeId, Member] => {
+  const entries = known.map((node, index): [NodeId, Member] => {
     const master = isMember ? (layout.masterOf.get(node) ?? null) : null;
     return [node, { configEpoch: isMember ? index + 1 : 0, master, failed: false }];
   });
@@ -62,7 +68,7 @@ function emptyDisk({ self, members, incarnation }: Config<RedisKnobs>, layout: L
     ...(incarnation > 1 ? { hasNewId: true } : {}),
     currentEpoch: isMember ? members.length : 0,
     lastVoteEpoch: 0,
-    members: Object.fromEntries(lines),
+    members: Object.fromEntries(entries),
     owners: layout.masters.map((node) => (isMember ? node : null)),
     snapshot: {},
   };

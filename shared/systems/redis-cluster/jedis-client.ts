@@ -1,4 +1,7 @@
-// Jedis's retry loop for one command: routing by slot, redirections, timeouts and slot cache refreshes.
+// The retry loop of Jedis, the Java client for Redis Cluster. It sends a command to the node that its slot cache
+// (`services` and `apart`) names, and follows MOVED and ASK redirections. After repeated connection failures it backs
+// off (stage `sleep`) and refreshes the cache (stage `renew`). Once a write has gone unanswered (`isDoubtful`), any
+// later error has class `info`, meaning that the outcome is unknown, instead of `fail`.
 
 import { failInvariant } from '../../base/assert.ts';
 import { randomBelow } from '../../base/random.ts';
@@ -119,6 +122,7 @@ export function onReply(
   }
 }
 
+/** The command has run. Finishes the operation, or first sends WAIT to the same node if that was requested. */
 function onDone(
   state: JedisDriverState,
   open: OpenOperation,
@@ -207,6 +211,7 @@ function onFailedAttempt(state: JedisDriverState, open: OpenOperation, env: Step
   open.stage = 'sleep';
   const left = open.deadline - env.now;
   if (open.attemptsLeft > 0 && left < 0) return giveUp(state, open, JEDIS_ERRORS.deadline);
+  // The backoff is random, up to the remaining time divided by the square of the remaining attempts.
   const longest = open.attemptsLeft > 0 ? Math.floor(left / (open.attemptsLeft * open.attemptsLeft)) : 0;
   const after = randomBelow(env.random, longest + 1);
   return [

@@ -5,9 +5,11 @@ import type { Command } from '../common/store.ts';
 import type { ToolState } from './redis-cli-types.ts';
 import type { Reply, Request, Service } from './requests.ts';
 
+/** The types of the simulated Redis Cluster client: Jedis for applications, and redis-cli for administrators. */
 export interface JedisDriverShape extends DriverTypes {
   readonly knobs: object;
   readonly state: JedisDriverState;
+  /** Per operation: `socket-` is its socket timeout, `sleep-` its backoff, and `tool-` redis-cli's retransmission. */
   readonly timer: `socket-${string}` | `sleep-${string}` | `tool-${string}`;
   readonly request: Request;
   readonly reply: Reply;

@@ -1,6 +1,6 @@
 import type { Knob } from '../system.ts';
 
-/** Redis Cluster's settings, most of them redis.conf's. */
+/** The settings that a user can change in a simulated Redis Cluster. `source` names the real setting behind each. */
 export const REDIS_KNOBS: readonly Knob[] = [
   {
     kind: 'integer',

@@ -1,4 +1,6 @@
-// Adding nodes to this node's view of the cluster, and removing them.
+// Adding nodes to a Redis Cluster node's view of the cluster, and removing them: CLUSTER MEET, FORGET and RESET. A
+// forgotten node is blacklisted for a while, so that gossip does not bring it back. Before the first change, the
+// initial members are saved in `state.founders`, from which replica migration derives the initial layout.
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

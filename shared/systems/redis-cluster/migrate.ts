@@ -14,8 +14,9 @@ import type { Migration, RedisShape, RestoredMessage, RestoreMessage } from './t
 export const IO_ERROR = 'IOERR error or timeout reading to target instance';
 
 /**
- * MIGRATE: sends keys to another node, and deletes them once it has them. Redis is single-threaded, so the whole
- * node blocks until the reply (redis cluster.c, migrateCommand).
+ * MIGRATE, which moves keys to another node during resharding. The source sends them in a `restore` message, the
+ * target stores them and replies `restored`, and only then does the source delete them. Redis is single-threaded, so
+ * the whole source blocks until the reply, and queues other inputs in `backlog` (redis cluster.c, migrateCommand).
  */
 export function migrate(
   ctx: StepContext,
@@ -90,6 +91,7 @@ export function failMigration(ctx: StepContext): void {
   finishMigration(ctx, { kind: 'error', error: IO_ERROR });
 }
 
+/** Deletes the keys that the target has stored, and replies to the client. Rejected keys stay here. */
 export function onRestored(ctx: StepContext, from: NodeId, { id, keys, error }: RestoredMessage): void {
   const { migration } = ctx.state;
   if (migration === undefined || migration.id !== id || migration.target !== from) return;

@@ -1,3 +1,6 @@
+// A Redis Cluster node's table of which master owns which hash slots. `durable.owners` has the owner of each initial
+// range, and `durable.apart` the owner of each slot that was split off from one.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { rangesOf, slotOf, type SlotRange } from './slots.ts';
@@ -122,6 +125,7 @@ export function spanText({ first, last }: SlotRange): string {
   return first === last ? String(first) : `${first}-${last}`;
 }
 
+/** The spans that remain when the given slots, in ascending order, are cut out of a span. */
 function without({ first, last }: SlotRange, slots: readonly number[]): SlotRange[] {
   const holes = slots.filter((slot) => first <= slot && slot <= last);
   const starts = [first, ...holes.map((slot) => slot + 1)];

@@ -1,3 +1,6 @@
+// Redis's persistence: periodic RDB snapshots and, optionally, the append-only file. Without that file, a crash loses
+// every write since the last snapshot. `markDirty` tells the simulator to save what `diskOf` returns.
+
 import { markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { Durable, RedisState } from './types.ts';

@@ -1,4 +1,5 @@
-// How redis-cli sends its calls, one at a time, with TCP's retransmissions and timeouts.
+// How the simulated `redis-cli --cluster` (the `tool`) sends its calls to nodes, one at a time. redis-cli waits as
+// long as TCP does, so the retransmissions and timeouts here are those of TCP.
 
 import { assert } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -14,7 +15,7 @@ const RESEND_MAX = 120_000;
 const CONNECT_TIMEOUT = 127_000;
 const ANSWER_TIMEOUT = 924_600;
 
-/** How long to wait for a node's reply, in milliseconds. */
+/** How long to wait for a node's reply, in ms. The first stage, `look`, connects to each node and inspects it. */
 export function timeoutOf({ stage }: ToolState): number {
   return stage === 'look' ? CONNECT_TIMEOUT : ANSWER_TIMEOUT;
 }

@@ -1,3 +1,7 @@
+// The consistency check that `redis-cli --cluster` runs before it changes a cluster. It compares the CLUSTER NODES
+// replies of all reachable nodes (`seen`). Slots are tracked in numbered ranges (owners.ts). A slot is open if it is
+// being migrated or imported, and uncovered if no reachable node claims it.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { slotOfRange } from './owners.ts';
@@ -19,7 +23,7 @@ export function checkCluster(seen: NodeReports): string[] {
   const agree = new Set(nodes.map((node) => signatureOf(lookUp(seen, node)?.lines ?? []))).size <= 1;
   return [
     ...(agree ? [] : [CHECK_ERRORS.disagree]),
-    ...nodes.flatMap((node) => openSlots(node, seen)),
+    ...nodes.flatMap((node) => openSlotWarnings(node, seen)),
     ...(isCovered(seen) ? [] : [CHECK_ERRORS.uncovered]),
   ];
 }
@@ -64,6 +68,7 @@ export function ownersOf(range: number, seen: NodeReports): NodeId[] {
     .map(({ node }) => node);
 }
 
+/** True if a line's `slots`, a text such as "0-5460 7000", includes the slot. */
 export function hasSlot({ slots }: NodeLine, slot: number): boolean {
   return slots.split(' ').some((span) => {
     const [first = '', last = first] = span.split('-');
@@ -80,7 +85,7 @@ function signatureOf(lines: readonly NodeLine[]): string {
     .join('|');
 }
 
-function openSlots(node: string, seen: NodeReports): string[] {
+function openSlotWarnings(node: string, seen: NodeReports): string[] {
   const report = lookUp(seen, node);
   const states = [
     ['migrating', report?.migrating ?? {}],

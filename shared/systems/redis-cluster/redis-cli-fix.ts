@@ -1,3 +1,6 @@
+// `redis-cli --cluster fix`, which repairs slots after an interrupted resharding or a lost master. This file only
+// plans the calls, from each node's CLUSTER NODES reply (`seen`) and key counts. Slots come in numbered ranges.
+
 import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -16,6 +19,7 @@ export const FIX_ERRORS = {
 /** A range to be fixed. `owners` are the masters that claim it or hold keys in it; `owner` is the one chosen. */
 type BrokenRange = {
   readonly range: number;
+  /** How many keys a node holds in the range. */
   readonly keys: (node: NodeId) => number;
   readonly masters: readonly NodeId[];
   readonly owners: readonly NodeId[];
@@ -56,9 +60,11 @@ function fixOpen(known: PlanInput, range: number): readonly Call[] | string {
   const calls = settleOwner(broken);
   const { migrating, importing, owner, keys } = broken;
   const [source, target] = [migrating[0], importing[0]];
+  // One source and one target: finish the interrupted move.
   if (migrating.length === 1 && importing.length === 1 && source !== undefined && target !== undefined) {
     return [...calls, ...moveRange(range, source, target, known.seen)];
   }
+  // No source: return the importing nodes' keys to the owner, and tell every other master who that is.
   if (migrating.length === 0) {
     const others = broken.masters.filter((node) => node !== owner);
     return [
@@ -69,6 +75,7 @@ function fixOpen(known: PlanInput, range: number): readonly Call[] | string {
       ...others.map((node) => assign(range, node, owner)),
     ];
   }
+  // One source, with no target or several: this can be fixed only if no keys would be left behind.
   if (migrating.length === 1 && source !== undefined) {
     if (importing.length === 0 && (source === owner || keys(source) === 0)) {
       return [...calls, stable(range, source)];
@@ -166,6 +173,7 @@ function nodeWithMostKeys(nodes: readonly NodeId[], keys: (node: NodeId) => numb
   return nodes.reduce((best, node) => (keys(node) > keys(best) ? node : best), nodes[0] ?? '');
 }
 
+/** Makes a node claim the range under a new epoch: DELSLOTS, ADDSLOTS and BUMPEPOCH. */
 function take(range: number, node: NodeId): Call {
   return { to: node, request: { kind: 'take', range } };
 }
@@ -182,6 +190,7 @@ function assign(range: number, node: NodeId, owner: NodeId): Call {
   return set(range, node, 'node', owner);
 }
 
+/** CLUSTER SETSLOT, sent to node `at`. `to` is the subcommand, and `node` its argument. */
 function set(
   range: number,
   at: NodeId,

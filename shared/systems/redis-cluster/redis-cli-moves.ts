@@ -1,3 +1,6 @@
+// The sequence of commands with which `redis-cli --cluster` moves a range of hash slots from one master to another.
+// Resharding and fixing both build their plans from it.
+
 import type { Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import { ownLinesOf, type NodeReports } from './redis-cli-check.ts';
@@ -27,8 +30,9 @@ export type PlanInput = {
 const KEYS_AT_A_TIME = 10;
 
 /**
- * The calls that move a range (clusterManagerMoveSlot). The target is told first, so that it never redirects a
- * client back to the source.
+ * The calls that move a range (clusterManagerMoveSlot): open it on both nodes with CLUSTER SETSLOT, move the keys,
+ * and tell every master the new owner. The target is told first, so that it never redirects a client back to the
+ * source.
  */
 export function moveRange(range: number, source: NodeId, target: NodeId, seen: NodeReports): Call[] {
   const set = (at: NodeId, to: 'importing' | 'migrating' | 'node', node: NodeId): Call => ({

@@ -1,3 +1,7 @@
+// Turns an administrator's operation into the calls of `redis-cli --cluster` reshard, fix, add-node or del-node.
+// `seen` holds each reachable node's CLUSTER NODES reply. For `join` and `leave`, the operation's `key` names the
+// node.
+
 import { failInvariant } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
@@ -39,6 +43,7 @@ export function isFix({ options }: Operation): boolean {
   return options?.['fix'] === true;
 }
 
+/** reshard: moves the key's slot, or all slots of its master, to node `to`. The cluster must pass the check first. */
 function planReshard({ key, to = '', options }: Operation, seen: NodeReports): readonly Call[] | string {
   const problems = checkCluster(seen);
   if (problems.length > 0) return [...problems, PLAN_ERRORS.reshard].join(' ');

@@ -3,7 +3,7 @@ import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { Call } from './redis-cli-moves.ts';
 import type { ClusterNodes } from './requests.ts';
 
-/** A running redis-cli command. It makes one call at a time. */
+/** A running `redis-cli --cluster` command: reshard, fix, add-node or del-node. It makes one call at a time. */
 export type ToolState = {
   readonly operation: Operation;
   /** `look`: loading each node's configuration. `count`: counting the keys of slots to fix. `act`: running the plan. */
@@ -21,6 +21,6 @@ export type ToolState = {
   /** When the current call was first sent. `resendAfter` is its retransmission delay. */
   since: number;
   resendAfter: number;
-  /** The source's key values, while the target's are fetched for comparison. */
+  /** If MIGRATE finds keys already on the target (BUSYKEY): the source's values, while the target's are fetched. */
   compared: readonly string[] | null;
 };

@@ -1,3 +1,7 @@
+// Runs a `redis-cli --cluster` command (a `tool`) as a queue of calls, one at a time, in three stages. `look` asks
+// every node for CLUSTER NODES, `count` counts the keys in broken slots (only for a fix), and `act` carries out the
+// plan from redis-cli-plan.ts. A command that ends in class `fail` changed nothing; in class `info` it may have.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 import type { StepEnvironment } from '../../sim/protocol.ts';
@@ -69,6 +73,7 @@ export function onToolReply(
       if (reply.keys.length > 0 && call.then !== undefined) {
         const { to } = call.then;
         const migrate = { kind: 'migrate', keys: reply.keys, to, replace: false, timeout: 60_000 } as const;
+        // Put the MIGRATE ahead of this call, which is then repeated for the next batch.
         // Ten keys at a time, until there are none (CLUSTER_MANAGER_MIGRATE_PIPELINE).
         tool.calls.unshift({ to: call.to, request: migrate });
         return sendRequest(state, tool, env);
@@ -160,6 +165,7 @@ function onValues(
   return finish(state, tool, { class: 'info', error });
 }
 
+/** Handles an error reply. A call may name an error to ignore (`accepts`) or to retry after (`repeatsOn`). */
 function onError(
   state: JedisDriverState,
   tool: ToolState,
@@ -171,6 +177,7 @@ function onError(
   if (repeatsOn !== undefined && error.startsWith(repeatsOn)) {
     return [{ kind: 'set-timer', timer: `tool-${tool.operation.id}`, after: JOIN_PAUSE }];
   }
+  // The target already has a key. Compare both nodes' values, and if they match, migrate again with REPLACE.
   if (request.kind === 'migrate' && !request.replace && error.includes('BUSYKEY')) {
     const values = { kind: 'values', keys: request.keys } as const;
     const again = { to, request: { ...request, replace: true } };

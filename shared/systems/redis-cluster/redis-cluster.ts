@@ -104,7 +104,10 @@ function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonl
   return nodes.filter((node) => node === master || masterOf.get(node) === master);
 }
 
-/** Availability is per slot range: each is served on its master's side, if that master considers the cluster up. */
+/**
+ * Says what the nodes on one side of a network partition can serve. A slot range is served on its master's side, if
+ * that master considers the cluster up.
+ */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const slots = firstSlotsOf(members, rangesOf(Math.min(Number(knobs['masters']), nodes.length)));
@@ -149,6 +152,7 @@ function claims(member: SideMember, slot: number): boolean {
   return spansOf(member).some(([first, last]) => first <= slot && slot <= last);
 }
 
+/** The slots that a node claims, parsed from its view (view.ts), where they are a text such as "0-5460, 7000". */
 function spansOf(member: SideMember): [first: number, last: number][] {
   const text = factOf(member, SLOTS_FACT);
   if (text === '') return [];

@@ -30,12 +30,15 @@ export function considerMigration(ctx: StepContext): void {
   const working = new Map(state.nodes.map((node) => [node, workingReplicas(ctx, node)]));
   const most = Math.max(...[...working.values()].map(({ length }) => length));
   const mine = working.get(master) ?? [];
+  // Only a replica of a master with the most working replicas may move, and never the last one.
   if (most < 2 || mine.length < most) return;
   const orphans = state.nodes.filter((node) => isOrphaned(ctx, node, working.get(node) ?? []));
   noteOrphans(ctx, orphans);
+  // Its master must keep at least `barrier` replicas that are not suspected of failing.
   if (!state.isClusterOk || mine.filter((node) => !(node in state.suspects)).length <= barrier) return;
   const target = orphans[0];
   const candidates = [...working.values()].filter(({ length }) => length === most).flat();
+  // Every replica runs this check on its own. So that only one moves, it must have the smallest name.
   if (target === undefined || candidates.some((node) => node < state.self)) return;
   if (now - (lookUp(state.orphans ?? {}, target) ?? now) <= MIGRATION_DELAY) return;
   logEvent(ctx, 'role', `leaves ${master} for ${target}, which has no replica any more`);
@@ -49,14 +52,14 @@ function workingReplicas(ctx: StepContext, node: NodeId): NodeId[] {
   return replicasOf(ctx, node).filter((replica) => !memberOf(ctx.state, replica).failed);
 }
 
-/** True for a working master with slots and no working replica, if it has a failed one or began with or as one. */
+/** True for a working master with slots that should have replicas but has no working one. */
 function isOrphaned(ctx: StepContext, node: NodeId, replicas: readonly NodeId[]): boolean {
   const { state } = ctx;
   if (!isMaster(state, node) || memberOf(state, node).failed || replicas.length > 0) return false;
   return rangesOwnedBy(state, node).length > 0 && hadReplicas(ctx, node);
 }
 
-/** A master that was created or added without replicas is never a migration target. */
+/** True if it has a replica, even a failed one, or initially had or was one. Other masters are never targets. */
 function hadReplicas(ctx: StepContext, node: NodeId): boolean {
   const { state } = ctx;
   if (replicasOf(ctx, node).length > 0) return true;
@@ -66,6 +69,7 @@ function hadReplicas(ctx: StepContext, node: NodeId): boolean {
   );
 }
 
+/** Keeps `state.orphans` up to date: the time since which each of these masters has been orphaned. */
 function noteOrphans({ state, now }: StepContext, orphans: readonly NodeId[]): void {
   const since = state.orphans ?? {};
   for (const node of keysOf(since)) if (!orphans.includes(node)) delete since[node];

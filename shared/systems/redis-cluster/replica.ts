@@ -89,6 +89,7 @@ function step(state: RedisState, input: Input<RedisShape>, env: StepEnvironment)
     isUnsettled: false,
   };
   handleOrQueue(ctx, input);
+  // A handler sets `isUnsettled` if its change may affect whether the cluster is up.
   if (ctx.isUnsettled) updateClusterState(ctx);
   return ctx;
 }
@@ -127,6 +128,7 @@ function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
   else if (ctx.state.migration !== undefined) failMigration(ctx);
 }
 
+/** Starts the timers. On its first start a node is part of a running cluster; after a restart it pings everyone. */
 function start(ctx: StepContext): void {
   const { state, now, random } = ctx;
   const { self, nodes, durable, replication } = state;
@@ -182,9 +184,11 @@ function onCron(ctx: StepContext): void {
   watchPeers(ctx);
   considerFailover(ctx);
   considerMigration(ctx);
+  // The cluster may come up merely because a delay has passed, so keep checking while it is down.
   if (!ctx.state.isClusterOk) ctx.isUnsettled = true;
 }
 
+/** Routes a message: `restore` and `restored` belong to MIGRATE, `bus` to the cluster bus, the rest to replication. */
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
   if (message.kind === 'bus' && message.body.kind === 'meet') {
@@ -203,7 +207,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   else onUnknownNode(ctx, from, message);
 }
 
-/** Replication goes by address, not by ID: the replicas of a master that lost its disk copy its empty data set. */
+/** A node that lost its disk has a new ID. Replication goes by address, so its replicas copy its empty data set. */
 function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): void {
   if (message.kind === 'ack') onLinkMessage(ctx, from, message);
   else if (message.kind === 'bus' && message.body.kind === 'ping') sendOnBus(ctx, from, { kind: 'new-id' });

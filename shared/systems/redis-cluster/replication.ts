@@ -1,4 +1,6 @@
-// Asynchronous replication from a master to its replicas, and WAIT.
+// Redis's asynchronous replication from a master to its replicas, and WAIT. The master sends each change (`stream`)
+// and a periodic ping (`alive`), both with its replication ID and offset. A replica reports its offset (`ack`) every
+// second, or when asked (`get-ack`). An `ack` with the wrong ID gets the whole data set in reply (`sync`).
 
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -107,6 +109,7 @@ export function wait(
   for (const node of keysOf(replication.replicas)) send(ctx, node, { kind: 'get-ack' });
 }
 
+/** Ends a WAIT, on its timeout or on success, by replying with the number of replicas that have the writes. */
 export function onWaitTimer(ctx: StepContext, number: string): void {
   const { replication } = ctx.state;
   const waiting = lookUp(replication.waits, number);
@@ -171,6 +174,7 @@ export function countGoodReplicas({ replication }: RedisState, now: number, lag:
   ).length;
 }
 
+/** Records a replica's offset and completes the WAITs that it satisfies, or resynchronizes the replica. */
 function onAck(ctx: StepContext, from: NodeId, id: string, offset: number): void {
   const { state, now } = ctx;
   const { replication } = state;

@@ -1,3 +1,6 @@
+// The commands that clients and admin tools send to a Redis Cluster node, and its replies. Hash slots are tracked in
+// numbered ranges: one per initial master, and one for each slot that was split off to be moved on its own.
+
 import type { Table } from '../../base/table.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { Command } from '../common/store.ts';
@@ -27,6 +30,7 @@ export type ClusterRequest =
   /** CLUSTER NODES, and whether the node is empty. */
   | { readonly kind: 'nodes' }
   | {
+      /** CLUSTER SETSLOT. `to` is the subcommand, and `node` the target, source or new owner that it names. */
       readonly kind: 'setslot';
       readonly range: number;
       readonly to: 'migrating' | 'importing' | 'node' | 'stable';
@@ -52,7 +56,7 @@ export type ClusterRequest =
   /** CLUSTER RESET SOFT. */
   | { readonly kind: 'reset' };
 
-/** One range of CLUSTER SLOTS. */
+/** The nodes that serve one range, as CLUSTER SLOTS lists them. `master` is null if the range is unassigned. */
 export type Service = { readonly master: NodeId | null; readonly replicas: readonly NodeId[] };
 
 /** The reply to CLUSTER SLOTS. `apart` has the slots that were split off, by slot. */
@@ -82,9 +86,11 @@ export type ClusterNodes = {
 
 export type Reply =
   | ({ readonly kind: 'slots' } & ServiceMap)
+  /** A command's result. `applied` is false for a failed compare-and-set. `offset` is for a later WAIT. */
   | { readonly kind: 'done'; readonly value: StoredValue; readonly applied: boolean; readonly offset: number }
+  /** The reply to WAIT: how many replicas have the writes. */
   | { readonly kind: 'waited'; readonly replicas: number }
-  /** An ASK redirection applies to this command only: the slot still belongs to this node. */
+  /** Redirections. MOVED names the slot's owner. ASK applies to this command only, while the slot is migrating. */
   | { readonly kind: 'moved' | 'ask'; readonly slot: number; readonly to: NodeId }
   | { readonly kind: 'error'; readonly error: string }
   | ({ readonly kind: 'nodes' } & ClusterNodes)

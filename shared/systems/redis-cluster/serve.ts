@@ -1,3 +1,6 @@
+// How a Redis Cluster node serves client requests. A command runs here only if this node serves its key's hash slot;
+// otherwise the client is redirected or gets an error. A write is acknowledged without waiting for the replicas.
+
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { execute, isWrite } from '../common/store.ts';
@@ -48,7 +51,7 @@ function runCommand(ctx: StepContext, request: Request & { kind: 'command' }): R
   const refusal = redirect(state, request);
   if (refusal !== null) return refusal;
   const { minReplicasToWrite, minReplicasMaxLag } = state.knobs;
-  // A fix can assign slots to a replica, which Redis does not prevent.
+  // `redis-cli --cluster fix` can assign slots to a replica, which Redis does not prevent.
   if (isWrite(command) && !isMaster(state, state.self)) return { kind: 'error', error: REFUSALS.replica };
   if (isWrite(command) && minReplicasToWrite > countGoodReplicas(state, ctx.now, minReplicasMaxLag)) {
     return { kind: 'error', error: REFUSALS.fewReplicas };
@@ -79,6 +82,7 @@ function redirect(
   if (migrationTarget !== undefined && lookUp(state.data, key) === undefined) {
     return { kind: 'ask', slot: slotOf(key), to: migrationTarget };
   }
+  // An importing node serves only clients that followed an ASK, and a replica only reads after READONLY.
   if (owner === self || (asking === true && String(range) in (durable.importing ?? {}))) return null;
   if (readonly && !isWrite(command) && masterOf(state, self) === owner) return null;
   return { kind: 'moved', slot: slotOf(key), to: addressOf(state, owner) };
@@ -88,7 +92,7 @@ function addressOf(state: RedisState, node: NodeId): NodeId {
   return hasAddress(state, node) ? node : NO_ADDRESS;
 }
 
-/** CLUSTER SLOTS: each range with its master and those of its replicas that have not failed. */
+/** CLUSTER SLOTS: each range's master and its replicas that have not failed. `apart` has the slots moved singly. */
 function serviceMapOf(state: RedisState): ServiceMap {
   const { durable } = state;
   const replicas = state.nodes.filter((node) => !isMaster(state, node) && !memberOf(state, node).failed);

@@ -1,3 +1,7 @@
+// The commands that change who owns a hash slot. To move one, an admin tool marks it as importing on the target and
+// as migrating on the source, moves the keys, and then assigns it with SETSLOT NODE. STABLE clears the marks. Slots
+// are tracked in numbered ranges, and a slot that moves on its own is first split off as a range (owners.ts).
+
 import { unreachable } from '../../base/assert.ts';
 import { keysOf } from '../../base/table.ts';
 import { broadcastPong } from './bus.ts';
@@ -127,8 +131,9 @@ function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
     rangesOwnedBy(state, self).length === 0 &&
     state.migrationBarrier !== null
   ) {
+    // A master that gives away its last slot follows it, unless replica migration is off (a null barrier).
     becomeReplicaOf(ctx, node);
-    // Its last slot was migrated with all its keys, so becoming a replica loses no data.
+    // All keys were migrated, so the next synchronization has no lost writes to report.
     state.replication.wasMaster = false;
   }
   dropEmptyTables(durable);

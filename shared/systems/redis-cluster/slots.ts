@@ -1,3 +1,5 @@
+// Redis Cluster's hash slots: which slot a key belongs to, and how a new cluster divides the slots among its nodes.
+
 import { crc16 } from './crc16.ts';
 import type { NodeId } from '../../sim/operation.ts';
 
@@ -17,6 +19,7 @@ export type SlotRange = { readonly first: number; readonly last: number };
 
 /** The slots split evenly, as `redis-cli --cluster create` does: each end is rounded to the nearest slot. */
 export function rangesOf(masters: number): SlotRange[] {
+  // This is count * SLOTS / masters, rounded in integer arithmetic.
   const end = (count: number): number => Math.floor((2 * count * SLOTS + masters) / (2 * masters));
   return Array.from({ length: masters }, (_, index) => ({ first: end(index), last: end(index + 1) - 1 }));
 }

@@ -1,7 +1,10 @@
+// The context that a Redis Cluster node's handlers share while it processes one input, and queries on the node's view
+// of the cluster. Hash slots are tracked in numbered ranges (owners.ts).
+
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { MarkName } from '../../sim/protocol.ts';
-import { logEvent as markOf, markDirty, type StepContextOf } from '../common/step-context.ts';
+import { logEvent as logInEpoch, markDirty, type StepContextOf } from '../common/step-context.ts';
 import { ownersIn, rangesOwnedIn } from './owners.ts';
 import type { Member, RedisShape, RedisState } from './types.ts';
 
@@ -16,7 +19,7 @@ export interface StepContext extends StepContextOf<RedisShape> {
 
 export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   const { self, durable } = ctx.state;
-  markOf(ctx, name, `${self} ${text}`, durable.currentEpoch);
+  logInEpoch(ctx, name, `${self} ${text}`, durable.currentEpoch);
 }
 
 /** Records a configuration change: it is saved to disk, and the cluster state is recomputed. */
@@ -35,6 +38,7 @@ export function knows(state: RedisState, node: NodeId): boolean {
   return node in state.durable.members;
 }
 
+/** False if the node is flagged NOADDR, because a node with another ID has answered at its address. */
 export function hasAddress(state: RedisState, node: NodeId): boolean {
   return memberOf(state, node).hasNoAddress !== true;
 }

@@ -6,12 +6,13 @@ export const BUS = 0;
 export const REPLICATION = 1;
 export const MIGRATION = 2;
 
+/** Tells the simulated network which lane a message between Redis Cluster nodes uses. */
 export const redisStreams: StreamsOf<RedisShape> = {
   lanes: 3,
   lane({ kind }) {
     if (kind === 'bus') return BUS;
     return kind === 'restore' || kind === 'restored' ? MIGRATION : REPLICATION;
   },
-  // A newer acknowledgement or ping replaces one that is still queued.
+  // A replica's newer acknowledgement, or a master's newer ping (`alive`), replaces one that is still queued.
   repeats: ({ kind }, earlier) => kind === earlier.kind && (kind === 'ack' || kind === 'alive'),
 };

@@ -4,6 +4,10 @@ import type { Input, ProtocolTypes } from '../../sim/protocol.ts';
 import type { Reply, Request } from './requests.ts';
 import type { Entry } from '../common/store.ts';
 
+/**
+ * The types of one simulated Redis Cluster node. Hash slots are tracked in numbered ranges (owners.ts). The cluster
+ * bus carries gossip and votes between all nodes, and a replication link carries a master's data to one replica.
+ */
 export interface RedisShape extends ProtocolTypes {
   readonly knobs: RedisKnobs;
   readonly state: RedisState;
@@ -35,7 +39,7 @@ export type RedisKnobs = {
   readonly appendOnly: boolean;
 };
 
-/** `cron`: ten times a second, as `clusterCron`; `replication`: once a second, as `replicationCron`. */
+/** `cron` fires ten times a second and `replication` once. `migrate` and `wait-` time out MIGRATE and WAIT. */
 export type Timer = 'cron' | 'replication' | 'migrate' | `wait-${number}`;
 
 /** A node's line in nodes.conf. */
@@ -50,12 +54,13 @@ export type Member = {
   hasNoAddress?: true;
 };
 
-/** nodes.conf and dump.rdb. */
+/** What a node keeps on disk: nodes.conf and dump.rdb. */
 export type Durable = {
   /** False for a node outside any cluster: a spare, or one that was reset or lost its disk and with it its ID. */
   isMember: boolean;
   /** From the loss of the disk until the node joins again: the others know its machine under another ID. */
   hasNewId?: true;
+  /** The cluster's logical clock, like a term in Raft. `lastVoteEpoch` is the last epoch in which this node voted. */
   currentEpoch: number;
   lastVoteEpoch: number;
   readonly members: Table<Member>;
@@ -87,7 +92,7 @@ export type Replica = {
   ackedAt: number;
 };
 
-/** A client blocked in WAIT. */
+/** A WAIT from the client at node `to`, blocked until `replicas` replicas have acknowledged `offset`. */
 export type Wait = {
   readonly to: NodeId;
   readonly request: number;
@@ -106,6 +111,7 @@ export type Replication = {
   openedAt: number;
   /** True if this node was a master, and so may have writes that its new master lacks. */
   wasMaster: boolean;
+  /** On a master: the connected replicas. */
   readonly replicas: Table<Replica>;
   readonly waits: Table<Wait>;
   /** The counter behind the keys of `waits`. */
@@ -117,6 +123,7 @@ export type Replication = {
 
 /** A replica's attempt to replace its failed master. */
 export type Election = {
+  /** When the replica requests votes. The election's timeout counts from then. */
   startAt: number;
   /** How many of the master's other replicas have more data. Each one delays `startAt`. */
   rank: number;
@@ -145,6 +152,7 @@ export type RedisState = {
   readonly knobs: Omit<RedisKnobs, 'migrationBarrier' | 'allowReplicaMigration'>;
   /** The migration barrier, or null if replica migration is off. Absent for the default. */
   readonly migrationBarrier?: number | null;
+  /** 1 at the first start of the process, and higher after each restart. */
   readonly incarnation: number;
   readonly durable: Durable;
   /** The keys in memory. */
@@ -169,9 +177,10 @@ export type RedisState = {
   readonly offsets: Table<number>;
   readonly replication: Replication;
   election: Election | null;
+  /** The cluster state as this node sees it. While it is false, clients get CLUSTERDOWN. */
   isClusterOk: boolean;
   startedAt: number;
-  /** When this node last found itself with a minority of the masters. */
+  /** When this node last found that it could not reach a majority of the masters. */
   minorityAt: number | null;
   /** How often the `cron` timer has fired. */
   ticks: number;
@@ -201,6 +210,7 @@ export type BusHeader = {
   readonly offset: number;
 };
 
+/** What the sender knows of a third node: whether it is in PFAIL or FAIL, and the time of its last pong. */
 export type Gossip = { readonly node: NodeId; readonly isFailing: boolean; readonly pongReceived: number };
 
 export type BusBody =
@@ -211,6 +221,7 @@ export type BusBody =
       readonly forgotten?: Readonly<Table<number>>;
     }
   | { readonly kind: 'fail'; readonly node: NodeId }
+  /** Corrects an outdated claim of the receiver: `node` owns these slots now. */
   | { readonly kind: 'update'; readonly node: NodeId; readonly claim: Claim }
   /** The pong of a node that lost its disk and has a new ID. */
   | { readonly kind: 'new-id' }
@@ -219,7 +230,10 @@ export type BusBody =
 
 export type BusMessage = { readonly kind: 'bus'; readonly head: BusHeader; readonly body: BusBody };
 
-/** The messages on a replication link. */
+/**
+ * The messages on a replication link. `stream` carries one change (a null `entry` deletes the key), `sync` the whole
+ * data set, and `get-ack` asks for an `ack` at once. `id` is the replication ID.
+ */
 export type LinkMessage =
   | {
       readonly kind: 'stream';

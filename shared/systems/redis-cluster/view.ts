@@ -11,7 +11,11 @@ export const SLOTS_FACT = 'slots';
 export const STATE_FACT = 'cluster state';
 export const EPOCH_FACT = 'config epoch';
 
-/** A node as screens show it. */
+/**
+ * A Redis Cluster node as screens show it: its role, its keys, and facts as label and value pairs. As in CLUSTER
+ * NODES, `fail?` lists the peers that this node suspects, `fail` those that a majority of the masters has confirmed,
+ * and `noaddr` those whose address now belongs to another node ID.
+ */
 export function view(state: RedisState, onlyKey?: string): ReplicaView {
   const { self, durable, replication } = state;
   const data: Table<DataView> = {};

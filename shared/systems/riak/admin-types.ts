@@ -2,8 +2,8 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { Ring } from './ring-state.ts';
 
 /**
- * An admin command at this node: `riak admin cluster join`, a request for the claimant (the one node that plans and
- * commits membership changes), or one of the two steps of `riak admin down` (`ping`, then `down`).
+ * An admin command at this node. `join` joins the cluster of node `to`. `claim` is a request for the claimant, the one
+ * node that plans and commits membership changes. `ping` and then `down` are the two steps of `riak admin down`.
  */
 export type AdminRequest =
   | { readonly kind: 'join'; readonly to: NodeId }
@@ -18,7 +18,7 @@ export type ClaimantCall =
   | { readonly kind: 'plan' }
   | { readonly kind: 'commit' };
 
-/** The staged leaves and force-removals, and the planned ring that was last shown. */
+/** The changes that await a commit: the nodes to leave, those to force-remove, and the ring of the last plan shown. */
 export type Staged = {
   readonly leaving: readonly NodeId[];
   readonly removing?: readonly NodeId[];

@@ -1,4 +1,4 @@
-import { unreachable as closed } from '../../base/assert.ts';
+import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { logEvent, send } from '../common/step-context.ts';
 import { ADMIN_ERRORS, nameOf } from './admin-errors.ts';
@@ -19,6 +19,10 @@ import {
 import { respond, type StepContext } from './step-context.ts';
 import type { AdminRequest, Call, ClaimantCall, Staged } from './admin-types.ts';
 import type { Requester, CallWork, Message, Reply } from './types.ts';
+
+// The server side of `riak admin cluster`. A membership change has three steps: it is staged (`join`, `leave` or
+// `force-remove`), `plan` computes the resulting ring, and `commit` applies that ring if it is still the same. One
+// node, the claimant, plans and commits; the others pass such commands to it as a `call`, and get `called` in reply.
 
 /** Runs an administrator's command at this node: `riak admin cluster` or `riak admin down`. */
 export function onAdminRequest(ctx: StepContext, requester: Requester, request: AdminRequest): void {
@@ -43,6 +47,7 @@ export function onCall(ctx: StepContext, from: NodeId, id: string, call: Call): 
   else answer(call.kind === 'ring' ? { kind: 'ring', ring } : handleClaimantCall(ctx, ring, call));
 }
 
+/** Handles the result of an RPC. If it is a ring, this node asked for it in order to join that cluster. */
 export function onCalled(
   ctx: StepContext,
   work: CallWork,
@@ -105,7 +110,7 @@ function handleClaimantCall(ctx: StepContext, ring: Ring, call: ClaimantCall): R
     case 'commit':
       return commit(ctx, ring);
     default:
-      return closed(call);
+      return unreachable(call);
   }
 }
 
@@ -115,8 +120,8 @@ function stageLeave(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   if (status === 'invalid') return definiteError(ADMIN_ERRORS.notMember(name));
   if (allMembers(ring).length === 1) return definiteError(ADMIN_ERRORS.onlyMember(name));
   if (status !== 'valid' && status !== 'joining') return definiteError(ADMIN_ERRORS.alreadyLeaving(name));
-  const { leaving, removing, plan: shown } = currentStaged(ctx);
-  ctx.state.staged = createStaged([...leaving, node], without(removing, node), shown);
+  const { leaving, removing, plan: shownPlan } = currentStaged(ctx);
+  ctx.state.staged = createStaged([...leaving, node], without(removing, node), shownPlan);
   return { kind: 'done' };
 }
 
@@ -125,8 +130,8 @@ function stageRemoval(ctx: StepContext, ring: Ring, node: NodeId): Reply {
   const name = nameOf(node);
   if (node === ring.claimant) return definiteError(ADMIN_ERRORS.isClaimant(name));
   if (!allMembers(ring).includes(node)) return definiteError(ADMIN_ERRORS.notMember(name));
-  const { leaving, removing = [], plan: shown } = currentStaged(ctx);
-  ctx.state.staged = createStaged(without(leaving, node), [...removing, node], shown);
+  const { leaving, removing = [], plan: shownPlan } = currentStaged(ctx);
+  ctx.state.staged = createStaged(without(leaving, node), [...removing, node], shownPlan);
   return { kind: 'done' };
 }
 
@@ -150,13 +155,13 @@ function plan(ctx: StepContext, ring: Ring): Reply {
 
 function commit(ctx: StepContext, ring: Ring): Reply {
   const { self } = ctx.state;
-  const { plan: shown } = currentStaged(ctx);
-  if (shown === null) return indeterminateError(ADMIN_ERRORS.nothingPlanned);
+  const { plan: shownPlan } = currentStaged(ctx);
+  if (shownPlan === null) return indeterminateError(ADMIN_ERRORS.nothingPlanned);
   if (!isReady(ring)) return indeterminateError(ADMIN_ERRORS.cannotCommit);
   const changes = stillStaged(ctx, ring);
   const next = plannedRing(ring, self, changes);
   if (ring.claimant !== self) return indeterminateError(ADMIN_ERRORS.unableToCommit);
-  if (!isSamePlan(shown, next)) return indeterminateError(ADMIN_ERRORS.planChanged);
+  if (!isSamePlan(shownPlan, next)) return indeterminateError(ADMIN_ERRORS.planChanged);
   delete ctx.state.staged;
   logEvent(ctx, 'members', `${self} commits: ${next.pending.length} partitions are to change hands`);
   for (const node of changes.removing ?? []) {
@@ -171,10 +176,11 @@ function currentStaged({ state }: StepContext): Staged {
   return state.staged ?? { leaving: [], plan: null };
 }
 
+/** The staged changes, without those for nodes that are no longer members. */
 function stillStaged(ctx: StepContext, ring: Ring): Staged {
-  const { leaving, removing = [], plan: shown } = currentStaged(ctx);
+  const { leaving, removing = [], plan: shownPlan } = currentStaged(ctx);
   const isMember = (node: NodeId): boolean => allMembers(ring).includes(node);
-  return createStaged(leaving.filter(isMember), removing.filter(isMember), shown);
+  return createStaged(leaving.filter(isMember), removing.filter(isMember), shownPlan);
 }
 
 function createStaged(leaving: readonly NodeId[], removing: readonly NodeId[], shown: Ring | null): Staged {

@@ -25,7 +25,10 @@ interface AdministratorShape extends DriverTypes {
   readonly reply: Reply;
 }
 
-/** A membership change in progress. It is staged at some node, then planned and committed from this one. */
+/**
+ * A membership change in progress. It is staged at some node, then planned and committed from this one. For `riak admin
+ * down`, the stage `stage` is the ping, and `commit` marks the node.
+ */
 type Change = AdminTask & {
   readonly stage: 'stage' | 'plan' | 'commit';
   /** When the administrator stops retrying, by this node's clock. */
@@ -106,6 +109,7 @@ function onDownReply(state: AdministratorState, change: Change, reply: Reply): O
   return sendRequest(state, { ...change, stage: 'commit', request: ++state.requests });
 }
 
+/** Runs a second after a request or a transient error. It plans again, or resends a `join` to a silent machine. */
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
   const change = adminTaskAt(state.errands, timer);
   if (change === undefined) return [];
@@ -113,6 +117,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
     if (now >= change.until) return end(state, change, { class: 'info', error: change.refusal });
     return sendRequest(state, { ...change, refusal: null, stage: 'plan', request: ++state.requests });
   }
+  // Only a request to another machine can be lost on the way, so local ones are not repeated.
   if (change.stage !== 'stage' || change.to === state.self) return [];
   return hasTimedOut(change, now) ? end(state, change, timeoutOutcome(change)) : sendRequest(state, change);
 }

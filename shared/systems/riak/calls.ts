@@ -7,6 +7,9 @@ import { startWork, endWork, nextId, respond, type StepContext } from './step-co
 import type { Call } from './admin-types.ts';
 import type { Requester, CallWork, Reply } from './types.ts';
 
+// The RPCs that `riak admin` commands make to other nodes, and the errors when they fail. `ping` tests a node, `ring`
+// fetches its ring for a join, and the other calls go to the claimant, the node that plans membership changes.
+
 /** Makes an RPC to another node for an admin command. Erlang connects the two nodes if necessary. */
 export function callNode(ctx: StepContext, requester: Requester, to: NodeId, call: Call): void {
   const work: CallWork = { kind: 'call', id: nextId(ctx.state), asker: requester, to, call };
@@ -14,14 +17,14 @@ export function callNode(ctx: StepContext, requester: Requester, to: NodeId, cal
   send(ctx, to, { kind: 'call', id: work.id, call });
 }
 
-/** Connecting times out after `net_setuptime`, and an RPC (`nodetool rpc`) after a minute. That may still have run. */
+/** Connecting times out after `net_setuptime`. An RPC (`nodetool rpc`) does after a minute, and may still have run. */
 export function onCallTimeout(ctx: StepContext, work: CallWork): void {
   const { self } = ctx.state;
   if (!awaitsReply(ctx, work)) endCall(ctx, work, notReachableError(work.to));
   else endCall(ctx, work, indeterminateError(ADMIN_ERRORS.timeout(nameOf(self))));
 }
 
-/** True if the call is waiting for a reply, and not merely for a connection. */
+/** True if the call waits for a reply. A `ring` call, or a ping of a disconnected node, waits for a connection. */
 function awaitsReply({ state }: StepContext, { call, to }: CallWork): boolean {
   return call.kind === 'ping' ? lookUp(state.down, to) === undefined : call.kind !== 'ring';
 }

@@ -1,4 +1,6 @@
-// The claim algorithm: which node owns which partition after a membership change.
+// Riak's claim algorithm: which node owns which partition of the ring after a membership change. `owners` has the owner
+// of each partition, and `claimers` are the members that may take partitions. A key is stored on consecutive
+// partitions, so a node should not own partitions that are close together (neighbours).
 
 import type { NodeId } from '../../sim/operation.ts';
 import { TARGET_N } from './ring.ts';
@@ -58,6 +60,7 @@ function nextPartitionToClaim(
 ): number {
   const costOf = (partition: number): number => {
     const owner = owners[partition] ?? '';
+    // Multiplying by the ring size makes one neighbour outweigh any difference in the owners' shares.
     return countNeighbours(owners, partition, taker) * owners.length - (shares.get(owner) ?? 0);
   };
   const isClaimable = (owner: NodeId): boolean => owner !== taker && shares.has(owner);

@@ -6,11 +6,13 @@ import { reassignPartitions, rebalancePartitions } from './claim.ts';
 import { recordChange, membersWith, type PendingTransfer, type Ring, withStatus } from './ring-state.ts';
 import type { Staged } from './admin-types.ts';
 
+// The claimant is the one node of a Riak cluster that decides on membership changes and partition transfers. These are
+// its rules, as pure functions of the ring. The member status `invalid` means removed.
+
 /**
- * Advances a ring that all members have seen (riak_core_claimant.erl, `do_claimant`). Only one node, the claimant, does
- * so: it assigns handed-off partitions to their new owners, schedules new transfers when none is pending, and removes
- * exited nodes. If the claimant is marked down or has exited, the first member takes over. No partition moves while an
- * uncommitted node is joining. Returns the same object if there is nothing to do.
+ * Advances a ring that all members have seen (riak_core_claimant.erl, `do_claimant`). The claimant assigns handed-off
+ * partitions to their new owners, schedules new transfers when none is pending, and removes exited nodes. No partition
+ * moves while an uncommitted node is joining. Returns the same object if there is nothing to do.
  */
 export function advanceRing(ring: Ring, self: NodeId): Ring {
   const next = runClaimant(ring, self);
@@ -39,6 +41,7 @@ function runClaimant(ring: Ring, self: NodeId): Ring {
   if (claimed.claimant !== self) return claimed;
   const joining = membersWith(claimed, 'joining');
   if (joining.length > 0) {
+    // A node that returns after being marked as down is admitted at once. Other joins wait for a commit.
     const rejoining = joining.filter((node) => lookUp(claimed.members, node)?.by === 'rejoin');
     return rejoining.reduce((next, node) => withStatus(next, node, 'valid'), claimed);
   }
@@ -46,6 +49,7 @@ function runClaimant(ring: Ring, self: NodeId): Ring {
   return exited.reduce((next, node) => withStatus(next, node, 'invalid'), updateOwnership(claimed));
 }
 
+/** If the claimant is no longer a valid or leaving member, the first such member by name takes over. */
 function withClaimant(ring: Ring, self: NodeId): Ring {
   const candidates = membersWith(ring, 'valid', 'leaving');
   if (candidates.includes(ring.claimant) || candidates[0] !== self) return ring;
@@ -57,13 +61,13 @@ function withClaimant(ring: Ring, self: NodeId): Ring {
  * force-removed node's partitions are reassigned at once, and transfers to or from a down node are dropped.
  */
 function updateOwnership(ring: Ring): Ring {
-  const [gone, down] = [membersWith(ring, 'invalid'), membersWith(ring, 'down')];
+  const [removed, down] = [membersWith(ring, 'invalid'), membersWith(ring, 'down')];
   const without = (
     nodes: readonly NodeId[],
     pending: readonly PendingTransfer[],
   ): readonly PendingTransfer[] =>
     pending.filter(({ from, to }) => !nodes.includes(from) && !nodes.includes(to));
-  const kept = without(gone, ring.pending).filter(
+  const kept = without(removed, ring.pending).filter(
     ({ partition, to, done }) => !done || ring.owners[partition] !== to,
   );
   const done = new Map(kept.filter((move) => move.done).map(({ partition, to }) => [partition, to]));
@@ -71,7 +75,7 @@ function updateOwnership(ring: Ring): Ring {
   const claimers = membersWith(ring, 'valid');
   const owners = reassignPartitions(
     given,
-    gone,
+    removed,
     claimers.length > 0 ? claimers : membersWith(ring, 'leaving'),
   );
   const pending = without(down, kept.length > 0 ? kept : transfersFor({ ...ring, owners }));

@@ -36,7 +36,7 @@ export const SETUP_TIME = 7000;
 /** How often a node gossips its ring, and the claimant checks for work (riak_core gossip_limit, claimant_tick). */
 export const GOSSIP_INTERVAL = 10_000;
 
-/** How many rings a node may send per gossip interval (riak_core gossip_limit, {45, 10000}). */
+/** How many rings a node may send down the gossip tree per interval (riak_core gossip_limit, {45, 10000}). */
 export const GOSSIP_LIMIT = 45;
 
 /** How many pending transfers are considered at each check (riak_core forced_ownership_handoff). */

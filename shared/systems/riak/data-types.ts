@@ -64,7 +64,7 @@ export function has(held: DataType | undefined, removal: Removal): boolean {
   );
 }
 
-/** Applies an operation at time `at`. `actor` must be an ID that no other writer ever uses for this key. */
+/** Applies an operation to the stored value, `held`, at time `at`. No other writer may use `actor` for this key. */
 export function applyChange(held: DataType | undefined, change: Change, actor: string, at: number): DataType {
   switch (change.type) {
     case 'register': {

@@ -32,7 +32,7 @@ export type RiakDriverState = AdministratorState & {
   readonly pending: Table<Pending>;
 };
 
-/** In the `fetch` stage, the reply provides the context for the write that follows. */
+/** In the `fetch` stage, the reply provides the context for a write that follows. In `last`, it is the result. */
 type Pending = { readonly operation: Operation; readonly stage: 'fetch' | 'last' };
 
 type Output = DriverOutput<RiakDriverShape>;
@@ -121,6 +121,7 @@ function onReply(state: RiakDriverState, id: number, reply: Reply): Output[] {
   }
 }
 
+/** Ends a read, or sends the write for which the key was fetched. `shown` is what this client has seen of its types. */
 function onFound(state: RiakDriverState, operation: Operation, entry: Entry): Output[] {
   const type = typeOf(operation);
   const shown = lookUp(state.shown, operation.key) ?? {};
@@ -155,7 +156,10 @@ function fetch(state: RiakDriverState, operation: Operation): Output[] {
   return sendRequest(state, operation, kind === 'read' ? 'last' : 'fetch', { kind: 'get', key, wanted });
 }
 
-/** Deleting one data type leaves the plain object under the same key alone, because that is in another bucket. */
+/**
+ * Sends a write. Only one that affects the plain object carries its vector clock. Deleting one data type leaves the
+ * plain object under the same key alone, because that is in another bucket.
+ */
 function put(state: RiakDriverState, operation: Operation, update: Update): Output[] {
   const { key, kind } = operation;
   const touchesObject = update.kind === 'store' || (kind === 'delete' && typeOf(operation) === null);

@@ -24,6 +24,10 @@ import {
   type Removal,
 } from './data-types.ts';
 
+// How Riak writes and merges the value of one key. Concurrent writes of a plain object become siblings, unless the
+// bucket's rules keep only the latest. Data types (CRDTs) merge by themselves. Below, `held` is the local entry,
+// `context` the vector clock that the client has read, and `object.seen` the clock of the stored object.
+
 /** What a replica stores for a key: the plain object, and a value of each data type (separate buckets in real Riak). */
 export type Entry = {
   readonly object: Siblings<Content>;
@@ -74,6 +78,7 @@ export function applyUpdate(
         const known = withSeen(lookUp(held.types, name), lookUp(update.seen, name) ?? null);
         if (known !== undefined) types[name] = clearValue(known, actor, at);
       }
+      // Without a context, the client has seen no plain object to delete, so no tombstone is written.
       if (keysOf(context).length === 0) return { ...held, types };
       return { object: store({ value: null, deleted: true, at }), types };
     }
@@ -139,6 +144,7 @@ function resolveSiblings(rules: EntryRules, object: Siblings<Content>): Siblings
   return { seen: object.seen, values: [object.values.reduce(laterModified)] };
 }
 
+/** Stores a value. With `last_write_wins`, only the new one stays: the value with this actor's latest dot. */
 function putValue(
   rules: EntryRules,
   object: Siblings<Content>,
@@ -157,6 +163,7 @@ function siblingRules({ dvv, lastWriteWins }: EntryRules): SiblingRules {
   return dvv && !lastWriteWins ? dotted : undotted;
 }
 
+/** Merges another copy of a data type into the local one. Either may be missing. */
 function withSeen(held: DataType | undefined, seen: DataType | null): DataType | undefined {
   if (seen === null || equal(held, seen)) return held;
   return held === undefined ? seen : mergeTypes(held, seen);

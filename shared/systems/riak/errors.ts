@@ -1,9 +1,12 @@
 import type { Removal } from './data-types.ts';
 import type { Reply } from './types.ts';
 
+// The errors that a Riak client gets. The HTTP errors are from riak_kv_wm_object.erl; some are Erlang terms, which Riak
+// prints raw. The class `fail` means that the request had no effect, and `info` that its outcome is unknown.
+
 type Refusal = Reply & { readonly kind: 'refused' };
 
-/** The HTTP errors in this file are from riak_kv_wm_object.erl. Some are Erlang terms, which Riak prints raw. */
+/** Too few vnodes answered in time. For a write, callers change the class to `info`. */
 export const REQUEST_TIMED_OUT: Refusal = { kind: 'refused', class: 'fail', error: 'request timed out' };
 
 /** Riak is not running on the node. */

@@ -23,6 +23,7 @@ import { mergeIntoVnode, isOwn } from './vnode.ts';
 /**
  * Active anti-entropy (riak_kv_entropy_manager.erl, riak_kv_exchange_fsm.erl): two primaries periodically compare
  * hash trees of their shared keys, and repair the differences. It fixes what read repair and handoff have missed.
+ * They descend the trees with alternating `tree` messages, then swap the entries that differ in two `leaves` messages.
  * The exchange is stateless, so a lost message only costs a round. `mine` and `yours` are the local and the remote
  * partition.
  */
@@ -69,7 +70,7 @@ export function onTree(
   send(ctx, from, { kind: 'leaves', mine, yours, buckets, entries, answer: false });
 }
 
-/** Merges the other vnode's entries from the differing buckets, and sends back the result. */
+/** Merges the other vnode's entries from the differing buckets. Unless they are an answer, sends back the result. */
 export function onLeaves(
   ctx: StepContext,
   from: NodeId,

@@ -13,7 +13,8 @@ import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 /**
  * Finds a write's coordinator (riak_kv_put_fsm.erl): this node if it is in the key's preference list (the nodes that
  * store it), and otherwise a random node that is. If that does not acknowledge within three seconds, another is tried,
- * although the first may still apply the write.
+ * although the first may still apply the write. The coordinator answers `forward` with `taken` as its acknowledgement,
+ * and with `outcome` when the write ends. `work.asked` lists the nodes tried so far; the last is the current one.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const candidates = coordinators(ctx, put.key, []);
@@ -38,6 +39,7 @@ export function onForward(ctx: StepContext, from: NodeId, id: string, put: PutRe
   send(ctx, from, { kind: 'taken', id });
 }
 
+/** The current coordinator has acknowledged, so the short timeout is replaced by that of a whole request. */
 export function onTaken(ctx: StepContext, from: NodeId, work: ForwardWork): void {
   if (work.taken || from !== work.asked.at(-1)) return;
   work.taken = true;
@@ -47,6 +49,7 @@ export function onTaken(ctx: StepContext, from: NodeId, work: ForwardWork): void
 export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, reply: Reply): void {
   // From a coordinator that was given up on, accept success but ignore errors.
   if (from !== work.asked.at(-1) && reply.kind === 'refused') return;
+  // If several nodes were asked, another may have applied the write, so a failure is not definite (`doubtful`).
   respond(ctx, { ...work.asker, doubtful: work.asked.length > 1 }, reply);
   endWork(ctx, work);
 }

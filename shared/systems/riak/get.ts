@@ -11,9 +11,9 @@ import type { Requester, ContactedVnode, GetRequest, GetWork, Quorum, Reply } fr
 import { mergeIntoVnode, storedEntryAt } from './vnode.ts';
 
 /**
- * Coordinates a read (riak_kv_get_fsm.erl). It asks the key's N replicas (vnodes), replies with the merged result once
- * r and pr are met, and runs read repair when all have responded or it times out. A "not found" counts towards r
- * (`notfound_ok`).
+ * Coordinates a read (riak_kv_get_fsm.erl). It asks the key's N replicas (vnodes, listed in `places`), and replies with
+ * the merged result once r of them, including pr primaries, have answered; `told` records that reply. Read repair runs
+ * when all have answered or the request times out. A "not found" counts towards r (`notfound_ok`).
  */
 export function startGet(ctx: StepContext, requester: Requester, { key, wanted }: GetRequest): void {
   const { state } = ctx;
@@ -36,6 +36,7 @@ export function startGet(ctx: StepContext, requester: Requester, { key, wanted }
   advanceGet(ctx, work);
 }
 
+/** Handles a vnode's answer. `entry` is null if it does not have the key. */
 export function onGot(ctx: StepContext, partition: number, work: GetWork, entry: Entry | null): void {
   const place = work.places.find((other) => other.partition === partition);
   if (place === undefined || place.answered) return;
@@ -49,6 +50,7 @@ export function onGetTimeout(ctx: StepContext, work: GetWork): void {
   endWork(ctx, work);
 }
 
+/** The error if too few vnodes or primaries are up, or null. */
 function checkAvailability(places: readonly ContactedVnode[], needs: Quorum): Reply | null {
   const primaries = places.filter(({ isPrimary }) => isPrimary).length;
   if (needs.primaries > primaries) return unsatisfied('PR', primaries, needs.primaries, 'fail');

@@ -21,32 +21,39 @@ import {
 import { endWork, respond, type StepContext } from './step-context.ts';
 import { fallbacks, scheduleHandoffCheck } from './vnode.ts';
 
+// Ring gossip: how a Riak node spreads and applies membership changes. The ring (ring-state.ts) lists the members,
+// their statuses and the owner of each partition. The status `invalid` means removed, and `down` that an administrator
+// has marked the node as down. A node merges each ring that it receives (`onRing`), and passes the result on if it has
+// changed (`acceptRing`). Once all members have seen a ring (`isReady`), one node, the claimant, takes the next step of
+// the change (`advanceRing`). A timer (`onGossip`) makes up for lost messages.
+
 /**
- * Handles a gossiped ring (riak_core_gossip.erl, `reconcile`). A ring from a removed or down node is not merged;
- * the sender gets ours instead. A spare machine that finds itself in the ring has lost its disk, and adopts the
- * ring, as if an administrator had restored it.
+ * Handles a gossiped ring (riak_core_gossip.erl, `reconcile`). A ring from a removed or down node is not merged; the
+ * sender gets ours instead, and so learns its status. A node that learns that it was marked as down rejoins.
  */
 export function onRing(ctx: StepContext, from: NodeId, arrived: Ring): void {
   const { self } = ctx.state;
   const mine = ringOf(ctx.state);
   if (mine === null) {
+    // This node has no ring. If it is listed as a member, it has lost its disk, and adopts the ring as if an
+    // administrator had restored it.
     if (activeMembers(arrived).includes(self)) acceptRing(ctx, markSeen(arrived, self));
     else if (statusOf(arrived, self) === 'down') rejoin(ctx, arrived, arrived);
     return;
   }
-  const sender = agreedStatus(mine, arrived, from);
-  if (sender === 'invalid') {
+  const senderStatus = agreedStatus(mine, arrived, from);
+  if (senderStatus === 'invalid') {
     // Two nodes that have force-removed each other stay in separate clusters.
     if (!isRemovedByForce(arrived, self)) send(ctx, from, { kind: 'ring', ring: mine });
   } else if (agreedStatus(mine, arrived, self) === 'down') rejoin(ctx, mine, arrived);
-  else if (sender === 'down') send(ctx, from, { kind: 'ring', ring: mine });
+  else if (senderStatus === 'down') send(ctx, from, { kind: 'ring', ring: mine });
   else {
     const ring = reconcileRings(mine, arrived, self);
     if (ring !== mine) acceptRing(ctx, ring);
   }
 }
 
-/** Installs a changed ring, gossips it, and tells the members that it removes. A removed node stops instead. */
+/** Stores and gossips a changed ring, after advancing it if it has converged. If this node is removed, it stops. */
 export function acceptRing(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const next = isReady(ring) ? advanceRing(ring, state.self) : ring;
@@ -56,8 +63,9 @@ export function acceptRing(ctx: StepContext, ring: Ring): void {
   }
   const removed =
     next === ring ? [] : activeMembers(ring).filter((node) => statusOf(next, node) === 'invalid');
-  install(ctx, next);
+  storeRing(ctx, next);
   gossipToChildren(ctx, next);
+  // Gossip does not reach removed nodes, so those that the claimant has just removed are told directly.
   for (const node of removed) send(ctx, node, { kind: 'ring', ring: next });
   exitWhenDone(ctx);
 }
@@ -72,7 +80,7 @@ function rejoin(ctx: StepContext, mine: Ring, theirs: Ring): void {
   acceptRing(ctx, recordChange(withStatus(adoptRing(mine, theirs), self, 'joining', 'rejoin'), self));
 }
 
-/** Every ten seconds, the claimant checks for work, and each node sends its ring to a random peer. */
+/** Every ten seconds: resets the rate limit, advances a converged ring, and sends the ring to a random peer. */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
   const { ring } = state.durable;
@@ -93,7 +101,8 @@ export function startGossip(ctx: StepContext): void {
   if (ctx.state.durable.ring) setTimer(ctx, 'gossip', 1 + randomBelow(ctx.random >>> 12, GOSSIP_INTERVAL));
 }
 
-function install(ctx: StepContext, ring: Ring): void {
+/** Saves the ring, connects to new members, and schedules a handoff if this node has data that belongs elsewhere. */
+function storeRing(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const before = membersOf(state);
   if (!state.durable.ring) setTimer(ctx, 'gossip', 1 + randomBelow(ctx.random >>> 12, GOSSIP_INTERVAL));
@@ -112,8 +121,8 @@ function updatePeers(ctx: StepContext, before: readonly NodeId[], after: readonl
 }
 
 /**
- * Sends the ring to this node's two children in a tree of all members, whose leaves wrap around to its start
- * (riak_core_gossip.erl, `recursive_gossip`). Each message spends one of the rate limit's `tokens`.
+ * Sends the ring to this node's two children in a binary tree of the active members, whose leaves wrap around to its
+ * start (riak_core_gossip.erl, `recursive_gossip`). Each message spends one of the rate limit's `tokens`.
  */
 function gossipToChildren(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
@@ -136,11 +145,11 @@ function exitWhenDone(ctx: StepContext): void {
   const { state } = ctx;
   const { ring } = state.durable;
   if (!ring || statusOf(ring, state.self) !== 'leaving' || !isReady(ring)) return;
-  const isHolding =
+  const hasPartitions =
     ring.owners.includes(state.self) ||
     ring.pending.some(({ from, to }) => from === state.self || to === state.self) ||
     fallbacks(state).length > 0;
-  if (isHolding) return;
+  if (hasPartitions) return;
   logEvent(ctx, 'members', `${state.self} has handed everything off and exits`);
   acceptRing(ctx, recordChange(withStatus(ring, state.self, 'exiting'), state.self));
 }

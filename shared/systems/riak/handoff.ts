@@ -15,6 +15,8 @@ const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK_INTERVAL);
 /**
  * Hinted handoff (riak_core_vnode_manager.erl). A fallback vnode holds a partition's writes while its owner is down.
  * After a minute without writes, it sends them to the owner, if that is up and all members have seen the current ring.
+ * This check runs every ten seconds, and `state.idle` counts the checks since each vnode's last write. The data goes in
+ * `handoff` batches. The owner merges each and answers `handoff-ok` with the digests (`labels`) of what it received.
  */
 export function onHandoffCheck(ctx: StepContext): void {
   const { state } = ctx;
@@ -45,7 +47,7 @@ export function onHandoff(
   send(ctx, from, { kind: 'handoff-ok', partition, labels });
 }
 
-/** Handles an acknowledgement. A fallback vnode deletes the keys that are unchanged, and sends the next batch. */
+/** Handles an acknowledgement. A fallback deletes the keys not written since it sent them, and sends the next batch. */
 export function onHandoffOk(
   ctx: StepContext,
   from: NodeId,
@@ -55,12 +57,12 @@ export function onHandoffOk(
   if (onTransferred(ctx, from, partition, labels)) return;
   const vnodeData = lookUp(ctx.state.durable.vnodes, String(partition));
   if (vnodeData === undefined || !fallbacks(ctx.state).includes(partition)) return;
-  const gone = labels.filter(([key, digest]) => {
+  const delivered = labels.filter(([key, digest]) => {
     const held = storedEntryAt(ctx.state, partition, key);
     return held !== null && digestOf(held.entry) === digest;
   });
-  if (gone.length === 0) return;
-  for (const [key] of gone) delete vnodeData[key];
+  if (delivered.length === 0) return;
+  for (const [key] of delivered) delete vnodeData[key];
   if (keysOf(vnodeData).length === 0) {
     delete ctx.state.durable.vnodes[String(partition)];
     delete ctx.state.idle[String(partition)];

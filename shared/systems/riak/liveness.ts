@@ -17,7 +17,7 @@ const NEVER_CONNECTED = -1;
  * Failure detection by Erlang distribution (kernel documentation, `net_ticktime`). All nodes are connected to each
  * other, and a connection that is silent for four ticks is closed, 45 to 75 seconds after its last message. A
  * process that dies closes its connections at once. Until a silent node is disconnected, requests keep waiting for
- * it.
+ * it. `state.down` holds the disconnected peers. The handshake `hello`, `hello-ok`, `connected` reconnects them.
  */
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
@@ -30,6 +30,10 @@ export function isUp(state: RiakState, node: NodeId): boolean {
   return node === state.self || lookUp(state.down, node) === undefined;
 }
 
+/**
+ * Sends each connected peer a keep-alive, or disconnects it if it has been silent for too long. `heard` is the set of
+ * peers heard from since the last tick (null before the first), and `silent` counts each peer's silent ticks.
+ */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'tick', TICK_INTERVAL);
@@ -82,9 +86,10 @@ export function removePeer({ state }: StepContext, peer: NodeId): void {
 }
 
 /**
- * Handles the connection handshake, and records that a peer is alive. Returns true if the message should be
- * processed. A connection needs a message in each direction. A `hello` means that the peer has lost the connection,
- * so it is closed here too. A message without a connection is dropped, and triggers a new handshake.
+ * Handles the connection handshake, and records that a peer is alive. Returns true if the message should be processed.
+ * A connection needs a message in each direction. Unless it is the `first` between the two, a `hello` means that the
+ * peer has lost the connection, so it is marked as lost here too. A message without a connection is dropped, and
+ * triggers a new handshake.
  */
 export function admitMessage(ctx: StepContext, peer: NodeId, message: Message): boolean {
   const { state } = ctx;

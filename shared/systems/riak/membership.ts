@@ -1,4 +1,6 @@
-// What a node knows about the cluster. Until the ring first changes, it is derived from the founders, not stored.
+// What a Riak node knows about its cluster. That is recorded in the ring: the members and each partition's owner.
+// `durable.ring` is undefined until the membership first changes, and the answers are then derived from the initial
+// members (the founders). It is null once this node has left.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { foundingOwners } from './ring.ts';

@@ -19,7 +19,8 @@ import { actorFor, storedEntryAt, storeEntry, replicate } from './vnode.ts';
 
 /**
  * Coordinates a write (riak_kv_put_fsm.erl). A local vnode (the replica of one partition) computes and stores the new
- * object, then sends it to the others. There is no rollback: a write that misses its quorum stays wherever it arrived.
+ * object, then sends it to the key's other vnodes (`places`). The client gets its reply once enough have acknowledged
+ * (`needs`). There is no rollback: a write that misses its quorum stays wherever it arrived.
  */
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
@@ -42,6 +43,7 @@ export function startPut(ctx: StepContext, requester: Requester, put: PutRequest
   const entry = applyUpdate(state.knobs, held?.entry ?? EMPTY, put.update, put.context, actor, ctx.now);
   const siblings = entry.object.values.length;
   if (siblings > SIBLINGS_MAX) {
+    // `actorFor` may have advanced the key's epoch, which is stored on disk.
     markDirty(ctx);
     respond(ctx, requester, tooManySiblings(siblings));
     return;
@@ -69,6 +71,7 @@ export function onPutOk(ctx: StepContext, partition: number, work: PutWork): voi
   advancePut(ctx, work);
 }
 
+/** The outcome is unknown (`info`), because the vnodes that received the write keep it. */
 export function onPutTimeout(ctx: StepContext, work: PutWork): void {
   respond(ctx, work.asker, { ...REQUEST_TIMED_OUT, class: 'info' });
   endWork(ctx, work);
@@ -95,6 +98,7 @@ function replicateToOthers(ctx: StepContext, { id, key, entry, places }: PutWork
   }
 }
 
+/** Replies once the quorum is met. If all vnodes have answered without meeting it, they are on too few nodes. */
 function advancePut(ctx: StepContext, work: PutWork): void {
   const have = countAnswers(work.places);
   if (isEnough(have, work.needs)) respond(ctx, work.asker, { kind: 'stored', entry: work.entry });

@@ -3,6 +3,8 @@ import { compareClocks, joinClocks } from '../../data/vector-clock.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { activeMembers, type Member, type MemberStatus, type Ring, mergeSeen } from './ring-state.ts';
 
+// Merges two versions of the ring, Riak's gossiped record of members and partition owners (ring-state.ts).
+
 /**
  * Reconciles this node's ring with a gossiped one (riak_core_ring.erl, `internal_reconcile`): the later one wins,
  * and concurrent ones are merged. Returns `mine` itself if nothing is new. A merge gives the same result on every
@@ -12,6 +14,7 @@ import { activeMembers, type Member, type MemberStatus, type Ring, mergeSeen } f
 export function reconcileRings(mine: Ring, arrived: Ring, self: NodeId): Ring {
   const order = compareClocks(mine.clock, arrived.clock);
   const base = order === 'before' ? arrived : order === 'concurrent' ? mergeRings(mine, arrived) : mine;
+  // `seen` records which members have which ring. Add the table of whichever ring did not provide the base's.
   return mergeSeen(base, base.seen === mine.seen ? arrived.seen : mine.seen, self);
 }
 
@@ -23,9 +26,9 @@ export function reconcileRings(mine: Ring, arrived: Ring, self: NodeId): Ring {
 export function adoptRing(mine: Ring, theirs: Ring): Ring {
   const members: Table<Member> = { ...theirs.members };
   for (const node of keysOf(mine.members)) {
-    const [lost, kept] = [lookUp(mine.members, node), lookUp(theirs.members, node)];
-    if (lost === undefined || laterOf(kept, lost) === kept) continue;
-    members[node] = kept === undefined ? lost : { ...kept, version: lost.version + 1 };
+    const [ours, other] = [lookUp(mine.members, node), lookUp(theirs.members, node)];
+    if (ours === undefined || laterOf(other, ours) === other) continue;
+    members[node] = other === undefined ? ours : { ...other, version: ours.version + 1 };
   }
   return { ...theirs, clock: joinClocks(mine.clock, theirs.clock), members };
 }
@@ -38,6 +41,7 @@ export function agreedStatus(a: Ring, b: Ring, node: NodeId): MemberStatus | und
 /** Of two concurrent statuses, the one listed first wins (`merge_status`). */
 const PRECEDENCE: readonly MemberStatus[] = ['invalid', 'down', 'joining', 'valid', 'exiting', 'leaving'];
 
+/** Merges concurrent rings. One provides the owners and transfers; a transfer is done if either ring says so. */
 function mergeRings(a: Ring, b: Ring): Ring {
   const clock = joinClocks(a.clock, b.clock);
   const members = mergedMembers(a, b);

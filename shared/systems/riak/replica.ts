@@ -138,6 +138,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   }
 }
 
+/** Handles the timer `wait-ID`: the request with this ID has timed out. */
 function onTimeout(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
@@ -167,6 +168,7 @@ function receiveMessage(ctx: StepContext, from: NodeId, message: Message): void 
   const needsNoConnection = message.kind === 'ring' || message.kind === 'call' || message.kind === 'called';
   const wasUp = isUp(ctx.state, from);
   if (needsNoConnection) onMessage(ctx, from, message);
+  // If the message made its sender a member, a handshake with it has just begun and must not be started twice.
   const isNewPeer = wasUp && !isUp(ctx.state, from);
   if (isNewPeer || isSpare(ctx.state)) return;
   if (admitMessage(ctx, from, message) && !needsNoConnection) onMessage(ctx, from, message);
@@ -176,6 +178,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   switch (message.kind) {
     case 'put':
     case 'get': {
+      // If this node has already handed the partition off, the request is passed on to its next owner.
       const next = nextOwnerOf(ctx.state, message.partition);
       if (next === undefined) onCommand(ctx, from, message);
       else send(ctx, next, { kind: 'passed', asker: from, message });
@@ -204,6 +207,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
       onHandoffOk(ctx, from, message.partition, message.labels);
       return;
     case 'tree':
+      // `mine` and `yours` name partitions from the sender's point of view, so they are swapped here and below.
       onTree(ctx, from, message.yours, message.mine, message.level, message.hashes);
       return;
     case 'leaves':
@@ -219,6 +223,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
     case 'hello':
     case 'hello-ok':
     case 'connected':
+      // `admitMessage` handles keep-alives and the handshake.
       return;
     default:
       unreachable(message);

@@ -6,6 +6,8 @@ import { isEmpty, valueOf } from './data-types.ts';
 import { type Entry, liveValues } from './entry.ts';
 import { visibleValues } from './view.ts';
 
+// Converts the entry that a Riak node returns into the result of a client's operation.
+
 /** A read's HTTP result: 200 with the value, 300 Multiple Choices with siblings, or 404. */
 export function readResult(operation: Operation, entry: Entry): Result {
   const type = typeOf(operation);

@@ -123,6 +123,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideSt
   if (running.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const here = new Set(running.map(({ node }) => node));
   const missing = latestVoters(members, nodes).filter((node) => !here.has(node));
+  // A node lists the peers that it has disconnected from in its view, under `thought down` (see view.ts).
   const isUndetected = running.some(({ view }) => {
     const fact = view.facts.find(([label]) => label === 'thought down')?.[1] ?? '';
     return missing.some((node) => !fact.split(', ').includes(node));

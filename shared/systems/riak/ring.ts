@@ -1,6 +1,8 @@
 import type { NodeId } from '../../sim/operation.ts';
 import { positionOf } from '../common/ring.ts';
 
+// Riak's consistent hashing: which partitions and nodes store a key, and who owns each partition in a new cluster.
+
 /** An entry of a key's preference list: a partition, and the node that currently serves it. */
 export type PreflistEntry = {
   readonly partition: number;
@@ -23,11 +25,11 @@ export function preferenceList(
 ): PreflistEntry[] {
   const first = firstPartition(key, owners.length);
   const at = (step: number) => (first + step) % owners.length;
-  const places: PreflistEntry[] = [];
+  const entries: PreflistEntry[] = [];
   const unavailable: number[] = [];
   for (let step = 0; step < n; step++) {
     const [partition, node] = [at(step), owners[at(step)] ?? ''];
-    if (isUp(node)) places.push({ partition, node, isPrimary: true });
+    if (isUp(node)) entries.push({ partition, node, isPrimary: true });
     else unavailable.push(partition);
   }
   for (let step = n; step < owners.length && unavailable.length > 0; step++) {
@@ -35,9 +37,9 @@ export function preferenceList(
     const partition = unavailable[0];
     if (partition === undefined || !isUp(node)) continue;
     unavailable.shift();
-    places.push({ partition, node, isPrimary: false });
+    entries.push({ partition, node, isPrimary: false });
   }
-  return places;
+  return entries;
 }
 
 /** A key's N primary partitions, in ring order. */
@@ -91,6 +93,7 @@ function assignRoundRobin(nodes: readonly NodeId[]): NodeId[] {
   return owners;
 }
 
+/** The owners assigned so far to partitions less than `TARGET_N` away, including those across the wrap-around. */
 function neighboursOf(owners: readonly NodeId[], partition: number, count: number): NodeId[] {
   const before = owners.slice(Math.max(0, partition - TARGET_N + 1));
   const after = owners.slice(0, Math.max(0, partition + TARGET_N - count));

@@ -3,6 +3,8 @@ import { equal } from '../../base/json.ts';
 import { keysOf, lookUp, type Table, unorderedKeysOf } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 
+// The `seen` table of Riak's gossiped ring, from which a node tells whether all members have the current ring.
+
 /**
  * For each node, the number of changes in the latest ring that it is known to have. Real Riak stores whole vector
  * clocks. None is ahead of the ring's own, so their sums are enough to tell who has the current ring.
@@ -13,26 +15,27 @@ export type Seen = Readonly<Table<number>>;
 type Members = Readonly<Table<unknown>>;
 
 /**
- * Merges two `seen` tables, and records that `node` has seen the ring with `age` changes. Returns one of the inputs
- * if it is already complete. This is a hot path in a large cluster, where name lookups are slow, so the tables are
- * compared as cached arrays in member order, and as few entries as possible are written.
+ * Merges two `seen` tables by taking each node's higher count, and sets that of `node` to `changeCount`. Returns one of
+ * the inputs if it is already the result. This is a hot path in a large cluster, where name lookups are slow, so the
+ * tables are compared as cached arrays in member order.
  */
 export function joinSeen(
   { members, seen }: { readonly members: Members; readonly seen: Seen },
   other: Seen,
   node: NodeId,
-  age: number,
+  changeCount: number,
 ): Seen {
   const names = namesOf(members);
   const [here, there] = [countsOf(seen, names), countsOf(other, names)];
   const [lacking, ahead] = [indexesBehind(here, there), indexesBehind(there, here)];
+  // Start from the table that is behind in fewer entries, and copy only those from the other.
   const [base, indexes, from] =
     lacking.length <= ahead.length ? [seen, lacking, there] : [other, ahead, here];
-  if (indexes.length === 0 && lookUp(base, node) === age) return base;
+  if (indexes.length === 0 && lookUp(base, node) === changeCount) return base;
   const joined: Table<number> = { ...base };
   const counts = [...countsOf(base, names)];
   for (const index of indexes) joined[names[index] ?? ''] = counts[index] = from[index] ?? NEVER;
-  joined[node] = counts[names.indexOf(node)] = age;
+  joined[node] = counts[names.indexOf(node)] = changeCount;
   countCache.set(joined, { names, counts });
   return joined;
 }
@@ -47,6 +50,7 @@ function indexesBehind(counts: readonly number[], others: readonly number[]): nu
 
 type Counts = { readonly names: readonly NodeId[]; readonly counts: readonly number[] };
 
+/** The count of a member that has no entry in a table. */
 const NEVER = -1;
 const countCache = new WeakMap<Seen, Counts>();
 
@@ -54,8 +58,8 @@ function countsOf(seen: Seen, names: readonly NodeId[]): readonly number[] {
   const known = countCache.get(seen);
   if (known?.names === names) return known.counts;
   const counts = names.map((name) => lookUp(seen, name) ?? NEVER);
-  const readers = counts.filter((count) => count !== NEVER).length;
-  assert(unorderedKeysOf(seen).length === readers, 'only members have a ring');
+  const listed = counts.filter((count) => count !== NEVER).length;
+  assert(unorderedKeysOf(seen).length === listed, 'only members have a ring');
   countCache.set(seen, { names, counts });
   return counts;
 }

@@ -3,6 +3,8 @@ import { REQUEST_TIMEOUT } from './constants.ts';
 import { REQUEST_TIMED_OUT } from './errors.ts';
 import type { Requester, Reply, RiakShape, RiakState, Work } from './types.ts';
 
+// Bookkeeping for the requests that a Riak node has in progress (`state.work`): their IDs, timeouts and replies.
+
 export type StepContext = StepContextOf<RiakShape>;
 
 /** Registers a request in progress, and starts its timeout. */
@@ -21,7 +23,10 @@ export function nextId(state: RiakState): string {
   return String(state.started);
 }
 
-/** Sends the outcome. If another coordinator may have applied the write, a definite failure becomes a timeout. */
+/**
+ * Sends the outcome to the node that forwarded the request, or to the client. If another coordinator may have applied
+ * the write (`doubtful`), a definite failure (`fail`) becomes a timeout with an unknown outcome (`info`).
+ */
 export function respond(ctx: StepContext, requester: Requester, answer: Reply): void {
   if (requester.kind === 'node') {
     send(ctx, requester.node, { kind: 'outcome', id: requester.id, reply: answer });

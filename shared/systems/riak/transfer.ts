@@ -8,6 +8,10 @@ import { recordChange, isReady, type Ring } from './ring-state.ts';
 import type { StepContext } from './step-context.ts';
 import type { RiakState, Transfer } from './types.ts';
 
+// Moves a partition's data to its next owner after a membership change. The old owner sends `handoff` batches, and
+// records in `taken` the digests (`labels`) that come back. When every entry is acknowledged, it deletes its copy and
+// marks the transfer as done in the ring.
+
 /**
  * Ownership handoff (riak_core_vnode_manager.erl, `trigger_ownership_handoff`). Of the ring's first eight pending
  * transfers, this node starts its own, two at a time, once the ring has converged and the next owner is up. An
@@ -21,14 +25,14 @@ export function onTransferCheck(ctx: StepContext): void {
   for (const name of keysOf(transfers)) {
     if (!isPlanned(ring, state.self, name, transfers[name])) delete transfers[name];
   }
-  const mine = ring.pending
+  const outbound = ring.pending
     .slice(0, FORCED_TRANSFERS)
     .filter(({ from, done }) => from === state.self && !done);
   // Complete the empty partitions first, so that the disk write precedes all messages.
-  for (const { partition, to } of mine) {
+  for (const { partition, to } of outbound) {
     if (isEmpty(state, partition) && isUp(state, to)) finish(ctx, partition);
   }
-  for (const { partition, to } of mine) {
+  for (const { partition, to } of outbound) {
     if (isEmpty(state, partition)) continue;
     const name = String(partition);
     if (!isUp(state, to)) delete transfers[name];

@@ -9,6 +9,9 @@ import type { PreflistEntry } from './ring.ts';
 import type { Ring } from './ring-state.ts';
 import type { NodeBitset } from './node-bitset.ts';
 
+// The settings, state and messages of a Riak node. The key space is a ring of partitions. A vnode (virtual node) stores
+// one partition on one node: as a primary if the node owns it, or as a fallback while the owner is down.
+
 export interface RiakShape extends ProtocolTypes {
   readonly knobs: RiakKnobs;
   readonly state: RiakState;
@@ -64,7 +67,7 @@ export type RiakState = {
   tokens?: number;
 };
 
-/** `taken`: the digest of each entry that the next owner has acknowledged. */
+/** A partition on its way to its next owner, `to`. `taken` has the digest of each acknowledged entry, by key. */
 export type Transfer = { readonly to: NodeId; readonly taken: Table<string> };
 
 export type Durable = {
@@ -87,6 +90,7 @@ export type StoredEntry = {
 /** A request's quorum options as given: numbers, or `one`, `quorum` or `all`. */
 export type QuorumOptions = Readonly<Table<OptionValue>>;
 
+/** Where the outcome of a request goes: to a client (`driver`), or to the node that forwarded the write. */
 export type Requester =
   /** `doubtful`: another coordinator may already have applied the write. */
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
@@ -104,7 +108,10 @@ export type Quorum = {
 
 export type ContactedVnode = PreflistEntry & { answered: boolean };
 
-/** A request in progress. `asker` gets its outcome, and `places` are the vnodes that it was sent to. */
+/**
+ * A request in progress. `asker` gets its outcome, `places` are the vnodes that it was sent to, and `needs` says how
+ * many of them must respond.
+ */
 export type Work = PutWork | GetWork | ForwardWork | CallWork;
 export type PutWork = {
   readonly kind: 'put';
@@ -147,6 +154,7 @@ export type CallWork = {
   readonly call: Call;
 };
 
+/** A client's read. `wanted`, here and in a write, holds the quorum options (r, w and so on). */
 export type GetRequest = { readonly kind: 'get'; readonly key: string; readonly wanted: QuorumOptions };
 export type PutRequest = {
   readonly kind: 'put';
@@ -165,8 +173,10 @@ export type Reply =
   | { readonly kind: 'done' }
   /** The staged changes, such as `join n4`. */
   | { readonly kind: 'planned'; readonly changes: readonly string[] }
+  /** An error. The class `fail` means that the request had no effect, and `info` that its outcome is unknown. */
   | { readonly kind: 'refused'; readonly class: 'fail' | 'info'; readonly error: string };
 
+/** A coordinator's requests to one vnode, which answers `put-ok` or `got`. `id` is the coordinator's request ID. */
 export type PutMessage = {
   readonly kind: 'put';
   readonly id: string;
@@ -193,8 +203,9 @@ export type Message =
   /** Asks the receiver to coordinate a write, because the sender does not store the key. `taken` accepts it. */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
   | { readonly kind: 'taken'; readonly id: string }
+  /** The coordinator's result for a forwarded write. */
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
-  /** A batch of a vnode's entries, for the partition's current or next owner. `handoff-ok` returns their digests. */
+  /** A batch of entries for a partition's current or next owner. `handoff-ok` returns their digests (`labels`). */
   | {
       readonly kind: 'handoff';
       readonly partition: number;
@@ -213,6 +224,7 @@ export type Message =
   | { readonly kind: 'connected' }
   /** Gossip. */
   | { readonly kind: 'ring'; readonly ring: Ring }
+  /** An RPC for an admin command. `called` is its result. */
   | { readonly kind: 'call'; readonly id: string; readonly call: Call }
   | { readonly kind: 'called'; readonly id: string; readonly reply: Reply | { kind: 'ring'; ring: Ring } }
   /**
@@ -226,6 +238,7 @@ export type Message =
       readonly level: number;
       readonly hashes: MerkleHashes;
     }
+  /** The sender's entries in the leaves (`buckets`) where the two hash trees differ. */
   | {
       readonly kind: 'leaves';
       readonly mine: number;
@@ -236,4 +249,5 @@ export type Message =
       readonly answer: boolean;
     };
 
+/** `exchange` starts a round of anti-entropy. `wait-ID` is the timeout of the request with that ID. */
 export type Timer = 'tick' | 'reconnect' | 'handoff' | 'exchange' | 'gossip' | `wait-${string}`;

@@ -10,8 +10,8 @@ import type { RiakState } from './types.ts';
 import { fallbacks } from './vnode.ts';
 
 /**
- * A node as screens show it: the merged data of its vnodes, and the hints in its fallbacks. A spare machine has
- * membership version -1, below that of any member.
+ * A Riak node as screens show it: the merged data of its vnodes, and the writes that it holds for other nodes (hints).
+ * A spare machine, which is in no cluster, has membership version -1, below that of any member.
  */
 export function view(state: RiakState, onlyKey?: string): ReplicaView {
   const { vnodes } = state.durable;

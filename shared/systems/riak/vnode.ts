@@ -7,9 +7,12 @@ import { isSpare, isFuturePrimary, ownersOf } from './membership.ts';
 import type { StepContext } from './step-context.ts';
 import type { GetMessage, StoredEntry, Message, PutMessage, RiakState } from './types.ts';
 
+// A Riak node's storage. A vnode (virtual node) holds this node's copy of one partition of the ring. It is a primary if
+// the node owns the partition, and otherwise a fallback, whose data is later handed off to the owner (handoff.ts).
+
 type VnodeAnswer = Extract<Message, { kind: 'put-ok' | 'got' }>;
 
-/** What a local vnode (this node's replica of one partition of the ring) stores for a key, or null. */
+/** What a local vnode stores for a key, or null. */
 export function storedEntryAt(state: RiakState, partition: number, key: string): StoredEntry | null {
   return lookUp(lookUp(state.durable.vnodes, String(partition)) ?? {}, key) ?? null;
 }
@@ -71,6 +74,7 @@ export function fallbacks(state: RiakState): number[] {
     .filter((partition) => !isOwnOrIncoming(state, partition));
 }
 
+/** Starts the handoff timer, unless it is already running (`handingOff`). */
 export function scheduleHandoffCheck(ctx: StepContext): void {
   if (ctx.state.handingOff) return;
   ctx.state.handingOff = true;
@@ -110,6 +114,7 @@ function applyIncoming(
   return true;
 }
 
+/** Logs a conflict when concurrent values meet, and a merge when several siblings become one value again. */
 function logSiblingChange(ctx: StepContext, key: string, before: Entry, arrived: Entry, after: Entry): void {
   const { self, knobs } = ctx.state;
   const [countBefore, countAfter] = [before.object.values.length, after.object.values.length];

@@ -19,6 +19,9 @@ import {
 import { clusterOf, editMap, editNode } from './system-databases.ts';
 import type { AdminRequest, Requester, Reply, Status, StepContext } from './types.ts';
 
+// The server side of administering one CouchDB node: reporting its status, editing the members, the shard map or the
+// replication targets, and starting and stopping it. The script in administrator.ts sends these requests.
+
 /** Handles an administrator's request. A machine where CouchDB is not running accepts only `start` and `stop`. */
 export function onAdminRequest(ctx: StepContext, { node, id }: Requester, request: AdminRequest): void {
   const isDown = !isRunning(ctx.state) && request.kind !== 'start' && request.kind !== 'stop';
@@ -90,6 +93,7 @@ function setMaintenance(ctx: StepContext, on: boolean): Reply {
   return edited(200);
 }
 
+/** Changes the servers that a peer replicates to, as editing documents in `_replicator` does. */
 function editTargets(ctx: StepContext, add: readonly NodeId[], remove: readonly NodeId[]): Reply {
   const { state } = ctx;
   const before = targetsOf(state);
@@ -100,6 +104,7 @@ function editTargets(ctx: StepContext, add: readonly NodeId[], remove: readonly 
   return edited(201);
 }
 
+/** Starts CouchDB on a stopped or spare machine. A new cluster node knows only itself, and has no shard map yet. */
 function start(ctx: StepContext): Reply {
   const { state } = ctx;
   const { durable, self } = state;
@@ -128,9 +133,9 @@ function stop(ctx: StepContext, force: boolean): Reply {
   const targets = targetsOf(state);
   // Another administrator may have removed all of this peer's targets, leaving its data unreplicated.
   const isAlone = knobs.mode === 'peers' && targets.length === 0 && durable.sequence > 0;
-  const isBusy = isAlone || hasForeign(state) || targets.some((target) => hasUnsentChanges(state, target));
+  const hasUnsent = isAlone || hasForeign(state) || targets.some((target) => hasUnsentChanges(state, target));
   const holdsShards = knobs.mode === 'cluster' && shardHoldersOf(state).includes(self);
-  if (!force && (isBusy || holdsShards)) return { kind: 'error', class: 'info', error: CONFLICT };
+  if (!force && (hasUnsent || holdsShards)) return { kind: 'error', class: 'info', error: CONFLICT };
   logEvent(ctx, 'members', `${self} stops CouchDB`);
   if (knobs.mode === 'cluster') for (const node of othersOf(ctx)) close(ctx, node, DISTRIBUTION);
   abortRequests(ctx);

@@ -1,4 +1,7 @@
-// The administrator's script that adds or removes a node. cluster-plan.ts and peers-plan.ts choose its next step.
+// The administrator's script that adds or removes a CouchDB node. cluster-plan.ts and peers-plan.ts choose its next
+// step: send requests (`do`), read statuses (`look`) or finish (`end`). In a `Change`, `errands` are the unanswered
+// tasks, `asked` maps request IDs to nodes, `seen` has each node's status (null if CouchDB is not running there), and
+// `silenced` is the node that the script has put in maintenance mode.
 
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
@@ -73,6 +76,7 @@ export function onChangeReply(
     return runNextStep(state, change);
   }
   if (reply.kind === 'error') {
+    // Abandon this step. The next poll reads the statuses again and chooses a new one.
     change.errands = [];
     change.asked = {};
     return [];
@@ -91,6 +95,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
   if (now >= change.until) return end(state, change, timeoutOutcome(change));
   if (change.errands.length === 0) return refreshStatuses(state, change, keysOf(change.seen));
   if (isPolling(change)) {
+    // Read this node's status again too: it may have found out by now that the silent nodes are unreachable.
     change.waited++;
     delete change.seen[state.self];
     change.errands = [statusTask(state.self), ...change.errands.filter(({ to }) => to !== state.self)];

@@ -1,20 +1,20 @@
-// The replicator's backoff and startup delays, in milliseconds.
+// The delays of CouchDB's replicator, in milliseconds. A failed request is retried a few times with growing pauses.
+// When the retries are used up, the job has crashed, and the scheduler restarts it after a longer backoff.
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import type { Job } from './types.ts';
 
-/**
- * retries_per_request, half of health_threshold (replicator.ini), and the first backoff (couch_replicator_httpc.erl).
- */
+/** replicator.ini: retries_per_request. */
 const RETRIES = 5;
+/** How long a request is retried at most: half of health_threshold (replicator.ini). */
 const RETRY_WINDOW = 60_000;
+/** The first backoff of a request (couch_replicator_httpc.erl). */
 const RETRY_PAUSE = 250;
 
-/**
- * The scheduler's interval and health_threshold (replicator.ini), and first backoff (couch_replicator_scheduler.erl).
- */
+/** replicator.ini: the scheduler's interval and health_threshold. */
 const SCHEDULER_INTERVAL = 60_000;
 const HEALTH_THRESHOLD = 120_000;
+/** The first backoff of a crashed job (couch_replicator_scheduler.erl), and how often it doubles at most. */
 const CRASH_PAUSE = 30_000;
 const CRASH_DOUBLINGS = 10;
 
@@ -22,7 +22,7 @@ const CRASH_DOUBLINGS = 10;
 const STARTUP_JITTER = 5000;
 const START_PERIOD = 5000;
 
-/** The backoff before a failed request is retried. Null if the retries are used up, and the job crashes. */
+/** The backoff before a retry, or null if the job crashes. `failing` is the time of the first of the `failures`. */
 export function pauseBeforeRetry({ failures, failing }: Job, now: number): number | null {
   if (failures > RETRIES || now - (failing ?? now) > RETRY_WINDOW) return null;
   return RETRY_PAUSE * 2 ** (failures - 1);

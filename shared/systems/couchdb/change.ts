@@ -2,6 +2,9 @@ import { lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
 import type { Request, Status } from './types.ts';
 
+// The types of the script that adds a node to CouchDB or removes one. administrator.ts runs it: it reads the nodes'
+// statuses, asks cluster-plan.ts or peers-plan.ts for the next `Step`, carries that out, and repeats.
+
 /** The state of the administrator's script while it adds or removes a node. */
 export type Change = {
   readonly operation: Operation;

@@ -2,6 +2,9 @@ import { keysOf, lookUp } from '../../base/table.ts';
 import { markDirty, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './types.ts';
 
+// Replication checkpoints, which let a restarted job resume instead of comparing every document again. A job's progress
+// (`through`) is an update sequence. It is saved periodically: in `sent` here, and by a message at the target.
+
 /** replicator.ini: checkpoint_interval. */
 const CHECKPOINT_INTERVAL = 30_000;
 

@@ -13,7 +13,10 @@ import {
 } from './shard-map.ts';
 import type { AdminRequest, Status } from './types.ts';
 
-/** What the script knows when it chooses its next step. `own` is the status of its own node. */
+/**
+ * What the script knows when it chooses its next step. `own` is the status of its own node, and `map` and `revision`
+ * are that node's shard map. `change.seen` has the statuses read so far: null where CouchDB is not running.
+ */
 type Plan = {
   readonly self: NodeId;
   /** The node that is to join or leave. */
@@ -32,7 +35,7 @@ type Plan = {
  * 2. Wait for internal replication to fill its copy, and end maintenance mode.
  * 3. Remove the old copy from the map.
  *
- * A leaving node is removed once all its shards have been moved.
+ * A leaving node is removed once all its shards have been moved. A `look` step waits for the statuses of some nodes.
  */
 export function nextClusterStep(self: NodeId, change: Change, own: Status): Step {
   const { kind, key } = change.operation;
@@ -45,10 +48,11 @@ export function nextClusterStep(self: NodeId, change: Change, own: Status): Step
 
 function join(plan: Plan): Step {
   const { self, node, change, cluster, map } = plan;
-  const isDone = (['edit-node', 'edit-map', 'maintenance'] as const).some(
+  const hasActed = (['edit-node', 'edit-map', 'maintenance'] as const).some(
     (kind) => timesDone(change, kind) > 0,
   );
-  const end: Step = isDone
+  // A join that finds nothing to do fails, as putting an existing document in `_nodes` would.
+  const end: Step = hasActed
     ? { kind: 'end', outcome: { class: 'ok', result: { status: 201 } } }
     : fail(CONFLICT);
   if (!cluster.members.includes(node)) {
@@ -56,25 +60,25 @@ function join(plan: Plan): Step {
     return sendRequest(self, { kind: 'edit-node', node, joins: true });
   }
   if (skipsShardMoves(change)) return end;
-  const found = lookUp(change.seen, node);
-  if (found === undefined) return { kind: 'look', nodes: [node] };
-  if (found === null) return sendRequest(node, { kind: 'start' });
+  const status = lookUp(change.seen, node);
+  if (status === undefined) return { kind: 'look', nodes: [node] };
+  if (status === null) return sendRequest(node, { kind: 'start' });
   const grown = withShareOf(map, node, cluster);
   if (!equal(grown, map)) {
-    if (!found.maintenance && usesMaintenance(change) && !isMapContested(plan)) {
+    if (!status.maintenance && usesMaintenance(change) && !isMapContested(plan)) {
       return startMaintenance(plan, node);
     }
     return editMap(plan, grown);
   }
   const trimmed = withoutSurplus(map, node, cluster);
-  if (!found.maintenance && equal(trimmed, map)) return end;
+  if (!status.maintenance && equal(trimmed, map)) return end;
   const wait = untilInSync(
     plan,
     map.filter((copies) => copies.includes(node)),
     node,
   );
   if (wait !== null) return wait;
-  return found.maintenance ? sendRequest(node, { kind: 'maintenance', on: false }) : editMap(plan, trimmed);
+  return status.maintenance ? sendRequest(node, { kind: 'maintenance', on: false }) : editMap(plan, trimmed);
 }
 
 function leave(plan: Plan): Step {
@@ -90,10 +94,12 @@ function leave(plan: Plan): Step {
     return { ...remove, also: { to: node, request: { kind: 'stop', force: true } } };
   const shard = map.findIndex((copies) => copies.includes(node));
   if (shard >= 0) return moveShardAway(plan, shard);
-  const found = lookUp(change.seen, node);
-  if (found === undefined) return { kind: 'look', nodes: [node] };
-  if (found === null) return remove;
-  if (found.hasForeign || found.map?.revision !== revision) return { kind: 'look', nodes: [node] };
+  const status = lookUp(change.seen, node);
+  if (status === undefined) return { kind: 'look', nodes: [node] };
+  if (status === null) return remove;
+  // Wait until the node has the current map, and has handed off the documents of its former shards.
+  if (status.hasForeign || status.map?.revision !== revision) return { kind: 'look', nodes: [node] };
+  // The removal is made on this node, so it cannot wait until this node has stopped.
   if (node === self) return { ...remove, also: { to: node, request: { kind: 'stop', force: false } } };
   return sendRequest(node, { kind: 'stop', force: false });
 }
@@ -104,14 +110,15 @@ function moveShardAway(plan: Plan, shard: number): Step {
   const copies = map[shard] ?? [];
   const successor = successorOf(map, shard, node, cluster);
   if (successor !== null) {
-    const found = lookUp(change.seen, successor);
-    if (!found) return { kind: 'look', nodes: [successor] };
-    if (!found.maintenance && usesMaintenance(change) && !isMapContested(plan)) {
+    const status = lookUp(change.seen, successor);
+    if (!status) return { kind: 'look', nodes: [successor] };
+    if (!status.maintenance && usesMaintenance(change) && !isMapContested(plan)) {
       return startMaintenance(plan, successor);
     }
     return editMap(plan, withCopy(map, shard, successor));
   }
   const others = copies.filter((copy) => copy !== node && cluster.members.includes(copy));
+  // New copies are appended to the list, so the last is the one that may still be catching up.
   const latest = others.at(-1);
   if (latest === undefined) return fail(LAST_COPY);
   const wait = untilInSync(plan, [copies], latest);
@@ -130,10 +137,10 @@ function untilInSync({ own, change, revision }: Plan, ranges: ShardMap, node: No
   const nodes = [...new Set([node, ...reached.flat()])];
   const isSettled = reached.every((copies) =>
     copies.every((copy) => {
-      const found = lookUp(change.seen, copy);
-      if (found === undefined) return false;
-      if (found === null) return copy !== node;
-      return found.map?.revision === revision && !found.pending.some((target) => copies.includes(target));
+      const status = lookUp(change.seen, copy);
+      if (status === undefined) return false;
+      if (status === null) return copy !== node;
+      return status.map?.revision === revision && !status.pending.some((target) => copies.includes(target));
     }),
   );
   return isSettled && lookUp(change.seen, node) ? null : { kind: 'look', nodes };
@@ -150,7 +157,7 @@ function isMapContested({ change, map }: Plan): boolean {
   return timesDone(change, 'edit-map') >= 2 * map.length;
 }
 
-/** Gives up because of a conflicting change, but first takes its node out of maintenance mode. */
+/** Gives up because of a conflicting change, but first ends the maintenance mode that it has set (`silenced`). */
 function abandonChange(plan: Plan): Step {
   const { silenced } = plan.change;
   return silenced === null ? fail(CONFLICT) : endMaintenance(plan, silenced);

@@ -6,6 +6,9 @@ import { shorten } from './describe.ts';
 import { belongsAt } from './membership.ts';
 import type { CouchState, Document, DocumentLeaf, Edit, StepContext } from './types.ts';
 
+// A CouchDB node's local database. A document is a tree of revisions, and the last revision of a branch is a leaf. One
+// leaf is the winner; other undeleted ones are conflicts. Every change gets the database's next update sequence.
+
 const EMPTY_DOCUMENT: Document = [];
 
 export function documentAt({ durable }: CouchState, key: string): Document {
@@ -45,6 +48,7 @@ export function changesSince(
     .sort((a, b) => a.sequence - b.sequence);
 }
 
+/** Saves a document under the next update sequence, and logs when it gains a conflict or loses its last one. */
 function store(ctx: StepContext, key: string, revisions: Document): void {
   const { self, durable } = ctx.state;
   const before = conflictsOf(documentAt(ctx.state, key)).length;

@@ -10,9 +10,13 @@ import { onSystem, onSystemTaken } from './system-databases.ts';
 import { onJobRequest } from './target.ts';
 import type { Edit, Message, StepContext } from './types.ts';
 
-/** Handles a message from a connected node. */
+/**
+ * Routes a message from a connected node. The first two groups of cases are replication, at its target and at its
+ * source. Then come clustered writes and reads, and `system`, which carries the members and the shard map.
+ */
 export function dispatch(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
+  // A node that is not a member accepts only `system`, from which it may learn that it has joined.
   if (state.durable.cluster !== undefined && message.kind !== 'system' && !isMember(state)) return;
   switch (message.kind) {
     case 'open-job':
@@ -57,13 +61,14 @@ export function dispatch(ctx: StepContext, from: NodeId, message: Message): void
     case 'hello':
     case 'hello-ok':
     case 'connected':
+      // liveness.ts handles keep-alives and the handshake.
       return;
     default:
       unreachable(message);
   }
 }
 
-/** Applies a coordinator's edit to this copy, ignoring duplicate messages. */
+/** Applies a coordinator's edit to this copy. `updates` has each coordinator's last ID, for ignoring duplicates. */
 function onUpdate(ctx: StepContext, from: NodeId, id: number, edit: Edit): void {
   const { state } = ctx;
   if (id <= (lookUp(state.updates, from) ?? 0)) return;

@@ -100,6 +100,7 @@ function startOperation(state: CouchDriverState, operation: Operation, attempts:
   return sendRequest(state, { operation, attempts, put: null }, { kind: 'get', key, r, ...branches });
 }
 
+/** A revision ID is a generation number and a hash, as in `2-7051cbe5`. */
 function isRevision(named: OptionValue): named is string {
   return typeof named === 'string' && /^[1-9]\d*-[0-9a-f]+$/.test(named);
 }
@@ -127,7 +128,7 @@ function onReply(state: CouchDriverState, pending: Pending, reply: Reply): Outpu
   }
 }
 
-/** A put replaces the winner alone, so the conflict lasts until each losing revision is deleted too. */
+/** Resolves a conflict: puts the merged value over the winning revision, then deletes each losing one in turn. */
 function startMerge(state: CouchDriverState, operation: Operation, revisions: Document): Output[] {
   const winner = winnerOf(revisions);
   if (winner === null || winner.deleted)
@@ -211,6 +212,7 @@ function modifyDocument(
       if (items === null) return finish(operation, { class: 'fail', error: NOT_A_LIST });
       const others = items.filter((item) => item !== value);
       const changed = kind === 'add' ? [...others, value] : others;
+      // Adding an item that is present, or removing one that is absent, needs no write.
       if (changed.length === items.length && items.includes(value) === (kind === 'add')) {
         return finish(operation, { class: 'ok', result: { value: items } });
       }

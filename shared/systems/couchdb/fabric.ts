@@ -1,4 +1,6 @@
-// The coordinator of a clustered read or write, which CouchDB calls fabric.
+// The coordinator of a clustered read or write, which CouchDB calls fabric. It sends the request to every reachable
+// copy of the document's shard, and keeps those that have not answered in `waiting`. A write is an `update`, answered
+// by `updated`. A read is an `open`: it sends `get`, and is answered by `got`.
 
 import { equal } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -130,6 +132,11 @@ function finishIfDecided(ctx: StepContext, work: Update | Open): void {
   else if (work.kind === 'update') setTimer(ctx, `wait-${work.id}`, REQUEST_TIMEOUT);
 }
 
+/**
+ * A write's reply, or null while it is undecided. `taken` has the revision from each copy that stored it, `refused`
+ * counts conflicts, and `doubtful` means that a silent copy may have stored it, so that the outcome is unknown
+ * (`info`).
+ */
 function outcomeOfUpdate({ taken, quorum, waiting, refused, doubtful }: Update): Reply | null {
   for (const leaf of taken) {
     const same = taken.filter((other) => revisionOf(other) === revisionOf(leaf));
@@ -142,6 +149,7 @@ function outcomeOfUpdate({ taken, quorum, waiting, refused, doubtful }: Update):
   return { kind: 'error', class: doubtful ? 'info' : 'fail', error };
 }
 
+/** A read's reply, or null while it is undecided. Deciding it also repairs the copies that answered (`found`). */
 function outcomeOfOpen(ctx: StepContext, { key, found, quorum, branches, waiting }: Open): Reply | null {
   const winners = found.map(({ revisions }) => winnerOf(revisions));
   const agree = winners.some((winner) => winners.filter((other) => equal(winner, other)).length >= quorum);
@@ -189,7 +197,7 @@ function end(ctx: StepContext, work: Work, answer: Reply): void {
 /** Every request first reads the database's settings from any shard. Replies with an error if none is reachable. */
 function canOpenShards(ctx: StepContext, { node, id }: Requester): boolean {
   const { state } = ctx;
-  if (shardHoldersOf(state).some((keeper) => isConnected(state, keeper))) return true;
+  if (shardHoldersOf(state).some((holder) => isConnected(state, holder))) return true;
   const error = mapOf(state) === null ? NO_DATABASE : NO_SHARDS;
   reply(ctx, node, id, { kind: 'error', class: 'fail', error });
   return false;

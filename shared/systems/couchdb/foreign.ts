@@ -1,4 +1,5 @@
-// "Foreign" documents are left on a node whose shard has moved away. They are deleted once the new copies have them.
+// Whether a CouchDB node still has data to replicate, and the cleanup after a shard has moved. "Foreign" documents are
+// those left on a node whose shard has moved away. They are deleted once the new copies have them.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -12,7 +13,7 @@ export function hasForeign(state: CouchState): boolean {
   return state.durable.cluster !== undefined && foreignKeys(state).length > 0;
 }
 
-/** True if replication to a target is in progress or has yet to start. */
+/** True if replication to a target is unfinished or yet to start. A stopped job counts, unless it is one-shot. */
 export function isReplicating({ jobs, knobs, durable }: CouchState, target: NodeId): boolean {
   const stage = lookUp(jobs, target)?.stage;
   if (stage === undefined) return durable.sequence > 0;
@@ -36,7 +37,7 @@ export function removeForeign(ctx: StepContext): void {
   if (state.durable.cluster === undefined) return;
   const removed = foreignKeys(state).filter((key) => {
     const copies = copiesAt(state, key);
-    return copies.length > 0 && copies.every((node) => hasAll(state, node));
+    return copies.length > 0 && copies.every((node) => isUpToDate(state, node));
   });
   if (removed.length === 0) return;
   for (const key of removed) delete state.durable.documents[key];
@@ -48,7 +49,8 @@ function foreignKeys(state: CouchState): string[] {
   return keysOf(state.durable.documents).filter((key) => !belongsAt(state, key, state.self));
 }
 
-function hasAll(state: CouchState, node: NodeId): boolean {
+/** True if the node has reported this node's revision of the shard map, and has received everything meant for it. */
+function isUpToDate(state: CouchState, node: NodeId): boolean {
   const job = lookUp(state.jobs, node);
   return job?.map === mapRevisionOf(state) && !hasUnsentChanges(state, node);
 }

@@ -14,12 +14,13 @@ import { failReplication, onCaughtUp } from './replications.ts';
 import type { ShardMap } from './shard-map.ts';
 import type { CouchState, DocumentLeaf, Job, Message, StepContext } from './types.ts';
 
-/**
- * Starts the replication jobs. One-way replication is how CouchDB exchanges data (couch_replicator, and mem3_rep
- * between shards): read the changes since the checkpoint, ask the target which revisions it lacks, and write those
- * with their histories. Every step is idempotent, so a failure half-way needs no undoing. A node without data runs
- * no jobs.
- */
+// The source side of one-way replication, by which CouchDB exchanges data (couch_replicator, and mem3_rep between
+// shards). There is one job per target. Every step is idempotent, so a failure half-way needs no undoing.
+// 1. `open-job` reads the target's checkpoint (`job-opened`). The job resumes at the lower of that and its own, `sent`.
+// 2. `compare` lists the changes after sequence `through`, up to `until`. The target answers with those `missing`.
+// 3. `documents` sends these with their histories. Once they are `taken`, step 2 repeats until the job has caught up.
+
+/** Starts a job for each target. A node without data runs no jobs. */
 export function startJobs(ctx: StepContext): void {
   const { state } = ctx;
   if (state.durable.sequence === 0) return;
@@ -50,6 +51,7 @@ export function rearrangeJobs(ctx: StepContext, before: ShardMap | null): void {
   for (const target of targets) {
     const job = lookUp(state.jobs, target);
     if (hasGained(state, target, before)) {
+      // The target has a new shard, whose older changes were never sent to it, so start from the beginning.
       delete state.durable.sent[target];
       if (job !== undefined) job.through = 0;
     }
@@ -82,7 +84,7 @@ export function runJob(ctx: StepContext, job: Job): void {
   else if (job.stage === 'idle') sendNextBatch(ctx, job);
 }
 
-/** The connection to the target is gone, because its process died or was silent for too long. */
+/** The connection to the target is gone. A cluster node stops the job until it is back, and a peer retries. */
 export function onTargetLost(ctx: StepContext, target: NodeId): void {
   const job = lookUp(ctx.state.jobs, target);
   if (job === undefined || job.stage === 'stopped' || job.stage === 'waiting') return;

@@ -12,14 +12,16 @@ const SILENT_TICKS = 4;
 /** mem3_distribution.erl: reconnect_interval_sec, plus up to 25% jitter. */
 const RECONNECT = 37_000;
 const RECONNECT_JITTER = 9250;
-/** The time after which a connection attempt has certainly failed; and rexi_buffer.erl's buffer_count. */
+/** The time after which a connection attempt has certainly failed. */
 const CONNECT_ATTEMPT_MS = SETUP_TIME + 100;
+/** The most messages queued for one node (rexi_buffer.erl, buffer_count). */
 const CALLS_MAX = 2000;
 
 /**
  * Failure detection in a cluster, by Erlang distribution: nodes send ticks, and close a connection that is silent
  * for four of them. Until then, requests keep waiting for the peer. Only the connections that matter are simulated
- * (see `peersOf`).
+ * (see `peersOf`). `state.silent` counts the ticks since each peer's last message, and `state.lost` holds the
+ * disconnected peers. The handshake `hello`, `hello-ok`, `connected` reconnects them.
  */
 export function startLiveness(ctx: StepContext): void {
   const { state } = ctx;
@@ -56,8 +58,8 @@ export function onReconnect(ctx: StepContext): void {
 }
 
 /**
- * Queues a message for each disconnected node. Each queued message triggers one connection attempt
- * (rexi_buffer.erl), so nodes with pending requests reconnect quickly after a partition heals.
+ * Counts one more queued message in `calls` for each disconnected node. Each queued message triggers one connection
+ * attempt (rexi_buffer.erl), so nodes with pending requests reconnect quickly after a partition heals.
  */
 export function requestReconnect(ctx: StepContext, nodes: readonly NodeId[]): void {
   const { state } = ctx;
@@ -141,15 +143,15 @@ export function forgetFormerPeers({ state }: StepContext): void {
 }
 
 /**
- * The nodes whose connections are monitored. In an unchanged cluster, one end must keep shards. After a change all
- * members count, because they spread the news.
+ * The nodes whose connections are monitored. In an unchanged cluster, those are the connections with a shard holder at
+ * either end. After a membership change all members count, because they pass the change on.
  */
 function peersOf(state: CouchState): readonly NodeId[] {
-  const [keepers, members] = [shardHoldersOf(state), membersOf(state)];
+  const [holders, members] = [shardHoldersOf(state), membersOf(state)];
   if (state.durable.cluster !== undefined) {
     return state.nodes.filter((node) => {
-      return node !== state.self && (members.includes(node) || keepers.includes(node));
+      return node !== state.self && (members.includes(node) || holders.includes(node));
     });
   }
-  return (keepers.includes(state.self) ? members : keepers).filter((node) => node !== state.self);
+  return (holders.includes(state.self) ? members : holders).filter((node) => node !== state.self);
 }

@@ -1,4 +1,6 @@
-// What a node knows about members, shards and replication targets. Until changed, they follow the initial layout.
+// What a CouchDB node knows about members, shards and replication targets. `durable.cluster` (the member list and the
+// shard map) is absent until it is first needed. Until then, the answers follow from the initial members (the
+// founders).
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import { edit, revisionOf, winnerOf } from '../../data/revision-tree.ts';

@@ -8,9 +8,10 @@ import type { Status } from './types.ts';
 const WAITED_MAX = 3;
 
 /**
- * The next step of adding or removing a peer, by editing `_replicator` documents: one per direction, at its source.
- * A new server is paired with the administrator's and with that one's targets. A leaving server first sends its
- * data, and those that replicated to it switch to one of its targets.
+ * The next step of adding or removing a standalone CouchDB server (a peer), by editing `_replicator` documents: one per
+ * direction, at its source. A new server is paired with the administrator's and with that one's targets. A leaving
+ * server first sends its data, and those that replicated to it switch to one of its targets. A step sends requests
+ * (`do`), reads statuses (`look`) or finishes. `seen` has the statuses read so far: null where CouchDB is not running.
  */
 export function nextPeersStep(self: NodeId, change: Change, own: Status): Step {
   return change.operation.kind === 'join' ? join(self, change, own) : leave(change, own);
@@ -32,6 +33,7 @@ function join(self: NodeId, change: Change, { knobs, targets }: Status): Step {
     return missing.length === 0 ? [] : [edit(from, missing, [])];
   });
   if (tasks.length > 0) return { kind: 'do', errands: tasks };
+  // If no replication had to be added, the server had already joined.
   return timesDone(change, 'edit-targets') > 0 ? succeed(201) : fail(CONFLICT);
 }
 
@@ -51,6 +53,7 @@ function leave(change: Change, { nodes }: Status): Step {
   const unseen = nodes.filter((other) => lookUp(seen, other) === undefined);
   if (unseen.length > 0 && change.waited < WAITED_MAX) return { kind: 'look', nodes: unseen };
   const tasks = keysOf(seen).flatMap((other) => withoutTarget(other, node, lookUp(seen, other), found));
+  // Without a handoff the server may be unreachable, so the script does not wait for it to stop (`also`).
   const stop: AdminTask = { to: node, request: { kind: 'stop', force: skipsHandoff } };
   if (tasks.length > 0)
     return skipsHandoff ? { kind: 'do', errands: tasks, also: stop } : { kind: 'do', errands: tasks };

@@ -82,6 +82,7 @@ function init(config: Config<CouchKnobs>, durable: Durable | null): CouchState {
     lost: {},
     work: {},
     updates: {},
+    // Each restart uses a new range of request IDs, so that replies from before a crash match nothing.
     numbers: incarnation * 10_000_000,
     syncing: false,
     checkpointing: false,
@@ -190,6 +191,10 @@ function onWaitTimer(ctx: StepContext, id: string): void {
   reply(ctx, work.asker.node, work.asker.id, { kind: 'replicated', status: 200 });
 }
 
+/**
+ * In a cluster, a message passes the connection handshake first. `word` means an ordinary message, `connected` a new
+ * connection, and `again` that the sender had lost its connection without this node noticing.
+ */
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   if (!isRunning(ctx.state)) return;
   const event = ctx.state.knobs.mode === 'peers' ? 'word' : classifyMessage(ctx, from, message);
@@ -214,6 +219,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   else if (timer.startsWith('job-')) onJobTimer(ctx, timer.slice('job-'.length));
 }
 
+/** The connection to a node is gone: requests, membership pushes and replication stop waiting for it. */
 function onPeerLost(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   if (state.knobs.mode === 'cluster') {

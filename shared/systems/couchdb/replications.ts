@@ -1,4 +1,5 @@
-// Completes the `_replicate` requests that clients are waiting for.
+// Completes the `_replicate` requests that clients are waiting for. Each is an entry of `state.work`, in which
+// `waiting` lists the targets that have not caught up, and `asker` is the client. jobs.ts reports each target's result.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';

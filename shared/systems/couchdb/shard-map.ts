@@ -25,6 +25,7 @@ export function withShareOf(map: ShardMap, node: NodeId, cluster: Cluster): Shar
     return copies.includes(node) || present(copies).length >= wanted ? copies : [...copies, node];
   });
   const share = Math.floor((map.length * wanted) / cluster.members.length);
+  // `after` is the map as it will be once the surplus copies are gone, so that the nodes' loads are up to date.
   let after = grown;
   while (countOf(after, node) < share) {
     const shard = mostLoaded(after, node, wanted);

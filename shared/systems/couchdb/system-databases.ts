@@ -1,4 +1,6 @@
-// Replication of `_nodes` (the members) and `_dbs` (the shard map) within a cluster, as mem3 does it.
+// Replication of `_nodes` (the members) and `_dbs` (the shard map) within a CouchDB cluster, as its mem3 module does
+// it. A node pushes both in a `system` message, and repeats that until it gets `system-taken`. `state.telling` has the
+// ID of the unacknowledged push to each node, or 0 if one is only scheduled.
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, merge, revisionOf, winnerOf, type Revisions } from '../../data/revision-tree.ts';
@@ -56,9 +58,9 @@ export function onSystemTaken({ state }: StepContext, from: NodeId, id: number):
 
 /** Resends the pushes that have not been acknowledged. */
 export function onSystemTimer(ctx: StepContext): void {
-  const silent = keysOf(ctx.state.telling ?? {});
+  const unacknowledged = keysOf(ctx.state.telling ?? {});
   ctx.state.telling = {};
-  for (const node of silent) notify(ctx, node);
+  for (const node of unacknowledged) notify(ctx, node);
 }
 
 /** Pushes the members and shard map to the next connected member in order, which passes any change on. */
@@ -112,7 +114,7 @@ function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['
   if (!hasNodesChanged && !hasMapChanged) return;
   state.durable.cluster = { ...cluster, nodes, map };
   markDirty(ctx);
-  markMembers(ctx, before.members);
+  onMembersChanged(ctx, before.members);
   forgetFormerPeers(ctx);
   if (mapRevisionOf(state) !== before.revision) {
     const ranges = mapOf(state)
@@ -125,7 +127,8 @@ function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['
   else notifyNext(ctx);
 }
 
-function markMembers(ctx: StepContext, before: readonly NodeId[]): void {
+/** Logs the nodes that have joined or left, and connects to the new ones. */
+function onMembersChanged(ctx: StepContext, before: readonly NodeId[]): void {
   const { state } = ctx;
   const after = membersOf(state);
   for (const node of after.filter((member) => !before.includes(member))) {

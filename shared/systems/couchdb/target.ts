@@ -9,7 +9,11 @@ import type { CouchState, DocumentLeaf, Message, StepContext } from './types.ts'
 
 type JobRequest = Extract<Message, { readonly kind: 'open-job' | 'compare' | 'documents' | 'checkpoint' }>;
 
-/** Handles a request from a node that replicates to this one. */
+/**
+ * The target side of CouchDB's replication; jobs.ts is the source side. The source reads its checkpoint here
+ * (`open-job`), asks which revisions are missing (`compare`, CouchDB's `_revs_diff`), sends those (`documents`,
+ * `_bulk_docs`), and later records its progress (`checkpoint`). New revisions are replicated onwards.
+ */
 export function onJobRequest(ctx: StepContext, source: NodeId, message: JobRequest): void {
   const { state } = ctx;
   const { received } = state.durable;
@@ -47,7 +51,7 @@ function missingHere(state: CouchState, leaves: Table<readonly DocumentLeaf[]>):
   const missing: Table<readonly string[]> = {};
   for (const key of keysOf(leaves)) {
     const here = documentAt(state, key);
-    // Conflicts pile up, and replicas share their leaves. This spares most of them a search of the whole tree.
+    // Replicas usually hold the same leaf objects, so an identity check saves most searches of the revision tree.
     const shared = new Set(here);
     const unknown = (lookUp(leaves, key) ?? []).filter((leaf) => !shared.has(leaf) && !knows(here, leaf));
     if (unknown.length > 0) missing[key] = unknown.map(revisionOf);

@@ -5,6 +5,8 @@ import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { StepContextOf } from '../common/step-context.ts';
 import type { ShardMap } from './shard-map.ts';
 
+// The settings, state and messages of a CouchDB node, either a standalone server (a peer) or a member of a cluster.
+
 export interface CouchShape extends ProtocolTypes {
   readonly knobs: CouchKnobs;
   readonly state: CouchState;
@@ -46,8 +48,9 @@ export type CouchState = {
   readonly durable: Durable;
   /** The outbound replication jobs, by target: replicators between peers, or a cluster's internal replication. */
   readonly jobs: Table<Job>;
-  /** In a cluster: the number of ticks for which each peer has been silent. `lost` has the disconnected peers. */
+  /** In a cluster: the number of ticks for which each connected node has been silent. */
   readonly silent: Table<number>;
+  /** In a cluster: the disconnected nodes. */
   readonly lost: Table<true>;
   /** The number of messages queued for each disconnected node. Each one causes a connection attempt. */
   calls?: Table<number>;
@@ -98,15 +101,20 @@ export type Cluster = {
 /** A one-way replication to a target. It repeatedly asks which revisions are missing there, and sends them. */
 export type Job = {
   readonly target: NodeId;
-  /** `opening`: reading the target's checkpoint. `waiting`: backing off before the next attempt. */
+  /**
+   * `opening`: reading the target's checkpoint. `idle`: caught up. `comparing`: asking which revisions are missing.
+   * `sending`: writing those. `waiting`: backing off before the next attempt.
+   */
   stage: 'stopped' | 'opening' | 'idle' | 'comparing' | 'sending' | 'waiting';
-  /** The sequence up to which the target has everything. `until` is the end of the current batch. */
+  /** The update sequence up to which the target has everything. */
   through: number;
+  /** The last update sequence in the current batch. */
   until: number;
   /** The ID of the outstanding request. Replies to other IDs are ignored. */
   request: number;
-  /** The number of consecutive failed requests. `crashes` counts consecutive short runs of the job. */
+  /** The number of consecutive failed requests. */
   failures: number;
+  /** How many times in a row the job has run out of retries soon after starting. It lengthens the backoff. */
   crashes: number;
   /** When this run of the job began. */
   began: number;
@@ -124,7 +132,7 @@ export type Work = {
   readonly id: number;
   readonly asker: Requester;
   readonly key: string;
-  /** Copies that have not answered. */
+  /** The nodes that have not answered. */
   waiting: readonly NodeId[];
 } & (
   | {
@@ -137,6 +145,7 @@ export type Work = {
       doubtful: boolean;
     }
   | {
+      /** A read. `found` has the answers so far, and `branches` is as in the `get` request. */
       readonly kind: 'open';
       readonly quorum: number;
       readonly branches: boolean;
@@ -155,7 +164,11 @@ export type Edit = {
 };
 
 export type Message =
-  /** The replicator: `_local` checkpoint, `_revs_diff`, `_bulk_docs` with `new_edits=false`. */
+  /**
+   * The replicator's requests, each followed by its reply, which repeats the ID in `request`. `open-job` reads the
+   * `_local` checkpoint (`sequence`) and the shard map's revision (`map`). `compare` is `_revs_diff`, and `documents`
+   * is `_bulk_docs` with `new_edits=false`. `checkpoint` has no reply.
+   */
   | { readonly kind: 'open-job'; readonly request: number }
   | {
       readonly kind: 'job-opened';
@@ -168,7 +181,7 @@ export type Message =
   | { readonly kind: 'documents'; readonly request: number; readonly leaves: Table<readonly DocumentLeaf[]> }
   | { readonly kind: 'taken'; readonly request: number }
   | { readonly kind: 'checkpoint'; readonly sequence: number }
-  /** In a cluster: a coordinator's requests to a shard's copies, and their replies. */
+  /** In a cluster: a coordinator's requests to a shard's copies, and their replies. A null `leaf` is a conflict. */
   | { readonly kind: 'update'; readonly id: number; readonly edit: Edit }
   | { readonly kind: 'updated'; readonly id: number; readonly leaf: DocumentLeaf | null }
   | { readonly kind: 'get'; readonly id: number; readonly key: string }
@@ -183,6 +196,7 @@ export type Message =
       readonly nodes: Table<Revisions<true>>;
       readonly map: Revisions<ShardMap>;
     }
+  /** Acknowledges a `system` message. */
   | { readonly kind: 'system-taken'; readonly id: number }
   /** Erlang distribution's keep-alive and handshake. */
   | { readonly kind: 'tick' | 'hello' | 'hello-ok' | 'connected' };
@@ -237,8 +251,12 @@ export type Reply =
   | { readonly kind: 'status'; readonly status: Status }
   /** 201: put. 200: deleted, or a setting changed. */
   | { readonly kind: 'edited'; readonly status: 200 | 201 }
+  /** The class `fail` means that the request had no effect, and `info` that its outcome is unknown. */
   | { readonly kind: 'error'; readonly class: 'fail' | 'info'; readonly error: string };
 
-/** `call`: the next connection attempt. `system`: resend members and shard map. `sync`: replicate shards. */
+/**
+ * `call`: the next connection attempt. `system`: resend members and shard map. `sync`: replicate shards. `job-TARGET`:
+ * a replication's timeout or backoff. `wait-ID`: a request's timeout, or the startup delay of a `_replicate`.
+ */
 export type Timer =
   'tick' | 'reconnect' | 'call' | 'system' | 'sync' | 'checkpoint' | `job-${string}` | `wait-${number}`;

@@ -10,8 +10,9 @@ export type AdminTask = {
   readonly to: NodeId;
   /** The request ID, which is the same for every poll. */
   readonly request: number;
-  /** When the node last answered (at first, when the task began), and whether it ever has. */
+  /** When the node last answered or, until it has, when the task began. */
   heardAt: number;
+  /** True once the node has answered. */
   isHeard: boolean;
 };
 

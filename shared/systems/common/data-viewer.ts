@@ -34,6 +34,7 @@ export function dataViewer<T extends object>(
   return (table, onlyKey) => {
     if (onlyKey !== undefined) return build(table, selectKeys(table, onlyKey));
     const last = byTable.get(table);
+    // Only a table that has never been cached is checked for being small enough to convert directly.
     if (last === undefined) {
       const keys = keysOf(table);
       if (keys.length < SHARED_KEYS_MIN) return build(table, keys);

@@ -12,7 +12,8 @@ export type Unanswered<Pending> = {
 
 /**
  * For a client that uses only its local server: removes and returns the requests in `pending` (keyed by request ID)
- * that a disconnection ends. If it names a `refused` request, that one fails; otherwise all have an unknown outcome.
+ * that a disconnection ends. If the connection was refused, `refused` is the ID of the one request concerned, which
+ * definitely failed (`fail`). Otherwise the connection broke, and all requests have an unknown outcome (`info`).
  */
 export function takeUnanswered<Pending>(
   pending: Table<Pending>,

@@ -3,6 +3,9 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { DecisionKind, FactsOf, OptionOf } from '../decisions.ts';
 import type { StepEnvironment, Effects, Input, MarkName, Output, ProtocolTypes } from '../../sim/protocol.ts';
 
+// What the simulated servers use to handle one input. A server does no I/O itself: `send`, `reply`, `setTimer` and the
+// like only append to the step's outputs, which the simulation carries out after the step has returned.
+
 /**
  * The context of one replica step. Handlers mutate its state and collect the effects that `step` returns. A protocol
  * that needs more can extend it with its own `StepContext`.

@@ -2,6 +2,8 @@ import { failInvariant } from '../../base/assert.ts';
 import type { Operation, Result, StoredValue } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
+// Translates between a client's operations and the Redis-like commands of the key-value store in store.ts.
+
 /** The store command that implements an operation. */
 export function commandOf({ kind, key, value = null, expected = null }: Operation): Command {
   switch (kind) {
@@ -26,7 +28,7 @@ export function commandOf({ kind, key, value = null, expected = null }: Operatio
   }
 }
 
-/** The part of a command's reply that the client returns. */
+/** What the client returns: the value for a read, an increment or a failed `cas`, and whether a `cas` was applied. */
 export function resultOf(
   { kind }: Operation,
   { value, applied }: { readonly value: StoredValue; readonly applied: boolean },

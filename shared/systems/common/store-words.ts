@@ -3,6 +3,8 @@ import { canonical } from '../../base/json.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 import type { Command } from './store.ts';
 
+// The texts for the key-value store in store.ts: one-line descriptions of its commands, and its error messages.
+
 export function describeCommand(command: Command): string {
   const { kind, key } = command;
   switch (kind) {

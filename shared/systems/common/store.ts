@@ -2,6 +2,8 @@ import { unreachable } from '../../base/assert.ts';
 import { lookUp, type Table } from '../../base/table.ts';
 import type { StoredValue, Value } from '../../sim/operation.ts';
 
+// A small key-value store, as pure functions. It gives simulated systems their commands; they add the replication.
+
 /** A key's content: a single value, a set or a list. Immutable: a write replaces it. */
 export type Entry =
   | { readonly type: 'string'; readonly value: Value }
@@ -73,6 +75,7 @@ function changeItems(found: Entry | undefined, kind: 'sadd' | 'srem' | 'rpush', 
   if (found !== undefined && found.type !== type) return { kind: 'error', reason: 'wrong type' };
   const before = found?.items ?? [];
   const has = before.includes(value);
+  // Adding a member that is present, or removing one that is absent, changes nothing.
   if (kind === 'sadd' ? has : kind === 'srem' && !has) return done(before, undefined);
   const items = kind === 'srem' ? before.filter((item) => item !== value) : [...before, value];
   return done(items, items.length === 0 ? null : { type, items });

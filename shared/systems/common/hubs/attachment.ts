@@ -8,7 +8,8 @@ import type { HubContext, HubStatus, Offer } from './messages.ts';
 
 // The link from an ordinary node to its hub, the node that serves it. While the hub is silent or has no leader, the
 // node probes the hubs in turn and moves to the first that can serve it. It returns to its assigned (`home`) hub when
-// that one is back, which keeps the load even.
+// that one is back, which keeps the load even. A hub answers a `probe` with an `offer`, and the node then subscribes to
+// that hub's feed of changes (feed.ts).
 
 const TICK_MS = 1000;
 /** A hub sends something every second, so this many ticks without a message mean two to three seconds of silence. */
@@ -24,9 +25,11 @@ export type Attachment = {
   readonly self: NodeId;
   readonly hubs: readonly NodeId[];
   readonly home: NodeId;
+  /** The hub that the node is currently attached to. */
   hub: NodeId;
   /** The leader that the hub last reported. */
   leader?: NodeId | null;
+  /** Counts ticks, to time the renewals of the subscription. */
   ticks: number;
   /** Ticks since the hub was last heard, up to `SILENT_TICKS`. */
   quietTicks: number;
@@ -80,7 +83,10 @@ export function hearHub(ctx: HubContext, attachment: Attachment, { leader }: Hub
   if (leader !== null) attachment.leaderlessTicks = 0;
 }
 
-/** Handles a hub's answer to a probe: takes it if the current hub is silent, or if it is a better one with a leader. */
+/**
+ * Handles a hub's answer to a probe. Any offer is accepted while the current hub is silent. Otherwise the node moves
+ * only to a hub that is not leaderless, and only if that is its home or the current hub has long had no leader.
+ */
 export function onOffer(
   ctx: HubContext,
   attachment: Attachment,
@@ -105,6 +111,7 @@ export function loseHub(ctx: HubContext, attachment: Attachment): void {
   search(ctx, attachment);
 }
 
+/** True if the current hub answers, and has not been without a leader for too long. */
 function isServed(attachment: Attachment): boolean {
   return isAnswering(attachment) && attachment.leaderlessTicks < LEADERLESS_TICKS;
 }

@@ -7,8 +7,9 @@ import { send, setTimer } from '../step-context.ts';
 import type { Batch, FeedMessage, HubContext, HubStatus, Row } from './messages.ts';
 
 /**
- * A hub's stream of changes for the nodes that subscribe to it. Batches are not acknowledged: each names the position
- * that it follows, and a subscriber that finds a gap subscribes again from its own position (its cursor).
+ * A hub is one of the few nodes from which all others get their data. This is its stream of changes: on every tick,
+ * each subscriber that is behind gets a batch. Batches are not acknowledged: each leads from position `after` to
+ * `through`, and a subscriber that finds a gap subscribes again from its own position (its cursor).
  */
 
 export const FEED_TIMER = 'feed';
@@ -22,11 +23,13 @@ type Subscriber = {
   cursor: number;
   /** The tick at which its next heartbeat is due, unless it gets changes first. */
   heartbeatAt: number;
+  /** The tick after which the subscription ends, unless it is renewed. */
   expiresAt: number;
 };
 
 export type Feed = { ticks: number; readonly subscribers: Table<Subscriber> };
 
+/** The hub's data, as the system that runs on it provides it to the feed. */
 export interface FeedSource {
   /** The position of the latest change. */
   readonly head: number;
@@ -43,7 +46,7 @@ export function startFeed(ctx: HubContext): void {
   setTimer(ctx, FEED_TIMER, 1 + randomBelow(ctx.random >>> 4, BATCH_MS));
 }
 
-/** A new subscriber waits for the next tick, so that all that join at one position share a batch. */
+/** Handles a probe or subscription. A new subscriber waits for the next tick, so that equal cursors share a batch. */
 export function onFeedMessage(
   ctx: HubContext,
   feed: Feed,

@@ -15,6 +15,7 @@ export function hubKnobs({ text, source }: Pick<Knob, 'text' | 'source'>): reado
   ];
 }
 
+/** The error message if the hub settings do not fit a cluster of this size, or null. */
 export function refuseHubKnobs(knobs: Knobs, nodes: number): string | null {
   const [hubs, inMinority] = [Number(knobs['hubs'] ?? 0), Number(knobs['minorityNodes'] ?? 0)];
   if (hubs > nodes) return `hubs: ${hubs} is more than the ${nodes} nodes of this cluster`;

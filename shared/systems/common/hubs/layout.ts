@@ -1,8 +1,11 @@
 import type { NodeId } from '../../../sim/operation.ts';
 
+// In a large cluster only the first few nodes, the hubs, replicate with each other. This file assigns every other node
+// its home: the hub that it normally attaches to.
+
 /**
- * How many of the first nodes are hubs, and how many other nodes have their home at a minority of the hubs (0: equal
- * shares). Absent before engine 10, and in systems without hubs.
+ * `hubs`: how many of the first nodes are hubs. `minorityNodes`: how many other nodes have their home at a minority of
+ * the hubs; with 0, all hubs get equal shares. Both are absent before engine 10, and in systems without hubs.
  */
 export type HubKnobs = { readonly hubs?: unknown; readonly minorityNodes?: unknown };
 
@@ -34,6 +37,7 @@ export function homeIndex(index: number, nodes: number, knobs: HubKnobs): number
   const [position, attached] = [index - hubs, nodes - hubs];
   if (inMinority === 0) return Math.floor((position * hubs) / attached);
   const minority = minorityOf(hubs);
+  // The first `inMinority` attached nodes are spread over the minority's hubs, and the rest over the other hubs.
   if (position < inMinority) return Math.floor((position * minority) / inMinority);
   return minority + Math.floor(((position - inMinority) * (hubs - minority)) / (attached - inMinority));
 }

@@ -4,6 +4,9 @@ import type { NodeId } from '../../../sim/operation.ts';
 import type { ProtocolTypes } from '../../../sim/protocol.ts';
 import type { StepContextOf } from '../step-context.ts';
 
+// The messages between a hub, one of the few nodes that replicate with each other, and the nodes attached to it. A node
+// looks for a hub with `probe`, gets an `offer`, subscribes, and then receives the hub's changes in batches.
+
 /** A key, and the fields of its new version in an order that the system defines. */
 export type Row = readonly [key: string, ...fields: Json[]];
 
@@ -21,7 +24,8 @@ export type Batch = HubStatus & {
 };
 
 /**
- * `resubscribe` renews a subscription. The hub then ignores `after` unless it has expired: batches may be in flight.
+ * Asks for the changes after position `after`. `resubscribe` renews a subscription: the hub then uses `after` only if
+ * the subscription has expired, because batches beyond that position may be in flight.
  */
 export type Subscribe = { readonly kind: 'subscribe' | 'resubscribe'; readonly after: number };
 

@@ -22,6 +22,7 @@ export interface AvailableDriverShape extends DriverTypes {
 
 export type AvailableDriverState = {
   readonly self: NodeId;
+  /** Pending operations, by request ID. `requests` is the last ID used. */
   readonly pending: Table<Operation>;
   requests: number;
 };

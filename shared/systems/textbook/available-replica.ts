@@ -160,6 +160,7 @@ export function availableStore<Held extends Json & object>(
   };
 }
 
+/** The name under which a disk's writes are versioned. `incarnation` keeps a replacement disk's name distinct. */
 export function writerName(node: NodeId, incarnation: number): string {
   return incarnation > 1 ? `${node}#${incarnation}` : node;
 }
@@ -188,7 +189,7 @@ export function replyFor<Held extends Json>(
   return { values: rules.valuesIn(held), version: rules.describe(held), ...timestampIn(rules, held) };
 }
 
-/** Null for a tombstone. */
+/** A key's values and versions for display, or null if the key is deleted. */
 export function viewOfHeld<Held extends Json>(rules: ConflictRules<Held>, held: Held): DataView | null {
   const values = rules.valuesIn(held);
   if (values.length === 0) return null;
@@ -220,6 +221,7 @@ export function describeAvailableReply({ values, version }: AvailableReply): str
   return version === null ? text : `${text} (${version})`;
 }
 
+/** Serves a request from the local copy. A write is sent to all peers, and queued in `owed` until they confirm it. */
 function onRequest<Held extends Json>(
   rules: ConflictRules<Held>,
   ctx: StepContext<Held>,
@@ -280,12 +282,14 @@ function onConfirm<Held extends Json>(
   markDirty(ctx);
 }
 
+/** Resends each unconfirmed key to the peers that lack it, or only probes a few while the circuit breaker is open. */
 function onRetry<Held extends Json>(ctx: StepContext<Held>): void {
   const { state } = ctx;
   if (!state.retrying) return;
   state.retrying = false;
   const queues = queuesByPeer(state.disk.owed);
   const peers = keysOf(queues);
+  // An empty `probed` means that a probe was answered, so this round resends everything.
   if (peers.length > BREAKER.peersMax && state.probed?.length !== 0) {
     const pick = (i: number): NodeId => peers[randomBelow(randomAt(ctx.random, i), peers.length)] ?? '';
     state.probed = Array.from({ length: BREAKER.probes }, (_, i) => pick(i));

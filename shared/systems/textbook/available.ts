@@ -2,7 +2,10 @@ import { availableDriver } from './available-driver.ts';
 import { hubKnobs, refuseHubKnobs } from '../common/hubs/knobs.ts';
 import type { RunnableSystem, SideMember, SideStatus } from '../system.ts';
 
-/** What the textbook AP stores have in common. available-replica.ts and available-driver.ts implement them. */
+/**
+ * The settings, operations and errors that the textbook AP (always available) stores have in common.
+ * available-replica.ts is their server, and available-driver.ts their client.
+ */
 export const availableSystem: Pick<
   RunnableSystem,
   | 'label'
@@ -51,6 +54,7 @@ export const availableSystem: Pick<
   judge,
 };
 
+/** Any side of a partition (`members`) keeps serving. A node with a `hub` replicates only through that relay. */
 function judge(members: readonly SideMember[]): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const text = members.every(({ view }) => view.hub !== undefined)

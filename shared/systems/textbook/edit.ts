@@ -1,3 +1,5 @@
+// The writes of the textbook quorum and AP stores, and how each computes a key's new value from its current ones.
+
 import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import type { ItemChoice, Operation, StoredValue, Value } from '../../sim/operation.ts';
@@ -7,6 +9,7 @@ import { mergedValue, withItem, withoutItem } from '../common/cart.ts';
 export type Edit =
   | { readonly kind: 'set'; readonly value: Value }
   | { readonly kind: 'delete' }
+  /** Resolves concurrent values (siblings) with the items that the client chose to keep. */
   | { readonly kind: 'merge'; readonly items: ItemChoice }
   | { readonly kind: 'add'; readonly item: Value }
   | { readonly kind: 'remove'; readonly item: Value }

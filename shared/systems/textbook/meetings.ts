@@ -1,4 +1,6 @@
-// The conflict rules of the two textbook AP stores.
+// The conflict rules of the two textbook AP stores: how each versions a write, and how it merges two copies of a key.
+// available-replica.ts calls them. `held` is the local state of a key, and `arrived` the state replicated from a peer.
+// In a last-write-wins register, `at` is the write's timestamp.
 
 import { equal } from '../../base/json.ts';
 import { type LwwRegister, mergeLww } from '../../data/crdt/lww-register.ts';
@@ -30,6 +32,7 @@ const lastWriteWins: ConflictRules<LwwRegister<StoredValue>> = {
   unpack: ([value, at, writer]) => ({ value, at, writer }) as LwwRegister<StoredValue>,
   timestampOf: ({ at }) => at,
   conflictIn: (before, arrived, after) => {
+    // A duplicate, or another write by the same writer, is not a conflict.
     if (equal(before, arrived) || arrived.writer === before.writer) return null;
     const lost = equal(after, before) ? arrived : before;
     return `of ${before.at} by ${before.writer} and ${arrived.at} by ${arrived.writer} the later time stays, the write of ${lost.writer} is gone`;

@@ -51,9 +51,10 @@ type Output = DriverOutput<QuorumDriverShape>;
 export const CANNOT_GUARANTEE = 'Cannot guarantee consistency';
 
 /**
- * The client of the textbook's CP store, which runs the whole algorithm. A write goes to the first N nodes in turn,
- * with a timeout for each, and succeeds if a majority accepts it. A read does the same and returns the highest version.
- * A write that misses the quorum is not rolled back, so it may be read later although the client got an error.
+ * The client of the textbook's CP store, which runs the whole algorithm. A pass contacts the first N nodes in turn,
+ * with a timeout for each, and succeeds if a majority responds. A read is one pass, and returns the highest version. A
+ * write is a read pass, if it needs the current value or version, followed by a write pass. A write that misses the
+ * quorum is not rolled back, so it may be read later although the client got an error.
  */
 export const quorumStoreDriver: Driver<QuorumDriverShape> = {
   init: ({ self, nodes, knobs }) => ({
@@ -83,6 +84,7 @@ function step(state: QuorumDriverState, input: DriverInput<QuorumDriverShape>): 
     case 'timer':
       return onTimeout(state, input.timer.slice('wait-'.length));
     case 'disconnected':
+      // A lost connection counts as an immediate timeout for the requests that are waiting for that node.
       return keysOf(state.pending).flatMap((id) => {
         const asked = state.replicas[(state.pending[id]?.asked ?? 0) - 1];
         if (asked !== input.from) return [];
@@ -141,6 +143,7 @@ function endPass(state: QuorumDriverState, { operation, pass, answers, latest }:
   const majority = Math.floor(state.replicas.length / 2) + 1;
   const edit = editOf(operation);
   if (answers < majority) {
+    // Some replicas may have stored the write, so its outcome is unknown (`info`). A read pass changes nothing.
     const outcome = pass.kind === 'write' ? 'info' : 'fail';
     return finish(operation, { class: outcome, error: CANNOT_GUARANTEE });
   }

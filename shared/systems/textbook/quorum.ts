@@ -82,6 +82,7 @@ function replicasOf(nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] {
   return nodes.slice(0, Number(knobs['replicationFactor']));
 }
 
+/** Whether one side of a partition (`members`) contains a majority of the N nodes that store the data. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const replicas = replicasOf(nodes, knobs);
   const majority = Math.floor(replicas.length / 2) + 1;

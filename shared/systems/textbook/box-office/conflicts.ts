@@ -1,4 +1,7 @@
-// Merges replicated updates, and resolves seats that were sold twice. A version with an `order` is a sale.
+// Merges replicated updates, and resolves seats that were sold twice. A version with an `order` is a sale. The higher
+// `generation` of a key wins, and two different sales of the same generation are a double booking. It is normally
+// settled on arrival. In the mode `ask-until-agreed` it becomes a dispute instead: each node collects the others'
+// reports, chooses again every second and publishes its choice, until no report differs.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -35,6 +38,7 @@ function merge(ctx: StepContext, from: NodeId, key: string, theirs: Version): vo
   }
 }
 
+/** Records which sale another node currently keeps, for the next review of the seat's dispute. */
 function noteReport(ctx: StepContext, from: NodeId, seat: string, sale: Version): void {
   const { disputes } = ctx.state.disk;
   const dispute = lookUp(disputes, seat) ?? { attempts: 0, reports: {} };
@@ -62,6 +66,7 @@ export function reviewDisputes(ctx: StepContext): void {
 function review(ctx: StepContext, seat: string, dispute: Dispute, mine: Version): void {
   const { self, nodes, disk } = ctx.state;
   const reports = { ...dispute.reports, [self]: mine };
+  // The earliest reported sale that conflicts with this node's. If there is none, the dispute is over.
   const [theirs] = nodes
     .flatMap((node) => lookUp(reports, node) ?? [])
     .filter(({ generation, order }) => generation === mine.generation && order !== mine.order)
@@ -114,6 +119,7 @@ function resolveSales(
   return option;
 }
 
+/** Orders versions by time (`at`), then by node (`by`) and order name, so that all nodes agree. */
 function isEarlier(a: Version, b: Version): boolean {
   if (a.at !== b.at) return a.at < b.at;
   return a.by === b.by ? (a.order ?? '') < (b.order ?? '') : a.by < b.by;

@@ -22,7 +22,7 @@ export interface BoxOfficeDriverShape extends DriverTypes {
   readonly reply: BoxOfficeReply;
 }
 
-/** A customer at the local node's counter. Requests have no timeout. */
+/** The box office's client. It sends reservations and other commands to its local node, without a timeout. */
 export const boxOfficeDriver: Driver<BoxOfficeDriverShape> = {
   init: ({ self }) => ({ self, open: {}, requests: 0 }),
   step,
@@ -66,6 +66,7 @@ function step(
   }
 }
 
+/** The option `rule` says which nodes must agree to the sale, and `merge` how a double booking is settled. */
 function reservationOf(operation: Operation): Reservation {
   const { key, options } = operation;
   return {

@@ -1,6 +1,7 @@
 import type { StoredValue } from '../../../sim/operation.ts';
 import { describeStored } from '../../common/store-words.ts';
 
+/** Why the box office refuses a sale: another order holds the seat, or the node did not sell although none objected. */
 export const ERRORS = {
   held: 'refused: the seat is held for another customer',
   unconfirmed: 'refused: the seat could not be confirmed',

@@ -11,8 +11,9 @@ import { abandonOrders, requestHolds, decideQueue, hold, onAnswer, openOrder } f
 import type { BoxOfficeRequest, BoxOfficeShape, BoxOfficeState, Message, StepContext } from './types.ts';
 
 /**
- * Every node sells the same seats. It asks all nodes to hold a seat, and decides half a second later on the
- * responses that it has. Sales and other writes are replicated asynchronously.
+ * A box office node. Every node sells the same seats. It asks all nodes to hold a seat, and decides half a second later
+ * on the responses that it has (sales.ts). Sales and other writes are replicated asynchronously (replication.ts), so a
+ * seat can be sold twice, which conflicts.ts resolves.
  */
 export const boxOfficeProtocol: Protocol<BoxOfficeShape> = {
   name: 'box office',
@@ -36,6 +37,7 @@ export const boxOfficeProtocol: Protocol<BoxOfficeShape> = {
     dispatchInput(ctx, input, handlers);
     return ctx;
   },
+  // The inputs that may need a person's decision: serving a customer, or choosing between two sales of a seat.
   mayDecide({ disk }, input) {
     if (input.kind === 'timer') return input.timer === 'review' || input.timer.startsWith('decide ');
     if (input.kind !== 'message' || input.message.kind !== 'update') return false;
@@ -60,6 +62,7 @@ const handlers: Handlers<BoxOfficeShape, StepContext> = {
   request: onRequest,
   message: onMessage,
   timer(ctx, timer) {
+    // The timers `ask ORDER` and `decide ORDER` name the order that is to request holds again, or to be decided.
     const order = timer.slice(timer.indexOf(' ') + 1);
     if (timer === 'retry') retry(ctx);
     else if (timer === 'review') reviewDisputes(ctx);
@@ -68,6 +71,7 @@ const handlers: Handlers<BoxOfficeShape, StepContext> = {
   },
 };
 
+/** A reservation opens an order. Any other command runs on the local copy at once, and its change is replicated. */
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: BoxOfficeRequest): void {
   const { key } = request;
   if (request.kind === 'reserve') {

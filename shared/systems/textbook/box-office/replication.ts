@@ -1,4 +1,5 @@
-// Stores versions locally, and replicates them to the other nodes through an outbox.
+// The box office's replication. A node stores a key's version locally, and keeps the update in an outbox until every
+// other node has acknowledged it. An order is one customer's attempt to buy a seat, which nodes hold for it meanwhile.
 
 import { lookUp } from '../../../base/table.ts';
 import type { NodeId, StoredValue } from '../../../sim/operation.ts';
@@ -13,7 +14,7 @@ export function ownerOf(version: Version | undefined): StoredValue {
   return valueOf(version?.entry ?? undefined);
 }
 
-/** Replaces this node's copy of a key. */
+/** Replaces this node's copy of a key. A replaced sale of the same generation has lost a double booking. */
 export function store(ctx: StepContext, key: string, version: Version): void {
   const { data, discarded } = ctx.state.disk;
   const old = lookUp(data, key);
@@ -23,6 +24,7 @@ export function store(ctx: StepContext, key: string, version: Version): void {
   markDirty(ctx);
 }
 
+/** Releases the hold on a seat, unless it belongs to another order. */
 export function releaseHold(ctx: StepContext, seat: string, order: string): void {
   const { holds } = ctx.state.disk;
   if (lookUp(holds, seat) !== order) return;

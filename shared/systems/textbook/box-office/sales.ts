@@ -1,4 +1,6 @@
-// Selling a seat. An order (one customer's request) asks every node to hold the seat, then sells, refuses or retries.
+// Selling a seat. An order (one customer's request) asks every node to hold the seat, and collects the answers in `yes`
+// and `no`. When its `decide` timer fires, it sells, refuses, or waits and asks again (the `ask` timer). `choose`
+// follows the configured rule, unless a person makes this node's decisions.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId, Value } from '../../../sim/operation.ts';
@@ -11,6 +13,7 @@ import type { BoxOfficeKnobs, HoldAnswer, Order, Reservation, StepContext, Versi
 /** How long a node collects answers before deciding, and the time between attempts for a customer who is waiting. */
 const ANSWER_MS = 500;
 const WAIT_MS = 3000;
+/** How many times a customer can be asked to wait. */
 const WAITS_MAX = 2;
 
 /** Opens an order for a new customer, and asks every node to hold the seat. */
@@ -54,6 +57,7 @@ export function hold(ctx: StepContext, seat: string, order: string, customer: Va
   const { data, holds } = ctx.state.disk;
   const version = lookUp(data, seat);
   const owner = ownerOf(version);
+  // A customer who already owns the seat does not block their own order.
   const soldTo = owner === customer ? null : owner;
   const isHeld = soldTo === null && (lookUp(holds, seat) ?? order) === order;
   if (isHeld) {
@@ -135,6 +139,7 @@ function factsOf({ state: { nodes, disk } }: StepContext, order: Order): FactsOf
   };
 }
 
+/** The options offered to a person. Waiting helps only if a node is silent, or a competing hold may be released. */
 function optionsOf({ no, silent, soldTo, waits }: FactsOf<'serve'>): OptionOf<'serve'>[] {
   const mayLearnMore = silent.length > 0 || (no.length > 0 && soldTo === null);
   return mayLearnMore && waits < WAITS_MAX ? ['sell', 'refuse', 'wait'] : ['sell', 'refuse'];
@@ -181,6 +186,7 @@ function sell(ctx: StepContext, name: string, { id, seat, customer, generation, 
   reply(ctx, self, id, { kind: 'sold' });
 }
 
+/** Ends an order, with or without a sale, and tells the other nodes so that they release its holds. */
 function closeOrder(ctx: StepContext, name: string, seat: string, sale: Version | null): void {
   delete ctx.state.disk.orders[name];
   releaseHold(ctx, seat, name);

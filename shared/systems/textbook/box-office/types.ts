@@ -1,3 +1,7 @@
+// The state and messages of the box office, in which every node sells the same seats. A node opens an order for a
+// customer, sends `hold` to all nodes, collects each `answer`, and sells or refuses. It announces the result in an
+// `update`, which the others `ack`. A seat that was sold twice is detected when the updates arrive.
+
 import type { Table } from '../../../base/table.ts';
 import type { NodeId, StoredValue, Value } from '../../../sim/operation.ts';
 import type { ProtocolTypes } from '../../../sim/protocol.ts';
@@ -72,7 +76,9 @@ export type Order = {
   readonly merge: MergeMode;
 };
 
-/** A key's new version, the end of an order, or both. It is resent until acknowledged. */
+/**
+ * A key's new version, the end of an order (which releases its hold), or both. Resent until `number` is acknowledged.
+ */
 export type Update = {
   readonly kind: 'update';
   readonly number: number;
@@ -81,6 +87,7 @@ export type Update = {
   readonly order: string | null;
 };
 
+/** The reply to `hold`. `soldTo` names another customer who owns the seat; `generation` is the one a sale would get. */
 export type HoldAnswer = {
   readonly kind: 'answer';
   readonly seat: string;
@@ -102,6 +109,7 @@ export type Disk = {
   readonly discarded: Table<string[]>;
   /** For each seat, the order that holds it. */
   readonly holds: Table<string>;
+  /** This node's open orders by name, and the unresolved double bookings by seat. */
   readonly orders: Table<Order>;
   readonly disputes: Table<Dispute>;
   /** The updates that some nodes (`waiting`) have not acknowledged. `updates` is the last update number used. */
@@ -114,6 +122,7 @@ export type BoxOfficeState = {
   readonly nodes: readonly NodeId[];
   readonly knobs: BoxOfficeKnobs;
   readonly disk: Disk;
+  /** True while the `retry` timer is running. */
   isRetrying: boolean;
 };
 
@@ -126,6 +135,9 @@ export interface BoxOfficeShape extends ProtocolTypes {
   readonly state: BoxOfficeState;
   readonly durable: Disk;
   readonly message: Message;
+  /**
+   * `retry` resends updates, `review` revisits disputes, `ask` repeats an order's holds, and `decide` ends its wait.
+   */
   readonly timer: 'retry' | 'review' | `ask ${string}` | `decide ${string}`;
   readonly request: BoxOfficeRequest;
   readonly reply: BoxOfficeReply;

@@ -56,7 +56,7 @@ function step(state: LeaseDriverState, input: DriverInput<LeaseDriverShape>): Ou
       return onReply(state, input.id, input.reply);
     case 'timer':
       return onTimer(state, input.timer);
-    // An unanswered request is resent until the timeout.
+    // A lost connection needs no handling: the `ask-` timer resends a lock request, or times the operation out.
     case 'start':
     case 'disconnected':
       return [];
@@ -115,6 +115,7 @@ function onReply(state: LeaseDriverState, id: number, reply: LeaseReply): Output
         keepAlive(state, operation.key),
       ];
     case 'held':
+      // Another client has the lock. The service is responding, so keep retrying without a time limit.
       open.silence = 0;
       return [];
     case 'released':
@@ -136,10 +137,11 @@ function onReply(state: LeaseDriverState, id: number, reply: LeaseReply): Output
   }
 }
 
+/** `renew-LOCK` renews a lease. `ask-ID` resends a lock or unlock request; reads and writes are never resent. */
 function onTimer(state: LeaseDriverState, timer: string): Output[] {
-  const at = timer.indexOf('-');
-  const name = timer.slice(at + 1);
-  if (timer.slice(0, at) === 'renew') {
+  const dash = timer.indexOf('-');
+  const name = timer.slice(dash + 1);
+  if (timer.slice(0, dash) === 'renew') {
     const token = lookUp(state.held, name);
     if (token === undefined) return [];
     const request: LeaseRequest = { kind: 'renew', lock: name, token };

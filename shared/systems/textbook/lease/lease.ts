@@ -68,6 +68,7 @@ export const lease: RunnableSystem = {
   judge,
 };
 
+/** Reports which of the two servers are on one side of a partition (`members`). */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   const { service, resource } = rolesOf(nodes);
   const has = (node: NodeId) => members.some((member) => member.node === node);

@@ -89,6 +89,7 @@ function serve(ctx: StepContext, request: LeaseRequest): LeaseReply | null {
   }
 }
 
+/** Grants a free or expired lock with a new token. A repeated request by its holder gets the existing lease. */
 function acquire(ctx: StepContext, lock: string, holder: string): LeaseReply {
   const { now, state } = ctx;
   const { disk, knobs } = state;
@@ -118,6 +119,7 @@ function releaseOrRenew(
   return kind === 'release' ? { kind: 'released' } : { kind: 'granted', token };
 }
 
+/** Reads or writes the resource. `disk.seen` is the highest token of any write; one without a token is not fenced. */
 function accessResource(ctx: StepContext, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
   const { disk, knobs, resource } = ctx.state;
   if (isWrite(command) && token !== null && token < disk.seen) {

@@ -1,3 +1,6 @@
+// The state and requests of a lease-based lock. A client acquires a lock from the lock service and receives a fencing
+// token, a number that grows with each new lease. It shows the token to the resource, which can reject outdated ones.
+
 import type { Table } from '../../../base/table.ts';
 import type { NodeId, Operation, StoredValue } from '../../../sim/operation.ts';
 import type { DriverTypes } from '../../../sim/driver.ts';
@@ -40,7 +43,7 @@ export type LeaseDisk = {
   seen: number;
 };
 
-/** It expires at `until`, on the lock service's clock. A holder that acquires it again gets the same lease. */
+/** A lease expires at `until`, on the lock service's clock. A holder that acquires it again gets the same lease. */
 export type Lease = { readonly holder: string; readonly token: number; readonly until: number };
 
 export type LeaseRequest =
@@ -55,6 +58,7 @@ export type LeaseReply =
   | { readonly kind: 'held' }
   /** `expired` answers a release or renewal of a lease that the client no longer holds. */
   | { readonly kind: 'released' | 'expired' }
+  /** The result of a `use`. `applied` is false if a compare-and-set did not match. */
   | { readonly kind: 'used'; readonly value: StoredValue; readonly applied: boolean }
   | { readonly kind: 'error'; readonly reason: (Effect & { kind: 'error' })['reason'] }
   /** The resource rejected a write, because an earlier write had the newer token `seen`. */
@@ -63,6 +67,7 @@ export type LeaseReply =
 export interface LeaseDriverShape extends DriverTypes {
   readonly knobs: LeaseKnobs;
   readonly state: LeaseDriverState;
+  /** `ask-ID` retries or times out the operation ID. `renew-LOCK` renews the lease on LOCK. */
   readonly timer: `ask-${string}` | `renew-${string}`;
   readonly request: LeaseRequest;
   readonly reply: LeaseReply;
@@ -74,6 +79,7 @@ export type LeaseDriverState = {
   readonly knobs: LeaseKnobs;
   readonly service: NodeId;
   readonly resource: NodeId;
+  /** The last request ID used. */
   requests: number;
   /** Pending operations, by operation ID. */
   readonly open: Table<PendingOperation>;

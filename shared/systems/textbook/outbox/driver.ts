@@ -18,11 +18,12 @@ export interface OutboxDriverShape extends DriverTypes {
 
 export type OutboxDriverState = {
   readonly self: NodeId;
+  /** Pending operations, by request ID. `requests` is the last ID used. */
   readonly open: Table<Operation>;
   requests: number;
 };
 
-/** An application that uses its local node's store, which always responds. */
+/** The client of the transactional outbox. It sends every command to its local node, and needs no timeout. */
 export const outboxDriver: Driver<OutboxDriverShape> = {
   init: ({ self }) => ({ self, open: {}, requests: 0 }),
   step,

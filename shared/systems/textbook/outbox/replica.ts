@@ -124,6 +124,7 @@ function step(state: OutboxState, input: Input<OutboxShape>, env: StepEnvironmen
   return ctx;
 }
 
+/** Applies a command and stores its event in the same step, which stands for one local transaction. */
 function onRequest(ctx: StepContext, from: NodeId, id: number, command: Command): void {
   const { others, disk, knobs } = ctx.state;
   const effect = applyCommand(disk, command);
@@ -142,6 +143,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: OutboxShape['message
   else onEvent(ctx, from, message.event);
 }
 
+/** Applies a received event. A duplicate is acknowledged too, because the first acknowledgement may have been lost. */
 function onEvent(ctx: StepContext, from: NodeId, event: OutboxEvent): void {
   const { self, disk, knobs } = ctx.state;
   const isNew = takeOnce(disk.inbox, event.writer, event.number);

@@ -32,6 +32,7 @@ export function view(state: PrimaryState, onlyKey?: string): ReplicaView {
   };
 }
 
+/** The values that the prepared writes would store if each were committed now. */
 function preparedOf({ durable: { prepared, data } }: PrimaryState): PreparedView[] {
   return keysOf(prepared).flatMap((id) => {
     const command = lookUp(prepared, id);

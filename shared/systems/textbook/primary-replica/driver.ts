@@ -17,7 +17,9 @@ export interface PrimaryDriverShape extends DriverTypes {
 
 export type PrimaryDriverState = {
   readonly self: NodeId;
+  /** The last request ID used. */
   requests: number;
+  /** Pending operations, by operation ID. */
   readonly open: Table<PendingOperation>;
 };
 
@@ -75,6 +77,7 @@ function step(state: PrimaryDriverState, input: DriverInput<PrimaryDriverShape>)
       return keysOf(state.open).flatMap((id) => {
         const pending = state.open[id];
         if (pending?.asked !== input.from) return [];
+        // A broken connection may have delivered the request, whereas a refused one certainly did not.
         if (input.refused === undefined) return fail(state, pending, CLIENT_ERRORS.lost);
         return finish(state, pending, { class: 'fail', error: primaryDriver.refused(state.self) });
       });

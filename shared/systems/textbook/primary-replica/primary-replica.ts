@@ -138,6 +138,7 @@ export const primaryReplica: RunnableSystem = {
   judge,
 };
 
+/** Whether one side of a partition (`members`) can accept writes: it needs the primary and enough replicas. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const leader = primaryOf(members);

@@ -56,6 +56,7 @@ export const single: Protocol<PrimaryShape> = {
   },
 };
 
+/** The first node starts as primary. `holders` are the nodes that store the data. */
 function init(
   { self, nodes, knobs }: Config<PrimaryKnobs>,
   holders: readonly NodeId[],
@@ -110,6 +111,7 @@ function start(ctx: StepContext): void {
     resetFailoverTimer(ctx);
     return;
   }
+  // Assume that the replicas are up, so that writes are accepted before the first heartbeat replies.
   for (const node of state.holders) if (node !== state.self) state.replicas[node] = now;
   if (state.holders.length > 1) logNodeEvent(ctx, 'leader', 'is the primary');
   sendHeartbeat(ctx);
@@ -123,6 +125,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
 }
 
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
+  // `stand` is a candidate's vote request.
   if (message.kind === 'stand') onVoteRequest(ctx, from, message);
   else if (message.kind === 'vote') onVote(ctx, from, message.epoch);
   else if (message.kind === 'catch-up') {
@@ -164,6 +167,7 @@ function onPrimaryMessage(
     case 'heartbeat':
       resetFailoverTimer(ctx);
       send(ctx, from, { kind: 'heartbeat-ok', term: durable.term });
+      // A replica that missed a commit or a prepare requests a full snapshot (`catch-up`, answered by `copy`).
       if (lags(state, message.term, message.changes) || durable.latest < message.begun)
         send(ctx, from, { kind: 'catch-up' });
       else dropAbortedWrites(ctx, message.pending);
@@ -179,6 +183,7 @@ function onPrimaryMessage(
       markDirty(ctx);
       return;
     case 'commit':
+      // Changes are applied strictly in order: a gap requires a snapshot, and a duplicate is ignored.
       if (lags(state, message.term, message.changes - 1)) send(ctx, from, { kind: 'catch-up' });
       else if (durable.changes === message.changes - 1) {
         delete durable.prepared[String(message.id)];

@@ -1,4 +1,7 @@
-// Heartbeats, failure detection, elections, and resynchronising a replica with its primary.
+// Failover in primary-backup replication. A replica that misses the primary's heartbeats requests votes (`stand`) for a
+// new epoch, and promotes itself once it has enough. A lagging replica sends `catch-up` and gets a snapshot (`copy`). A
+// node's `history` is the term that its data came from, `changes` counts its applied changes, `latest` is the last
+// write ID that it applied or prepared, and `begun` is the last write ID that it assigned as primary.
 
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
@@ -99,6 +102,7 @@ export function onCatchUp(ctx: StepContext, to: NodeId): void {
 /** Replaces this replica's data with the primary's snapshot, and acknowledges the prepared writes in it. */
 export function onSnapshot(ctx: StepContext, from: NodeId, snapshot: Message & { kind: 'copy' }): void {
   const { durable } = ctx.state;
+  // Ignore a delayed snapshot that would undo progress in the same term. One from a new term always applies.
   const isOld = snapshot.changes < durable.changes || snapshot.begun < durable.latest;
   if (sameTerm(durable.history, snapshot.term) && isOld) return;
   if (!sameTerm(durable.history, snapshot.term)) {
@@ -148,6 +152,7 @@ function promoteIfElected(ctx: StepContext): void {
     if (command === undefined || effect?.kind !== 'done' || effect.entry === undefined) continue;
     applyChange(ctx, command.key, effect.entry);
   }
+  // Assume that every replica except the old primary is reachable, so that writes are accepted at once.
   for (const node of holders) if (node !== state.self && node !== old) state.replicas[node] = now;
   markDirty(ctx);
   logNodeEvent(ctx, 'leader', `takes over as primary from ${old}`);

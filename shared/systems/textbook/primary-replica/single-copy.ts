@@ -3,7 +3,10 @@ import { single } from './replica.ts';
 import { ERRORS } from './writes.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../../system.ts';
 
-/** The only thing that "CA" can mean: one machine holds the data, with no replicas to disagree or to fail over to. */
+/**
+ * A "CA" system in the CAP theorem's terms: one machine holds the data, with no replicas to disagree or to fail over
+ * to. It runs the primary-backup protocol of replica.ts, with the first node as a primary that has no replicas.
+ */
 export const singleCopy: RunnableSystem = {
   id: 'single-copy',
   family: 'textbook',

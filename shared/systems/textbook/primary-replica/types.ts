@@ -1,3 +1,8 @@
+// The state and messages of primary-backup replication. The primary gives a write an ID and sends `prepare`. Replicas
+// store it and reply `prepared`. With enough replies, the primary applies it and sends `commit`; otherwise it sends
+// `abort`. Asynchronous writes skip the prepare phase and have no ID. Two counters therefore track progress: write IDs
+// count the writes that were started, and `changes` counts those that were applied and changed the data.
+
 import type { Table } from '../../../base/table.ts';
 import type { NodeId, StoredValue } from '../../../sim/operation.ts';
 import type { ProtocolTypes } from '../../../sim/protocol.ts';
@@ -21,28 +26,33 @@ export type PrimaryKnobs = {
   readonly failover: 'manual' | 'automatic';
   /** Whether a failover needs the votes of a majority. */
   readonly majority: boolean;
+  /** The interval between the primary's heartbeats, in milliseconds. */
   readonly heartbeat: number;
   /** How long a primary or replica may be silent before it counts as down, in milliseconds. */
   readonly failoverAfter: number;
+  /** How long the primary waits for `prepared` replies before it aborts a write, in milliseconds. */
   readonly prepareTimeout: number;
 };
 
 /** `watch` is the failover timer, and `prepare-N` the timeout of write N. */
 export type Timer = 'heartbeat' | 'watch' | `prepare-${number}`;
 
-/** A primary's period of office. Without majority elections, two primaries can have the same epoch. */
+/** A primary and its election number. Without majority elections, two primaries can have the same epoch. */
 export type Term = { readonly epoch: number; readonly primary: NodeId };
 
+/** What a node keeps on disk, and so still has after a crash. */
 export type Durable = {
+  /** The newest term that this node knows of. The node is the primary if this term names it. */
   term: Term;
   /** The latest epoch in which this node voted or was a candidate. */
   votedEpoch: number;
-  /** The term whose primary this node's data came from, and the number of changes applied. */
+  /** The term whose primary this node's data came from. If it is not `term`, the node needs a snapshot. */
   history: Term;
+  /** The number of changes applied to `data`. A replica compares it with the primary's to detect missed commits. */
   changes: number;
   /** The ID of the last write that this node applied or prepared. It has received every write before that one. */
   latest: number;
-  /** The ID of the last write that this node started as primary. */
+  /** On the primary: the last write ID that it assigned. A new primary continues from its `latest`. */
   begun: number;
   data: Table<Entry>;
   /** Writes that are prepared but not yet committed, by their ID at the primary. */
@@ -74,7 +84,7 @@ export type PrimaryState = {
 };
 
 export type Message =
-  /** `pending` lists the writes still awaiting commit. Replicas drop any others that they have prepared. */
+  /** The primary's `Durable` counters and pending write IDs. Replicas drop any other writes that they have prepared. */
   | {
       readonly kind: 'heartbeat';
       readonly term: Term;
@@ -82,10 +92,13 @@ export type Message =
       readonly begun: number;
       readonly pending: readonly number[];
     }
+  /** The reply to a heartbeat. It also tells a deposed primary the current term. */
   | { readonly kind: 'heartbeat-ok'; readonly term: Term }
   | { readonly kind: 'prepare'; readonly term: Term; readonly id: number; readonly command: Command }
   | { readonly kind: 'prepared'; readonly term: Term; readonly id: number }
+  /** Replicas drop the prepared write: it was aborted, or it turned out to change nothing. */
   | { readonly kind: 'abort'; readonly term: Term; readonly id: number }
+  /** The primary's change number `changes`: `key` now has the value `entry`, or is deleted if that is null. */
   | {
       readonly kind: 'commit';
       readonly term: Term;
@@ -105,13 +118,14 @@ export type Message =
       readonly data: Readonly<Table<Entry>>;
       readonly prepared: Readonly<Table<Command>>;
     }
-  /** A vote request. `reached` is the candidate's last applied or prepared write. */
+  /** A candidate's vote request. `history` and `reached`, its last write, show how up to date its data is. */
   | { readonly kind: 'stand'; readonly epoch: number; readonly history: Term; readonly reached: number }
   | { readonly kind: 'vote'; readonly epoch: number };
 
 /** `anyCopy` allows a replica to serve the read, which may then be stale. */
 export type Request = { readonly command: Command; readonly anyCopy: boolean };
 
+/** `applied` is false if a compare-and-set did not match. `fail`: no effect. `info`: the outcome is unknown. */
 export type Reply =
   | { readonly kind: 'done'; readonly value: StoredValue; readonly applied: boolean }
   | { readonly kind: 'redirect'; readonly to: NodeId }

@@ -1,4 +1,6 @@
-// The request path: the primary prepares a write on its replicas, then commits or aborts it.
+// The request path of primary-backup replication. The primary gives a write the next ID (`begun`) and sends `prepare`.
+// Once enough replicas have replied `prepared`, it applies the write, sends `commit` and answers the client. On a
+// timeout it sends `abort`. Reads and asynchronous writes skip the prepare phase.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -124,6 +126,7 @@ function abortWrite(ctx: StepContext, id: number, { to, request }: PendingWrite)
   const { durable, knobs } = ctx.state;
   removePending(ctx, id);
   sendAll(ctx, { kind: 'abort', term: durable.term, id });
+  // With automatic failover, a promoted replica may still apply the write, so its outcome is unknown (`info`).
   const outcome = knobs.failover === 'automatic' ? 'info' : 'fail';
   reply(ctx, to, request, { kind: 'error', class: outcome, error: ERRORS.unavailable });
 }
@@ -133,6 +136,7 @@ function removePending(ctx: StepContext, id: number): void {
   ctx.outputs.push({ kind: 'cancel-timer', timer: `prepare-${id}` });
 }
 
+/** Executes a command here and replicates any change. `id` is 0 if the command was not prepared. */
 function commit(ctx: StepContext, command: Command, id: number): Reply {
   const { durable } = ctx.state;
   const effect = execute(durable.data, command);
@@ -140,6 +144,7 @@ function commit(ctx: StepContext, command: Command, id: number): Reply {
     durable.latest = Math.max(durable.latest, id);
     markDirty(ctx);
   }
+  // If a prepared write changes nothing, such as a failed compare-and-set, the replicas are told to drop it.
   if (effect.kind === 'done' && effect.entry !== undefined) {
     applyChange(ctx, command.key, effect.entry);
     const { term, changes } = durable;

@@ -55,6 +55,7 @@ interface RelayShape<Held extends Json> extends ProtocolTypes {
 
 type RelayDisk<Held extends Json> = {
   readonly writer: string;
+  /** The relay's copy of the data. */
   copy: SharedTable<Held>;
   /** The key of each change to the copy, in order. The first has the position `start + 1`. */
   readonly changes: string[];
@@ -141,6 +142,7 @@ export function relayRole<Held extends Json & object>(
   };
 }
 
+/** Subscribes to the other relays' feeds, each from the last position received. */
 function followPeers<Held extends Json>(ctx: Context<Held>, kind: 'subscribe' | 'resubscribe'): void {
   const { peers, disk } = ctx.state;
   for (const peer of peers) send(ctx, peer, { kind, after: lookUp(disk.cursors, peer) ?? 0 });
@@ -158,6 +160,7 @@ function accept<Held extends Json>(
   if (disk.copy !== copy) publish(ctx, feed, changesOf(rules, disk), peers);
 }
 
+/** Merges a batch from another relay's feed, if it continues from the last position received. */
 function onBatch<Held extends Json>(
   rules: ConflictRules<Held>,
   ctx: Context<Held>,
@@ -186,6 +189,7 @@ function merge<Held extends Json>(
   });
 }
 
+/** The feed's content: the current state of each key that changed after a given position. */
 function changesOf<Held extends Json>(
   rules: ConflictRules<Held>,
   { copy, changes, start }: RelayDisk<Held>,

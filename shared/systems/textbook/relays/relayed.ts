@@ -81,11 +81,17 @@ type Context<Held extends Json> = StepContextOf<RelayedShape<Held>>;
 
 type Viewer<Held> = (copy: SharedTable<Held>) => ReplicaView['data'];
 
-/** A replica that accepts writes locally, and exchanges them only with its relay (`attachment.hub`), a central node. */
+/**
+ * A replica of an AP store that exchanges writes only with its relay (`attachment.hub`), a central node. It accepts a
+ * write locally, keeps it in `unconfirmed`, and uploads it repeatedly until it comes back in one of the batches of
+ * changes that the relay publishes. Reads merge the relayed copy with the unconfirmed writes. `Held` is one key's
+ * state.
+ */
 export function relayedRole<Held extends Json & object>(
   rules: ConflictRules<Held>,
   viewData: Viewer<Held>,
 ): NodeRole<RelayedShape<Held>> {
+  // A relay's nodes usually share one copy, so these results are computed once and reused.
   const mergeBatch = oncePerCopy<Held, Batch>((copy, { rows = [] }) => mergeRows(rules, copy, rows));
   const uploadOf = memoizeLast((copy: SharedTable<Held>): Upload =>
     freeze({ kind: 'upload', rows: entriesIn(copy).map(([key, held]) => rowOf(rules, key, held)) }),
@@ -171,6 +177,7 @@ function cursorsOf<Held extends Json>({ state }: Context<Held>): CursorAt {
   return (relay) => lookUp(state.disk.cursors, relay) ?? 0;
 }
 
+/** A key's state as local clients see it: the relayed state, merged with any unconfirmed write. */
 function heldAt<Held extends Json>(
   rules: ConflictRules<Held>,
   { copy, unconfirmed }: RelayedDisk<Held>,

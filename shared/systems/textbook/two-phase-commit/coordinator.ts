@@ -1,4 +1,6 @@
-// The coordinator's side of two-phase commit: collecting votes, deciding, and announcing the decision.
+// The coordinator's side of two-phase commit with presumed abort. It sends `prepare` and collects the votes in `open`.
+// If all are yes, it logs the commit in `decided`, and resends it (the `tell` timer) until every participant has
+// acknowledged. Otherwise it aborts. For teaching, a transfer can name a point at which the coordinator crashes.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';

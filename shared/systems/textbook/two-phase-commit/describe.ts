@@ -48,7 +48,7 @@ export function view(state: TwoPhaseState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** If several transactions are in the same phase, shows the first. */
+/** The node's progress as coordinator and as participant. Of several transactions in one phase, it shows the first. */
 function transactionOf({ open, durable: { prepared, decided } }: TwoPhaseState): TransactionView {
   const voting = lookUp(open, keysOf(open)[0] ?? '');
   const branch = lookUp(prepared, keysOf(prepared)[0] ?? '');

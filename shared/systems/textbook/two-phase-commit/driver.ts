@@ -22,15 +22,15 @@ export type TwoPhaseDriverState = {
   readonly nodes: readonly NodeId[];
   readonly knobs: TwoPhaseKnobs;
   requests: number;
-  /** Pending operations, by request ID. */
+  /** Pending operations by request ID, each with the node that it was sent to. `requests` is the last ID used. */
   readonly open: Table<{ readonly operation: Operation; readonly asked: NodeId }>;
 };
 
 type Output = DriverOutput<TwoPhaseDriverShape>;
 
 /**
- * The client. It sends a single-key command to the key's owner, and a transfer to the coordinator. It never
- * retries. Without a response, a read has failed and any other operation has an unknown outcome.
+ * The client of two-phase commit. It sends a single-key command to the key's owner, and a transfer to the coordinator.
+ * It never retries. Without a response, a read has failed and any other operation has an unknown outcome.
  */
 export const twoPhaseDriver: Driver<TwoPhaseDriverShape> = {
   init: ({ self, nodes, knobs }) => ({ self, nodes, knobs, requests: 0, open: {} }),
@@ -53,6 +53,7 @@ function step(state: TwoPhaseDriverState, input: DriverInput<TwoPhaseDriverShape
     case 'timer':
       return finish(state, input.timer.slice('wait-'.length), outcomeWithoutReply);
     case 'disconnected':
+      // `refused` is the ID of a request that never reached the node, and so has definitely failed.
       if (input.refused !== undefined) {
         const error = twoPhaseDriver.refused(state.self);
         return finish(state, String(input.refused), () => ({ class: 'fail', error }));

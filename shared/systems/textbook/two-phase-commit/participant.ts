@@ -1,4 +1,6 @@
-// A participant's side of two-phase commit: voting, and applying the decision. Also runs single-key commands.
+// A participant's side of two-phase commit. On `prepare` it waits for the accounts' locks, checks the balances and
+// votes. A yes vote logs a branch, its part of the transaction, which keeps the locks until `commit` or `abort`
+// arrives. Single-key commands wait for the same locks. `choose` follows the protocol, unless a person decides by hand.
 
 import { assert } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
@@ -83,6 +85,7 @@ export function abortBranch(ctx: StepContext, transaction: TransactionId, branch
 export function onHeuristic(ctx: StepContext, transaction: TransactionId): void {
   const { durable, knobs, self, waiting } = ctx.state;
   const branch = lookUp(durable.prepared, transaction);
+  // The transaction has ended meanwhile, or this node has already guessed.
   if (branch?.heuristic !== null) return;
   const guess = choose(ctx, knobs.heuristic === 'never' ? 'wait' : knobs.heuristic, () => {
     const accounts = keysOf(branch.balances).map((key) => {
@@ -204,6 +207,7 @@ function runUnblockedWork(ctx: StepContext): void {
   for (let work = takeUnblocked(ctx); work !== null; work = takeUnblocked(ctx)) runWork(ctx, work);
 }
 
+/** Logs that atomicity is broken: this node's outcome (`own`) differs from the coordinator's decision (`real`). */
 function reportHeuristicDamage(
   ctx: StepContext,
   transaction: TransactionId,

@@ -47,7 +47,7 @@ export const twoPhaseCommit: Protocol<TwoPhaseShape> = {
   streams: { lanes: 1, lane: () => 0, repeats },
   init,
   step,
-  // Any step that releases a lock may unblock a vote.
+  // A person may be asked to decide in any step, because releasing a lock can unblock a vote.
   mayDecide: () => true,
   durable: (state) => state.durable,
   view,
@@ -101,6 +101,7 @@ function step(
     local: [],
   };
   dispatchInput(ctx, input, handlers);
+  // Deliver the messages between this node's own coordinator and participant, unless it has crashed in this step.
   for (let message = ctx.local.shift(); message !== undefined && !ctx.isOver; message = ctx.local.shift()) {
     onMessage(ctx, state.self, message);
   }

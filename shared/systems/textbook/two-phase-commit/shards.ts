@@ -1,3 +1,5 @@
+// Places each account of the two-phase commit system on exactly one node.
+
 import { assert } from '../../../base/assert.ts';
 import type { NodeId } from '../../../sim/operation.ts';
 import type { BalanceChange } from './types.ts';
@@ -10,7 +12,7 @@ export function ownerOf(key: string, nodes: readonly NodeId[]): NodeId {
   return owner;
 }
 
-/** The distinct owners of a transaction's keys. If the coordinator is one of them, it comes last. */
+/** The distinct owners of a transaction's keys. If the coordinator (`self`) is one of them, it comes last. */
 export function participantsOf(
   moves: readonly BalanceChange[],
   nodes: readonly NodeId[],

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../sim/operation.ts';
 import { send, type StepContextOf } from '../../common/step-context.ts';
 import type { Message, TwoPhaseShape } from './types.ts';
 
+/** The context of one step of a two-phase commit node, which can be both coordinator and participant. */
 export type StepContext = StepContextOf<TwoPhaseShape> & {
   /** True once the process has halted, which stops the delivery of local messages. */
   isOver: boolean;

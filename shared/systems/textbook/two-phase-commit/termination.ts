@@ -34,6 +34,7 @@ export function onDecisionRequest(
   sendMessage(ctx, from, { kind: 'decision-response', transaction, knowledge });
 }
 
+/** Applies a decision learnt from another node. `not-voted` means abort, since a commit needs every yes vote. */
 export function onDecisionResponse(
   ctx: StepContext,
   from: NodeId,

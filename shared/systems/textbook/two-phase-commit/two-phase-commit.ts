@@ -183,6 +183,9 @@ export const twoPhaseCommitSystem: RunnableSystem = {
   },
 };
 
+/**
+ * Which transfers one side of a partition (`members`) can make. Accounts have no replicas, so it needs their owners.
+ */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   if (members.length === nodes.length) {

@@ -1,3 +1,7 @@
+// The state and messages of two-phase commit. The coordinator sends `prepare`, and each participant votes. It then
+// sends `commit`, which participants `ack`, or `abort`. A participant that voted yes is in doubt until it learns the
+// decision, and asks for it with `decision-request`.
+
 import type { Table } from '../../../base/table.ts';
 import type { NodeId, StoredValue } from '../../../sim/operation.ts';
 import type { ProtocolTypes } from '../../../sim/protocol.ts';
@@ -48,7 +52,8 @@ export type CrashPoint = (typeof CRASH_POINTS)[number];
 export type TransactionId = string;
 
 /**
- * `vote`: the voting deadline. `tell`: resend a commit. `doubt`: ask for the decision again. `lock`: a lock timeout.
+ * `vote`: the voting deadline. `tell`: resend a commit. `doubt`: ask for the decision again. `heuristic`: decide
+ * without the coordinator. `lock`: the timeout of an entry in the lock queue.
  */
 export type Timer =
   | `vote-${TransactionId}`
@@ -110,6 +115,7 @@ export type TwoPhaseState = {
   readonly knobs: TwoPhaseKnobs;
   readonly incarnation: number;
   readonly durable: Durable;
+  /** The transactions for which this node is collecting votes. They are lost in a crash, and so presumed aborted. */
   readonly open: Table<OpenTransaction>;
   /** The number of transactions started in this incarnation. */
   transactions: number;
@@ -126,6 +132,7 @@ export type Message =
       readonly kind: 'prepare';
       readonly transaction: TransactionId;
       readonly participants: readonly NodeId[];
+      /** The changes to the accounts that the recipient owns. */
       readonly moves: readonly BalanceChange[];
     }
   | { readonly kind: 'vote-no'; readonly transaction: TransactionId; readonly reason: string }

@@ -9,8 +9,9 @@ import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
 /**
- * The active master's reconciliation step. It recovers the logs of dead servers, and reopens their regions on live
- * servers with the recovered content.
+ * The active master's reconciliation step, run whenever its view of the cluster changes. A write-ahead log without a
+ * live server belongs to a dead one. The master recovers that log (recovery.ts), reopens its regions on live servers
+ * with the recovered content, and finally deletes the log.
  */
 export function reconcileAssignments(ctx: StepContext, master: Master): void {
   const { servers, logs, regions } = master;
@@ -32,6 +33,7 @@ function startRecovery(ctx: StepContext, master: Master, server: string): void {
   callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 
+/** Opens a region that has no live server: empty if it never had one, and otherwise once its log is recovered. */
 function assign(ctx: StepContext, master: Master, servers: readonly string[], region: string): void {
   const owner = lookUp(master.regions, region)?.server ?? null;
   const opening = lookUp(master.openings, region);
@@ -43,6 +45,7 @@ function assign(ctx: StepContext, master: Master, servers: readonly string[], re
     }
     return;
   }
+  // An opening is under way and can still complete.
   if (opening !== undefined && (opening.opened || servers.includes(opening.target))) return;
   if (owner === null) {
     const emptyContent = { from: null, rows: { cells: {}, nonces: {} }, sequence: 0 };

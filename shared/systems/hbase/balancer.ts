@@ -1,4 +1,6 @@
-// Moves regions between live servers, for the load balancer and for graceful_stop.sh.
+// The master's side of moving regions between live servers, for the load balancer and for graceful_stop.sh, which
+// unloads a server before stopping it. A move sends `close-region`, receives the content in `region-closed`, opens the
+// region on the target, and finally sends the old server `region-moved`.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -105,6 +107,7 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
       openRegion(ctx, master, server, region, { from: opening.from, rows, sequence: sequence + 1 });
     return;
   }
+  // The region has already moved, but its former server has not heard so.
   if (owner !== server) {
     reportMoved(ctx, region, server);
     return;
@@ -128,6 +131,7 @@ function unloadOne(ctx: StepContext, master: Master, unload: Unload): void {
   if (isMoving) return;
   const [region] = regionsOf(master, server);
   const isOpening = keysOf(master.openings).some((name) => master.openings[name]?.target === server);
+  // The unload is complete once the server is gone, or has no region and is not about to get one.
   if (master.servers?.includes(server) !== true || (region === undefined && !isOpening)) {
     endUnload(master, unload);
     reply(ctx, requester, id, { kind: 'done' });

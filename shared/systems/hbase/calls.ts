@@ -1,4 +1,6 @@
-// Evaluates clients' reads and mutations against a region's rows.
+// Evaluates clients' reads and mutations against a region's rows, for region-server.ts. Mutations start from `latest`,
+// which includes the edits that are not yet synced to the write-ahead log (WAL). A nonce identifies an increment or
+// append, so that a retry is not applied twice.
 
 import type { Table } from '../../base/table.ts';
 import type { StoredValue, Value } from '../../sim/operation.ts';
@@ -8,12 +10,13 @@ import type { Cell, WalEntry } from './rows.ts';
 type Edit = WalEntry & { readonly kind: 'edit' };
 type Change = Exclude<Call, { kind: 'get' }>;
 
+/** `stale` marks the answer of a secondary replica. */
 export function read(cells: Readonly<Table<Cell>>, key: string, stale: boolean): HBaseReply {
   const cell = Object.hasOwn(cells, key) ? cells[key] : undefined;
   return { kind: 'result', cell: cell ?? null, stale, applied: true };
 }
 
-/** The WAL edit for a mutation, computed under the row lock. Null for a duplicate nonce or a failed condition. */
+/** The WAL edit for a mutation of the region `name`. Null for a duplicate nonce or a failed check-and-put. */
 export function editOf(region: Region, name: string, call: Change): Edit | 'not a number' | null {
   const nonce = 'nonce' in call ? call.nonce : null;
   if (nonce !== null && Object.hasOwn(region.latest.nonces, nonce)) return null;

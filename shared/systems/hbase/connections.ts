@@ -8,10 +8,9 @@ import type { Ensemble, HBase, HBaseMessage } from './types.ts';
  * (`hbase.ipc.client.socket.timeout.read` and `.connect`, RpcClient.java). A WAL's writer closes its own connections.
  */
 export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: object): StreamsOf<HBase> {
-  // The number of the RPC lane.
-  const calls = inner?.lanes ?? 0;
+  const rpcLane = inner?.lanes ?? 0;
   return {
-    lanes: calls + 2,
+    lanes: rpcLane + 2,
     // A long queue: ZooKeeper sends proposals one by one, and a follower would not notice a dropped one.
     waitingMax: 1000,
     lane(message) {
@@ -26,9 +25,9 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
         case 'log-append':
         case 'log-ack':
         case 'log-refused':
-          return calls + 1;
+          return rpcLane + 1;
         default:
-          return calls;
+          return rpcLane;
       }
     },
     // A retry replaces its predecessor if that is still queued.
@@ -39,8 +38,8 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
     // Whether a message forwards a client's request. Only ZooKeeper's servers do that.
     asks: (message) => message.kind === 'ensemble' && inner?.asks?.(message.message) === true,
     rule(lane) {
-      if (lane < calls) return inner?.rule?.(lane);
-      return lane === calls ? { oneWay: true, silentFor: 20_000, opensWithin: 10_000 } : undefined;
+      if (lane < rpcLane) return inner?.rule?.(lane);
+      return lane === rpcLane ? { oneWay: true, silentFor: 20_000, opensWithin: 10_000 } : undefined;
     },
   };
 }

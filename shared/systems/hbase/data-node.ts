@@ -27,7 +27,7 @@ export function onLogRequest(
   }
 }
 
-/** Joins a new pipeline, and receives the whole log. */
+/** Joins a new pipeline, and receives the whole log. Each change of pipeline has a higher `generation`. */
 function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-open' }): void {
   const { logs } = ctx.state;
   const { log, generation, entries } = message;
@@ -43,6 +43,7 @@ function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log
   acknowledge(ctx, from, log);
 }
 
+/** Appends entries, which belong after the log's first `after` entries. */
 function append(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-append' }): void {
   const { log, generation, after, entries } = message;
   const known = lookUp(ctx.state.logs, log);
@@ -59,6 +60,7 @@ function append(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'l
   acknowledge(ctx, from, log);
 }
 
+/** Sends the master this replica of a dead server's log, after sealing it if requested. */
 function recover(ctx: StepContext, from: NodeId, { log, seal }: LogMessage & { kind: 'log-recover' }): void {
   const known = lookUp(ctx.state.logs, log);
   if (known !== undefined && seal && !known.sealed) {

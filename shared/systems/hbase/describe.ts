@@ -42,7 +42,7 @@ export function view(ensemble: Ensemble, state: HBaseState, onlyKey?: string): R
   };
 }
 
-/** The edits in its copies of other servers' write-ahead logs, then those in its own. */
+/** The latest edits to display: those in the node's replicas of other servers' write-ahead logs, then its own log's. */
 function logOf({ logs, server: { id, wal } }: HBaseState): LogView[] {
   const edits = (entries: readonly WalEntry[], synced: number): LogView[] => {
     const skipped = Math.max(0, entries.length - LOG_VIEW.entries);
@@ -111,6 +111,7 @@ export function describeMessage(ensemble: Ensemble, message: HBaseMessage): stri
   }
 }
 
+/** The role in the terms that all systems' views share: the active master is the leader. */
 function roleOf({ server, master }: HBaseState): string {
   if (master?.active === true) return 'leader';
   return server.phase === 'stopped' && master === null ? 'spare' : 'follower';

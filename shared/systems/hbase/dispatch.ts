@@ -48,6 +48,7 @@ export const handlers: Handlers<HBase, StepContext> = {
     onNodeGone(ctx, from);
   },
   closed(ctx, from, lane) {
+    // Lanes number the connections to a node: ZooKeeper's first, then one for RPCs, and last the write-ahead log's.
     const logs = logLaneOf(ctx.ensemble);
     if (lane === logs) onNodeGone(ctx, from);
     else if (lane < logs - 1) stepEnsemble(ctx, { kind: 'closed', from, lane });
@@ -83,6 +84,7 @@ export function onMessage(ctx: StepContext, from: NodeId, message: HBaseMessage)
       stepEnsemble(ctx, { kind: 'message', from, message: message.message });
       return;
     case 'ask-ensemble':
+      // The negative ID marks a request from an HBase process, whose reply travels as `ensemble-answers`.
       stepEnsemble(ctx, { kind: 'request', from, id: -message.id, request: message.frame });
       return;
     case 'ensemble-answers': {
@@ -180,6 +182,7 @@ function onEvents(ctx: StepContext, events: readonly ClientEvent[]): void {
   for (const event of events) onEvent(ctx, event);
 }
 
+/** Handles an event of the node's ZooKeeper client. `asked` holds the purpose of each outstanding request, by xid. */
 function onEvent(ctx: StepContext, event: ClientEvent): void {
   const { state } = ctx;
   switch (event.kind) {
@@ -233,6 +236,7 @@ function onAnswer(
   }
 }
 
+/** Updates this node's secondary replica of a region, keeping the newer version of each cell. */
 function onReplicate({ state }: StepContext, { region, cells }: HBaseMessage & { kind: 'replicate' }): void {
   if (state.server.phase === 'stopped') return;
   const copy = lookUp(state.secondaries, region) ?? {};

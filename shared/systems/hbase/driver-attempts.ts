@@ -55,6 +55,7 @@ export function startOperation(step: Step, operation: Operation): void {
   attempt(step, open);
 }
 
+/** Starts the next attempt. `errand` is an admin command's current step, and is absent for reads and writes. */
 export function attempt(step: Step, open: OpenOperation): void {
   open.attempts++;
   if (open.errand === 'start' || open.errand === 'stop') runOverSsh(step, open, open.errand);
@@ -85,6 +86,7 @@ function call(step: Step, open: OpenOperation, server: string): void {
   const node = nodeOf(server);
   const limit = lookUp(state.reached, node) === true ? RPC_TIMEOUT : CONNECT_TIMEOUT;
   const { region, operation } = open;
+  // The call names the intended server, so that a restarted one rejects it. The default is the node's first server.
   const named = state.names === true || server !== firstServer(node) ? { server } : {};
   request(step, open, node, { kind: 'call', region, call: callOf(operation), ...named }, limit);
   if (!isTimeline(open)) return;
@@ -121,6 +123,7 @@ export function failAttempt(step: Step, open: OpenOperation, isIndeterminate: bo
   open.lookup = 0;
   open.call = 0;
   open.server = null;
+  // Once any attempt at a write may have taken effect, giving up means an unknown outcome (`info`), not a failure.
   if (isIndeterminate && kind !== 'read' && open.errand === undefined) open.doubtful = true;
   outputs.push(
     { kind: 'cancel-timer', timer: `call-${id}` },

@@ -8,6 +8,7 @@ import type { HBaseReply, HBaseRequest } from './types.ts';
 export type HBaseDriver = {
   readonly knobs: HBaseDriverKnobs;
   readonly state: HBaseDriverState;
+  /** Per operation: `call-` is the RPC timeout, `retry-` the backoff, and `timeline-` the wait for the primary. */
   readonly timer: ClientTimer | `call-${string}` | `retry-${string}` | `timeline-${string}`;
   readonly request: HBaseRequest;
   readonly reply: HBaseReply;
@@ -18,6 +19,7 @@ export type HBaseDriverKnobs = { readonly sessionTimeout: number };
 export type HBaseDriverState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
+  /** The ZooKeeper client, with which regions and the master are located. */
   readonly client: ClientState;
   /** The location cache: the name of each region's server, by region. */
   readonly locations: Table<string>;

@@ -30,8 +30,10 @@ import type { HBaseReply } from './types.ts';
 import { describeReply, describeRequest } from './words.ts';
 
 /**
- * HBase's Java client. It looks up a row's region server in ZooKeeper and caches it. If that server no longer has
- * the region or does not reply, it retries for minutes, so most failovers appear only as a long wait.
+ * HBase's Java client. It looks up a row's region server in ZooKeeper and caches it. If that server no longer has the
+ * region or does not reply, it retries for minutes, so most failovers appear only as a long wait. This file handles
+ * replies and timers, and driver-attempts.ts sends the requests. The driver also runs the admin commands that start and
+ * stop region servers, whose current step is an operation's `errand`.
  */
 export const hbaseDriver: Driver<HBaseDriver> = {
   refused: () => 'java.net.ConnectException: Connection refused',
@@ -107,6 +109,7 @@ function onReply(
   reply: Exclude<HBaseReply, { kind: 'coordination' }>,
 ): void {
   step.state.reached[from] = true;
+  // Each attempt reserves consecutive IDs: `call` for the primary, and the next ones for the secondaries.
   const open = openOperations(step).find(
     ({ call: first }) => first > 0 && id >= first && id < first + CALLS_PER_ATTEMPT,
   );
@@ -125,6 +128,7 @@ function onReply(
   }
   // Ignore errors from the secondaries. Only their results count.
   if (id !== open.call) return;
+  // The last argument of `failAttempt` says whether the failed attempt may have taken effect.
   switch (reply.error) {
     case 'NotServingRegionException':
     case 'ConnectException':
@@ -156,6 +160,7 @@ function onAdminTaskDone(step: Step, open: OpenOperation): void {
   attempt(step, open);
 }
 
+/** Per operation, `call-` is the RPC timeout, `retry-` the backoff, and `timeline-` the wait for the primary. */
 function onTimer(step: Step, timer: string): void {
   if (timer === 'zk-connect' || timer === 'zk-ping' || timer === 'zk-silence') {
     onClientTimer(step.client, timer);
@@ -178,6 +183,7 @@ function onTimer(step: Step, timer: string): void {
   }
 }
 
+/** Handles the result of a ZooKeeper lookup, which is identified by its request ID (xid). */
 function onEvent(step: Step, event: ClientEvent): void {
   switch (event.kind) {
     case 'answer': {

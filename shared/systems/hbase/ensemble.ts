@@ -1,4 +1,5 @@
-// The node's embedded ZooKeeper server, and the ZooKeeper client that its region server and master share.
+// The node's embedded ZooKeeper server, one member of the ensemble, and the ZooKeeper client that its region server and
+// master share. Both come from ../zookeeper; this file wraps their messages and timers in HBase's own.
 
 import { randomAt } from '../../base/random.ts';
 import type { Input } from '../../sim/protocol.ts';
@@ -97,6 +98,7 @@ function emitClientOutput(ctx: StepContext, output: ClientOutput): void {
   } else ctx.outputs.push(output);
 }
 
+/** A different random number for each use within one step. */
 function nextRandom(ctx: StepContext): number {
   return randomAt(ctx.random, ++ctx.draws);
 }

@@ -117,6 +117,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideSt
   return { state, leader, text };
 }
 
+/** How many of these nodes serve a region, according to the `regions` line of their views. */
 function countOwners(region: string, members: readonly SideMember[]): number {
   return members.filter(({ view }) => {
     const [, regions = ''] = view.facts.find(([label]) => label === 'regions') ?? [];

@@ -25,6 +25,7 @@ export type Master = {
   balances?: true;
 };
 
+/** A region's move from one live server to another. */
 export type Move = { readonly from: string; readonly target: string };
 
 /** A request to move all regions off `server`. The reply goes to the node `asker`, under request `id`. */
@@ -33,6 +34,7 @@ export type Unload = { readonly server: string; readonly asker: NodeId; readonly
 /** A region's server, and the version of the znode that records it. `server` is null if there is no znode yet. */
 export type Assignment = { readonly server: string | null; readonly version: number };
 
+/** The recovery of a dead server's write-ahead log, whose regions are then reopened elsewhere. */
 export type Recovery = {
   /**
    * `look`: reading the log's znode. `fence`: marking it closed. `read`: fetching the log from the data nodes.
@@ -55,8 +57,10 @@ export type Opening = {
   readonly from: string | null;
   /** The version of the region's znode when this began. Publishing fails if another master has changed it since. */
   readonly version: number;
+  /** The region's content, and the sequence number from which its edits continue. */
   readonly rows: Rows;
   readonly sequence: number;
+  /** True once the target has reported the region open, so that only publishing remains. */
   opened: boolean;
   /** Set if the target had the region before, and does not serve it until the assignment is published. */
   again?: true;

@@ -1,3 +1,8 @@
+// The HBase master. Candidates race to create the ephemeral `master` znode in ZooKeeper (the call `stand`). The winner
+// lists the write-ahead logs and the live region servers, reads each region's znode, and then assigns regions
+// (assignment.ts). An assignment takes three steps: the master sends `open-region`, the server replies `region-opened`,
+// and the master publishes the new server in the region's znode, where clients look it up.
+
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { Answer } from '../zookeeper/api.ts';
 import { logEvent, setTimer } from '../common/step-context.ts';
@@ -52,6 +57,7 @@ export function onMasterWatch(ctx: StepContext, path: string): void {
   else if (path === 'servers' && master.active) reloadClusterState(ctx, master);
 }
 
+/** Handles ZooKeeper's reply to one of the master's requests. `purpose` says which request it was. */
 export function onMasterAnswer(ctx: StepContext, purpose: ZooKeeperCall, answer: Answer): void {
   const { master } = ctx.state;
   if (master === null) return;
@@ -114,6 +120,7 @@ export function onRegionOpened(ctx: StepContext, message: HBaseMessage & { kind:
   const { master } = ctx.state;
   if (master?.active !== true) return;
   const opening = lookUp(master.openings, message.region);
+  // `again`: the server had this region before, and repeats its report until it hears that the region is published.
   if (opening === undefined && message.again) announce(ctx, master, message.region, message.server);
   if (opening?.target !== message.server || opening.opened) return;
   opening.opened = true;
@@ -144,6 +151,7 @@ function readRegion(ctx: StepContext, region: string): void {
   callZooKeeper(ctx, { kind: 'get', path, watch: false }, { kind: 'read-region', region });
 }
 
+/** Records a region's server in its znode. This fails if another master has written the znode meanwhile. */
 function publish(ctx: StepContext, region: string, { target, from, version }: Opening): void {
   const path = `regions/${region}`;
   const purpose: ZooKeeperCall = { kind: 'publish', region };

@@ -18,8 +18,12 @@ export type MoveMessage =
   /** The region is open and published on another server. */
   | { readonly kind: 'region-moved'; readonly region: string; readonly server: string };
 
-/** Messages between a write-ahead log's writer, the data nodes and the master. `log` is the writer's name. */
+/**
+ * Messages between a write-ahead log's writer, the data nodes that store it (its pipeline) and the master. `log` is the
+ * writer's name, and `generation` grows whenever the pipeline changes.
+ */
 export type LogMessage =
+  /** The writer sends the whole log to each data node of a new pipeline. */
   | {
       readonly kind: 'log-open';
       readonly log: string;
@@ -34,13 +38,16 @@ export type LogMessage =
       readonly after: number;
       readonly entries: readonly WalEntry[];
     }
+  /** A data node has stored the log's first `length` entries. */
   | {
       readonly kind: 'log-ack';
       readonly log: string;
       readonly generation: number;
       readonly length: number;
     }
+  /** A data node rejects a write: the master has sealed the log, or there is no replica of that generation. */
   | { readonly kind: 'log-refused'; readonly log: string; readonly why: 'sealed' | 'missing' }
+  /** The master requests a dead server's log. With `seal`, the data node also rejects further writes to it. */
   | { readonly kind: 'log-recover'; readonly log: string; readonly seal: boolean }
   | {
       readonly kind: 'log-recovered';

@@ -1,3 +1,5 @@
+// How the master picks a region server for a region, and asks it to open the region. master.ts handles the reply.
+
 import { lookUp } from '../../base/table.ts';
 import type { Master, Opening } from './master-types.ts';
 import { nodeOf, REGIONS } from './regions.ts';
@@ -39,6 +41,7 @@ export function leastLoaded({ state }: StepContext, master: Master, servers: rea
   return best;
 }
 
+/** True if the server's regions are being moved away so that it can be stopped. */
 export function isUnloading({ unloads = [] }: Master, server: string): boolean {
   return unloads.some((unload) => unload.server === server);
 }

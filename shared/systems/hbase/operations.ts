@@ -1,3 +1,5 @@
+// Translates the simulator's operations into HBase RPCs, and a region server's replies into results.
+
 import { failInvariant } from '../../base/assert.ts';
 import type { Operation, Result } from '../../sim/operation.ts';
 import type { Call, HBaseReply } from './types.ts';

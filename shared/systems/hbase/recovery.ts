@@ -1,4 +1,6 @@
-// How the master fences and reads a dead region server's write-ahead log.
+// How the master recovers a dead region server's write-ahead log. It reads the log's znode to find the data nodes that
+// store it, its pipeline (phase `look`), marks the znode closed (`fence`), and seals and fetches the replicas (`read`).
+// assignment.ts then reopens the regions (`replay`). Fencing stops a server that is in fact still alive.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
@@ -69,6 +71,7 @@ export function onLogRead(ctx: StepContext, master: Master, server: string, answ
   callZooKeeper(ctx, { kind: 'set', path: `logs/${server}`, value, version }, { kind: 'close-log', server });
 }
 
+/** ZooKeeper has answered the request to close the log. On an error, such as a changed pipeline, it starts over. */
 export function onLogClosed(ctx: StepContext, master: Master, server: string, answer: Answer): void {
   const recovery = lookUp(master.recoveries, server);
   if (recovery?.phase !== 'fence') return;

@@ -1,4 +1,6 @@
-// The region server's side of moving a region: closing it, reporting to the masters, and taking it back.
+// The region server's side of moving a region. On `close-region` it stops serving, waits for its log to sync, and
+// reports `region-closed` until the master confirms with `region-moved`. A region that later returns is `unannounced`,
+// and is not served until the master has published that in ZooKeeper. Reports go to all masters (`members`).
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import { setTimer } from '../common/step-context.ts';
@@ -18,6 +20,7 @@ export function onCloseRegion(
   const region = lookUp(self.regions, name);
   if (server !== self.id || region === undefined || region.moved === true) return;
   region.open = false;
+  // The region can be handed over once the log is synced up to its current length.
   region.closing ??= self.wal.entries.length;
   reportClosed(ctx);
   setTimer(ctx, 'report', REPORT_INTERVAL_MS);

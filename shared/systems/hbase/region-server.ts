@@ -1,3 +1,8 @@
+// An HBase region server. It registers in ZooKeeper, creates its write-ahead log (WAL), and opens the regions that the
+// master assigns. A mutation updates the region's `latest` rows and is appended to the WAL. Once every data node in the
+// WAL's pipeline has it, it becomes `visible` to reads and the client gets its reply. The server aborts if it loses
+// ZooKeeper or finds its log fenced.
+
 import { lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { cancelTimer, close, logEvent, reply, setTimer } from '../common/step-context.ts';
@@ -72,7 +77,7 @@ export function onLogCreated(ctx: StepContext): void {
   report(ctx);
 }
 
-/** The pipeline change was recorded, or (`version` null) rejected because the master has fenced the log. */
+/** The pipeline change was recorded, or (`version` null) rejected, normally because the master has fenced the log. */
 export function onPipelineAnswer(ctx: StepContext, version: number | null): void {
   if (version === null) abort(ctx, 'its log was taken away');
   else onPipelineChanged(ctx, version);
@@ -181,6 +186,7 @@ export function onOpenRegion(ctx: StepContext, message: HBaseMessage & { kind: '
   appendToWal(ctx, { kind: 'base', region, version, rows, sequence });
 }
 
+/** A data node has acknowledged WAL entries. Those now synced become visible, and their waiting calls are answered. */
 export function onAck(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-ack' }): void {
   const { server } = ctx.state;
   if (message.log !== server.id) return;
@@ -202,6 +208,7 @@ export function onRefused(
   else changePipeline(ctx, [from]);
 }
 
+/** The WAL timeout has expired: replaces the data nodes that have not acknowledged the whole log. */
 export function onPipelineSilent(ctx: StepContext): void {
   const silent = silentNodes(ctx.state.server);
   for (const node of silent) close(ctx, node, logLaneOf(ctx.ensemble));
@@ -218,6 +225,7 @@ function makeVisible(ctx: StepContext, entry: WalEntry): void {
   const region = lookUp(server.regions, entry.region);
   if (region === undefined) return;
   if (entry.kind === 'base') {
+    // A `base` entry holds a region's initial content. It opens the region, unless that was since reopened or closed.
     const isLatest = entry.version === region.version && entry.sequence === region.sequence;
     if (!isLatest || region.closing !== undefined) return;
     region.open = true;

@@ -1,3 +1,5 @@
+// The fixed layout of the HBase model: the table's key ranges (regions), where replicas go, and how servers are named.
+
 import type { NodeId } from '../../sim/operation.ts';
 
 /** The table's split points: the first row key of each region after the first. */
@@ -42,6 +44,7 @@ export function nodeOf(server: string): NodeId {
   return server.replace(/:\d+:\d+$/, '');
 }
 
+/** The node list, rotated so that it starts at `self`. */
 function ringFrom(nodes: readonly NodeId[], self: NodeId): NodeId[] {
   const index = nodes.indexOf(self);
   return [...nodes.slice(index), ...nodes.slice(0, index)];

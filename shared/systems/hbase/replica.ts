@@ -67,6 +67,7 @@ function init(ensemble: Ensemble, config: Config<HBaseKnobs>, durable: HBaseDura
   const { sessionTimeout, selfAbortAfter, fenceBeforeReplay } = knobs;
   const members = ensembleOf(config.members);
   const isMember = members.includes(self);
+  // `ordered` is the administrator's last start or stop command. A new node outside the cluster begins stopped.
   const ordered = orderedOf(durable ?? (config.members.includes(self) ? {} : { ordered: 'stopped' }));
   const ensembleConfig = { self, nodes: members, members, knobs: ENSEMBLE_KNOBS, incarnation };
   return {
@@ -107,6 +108,7 @@ function step(
     draws: 0,
   };
   dispatchInput(ctx, input, handlers);
+  // Messages between this node's own processes are delivered within the same step.
   for (let message = ctx.local.shift(); message !== undefined; message = ctx.local.shift()) {
     onMessage(ctx, state.self, message);
   }

@@ -1,10 +1,14 @@
+// The data of an HBase region (a range of rows), and the entries of the write-ahead log (WAL) that record it.
+
 import type { Table } from '../../base/table.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 
 /** A row's value, which is null after a delete. `sequence` is the region's sequence number of that change. */
 export type Cell = { readonly value: StoredValue; readonly sequence: number };
 
-/** A region's rows, and the nonces of the increments and appends that it has applied. */
+/**
+ * A region's rows, and the nonces (request IDs) of its increments and appends, so that retries are not applied twice.
+ */
 export type Rows = { readonly cells: Table<Cell>; readonly nonces: Table<number> };
 
 /**

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 import type { HBaseMessage, StepContext } from './types.ts';
 
-/** Sends to a process on any node. Delivery on this node takes no time. */
+/** Sends to an HBase process on any node. A message for this node is queued, and delivered within the same step. */
 export function sendMessage(ctx: StepContext, to: NodeId, message: HBaseMessage): void {
   if (to === ctx.state.self) ctx.local.push(message);
   else ctx.outputs.push({ kind: 'send', to, message });

@@ -1,3 +1,7 @@
+// The state and messages of an HBase node. Every node runs an HDFS data node and can run a region server, which serves
+// key ranges (regions) and first writes each change to its write-ahead log (WAL). The first three also run a ZooKeeper
+// server and a master, which assigns the regions. A znode is an entry in ZooKeeper.
+
 import type { Table } from '../../base/table.ts';
 import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 import type { Protocol, ProtocolTypes } from '../../sim/protocol.ts';
@@ -29,6 +33,10 @@ export type HBaseKnobs = {
   readonly fenceBeforeReplay: boolean;
 };
 
+/**
+ * `self-abort`, then `give-up`: ZooKeeper has been silent for too long. `wal-timeout`: a data node is silent. `report`:
+ * the region server's next report. `master`: the master's retries. `balancer`: the next balancer run.
+ */
 export type HBaseTimer =
   | `ensemble:${string}`
   | ClientTimer
@@ -70,8 +78,9 @@ export type Wal = {
   synced: number;
   /** The version of the log's znode, which lists the pipeline. */
   version: number;
-  /** The data nodes that have failed. `wanted` is the next pipeline, while it is being registered. */
+  /** The data nodes that have failed since the log was last fully synced. */
   failed: NodeId[];
+  /** The next pipeline, while it is being recorded in ZooKeeper. */
   wanted: readonly NodeId[] | null;
 };
 
@@ -98,7 +107,7 @@ export type Region = {
 
 /** A mutation whose reply is waiting for the WAL to sync. */
 export type PendingCall = {
-  /** How many entries must be synced before it is answered. */
+  /** How many WAL entries must be synced before `reply` is sent to the node `to`, for its request `id`. */
   readonly length: number;
   readonly to: NodeId;
   readonly id: number;
@@ -138,6 +147,7 @@ export type HBaseState = {
   asked: Table<ZooKeeperCall>;
   /** The start count in the region server's name. An abort or a stop increments it. */
   starts: number;
+  /** Whether the region server should run. Absent on an initial member that no administrator has stopped. */
   ordered?: DesiredState;
   server: RegionServer;
   master: Master | null;
@@ -147,6 +157,7 @@ export type HBaseState = {
 };
 
 export type HBaseMessage =
+  /** Traffic between ZooKeeper servers, then the requests of HBase's processes to ZooKeeper and their replies. */
   | { readonly kind: 'ensemble'; readonly message: object }
   | { readonly kind: 'ask-ensemble'; readonly id: number; readonly frame: Frame<ClientBody> }
   | { readonly kind: 'ensemble-answers'; readonly id: number; readonly frame: Frame<ServerBody> }

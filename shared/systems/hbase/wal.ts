@@ -14,9 +14,10 @@ import type { Rows, WalEntry } from './rows.ts';
 const SOCKET_TIMEOUT = 60_000;
 
 /**
- * A region server's write-ahead log. An entry is synced once every data node in the pipeline has it. The pipeline
- * is recorded in ZooKeeper, standing in for a highly available NameNode's journal, so a fenced writer cannot change
- * it.
+ * A region server's write-ahead log. An entry is synced once every HDFS data node in the pipeline has it. To replace a
+ * failed node, the writer records the next pipeline (`wanted`) in ZooKeeper, and then sends it the whole log under a
+ * new `generation`. ZooKeeper stands in for a highly available NameNode's journal, so a fenced writer cannot change the
+ * pipeline.
  */
 export function createWal(): Wal {
   return {
@@ -61,6 +62,7 @@ export function appendToWal(ctx: StepContext, entry: WalEntry): void {
   for (const node of pipeline) {
     sendMessage(ctx, node, { kind: 'log-append', log: id, generation, after, entries: [entry] });
   }
+  // If earlier entries are unsynced, their timeout is already running and must not be extended.
   if (isIdle) startPipelineTimeout(ctx);
 }
 
@@ -93,6 +95,7 @@ export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void 
   const { self, nodes, server } = ctx.state;
   const { id, wal } = server;
   wal.failed = [...new Set([...wal.failed, ...lost])];
+  // A change is already under way. `onPipelineChanged` deals with these failures afterwards.
   if (wal.wanted !== null) return;
   wal.wanted = pipelineFrom(nodes, self, wal.failed);
   const value = logValue(false, wal.generation + 1, wal.wanted);
@@ -115,7 +118,7 @@ export function onPipelineChanged(ctx: StepContext, version: number): void {
   if (lost.length > 0) changePipeline(ctx, lost);
 }
 
-/** Replays a log: the content of each region, starting from its latest `base` entry. */
+/** Replays a log: each region's content at its last opening (a `base` entry), with the later edits applied. */
 export function replayLog(entries: readonly WalEntry[]): Table<{ rows: Rows; sequence: number }> {
   const content: Table<{ rows: Rows; sequence: number }> = {};
   for (const entry of entries) {

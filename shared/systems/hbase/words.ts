@@ -1,4 +1,4 @@
-// One-line descriptions of requests and replies, for traces and screens.
+// One-line descriptions of the HBase client's requests and their replies, for traces and screens.
 
 import { unreachable } from '../../base/assert.ts';
 import type { StoredValue } from '../../sim/operation.ts';

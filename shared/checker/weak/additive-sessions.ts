@@ -24,7 +24,8 @@ import type { AdditiveHistory } from './tallies.ts';
  * - monotonic writes: with each update, the earlier updates of that update's session;
  * - writes follow reads: with each update, everything that the update's session had seen.
  *
- * It never includes its own session's later updates. A `pool` holds the amounts that it may or may not include.
+ * It never includes its own session's later updates. A `pool` holds the amounts that it may or may not include, and
+ * `explains` asks whether some subset of them gives the observed result. Each account is checked separately.
  */
 export function additiveSessions(tally: AdditiveHistory, guarantee: Guarantee): WeakResult {
   const found: WeakResult[] = accountsOf(tally).map((account) => {
@@ -39,12 +40,14 @@ export function additiveSessions(tally: AdditiveHistory, guarantee: Guarantee): 
         return writesFollowReads(tally, account);
     }
   });
+  // If one choice of updates must fit several accounts, passing on each account separately proves nothing.
   const spansObservations = guarantee === 'monotonic-reads' || guarantee === 'writes-follow-reads';
   const looks = [...tally.looks.values()].flat();
   const hasSeveralAccounts = new Set(looks.map(({ account }) => account)).size > 1;
   return combineResults(found, hasJointObservations(tally) || (spansObservations && hasSeveralAccounts));
 }
 
+/** Each observation must equal the session's acknowledged updates so far (`sum`) plus some subset of the pool. */
 function readYourWrites(tally: AdditiveHistory, account: string): WeakResult {
   let isTested = false;
   let isUndecided = false;
@@ -69,6 +72,10 @@ function readYourWrites(tally: AdditiveHistory, account: string): WeakResult {
   return { isTested, contradiction: isUndecided ? 'undecided' : null };
 }
 
+/**
+ * The number of updates that a session has seen must never fall: with increments of 1, reading 3 and then 2 is a
+ * violation. `known` is the least number that it must have seen so far. If amounts differ, a pass is undecided.
+ */
 function monotonicReads(tally: AdditiveHistory, account: string): WeakResult {
   const exact = unitOf(tally, account);
   const { lowest, highest } = poolOfOthers(tally, [], account);
@@ -98,6 +105,10 @@ function monotonicReads(tally: AdditiveHistory, account: string): WeakResult {
   return { isTested, contradiction: isUndecided ? 'undecided' : null };
 }
 
+/**
+ * Each observation must be the sum of a prefix of every session's updates. If one client adds 1 and then 10, a reader
+ * may see 0, 1 or 11, but not 10.
+ */
 function monotonicWrites(tally: AdditiveHistory, account: string): WeakResult {
   const changesOf = (session: readonly Operation[]) =>
     session.filter((each) => amountOf(tally, each, account) !== 0);
@@ -164,6 +175,7 @@ function writesFollowReads(tally: AdditiveHistory, account: string): WeakResult 
       requirements.set(operation, latest);
     }
   }
+  // Each update requires `count` predecessors, as the observation `by` showed. Place the least demanding first.
   const sorted = [...requirements.values()].sort((a, b) => a.count - b.count);
   for (let place = 0; place < most.count; place++) {
     const requirement = sorted[place];

@@ -51,6 +51,7 @@ function boundedStaleness(tally: AdditiveHistory, bound: number): WeakResult {
       .filter((change) => kept.has(change) && hasReturned(change))
       .sort((a, b) => a.ret - b.ret);
     const pool = poolOfOthers(tally, [], account);
+    // The first `old` updates of `byReturn` must be visible by now, so they move from the optional `pool` into `sum`.
     let old = 0;
     let sum = tally.start(account);
     let isUndecided = false;
@@ -61,6 +62,7 @@ function boundedStaleness(tally: AdditiveHistory, bound: number): WeakResult {
       }
       const observations = observationsOf(tally, operation, account);
       if (observations.length === 0) continue;
+      // An operation observes the balance before its own update.
       pool.take(amount(operation));
       const explained = observations.map((observation) => explains(observation, sum, pool));
       pool.add(amount(operation));
@@ -110,6 +112,7 @@ function converges(tally: AdditiveHistory, quiet: number): WeakResult {
     }
     return { isTested: true, contradiction: explained === null ? 'undecided' : null };
   });
+  // If some updates are optional, the accounts might each pass only with a different choice of them.
   const isUnknown = [...tally.changes.keys()].some((change) => !known.has(change) || !hasReturned(change));
   return combineResults(found, isUnknown && (hasJointObservations(tally) || found.length > 1));
 }

@@ -18,6 +18,7 @@ export function causalContradiction(relations: Relations, convergent: boolean): 
   return convergent ? known.convergent() : known.causal;
 }
 
+/** The results for both models. The one for causal convergence is computed only when it is asked for. */
 type CausalResult = { readonly causal: Contradiction; readonly convergent: () => Contradiction };
 
 /** Cached, because the stronger models start with the same check. */
@@ -36,17 +37,19 @@ function findCausal(relations: Relations): CausalResult {
     },
   };
 }
+
 /** Null if the causal order has a cycle. */
 function pastOf(relations: Relations, graph: CausalGraph): CausalPast | null {
   const order = graph.sorted();
   return order === null ? null : new CausalPast(relations, order, graph);
 }
 
+/** CyclicCO: the operations on a cycle of program order and reads-from. */
 function cycleOf({ operations }: Relations, graph: CausalGraph): Operation[] {
   return (graph.circle() ?? []).map((node) => operations[node] as Operation);
 }
 
-/** The chain, plus the operations on the causal path from each of its members to the next. */
+/** The chain, plus the operations on the causal path from each member to the next, which show why they are ordered. */
 function withCausalPaths(
   chain: readonly Operation[],
   { operations, numbers }: Relations,
@@ -146,6 +149,7 @@ class CausalPast {
     const start = number * this.#width;
     for (let session = 0; session < this.#width; session++) {
       let count = this.#clocks[start + session] as number;
+      // The reader's clock counts the reader itself, which is not part of its own past.
       if (session === this.#session[number]) count--;
       if (count <= 0) continue;
       const found = this.#writes[session]?.get(reader.key);

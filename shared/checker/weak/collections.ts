@@ -1,4 +1,6 @@
-// Terms: a "put" is an add or an append, and a "look" is a read or a `contains`.
+// Works out which updates each read of a set or list saw, for the weak checks in visibility.ts. A "put" is an add or an
+// append, and a "look" is a read or a `contains`. For example, after puts of a and b, a read of [a] has the first put
+// in `shown` and the second in `lacking`.
 
 import type { Json } from '../../base/json.ts';
 import {
@@ -79,6 +81,7 @@ function findCollections({ model, operations }: History): CollectionsResult {
     }
   }
   const seen = new Set([...looks.values()].flat());
+  // A put with an unknown outcome counts only if some look saw it.
   const happened = puts.filter((put) => hasReturned(put) || seen.has(put));
   return { ...buildRelation(byCall([...happened, ...looks.keys()]), looks, happened), doubt };
 }

@@ -9,7 +9,10 @@ import { eventualContradiction, stalenessContradiction } from './staleness.ts';
 export type WeakModel =
   'sequential' | 'causal-convergence' | 'causal' | Guarantee | 'bounded-staleness' | 'eventual';
 
-/** The result of a weak check. `isTested` is false if nothing in the history could have violated the model. */
+/**
+ * The result of a weak check. `contradiction` holds the operations that violate the model, or null if there are none.
+ * `isTested` is false if nothing in the history could have violated the model.
+ */
 export type WeakResult = { readonly isTested: boolean; readonly contradiction: Contradiction | 'undecided' };
 
 /** One step of the sequential consistency search costs about this many steps of the linearizability search. */

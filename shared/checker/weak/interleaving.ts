@@ -115,6 +115,7 @@ class Interleaving implements OrderBuilder {
       const { client, before } = this.#entryAt(entry);
       if (this.#isUsed(entry) || (this.row[client] as number) < before) return false;
       const state = this.#after(entry);
+      // An optional operation is only worth placing if it changes the state.
       return state !== REFUSED && state !== this.row[this.#wordOf(entry)];
     });
     return [...certain, ...optional];
@@ -137,6 +138,7 @@ class Interleaving implements OrderBuilder {
     }
   }
 
+  /** Records in `row` that the operation was placed (`by` is 1) or undone (-1). */
   #move(entry: number, by: number): void {
     const { client, optional } = this.#entryAt(entry);
     if (optional === -1) {
@@ -159,6 +161,7 @@ class Interleaving implements OrderBuilder {
     return (this.#machines[object] as SequentialModel).step(this.row[this.#wordOf(entry)] as number, index);
   }
 
+  /** The index in `row` of the state of the operation's object. */
   #wordOf(entry: number): number {
     return this.#sessions.length + this.#entryAt(entry).object;
   }

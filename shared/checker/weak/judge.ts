@@ -26,6 +26,7 @@ export function judgeWeaker(history: History, model: WeakModel, options: CheckOp
     judgeTallies(history, model, options),
     judgeTokens(history, model, options),
   ].filter((each) => each !== null);
+  // A violation in any data type decides. Failing that, an undecided result may still follow from a stronger model.
   const broken = judged.find(({ verdict }) => verdict === 'violated');
   if (broken !== undefined) return broken;
   const open = judged.find(({ verdict }) => verdict === 'unknown') ?? undecidedAcrossKeys(judged, model);
@@ -64,6 +65,7 @@ function judgeRegisters(history: History, model: WeakModel, options: CheckOption
   if (relations.kind === 'thin-air') return violation([relations.reader], history, options);
   if (relations.kind === 'undecided') return undecided(relations.reason);
   const { operations, sources } = relations;
+  // `relations` omits failed compare-and-sets, but a total order would have to explain them too.
   const hasFailed = model === 'sequential' && history.operations.some(isFailedCas);
   const why = hasFailed ? 'this check does not cover a failed compare-and-set' : null;
   const doubt = relations.doubt ?? why;

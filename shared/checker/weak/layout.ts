@@ -1,10 +1,14 @@
+// The backtracking search behind both checks of sequential consistency: sequential.ts for registers, and
+// interleaving.ts for any data type. Each supplies an `OrderBuilder` that knows which operations may go next.
+
 import { chargeBudget } from '../../base/work-budget.ts';
 import { Configurations } from '../configurations.ts';
 
 /** A partly built total order of numbered operations, which `canComplete` extends by backtracking. */
 export type OrderBuilder = {
-  /** The search's state, for recognising repeats. Its last `usedWords` words flag the optional operations placed. */
+  /** The search's state as 32-bit words, for recognising a state that was visited before. */
   readonly row: Int32Array;
+  /** How many words at the end of `row` flag the placed operations whose outcome is unknown. */
   readonly usedWords: number;
   /** The number of operations placed so far. */
   readonly taken: number;

@@ -3,7 +3,11 @@ import { amountOf, poolOfOthers } from './shares.ts';
 import { Sums } from './sums.ts';
 import type { Observation, AdditiveHistory } from './tallies.ts';
 
-/** The sums that an account can show under monotonic writes, where a reader sees a prefix of each client's updates. */
+/**
+ * The sums that an account or counter can show under monotonic writes, where a reader sees a prefix of each client's
+ * updates. If A adds 1 and then 10, and B adds 5, these are {0, 1, 11} + {0, 5}, so 10 and 15 are impossible. A session
+ * is one client's operations. additive-sessions.ts compares the sums with what was read.
+ */
 export class PrefixSumSets {
   readonly #tally: AdditiveHistory;
   readonly #account: string;
@@ -24,6 +28,7 @@ export class PrefixSumSets {
     const { sessions, changes } = this.#tally;
     let sums = new Sums(this.#lowest, this.#highest);
     const own = new Set(sessions.flat());
+    // While a witness is shrunk, an update may be in no session. It can then be included or not, in any order.
     for (const change of changes.keys()) if (!own.has(change)) sums.allow(this.#amountOf(change));
     for (const other of sessions) if (other !== session) sums = this.#walk(other, sums).at(-1) ?? sums;
     return this.#walk(session, sums);

@@ -78,8 +78,10 @@ function findRelations({ model, operations: all }: History): RelationsResult {
   for (let reader = queue.pop(); reader !== undefined; reader = queue.pop()) {
     const value = valueSeenBy(reader)[0] ?? UNWRITTEN;
     const candidates = writers.get(`${reader.key} ${value}`) ?? [];
+    // The source is ambiguous if several writes have this value, or if null may be a delete or the initial value.
     if (candidates.length > 1 || (candidates.length === 1 && value === UNWRITTEN)) {
       const reason = `${value} was written more than once under key ${reader.key}`;
+      // A plain read can be omitted, but a compare-and-set is also a write that others may have read.
       if (reader.kind !== 'read') return { kind: 'undecided', reason };
       doubt = reason;
       ambiguousReads.add(reader);
@@ -88,6 +90,7 @@ function findRelations({ model, operations: all }: History): RelationsResult {
     const source = candidates[0] ?? null;
     if (source === null && value !== UNWRITTEN) return { kind: 'thin-air', reader };
     sources.set(reader, source);
+    // A compare-and-set with an unknown outcome that was read did take effect, so it needs a source too.
     if (source?.kind === 'cas' && !hasReturned(source) && !sources.has(source)) queue.push(source);
   }
   const usable = byCall(judged.filter((operation) => !ambiguousReads.has(operation)));

@@ -24,6 +24,7 @@ export function sequentialContradiction(relations: Relations, steps: number): Co
   if (cycle !== null) return cycle;
   const found = canComplete(new RegisterOrder(relations, graph), steps);
   if (found === null) return 'undecided';
+  // An exhaustive search blames no particular operations, so all are returned for witness.ts to shrink.
   return found ? null : [...relations.operations];
 }
 
@@ -109,7 +110,9 @@ class RegisterOrder implements OrderBuilder {
   readonly #keys: readonly string[];
   /** For each key, the stack of placed writes. */
   readonly #values = new Map<string, number[]>();
+  /** For each key, the number of unplaced readers of its initial value. */
   readonly #unwrittenReaders = new Map<string, number>();
+  /** The unplaced operations whose predecessors in the graph are all placed. */
   readonly #ready = new Set<number>();
   readonly #order: number[] = [];
 
@@ -194,6 +197,7 @@ class RegisterOrder implements OrderBuilder {
     if (source !== -2 && source !== now) return false;
     if (!isWrite(this.#operations[node] as Operation)) return true;
     const waiting = now === -1 ? (this.#unwrittenReaders.get(key) ?? 0) : (this.#readers[now] as number);
+    // A compare-and-set is itself one of the readers of the value that it replaces.
     return waiting === (source === -2 ? 0 : 1);
   }
 

@@ -49,8 +49,9 @@ const CONSTRAINT_ENDS: Readonly<Record<Guarantee, readonly [fromWrite: boolean, 
 };
 
 /**
- * The constraints as a graph over versions. An auxiliary node after each write stands for all of the
- * session's writes so far, which avoids an edge for every pair.
+ * The constraints as a graph over versions. A version is the write that produced it, or null for the initial value. An
+ * edge says that one version is older than another, and `by` holds the operations that demand it. For read-your-writes,
+ * an auxiliary node (a `point`) stands for all of a session's writes so far, which avoids an edge for every pair.
  */
 class ConstraintGraph {
   readonly #sources: Sources;
@@ -84,6 +85,7 @@ class ConstraintGraph {
             operation,
           ]);
       }
+      // Only a completed operation of the right kind constrains the session's later ones.
       if (!hasReturned(operation) || !(fromWrite ? isWrite(operation) : this.#sources.has(operation)))
         continue;
       before.push(operation);
@@ -95,6 +97,7 @@ class ConstraintGraph {
   contradiction(): Contradiction {
     const graph = new Graph<readonly Operation[]>(this.#operationAt.length);
     for (const { from, to, by } of this.#edges) graph.add(from, to, by);
+    // The initial value is older than every write.
     for (const node of this.#versions.values()) {
       const unwritten = this.#versions.get(null);
       if (unwritten !== undefined && node !== unwritten) graph.add(unwritten, node, []);

@@ -1,3 +1,6 @@
+// The two time-based models on registers: bounded staleness and eventual consistency. `sources` maps each read to the
+// write that it saw, or to null for the initial value. `call` and `ret` are when an operation began and returned.
+
 import { byKey, hasReturned, canonicalText } from '../history.ts';
 import { Overwrites } from '../overwrites.ts';
 import { isWrite } from '../sources.ts';

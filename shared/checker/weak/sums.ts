@@ -1,7 +1,13 @@
+// Subset sums, for the weak checks on counters and banks. A replica may have applied any subset of the updates, so
+// after +2 and +5 a read can return 0, 2, 5 or 7, but not 3.
+
 /** The largest range of sums that is enumerated. More would take too long. */
 const MAX_SUM_RANGE = 1 << 20;
 
-/** The subset sums of some amounts, as a bitset (Bellman's dynamic programme). */
+/**
+ * A set of sums as a bitset, in which bit i stands for `lowest + i`. Adding an amount to every sum is a shift, so an
+ * optional amount costs one shift and one OR (Bellman's dynamic programme).
+ */
 export class Sums {
   readonly #bits: Uint32Array;
   readonly #lowest: number;
@@ -109,6 +115,7 @@ export class Pool {
     if (!(sum >= this.#lowest && sum <= this.#highest)) return false;
     const [first, ...others] = this.#counts;
     if (first === undefined) return sum === 0;
+    // With a single distinct amount, every multiple of it within the range is reachable.
     if (others.length === 0) return sum % first[0] === 0;
     if (!Sums.fit(this.#lowest, this.#highest)) return null;
     this.#sums ??= this.#add();

@@ -1,3 +1,6 @@
+// Converts a counter or bank history into the form that additive.ts checks. For example, a successful transfer of 5
+// from a to b is the change {a: -5, b: +5} together with the observation that a held at least 5.
+
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { byClient, byKey, hasReturned, type History, type Model, type Operation } from '../history.ts';
 import type { Transfer } from '../models/bank.ts';
@@ -97,6 +100,7 @@ function changeOfCount({ kind, value }: Operation): Change | null {
   return new Map([[COUNTER_ACCOUNT, kind === 'take' ? -(value as number) : (value as number)]]);
 }
 
+/** An update returns the new count, so the count before it was `out - by`. A take also shows that enough was there. */
 function observationsOfCount({ kind, value, out }: Operation): Observation[] {
   const is = (amount: number): Observation => ({ account: COUNTER_ACCOUNT, kind: 'is', amount });
   if (kind === 'read') return [is(numberOf(out ?? 0))];

@@ -123,6 +123,7 @@ function boundedStaleness({ holders }: Tokens, bound: number): WeakResult {
   let isTested = false;
   for (const part of byKey(holders).values()) {
     const byReturn = [...part].sort((a, b) => a.ret - b.ret);
+    // `newest` has the largest token among the first `old` acquisitions of `byReturn`, which must be visible by now.
     let old = 0;
     let newest: Operation | null = null;
     for (const holder of part) {

@@ -48,6 +48,10 @@ function causalGraph({ operations, sessions, shown }: Collections): Ordering {
   return { graph, numbers, add };
 }
 
+/**
+ * A graph of which operation must precede which. `numbers` gives an operation's node, and an edge's label (`why`) is
+ * the read that revealed the order, if there is one. A cycle is a violation.
+ */
 type Ordering = {
   readonly graph: Graph<Operation | null>;
   readonly numbers: ReadonlyMap<Operation, number>;
@@ -92,11 +96,13 @@ function causal(collections: Collections): Contradiction {
     const missing = lacking.get(look)?.find((put) => past.includes(look, put));
     if (missing !== undefined) return past.way(missing, look);
     if (!isOrdered(look.key)) continue;
+    // Skip the prefix that this list shares with the previous one checked, unless it has nothing beyond that prefix.
     const before = checked.get(look.key) ?? [];
     const isNew = (place: number) => before[place] !== puts[place];
     const start = puts.findIndex((_, place) => isNew(place));
     for (let place = Math.max(start, 0); place < puts.length; place++) {
       const late = puts[place] as Operation;
+      // An item must not be listed before one that is in its causal past.
       const early = puts.slice(0, place).find((put) => past.includes(put, late));
       if (early !== undefined) return uniqueByCall(...past.way(late, early), look);
     }

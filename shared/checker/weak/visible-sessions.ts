@@ -28,6 +28,8 @@ export function visibleSessions(collections: Collections, guarantee: Guarantee):
       const requirements: Requirement[] = [];
       const required = new Set<Operation>();
       const targets: { readonly of: Operation; readonly count: number }[] = [];
+      // One pass serves all four guarantees. Requirements come from the session's puts (`requiresOwnPuts`) or from what
+      // its looks saw, and they apply to its later puts (`constrainsPuts`) or to its later looks.
       for (const operation of session) {
         if (isLook(operation) !== constrainsPuts && requirements.length > 0) {
           targets.push({ of: operation, count: requirements.length });
@@ -82,6 +84,7 @@ function unmetByPuts(
   const missing = new Set(lacking.get(look));
   const placeOf = (put: Operation): number => places.get(put) ?? -1;
   let next = 0;
+  // Of the required puts so far, the one that comes last in the look's result.
   let latest: Requirement | undefined;
   for (const { of, count } of targets) {
     if (!places.has(of)) continue;

@@ -1,3 +1,9 @@
+// A failed check of a weak consistency model may blame hundreds of operations (the `contradiction`). This file shrinks
+// them to a witness: a few operations that still violate the model, which judge.ts shows to the user. The method is to
+// remove some operations, rerun the check, and put them back if the violation has disappeared. For example, "A writes
+// x, B writes y, A finds x empty" still violates read-your-writes without B's write, so that write is dropped.
+// `bound` is the staleness that the model allows, in milliseconds, and is only passed on to the check.
+
 import { chargeBudget } from '../../base/work-budget.ts';
 import { byCall, type History, type Operation } from '../history.ts';
 import type { Sources } from '../sources.ts';
@@ -9,10 +15,7 @@ import { visibilityContradiction } from './visibility.ts';
 /** The step budget for each register check while a witness is shrunk. */
 const SHRINK_STEPS = 200_000;
 
-/**
- * Shrinks a register violation to a witness: a few operations that are enough to show it. A removed read is
- * omitted. A removed write remains as a possible source, without its client or timing.
- */
+/** Shrinks a violation on registers. `relations.sources` maps each read to the write that it saw. */
 export function shrinkRegisterWitness(
   relations: Relations,
   contradiction: readonly Operation[],
@@ -24,7 +27,7 @@ export function shrinkRegisterWitness(
   );
 }
 
-/** Shrinks a violation on sets and lists in the same way. */
+/** Shrinks a violation on sets and lists. */
 export function shrinkCollectionWitness(
   collections: Collections,
   contradiction: readonly Operation[],
@@ -39,8 +42,9 @@ export function shrinkCollectionWitness(
 }
 
 /**
- * Shrinks `contradiction` by delta debugging. If it does not violate the model by itself, starts from all
- * operations.
+ * Shrinks `contradiction` by delta debugging: it tries to remove halves, then quarters, and so on down to single
+ * operations. Invariant: `kept` violates the model after every attempt. If `contradiction` does not violate it without
+ * the rest of the history, shrinking starts from all `operations` instead.
  */
 export function shrinkWitness(
   operations: readonly Operation[],
@@ -55,6 +59,7 @@ export function shrinkWitness(
       const group = order.slice(start, start + size).filter((each) => kept.has(each));
       if (group.length === 0) continue;
       for (const each of group) kept.delete(each);
+      // Charge the work budget with an estimate of what the next check costs.
       chargeBudget(kept.size + operations.length / 4);
       if (!isViolated(kept)) for (const each of group) kept.add(each);
     }
@@ -62,7 +67,7 @@ export function shrinkWitness(
   return byCall([...kept]);
 }
 
-/** True if the kept operations violate the model by themselves. */
+/** True if the kept operations definitely violate the model by themselves. An undecided check counts as false. */
 function contradicts(
   kept: ReadonlySet<Operation>,
   sources: Sources,
@@ -76,10 +81,14 @@ function contradicts(
   return contradiction !== null && contradiction !== 'undecided';
 }
 
-/** A history of the kept operations, plus anonymous versions of the other writes that they read. */
+/**
+ * A history of the kept operations. A removed write that one of them read is added back anonymously, because a read of
+ * a value that nobody wrote would be a new violation, created by the shrinking itself.
+ */
 export function historyOfOnly(kept: ReadonlySet<Operation>, sources: Sources): History {
   const operations = [...kept];
   const included = new Set(kept);
+  // The loop also visits the sources that it appends, because a compare-and-set has a source of its own.
   for (const reader of operations) {
     const source = sources.get(reader) ?? null;
     if (source === null || included.has(source)) continue;
@@ -90,7 +99,10 @@ export function historyOfOnly(kept: ReadonlySet<Operation>, sources: Sources): H
   return { model: 'kv', operations: byCall(relaxed), failed: [], size: relaxed.length };
 }
 
-/** The write without its client, its timing, or the value that it replaced. */
+/**
+ * A plain write of the same value that constrains nothing: it has a client of its own, named after its position in the
+ * file (`at`), and may take effect at any time. The value of a compare-and-set is `[expected, written]`.
+ */
 function anonymousWrite(operation: Operation): Operation {
   const { at, value, kind } = operation;
   const written = kind === 'cas' ? (value as readonly Operation['value'][])[1] : value;

@@ -18,9 +18,11 @@ type Account = {
 type Accounts = Table<Account>;
 
 /**
- * The bank model. `open` sets balances, `transfer` moves an amount if the funds are there, and `read` returns
- * some or all balances. A transfer that returned false found insufficient funds. If the history has an
- * `open`, all other accounts start empty; otherwise the initial balances are unknown.
+ * The sequential specification of a bank, against which the checker replays candidate orders. `open` sets balances,
+ * `transfer` moves an amount if the funds are there, and `read` returns some or all balances. A transfer that returned
+ * false found insufficient funds. Each step returns the next state, or null if the recorded result is impossible.
+ * If the history has an `open`, all other accounts start empty. Otherwise the initial balances are unknown, and a state
+ * holds what the results so far imply about them: paying 3 and then reading 7 shows that the account began with 10.
  */
 export function bankMachine(operations: readonly Operation[]): SequentialModel {
   if (operations.some(({ kind }) => kind === 'open')) return openedBank(operations);
@@ -112,6 +114,7 @@ function move(accounts: Accounts, name: string, amount: number, untouched: Accou
   const account = lookUp(accounts, name) ?? untouched;
   const moved = account.moved + amount;
   const lowest = Math.min(account.lowest, moved);
+  // No overdraft: if the initial balance is unknown, the smallest that covers all payments must still be possible.
   if (account.first === null ? !canStart(account, -lowest) : account.first + moved < 0) return null;
   return { ...accounts, [name]: { ...account, moved, lowest } };
 }

@@ -1,3 +1,7 @@
+// The sequential specifications of a counter and a lock, against which the checker replays candidate orders. `apply`
+// gets an operation's argument (`value`) and recorded result (`out`), and returns the next state, or null if that
+// result is impossible.
+
 import type { Operation } from '../history.ts';
 import { tabulate, type SequentialModel } from './machine.ts';
 

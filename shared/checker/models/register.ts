@@ -12,7 +12,9 @@ const CLAIM = 4;
 type Effect = { readonly kind: number; readonly from: number; readonly to: number };
 
 /**
- * A register with read, write, compare-and-set and claim (set if empty or equal). A state numbers a value; 0 is null.
+ * The sequential specification of a register with read, write, compare-and-set and claim (set if empty or equal),
+ * against which the search replays candidate orders. Values are numbered, with 0 for null, and the state is the number
+ * of the current value. `step` returns REFUSED if an operation's recorded result is impossible.
  */
 export function registerMachine(operations: readonly Operation[]): SequentialModel {
   const values = new Numbering();

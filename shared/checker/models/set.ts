@@ -2,7 +2,10 @@ import type { Json } from '../../base/json.ts';
 import { canonicalText, type Operation } from '../history.ts';
 import { Numbering, tabulate, type SequentialModel, type Lookahead } from './machine.ts';
 
-/** A set that starts empty. A remove that returns a boolean reports whether the item was present. */
+/**
+ * The sequential specification of a set that starts empty. A state is the sorted items, and `apply` returns null if a
+ * recorded result (`out`) is impossible. A remove that returns a boolean reports whether the item was present.
+ */
 export function setMachine(operations: readonly Operation[]): SequentialModel {
   const machine = tabulate<readonly string[]>(operations, {
     start: [],
@@ -32,6 +35,10 @@ function itemsOf(out: Json): string[] {
 /** For one item: how many remaining operations need it present or absent, and how many can add or remove it. */
 type ItemCounts = { present: number; absent: number; adds: number; removes: number };
 
+/**
+ * Lets the search prune early by counting, for each item, the operations not yet placed. For example, adding x is
+ * hopeless if a remaining read lacks x and no remaining operation removes it. `latest` is the operation just placed.
+ */
 function lookaheadOf(operations: readonly Operation[]): Lookahead {
   const numbering = new Numbering();
   const targets = operations.map(({ kind, value }) =>

@@ -63,6 +63,7 @@ function applyTo(state: string, { kind, value, out }: Operation, view: TextView)
 
 /** Once no overwrite remains, the value only grows, so it must be a prefix of every remaining read. */
 class PrefixLookahead implements Lookahead {
+  /** For each operation, the text that it read, or null. `#left` is 1 while that read has not been placed. */
   readonly #reads: readonly (string | null)[];
   readonly #replaces: readonly boolean[];
   readonly #compares: boolean;
@@ -120,6 +121,7 @@ class PrefixLookahead implements Lookahead {
     if (known !== undefined) return known;
     const text = this.#states[state] ?? '';
     const shorter = this.#states[before] ?? '';
+    // After an append, only the reads that extended the previous state can extend this one.
     const parent = text.startsWith(shorter) ? this.#extensions.get(before) : undefined;
     const added = text.slice(shorter.length);
     const extensions =

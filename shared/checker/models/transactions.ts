@@ -31,8 +31,8 @@ export function accessesOf(operation: Operation): Access[] {
 
 /** Parses the steps in a transaction's `value` or `out`. */
 export function stepsOf(value: Json): Access[] {
-  return (value as readonly (readonly Json[])[]).map(([cacheKey = null, key = null, item = null]) => {
-    return { kind: KINDS.get(cacheKey) ?? 'read', key: canonicalText(key), label: key, value: item };
+  return (value as readonly (readonly Json[])[]).map(([name = null, key = null, item = null]) => {
+    return { kind: KINDS.get(name) ?? 'read', key: canonicalText(key), label: key, value: item };
   });
 }
 
@@ -42,7 +42,7 @@ export function isTransaction(value: Json): boolean {
   return Array.isArray(value) && value.every(isStep);
 }
 
-/** True if the answer has the steps of the call in the same order, with nothing changed but the values that were read. */
+/** True if the answer has the steps of the call in the same order, and differs only in the values that were read. */
 export function hasSameSteps(call: Json, answer: Json): boolean {
   const requested = (steps: Json): string =>
     canonicalText(stepsOf(steps).map(({ kind, key, value }) => [kind, key, kind === 'read' ? null : value]));
@@ -82,6 +82,7 @@ export function transactionMachine(operations: readonly Operation[]): Sequential
   });
 }
 
+/** Numbers values by their canonical JSON, so that a state is an array of integers. */
 class ValueNumbering {
   readonly #numbers = new Numbering();
   readonly #texts: string[] = [];
@@ -101,6 +102,7 @@ class ValueNumbering {
     const known = this.#appendCache.get(cacheKey);
     if (known !== undefined) return known;
     const text = this.#texts[before] ?? 'null';
+    // Append in the JSON text itself: `[1,2]` becomes `[1,2,` and then gets the item and a bracket.
     const start = text === 'null' ? '[' : text.startsWith('[') ? `${text.slice(0, -1)},` : null;
     const after = start === null ? null : this.#number(`${start}${canonicalText(item)}]`);
     this.#appendCache.set(cacheKey, after);

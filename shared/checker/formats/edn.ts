@@ -7,7 +7,10 @@ import { endOfString } from './strings.ts';
 /** How our exports write an absent value. Knossos treats a read of nil as a read with an unknown result. */
 export const ABSENT = ':absent';
 
-/** Whitespace and commas, then a bracket, a character literal, or any other word. Matches no word at a string or comment. */
+/**
+ * Skips whitespace and commas, then captures a bracket, `#{`, `#_` (discard the next value), a character literal or any
+ * other word. It captures nothing at a string or a comment.
+ */
 const TOKEN = /[\s,]*(#[{_]|[()[\]{}]|\\[^]\w*|[^\s,"()[\]{};]+)?/y;
 const NUMBER = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?[MN]?$/;
 const ESCAPE = /\\(?:u([\dA-Fa-f]{4})|([^]))/g;
@@ -29,6 +32,7 @@ export type ParsedValue = { readonly line: number; readonly value: Json };
  */
 export class EdnReader {
   readonly #text: string;
+  /** The position in the text. `#line` is the line number at position `#counted`, and is updated on demand. */
   #at = 0;
   #line = 1;
   #counted = 0;
@@ -58,6 +62,7 @@ export class EdnReader {
     return this.#value(this.#need());
   }
 
+  /** The text that has not been read yet. */
   rest(): string {
     return this.#text.slice(this.#at).trim();
   }

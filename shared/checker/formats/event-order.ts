@@ -1,3 +1,6 @@
+// Puts the calls and returns of an imported Jepsen-style history in order and gives each a time. The checker infers "a
+// finished before b began" from those times alone, so they must preserve the order of the events.
+
 import { keysOf } from '../../base/table.ts';
 import { groupBy, HistoryError, canonicalText } from '../history.ts';
 import type { HistoryEvent } from './history-event.ts';
@@ -18,6 +21,7 @@ export type Timeline = {
 /** `time`: null if the event has none. */
 type Timed = { readonly event: HistoryEvent; readonly time: bigint | null };
 
+/** Field names that suggest a time, such as `ts` or `timestamp`. */
 const OTHER_TIME_FIELD = /^(?:t|ts|date|clock)$|time(?:[-_]?(?:stamp|[nmu]?s|nanos?|millis))?$/i;
 /** About 11 days. If the first time is larger, it is taken for a date, and all times are shown relative to it. */
 const UPTIME_MAX = 10n ** 15n * UNITS_PER_NANOSECOND;
@@ -31,6 +35,7 @@ export function timelineOf(events: readonly HistoryEvent[], orderBy: OrderBy): T
   const backwards = firstBackwards(indexed ?? timed);
   if (indexed === null && isUntimed) refuseOtherTimeField(timed);
 
+  // No indexes are in use and the file is not in time order, so it has to be sorted by time.
   if (indexed === null && backwards !== null) {
     if (untimed !== undefined)
       throw new HistoryError(
@@ -127,6 +132,7 @@ function millisecondsOf(
     const given: bigint | null = time ?? previous ?? first;
     const own = given === null ? event.at * 1e9 : Number((given - start) / UNITS_PER_NANOSECOND);
     nanoseconds = Math.max(nanoseconds, own);
+    // At a time that several processes share, only the first event may advance, so all of them stay concurrent.
     const mustAdvance = concurrent.has(given) ? given !== previous : event.type === 'invoke';
     // After 52 days, one nanosecond is too small a step for a floating-point number.
     if (mustAdvance && returned === nanoseconds) nanoseconds += Math.max(1, Math.abs(nanoseconds) / 2 ** 50);

@@ -1,3 +1,7 @@
+// Converts Jepsen-style events into our history lines. Jepsen records an operation as two events of one process: an
+// `invoke`, then `ok`, `fail` (it had no effect) or `info` (its outcome is unknown). `f` names the operation. `linesOf`
+// orders the events, pairs them, infers the file's conventions (`View`), and builds one line per pair.
+
 import type { Json } from '../../base/json.ts';
 import { HistoryError, canonicalText, type HistoryLine, type Label } from '../history.ts';
 import { hasSameSteps, isTransaction } from '../models/transactions.ts';
@@ -38,6 +42,7 @@ export function linesOf(
   const { times, doubt } = timelineOf(events, orderBy);
   const ordered = [...times.keys()];
   const hasCalls = ordered.some(({ type, f }) => type === 'invoke' || f !== 'txn');
+  // `opening` marks the initial writes that our own export adds for Knossos (to-edn.ts), which are dropped again.
   const pairs = (hasCalls ? pair(ordered) : withEarliestCalls(ordered, times)).filter(
     ({ call }) => call.fields['opening'] !== true,
   );
@@ -56,8 +61,10 @@ export function linesOf(
 type Pair = { readonly call: HistoryEvent; readonly end: HistoryEvent | null };
 /** The conventions that a file follows, inferred from all its calls. */
 type View = {
+  /** Values are `[key value]` pairs. */
   readonly isKeyed: boolean;
   readonly isPorcupine: boolean;
+  /** Every operation is one of `REGISTER_OPS`. */
   readonly isRegisters: boolean;
   readonly failures: Failures;
 };
@@ -169,6 +176,7 @@ function lineOf({ call, end }: Pair, times: ReadonlyMap<HistoryEvent, number>, v
     const isNil = view.isRegisters && op === 'read' && out === null && fields['client'] === undefined;
     return { ...base, out, status, ...(isNil ? { inferredFrom: 'nil' } : {}) };
   }
+  // Some failures reveal the state, so they become successful observations: an absent key, or a different value.
   const error = status === 'fail' ? errorOf(own['error']) : 'other';
   if (error === 'key-does-not-exist' && view.isRegisters && op !== 'write' && op !== 'put')
     return { ...base, op: 'read', value: null, out: null, status: 'ok', inferredFrom: error };
@@ -200,6 +208,7 @@ function checkReturn({ call, end }: Pair, line: HistoryLine, view: View): void {
   if (isEcho && canonicalText(value) !== canonicalText(line.value)) throw mismatch('a different value');
 }
 
+/** Operations that we know by another name. Maelstrom's `broadcast` adds a message to a set. */
 const NAMES: ReadonlyMap<string, string> = new Map([['broadcast', 'add']]);
 
 function answerOf(op: string, fields: Fields, view: View): Json {

@@ -46,7 +46,10 @@ function itemOf(json: string, line: number): Item {
   return { line, value: value as Fields };
 }
 
-/** Splits the text into the source of each object at the given depth, with the line on which it begins. */
+/**
+ * Splits the text into the source of each object, with the line on which it begins, which `JSON.parse` would not
+ * report. `depthOfItems` is 1 if the objects are inside an array, and 0 otherwise.
+ */
 function splitObjects(
   text: string,
   depthOfItems: number,

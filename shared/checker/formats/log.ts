@@ -1,3 +1,7 @@
+// Reads a history from text logs: Jepsen's history.txt, jepsen.log or console output, and the logs of Porcupine's
+// tests. An event is a line such as `0 :invoke :write 1`, which gives the process, the type, the operation (f) and the
+// value.
+
 import type { Json } from '../../base/json.ts';
 import { HistoryError } from '../history.ts';
 import { EdnReader } from './edn.ts';
@@ -32,6 +36,7 @@ export function isLog(text: string): boolean {
 /** The events of a log, and how it reports failures. Throws HistoryError. */
 export function readLog(file: string): { readonly events: HistoryEvent[]; readonly failures: Failures } {
   const messages = file.split('\n').map(messageOf);
+  // If events come with a logger prefix, this is a full log, and lines that are not events are expected.
   const hasOtherOutput = messages.some(({ text, isLogged }) => isLogged && EVENT.test(text));
   const events: HistoryEvent[] = [];
   const times = new Set(
@@ -49,6 +54,7 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
         'is not an event: expected tab-separated fields such as `0 :invoke :write 1`',
       );
     }
+    // The nemesis injects faults. Its events are skipped, along with any lines on which they continue.
     isInError = true;
     if (process === 'nemesis') continue;
     const { value, error } = contentOf(text.slice(start.length), type, at);

@@ -44,6 +44,7 @@ export function isExact(digits: string): boolean {
   return SHORT.test(digits) || significant(digits) === significant(String(Number(digits)));
 }
 
+/** The digits without sign, point, exponent, or leading and trailing zeros: `-0.0120e5` gives `12`. */
 function significant(digits: string): string {
   const [mantissa = ''] = digits.split(/e/i, 1);
   return /[1-9](?:\d*[1-9])?/.exec(mantissa.replace('.', ''))?.[0] ?? '';

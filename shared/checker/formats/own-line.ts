@@ -10,8 +10,8 @@ const FIELDS: readonly string[] = [
 ];
 
 /**
- * Parses a line in our own history format (docs/reference/formats.md). Throws HistoryError, also for unknown
- * fields.
+ * Validates one parsed JSON object in our own history format (docs/reference/formats.md). `HistoryLine` explains the
+ * fields, and `at` is the line or item number for errors. Throws HistoryError, also for unknown fields.
  */
 export function parseNativeLine(fields: Fields, at: number): HistoryLine {
   const unknownField = keysOf(fields).find((name) => !FIELDS.includes(name));

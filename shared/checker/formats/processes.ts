@@ -21,6 +21,7 @@ export function eventsOf(lines: readonly HistoryLine[]): ExportedEvent[] {
   });
   const isReturn = ({ type }: { readonly type: ExportedEvent['type'] }) => Number(type !== 'invoke');
   events.sort((a, b) => a.at - b.at || isReturn(a) - isReturn(b) || a.index - b.index);
+  // `numbers` maps a line to its process, and `free` holds each client's idle processes, which are reused.
   const numbers = new Map<number, number>();
   const free = new Map<Label, number[]>();
   let count = 0;

@@ -1,6 +1,6 @@
 /**
- * The position after the quote that closes the JSON or EDN string opening at `start`; -1 if there is none. A loop, because
- * a regular expression for this backtracks on an unterminated string or runs out of stack on a long one.
+ * The position after the quote that closes the JSON or EDN string opening at `start`, or -1 if there is none. This is a
+ * loop because a regular expression backtracks on an unterminated string or runs out of stack on a long one.
  */
 export function endOfString(text: string, start: number): number {
   for (let at = start + 1; at < text.length; at++) {

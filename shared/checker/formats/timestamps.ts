@@ -33,6 +33,7 @@ function parseDate(text: string): Timestamp | null {
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match.slice(1, 7).map(Number);
   const [fraction = '', zone] = match.slice(7);
   const days = daysSince1970(year, month, day);
+  // Reject dates that do not exist, such as 30 February.
   if (month < 1 || month > 12 || day < 1 || days >= daysSince1970(year, month + 1, 1)) return null;
   const [, sign, zoneHours = '0', zoneMinutes = '0'] = /([+-])(\d\d):?(\d\d)?/.exec(zone ?? '') ?? [];
   const offset = (sign === '-' ? -1 : 1) * (60 * Number(zoneHours) + Number(zoneMinutes));
@@ -44,7 +45,10 @@ function parseDate(text: string): Timestamp | null {
   };
 }
 
-/** Counts years from March, so that a leap day comes last. */
+/**
+ * Counts years from March, so that a leap day comes last. From March on, every five months have 153 days, which gives
+ * the days before a month. Subtracting 719,469 makes 1 January 1970 day 0.
+ */
 function daysSince1970(year: number, month: number, day: number): number {
   const years = month > 2 ? year : year - 1;
   const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);

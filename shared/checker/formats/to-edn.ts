@@ -46,6 +46,7 @@ function fieldsOf(event: ExportedEvent, registers: ReadonlyMap<string, unknown>)
   const isAnswer = type !== 'invoke';
   // Jepsen reports a compare-and-set that found a different value as `:fail`.
   const isMismatch = type === 'ok' && op === 'cas' && out === false;
+  // Jepsen puts a read's result in `:value`. Other results, except those of a cas or txn, go in our extra `:out`.
   const value = isRead
     ? type === 'ok'
       ? edn(out, nothing)
@@ -76,7 +77,7 @@ function transaction(value: Json): string {
   return `[${steps.map(([name, ...rest]) => `[:${name} ${rest.map((each) => edn(each)).join(' ')}]`).join(' ')}]`;
 }
 
-/** Serialises a JSON value as EDN. A null at the top level is written as `nothing`. */
+/** Serialises a JSON value as EDN. The parameter `nothing` is the text for a top-level null; nested ones are `nil`. */
 function edn(value: Json, nothing = 'nil'): string {
   if (value === null) return nothing;
   if (typeof value !== 'object') return JSON.stringify(value);

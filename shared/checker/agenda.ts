@@ -30,6 +30,7 @@ export class PendingEvents {
     return entry >= this.#count;
   }
 
+  /** Removes an operation's call and return from the list, when the search (search.ts) places it. */
   take(operation: number): void {
     this.#unlink(operation);
     if (this.#certain[operation] === 1) this.#unlink(this.#count + operation);

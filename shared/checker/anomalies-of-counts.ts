@@ -1,4 +1,5 @@
-// `part` is the operations on one counter, in call order.
+// Finds the named anomalies of a counter, for anomalies.ts. `part` is the operations on one counter, in call order. A
+// `write` sets the count (the stock), a `take` is a sale, and `out` is the count that an operation returned.
 
 import { lookUp } from '../base/table.ts';
 import type { Anomaly, FinalReplicaState } from './anomaly.ts';
@@ -70,6 +71,7 @@ export function sameCounts(part: readonly Operation[]): [first: Operation, other
 function missingAmount(part: readonly Operation[], { held, since }: FinalReplicaState): number {
   const changes = part.filter((each) => isChange(each) && hasReturned(each));
   const last = changes.reduce((time, { ret }) => Math.max(time, ret), since);
+  // The final count comes from the replicas themselves, and from reads that began after everything had settled.
   const kept = held === null ? [] : (lookUp(held, String(part[0]?.line.key)) ?? []).map(Number);
   const reads = part.filter((each) => each.kind === 'read' && hasReturned(each) && each.call > last);
   const counts = [...kept, ...reads.map(({ out }) => Number(out))].filter(Number.isSafeInteger);
@@ -81,6 +83,7 @@ function missingAmount(part: readonly Operation[], { held, since }: FinalReplica
 /** Finds reads of a one-way counter that reflect less than was acknowledged before them, or more than was requested. */
 function wrongCounts(part: readonly Operation[]): Anomaly[] {
   const direction = directionOf(part);
+  // A shrinking counter can only be checked if the history gives its initial stock.
   const isKnown = direction === 1 || part.some(({ kind }) => kind === 'write');
   if (direction === 0 || !isKnown) return [];
   const start = initialCount(part);
@@ -146,6 +149,7 @@ function initialCount(part: readonly Operation[]): number {
 function directionOf(part: readonly Operation[]): number {
   const changes = part.filter(isChange);
   const [first] = part;
+  // The initial value is recorded as a first write that returns before time 0.
   const isSetLate = part.some((each) => each.kind === 'write' && (each !== first || !(each.ret < 0)));
   if (isSetLate || changes.length === 0) return 0;
   if (changes.every(({ kind, value }) => kind === 'take' && (value as number) > 0)) return -1;

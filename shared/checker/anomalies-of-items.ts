@@ -3,7 +3,10 @@ import type { Anomaly } from './anomaly.ts';
 import { byCall, groupBy, hasReturned, canonicalText, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds, show } from './story.ts';
 
-/** Set and list anomalies: a read misses an added item, shows a removed one, or shows one too often. */
+/**
+ * Finds the anomalies of one set or list, whose operations are `part`: a read misses an added item, shows a removed
+ * one, or shows one too often. Below, a put is an add or an append, and `shown` counts the items that a read returned.
+ */
 export function itemAnomalies(part: readonly Operation[]): Anomaly[] {
   const puts = part.filter(({ kind }) => kind === 'add' || kind === 'append');
   // If the collection was overwritten as a whole, nothing can be concluded about single items.
@@ -34,6 +37,7 @@ function countItems(out: Json): Map<string, number> {
   return counts;
 }
 
+/** Finds an item that a read lacks, although its put had returned before the read began and no remove explains it. */
 function missing(
   read: Operation,
   shown: ReadonlyMap<string, number>,
@@ -71,6 +75,7 @@ function resurrected(read: Operation, shown: ReadonlyMap<string, number>, change
   return [];
 }
 
+/** Finds an item that a read shows more often than it was sent, as when a retry is applied twice. */
 function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: Changes): Anomaly[] {
   for (const [item, count] of shown) {
     if (count === 1) continue;

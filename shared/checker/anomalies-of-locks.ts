@@ -2,7 +2,11 @@ import type { Anomaly } from './anomaly.ts';
 import { byClient, hasReturned, type Operation } from './history.ts';
 import { pastTense, nameOf, seconds } from './story.ts';
 
-/** Finds clients that definitely held a lock at the same time. `part` is the operations on that lock. */
+/**
+ * Finds clients that definitely held a lock at the same time. `part` is the operations on that lock. A client is
+ * certain to hold it only from the return of its acquire to the call of its next release, so those intervals are
+ * compared. An `out` of false means that the request was refused.
+ */
 export function twoHolders(part: readonly Operation[]): Anomaly[] {
   const holds = [...byClient(part).values()].flatMap((own) => {
     const releases = own.filter(({ kind, out }) => kind === 'release' && out !== false);

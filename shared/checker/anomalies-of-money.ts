@@ -18,6 +18,7 @@ export function moneyMadeOrLost(part: readonly Operation[]): Anomaly[] {
   const quiescentReads = part.filter(
     (each) => each.kind === 'read' && !changes.some((other) => overlaps(each, other)),
   );
+  // Reads that follow the same number of changes saw the same quiet period, so their balances can be added up.
   const periods = groupBy(quiescentReads, ({ call }) =>
     String(changes.filter(({ ret }) => ret < call).length),
   );

@@ -29,7 +29,7 @@ const MAX_PER_KIND = 20;
 /** The default when the replicas' final state is unknown, so only the history can show how they converged. */
 const UNKNOWN_ENDING: FinalReplicaState = { held: null, since: -Infinity };
 
-/** Finds the named anomalies of a history, ordered by key and time, and at most `most` of each kind. */
+/** Finds the named anomalies of a history, key by key, and at most `most` of each kind. */
 export function anomaliesOf(history: History, most = MAX_PER_KIND, ending = UNKNOWN_ENDING): Anomaly[] {
   const found = [...byKey(history.operations)].flatMap(([key, part]) => {
     switch (history.model) {
@@ -85,6 +85,7 @@ function staleRead(
 ): Anomaly[] {
   const value = valueSeenBy(read)[0] ?? '';
   const sources = writers.get(value) ?? [];
+  // A value that nobody wrote is not stale, unless it is the initial value, null.
   if (sources.length === 0 && value !== 'null') return [];
   const newer = overwrites.latestBefore(read.call);
   if (newer === undefined || !sources.every(({ ret }) => ret < newer.call)) return [];
@@ -110,6 +111,7 @@ function lostWrites(
     reads.filter(({ call }) => call >= (sources[0]?.call ?? -Infinity)).flatMap(valueSeenBy),
   );
   return writes.flatMap((write): Anomaly[] => {
+    // The write must lie strictly between every write of the final value and the final read.
     const isAcknowledged = write.ret < last.call && sources.every(({ ret }) => ret < write.call);
     if (
       !isAcknowledged ||
@@ -135,6 +137,7 @@ function lostUpdates(part: readonly Operation[]): Anomaly[] {
     const value = valueSeenBy(cas)[0] ?? '';
     const other = replaced.get(value);
     replaced.set(value, cas);
+    // The initial value counts as one write of null.
     const times = (writeCounts.get(value) ?? 0) + (value === 'null' ? 1 : 0);
     if (other === undefined || times > 1) return [];
     const story = `${pastTense(other)}, and ${pastTense(cas)}: both replaced the same value, so one update was lost.`;

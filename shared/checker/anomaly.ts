@@ -1,3 +1,5 @@
+// The types of the named anomalies that anomalies.ts finds in a history.
+
 import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import type { Operation } from './history.ts';

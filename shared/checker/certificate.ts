@@ -162,6 +162,7 @@ class ReadsFromChains {
       path.add(at);
       const source = this.#sources.get(at);
       if (source === undefined) return { root: at, level };
+      // A read is one level above its source and a compare-and-set two, so it follows the reads of that source.
       level += at.kind === 'cas' ? 2 : 1;
       at = source;
     }

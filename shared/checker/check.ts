@@ -32,6 +32,7 @@ export const CONSISTENCIES = [
 ] as const;
 export type Consistency = (typeof CONSISTENCIES)[number];
 
+/** Checks a history of one data type against a consistency model. */
 export function check(history: History, consistency: Consistency, options: CheckOptions = {}): Judgement {
   const size = { operations: history.size, keys: byKey(history.operations).size };
   const relevant = consistency === 'eventual' ? withoutEarlyReads(history, options.cuts ?? []) : history;
@@ -72,6 +73,7 @@ export function checkParts(
   return { ...worst, reason, operations, keys };
 }
 
+/** Added to the reason when a violation depends on a reply that Maelstrom's own checker ignores. */
 const STRICTER_THAN_MAELSTROM: Readonly<Record<NonNullable<HistoryLine['inferredFrom']>, string>> = {
   'key-does-not-exist':
     'key-does-not-exist says that the key was absent, whereas Maelstrom ignores failed operations and may pass this history',
@@ -100,7 +102,9 @@ function checkAcrossParts(
   return implied?.verdict === 'ok' ? null : (implied ?? acrossParts);
 }
 
-/** Also treats a read of several concurrent values as violating linearizability or sequential consistency. */
+/**
+ * Checks one part. A read of several concurrent values (`plural`) violates linearizability and sequential consistency.
+ */
 function checkPart(
   { history, plural }: HistoryPart,
   consistency: Consistency,
@@ -145,9 +149,9 @@ function checkEarliest(history: History, consistency: Consistency, options: Chec
 
 /** Drops the reads that began before the last partition had been healed for `DEFAULT_BOUND`: converging takes time. */
 function withoutEarlyReads(history: History, cuts: readonly Cut[]): History {
-  const whole = cuts.reduce((time, { until }) => Math.max(time, (until ?? Infinity) + DEFAULT_BOUND), 0);
-  if (whole === 0) return history;
-  const operations = history.operations.filter(({ kind, call }) => kind !== 'read' || call > whole);
+  const settled = cuts.reduce((time, { until }) => Math.max(time, (until ?? Infinity) + DEFAULT_BOUND), 0);
+  if (settled === 0) return history;
+  const operations = history.operations.filter(({ kind, call }) => kind !== 'read' || call > settled);
   return { ...history, operations };
 }
 

@@ -24,8 +24,8 @@ export class Configurations {
   #table = new Int32Array(1 << 7);
   #count = 0;
 
-  constructor(used = 0) {
-    this.#bitsetWords = used;
+  constructor(bitsetWords = 0) {
+    this.#bitsetWords = bitsetWords;
   }
 
   get isFull(): boolean {
@@ -97,6 +97,7 @@ export class Configurations {
     const mask = table.length - 1;
     for (const entry of old) {
       if (entry === 0) continue;
+      // `entry` is the row's offset plus 1, which is where its header stores the length.
       const length = (this.#words[entry] as number) - this.#bitsetWords;
       let slot = hash(this.#words, entry - 1 + HEADER_WORDS, length) & mask;
       while (table[slot] !== 0) slot = (slot + 1) & mask;

@@ -20,6 +20,7 @@ export function describeWitness(
 ): string {
   const isOneKey = operations.every(({ key }) => key === operations[0]?.key);
   const witness = isOneKey ? operations : operations.map(withKeyShown);
+  // Use the most specific description that fits. Operations that it does not cover are listed after it.
   const description = isOneKey
     ? (staleRead(witness) ??
       thinAirRead(model, witness) ??

@@ -1,9 +1,10 @@
 import { hasReturned, type Operation } from './history.ts';
 
 /**
- * The operations that the search has linearized, as bitsets. Completed operations are linearized roughly in
- * call order, so a configuration needs only the words between the full prefix and the empty suffix.
- * Operations with an unknown outcome have a bitset of their own.
+ * The operations that the linearizability search (search.ts) has placed, as bitsets. Completed (`certain`) operations
+ * are placed roughly in call order, so their bitset looks like 1111 1011 0100 0000. Only the words between the full
+ * prefix and the empty suffix need to be stored, which keeps the cache of visited configurations small. Operations with
+ * an unknown outcome have a bitset of their own.
  */
 export class DoneSet {
   /**

@@ -1,11 +1,12 @@
 /**
- * The stack of the depth-first search, in typed arrays. A frame holds a model state, the point to backtrack
- * to, and the candidates still to try. All accessors refer to the top frame.
+ * The stack of the depth-first linearizability search (search.ts), in typed arrays indexed by depth. A frame holds a
+ * model state, the point to backtrack to, and the candidates: numbers for the operations still to try in that state.
+ * All accessors refer to the top frame.
  */
 export class Frames {
   readonly #states: Int32Array;
   readonly #taken: Int32Array;
-  /** For each frame, the index of its next candidate. A frame's candidates follow those of the previous frame. */
+  /** All frames share `#candidates`. A frame's untried ones run from its `#tried` up to its `#ends`, exclusive. */
   readonly #tried: Int32Array;
   readonly #ends: Int32Array;
   #candidates = new Int32Array(1 << 8);

@@ -30,8 +30,12 @@ function disambiguateVersions(part: readonly Operation[]): Operation[] {
   return known.areUseful ? part.map((operation) => known.named(operation)) : [...part];
 }
 
-/** Uses the store's versions to match the reads of one key with its writes. */
+/**
+ * Uses the store's versions to match the reads of one key with its writes. Two writes of 5 with the versions v1 and v2
+ * become writes of [5, v1] and [5, v2], and each read is tagged with the version that it returned.
+ */
 class Versions {
+  /** True if some value was written twice, and the versions are complete and consistent enough to be trusted. */
   readonly areUseful: boolean;
   readonly #written = new Map<string, Operation>();
   /** The values of writes with an unknown outcome. */

@@ -58,6 +58,7 @@ const linearizabilityCache = new WeakMap<
   { readonly steps: number; readonly finding: LinearizabilityResult }
 >();
 
+/** `checkLinearizable`, with its result cached. */
 export function linearizability(history: History, steps: number = DEFAULT_STEPS): LinearizabilityResult {
   const known = linearizabilityCache.get(history);
   if (known !== undefined && known.steps === steps) return known.finding;
@@ -92,6 +93,7 @@ type CachedOrder = {
 };
 const orderCache = new WeakMap<History, CachedOrder>();
 
+/** Whether a sequentially consistent order exists, or null if the search gave up. Cached under the first history. */
 function hasOrderCached(histories: readonly History[], steps: number): boolean | null {
   const [first] = histories;
   const known = first === undefined ? undefined : orderCache.get(first);

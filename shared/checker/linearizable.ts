@@ -208,6 +208,7 @@ class KeyCheck {
     for (const { model, operations } of parts) {
       const violation = violationOf(model, operations, PART_STEPS);
       if (violation === null) continue;
+      // Map the violation back to the original operations: an access's `at` is its transaction's plus a fraction.
       const lines = new Set(operations.map(({ at }) => Math.floor(at)));
       this.#violate(
         this.#operations.filter(({ at }) => lines.has(at)),

@@ -16,6 +16,7 @@ type Zone = {
   readonly write: Operation | null;
   /** When the write itself returned; Infinity until then. */
   ret: number;
+  /** The store's version of the value, once the write or a read has reported it. */
   version: string | undefined;
   ended: Operation | null;
   began: Operation | null;
@@ -25,10 +26,15 @@ const firstReturn = ({ ended, write }: Zone): number =>
   write === null ? -Infinity : (ended?.ret ?? Infinity);
 const lastCall = ({ began }: Zone): number => began?.call ?? -Infinity;
 
-/** The incremental linearizability check of one register, by Gibbons and Korach's zones. live.ts calls it. */
+/**
+ * The incremental linearizability check of one register, by Gibbons and Korach's zones. live.ts reports each call and
+ * return to it. A write and the reads of its value form a zone, and no other write can come between them. So if each of
+ * two zones has an operation that returned before one of the other's was called, no valid order exists.
+ */
 export class LiveKey {
   verdict: LiveVerdict;
   readonly #initial: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
+  /** The zones of each value, by its canonical form. */
   readonly #zones = new Map<string, Zone[]>([[canonicalText(null), [this.#initial]]]);
   /** The zone of every write, in call order. */
   #written: Zone[] = [];
@@ -115,6 +121,7 @@ export class LiveKey {
     this.#latestAt.delete(read.at);
     const [only] = zones;
     if (zones.length === 1 && only !== undefined) return only;
+    // Prefer a write with the read's version. Failing that, take one that was not overwritten before the read began.
     const { version } = read.line;
     const since = latest?.call ?? -Infinity;
     const possible = zones.filter(({ write, ret }) => (write === null ? latest === null : ret >= since));
@@ -135,7 +142,10 @@ export class LiveKey {
     return null;
   }
 
-  /** Two zones conflict if each one's first return precedes the other's last call. */
+  /**
+   * Two zones conflict if each one's first return precedes the other's last call. In order of first return, this
+   * compares the zone with its immediate predecessor and with those that follow up to its last call.
+   */
   #checkConflicts(zone: Zone): void {
     const start = this.#firstAfter(firstReturn(zone));
     const before = this.#byFirstReturn[start - 1];
@@ -156,6 +166,7 @@ export class LiveKey {
     }
   }
 
+  /** The index of the first zone whose first return is at or after `time`. */
   #firstAfter(time: number): number {
     let low = 0;
     let high = this.#byFirstReturn.length;

@@ -1,3 +1,5 @@
+// prepare.ts uses this to decide whether the checker's explanations must put strings in quotes.
+
 import type { Json } from '../base/json.ts';
 import type { Label } from './history.ts';
 

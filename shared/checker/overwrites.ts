@@ -1,8 +1,9 @@
 import { hasReturned, type Operation } from './history.ts';
 
 /**
- * Finds the last-called write among those completed by a given time. Any write that returned before that call
- * has definitely been overwritten.
+ * Finds the last-called write among those completed by a given time. Any write that returned before that call has
+ * definitely been overwritten. For example, after writes during 0–1 s and 2–3 s, `latestBefore` gives the second for a
+ * read that begins at 4 s, so that read must not see the first.
  */
 export class Overwrites {
   readonly #returns: Float64Array;

@@ -33,6 +33,7 @@ export function partsOf(lines: readonly NumberedLine[]): HistoryPart[] {
   const hasCounters = keys.some(({ named: inferred }) => inferred === 'counter');
   for (const { part, named: inferred } of keys) {
     const resolved = hasCounters && part.every(isReadOfZero) ? 'counter' : inferred;
+    // The `kv` model covers both registers and lists, so they share a part.
     const model = resolved === 'register' || resolved === 'append' ? 'kv' : resolved;
     const others = found.get(model) ?? [];
     found.set(model, others);

@@ -67,6 +67,7 @@ export function prepare(lines: readonly NumberedLine[], model: Model | null = nu
   const chosen = model ?? modelOf(named);
   const operations: Operation[] = [];
   const failed: Operation[] = [];
+  // Descriptions quote strings only if the history has values that would otherwise look the same, such as 1 and "1".
   const alike = {
     values: hasLookalikes(lines.flatMap(({ line }) => [line.value, line.out])),
     keys: hasLookalikes(lines.map(({ line }) => line.key)),
@@ -139,6 +140,7 @@ function toOperation({ at, line }: NumberedLine, kind: OperationKind, model: Mod
   };
 }
 
+/** The normalised argument: a delete writes null, an amount defaults to 1, and a decrement is a negative increment. */
 function valueOf({ op, value }: HistoryLine, kind: OperationKind): Json {
   if (op === 'delete') return null;
   if (kind !== 'increment' && kind !== 'take') return value;

@@ -25,6 +25,7 @@ export type ReadHistory = {
 export function readHistory(file: string, orderBy: OrderBy = 'index'): ReadHistory {
   const text = file.includes('\r') ? file.replace(/\r\n?/g, '\n') : file;
   if (text.trim() === '') return { lines: [], unit: 'line', doubt: null };
+  // JSON starts with an object, or a list of objects, whose first key is quoted. EDN maps start with a keyword.
   if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text), orderBy);
   // A string in an EDN map may quote a log.
   if (!/^[\s[(]*(?:#[\w.]+\s*)?\{/.test(text) && isLog(text)) {
@@ -41,6 +42,7 @@ export function readHistory(file: string, orderBy: OrderBy = 'index'): ReadHisto
 type Item = { readonly line: number; readonly value: Json | Fields };
 
 function readItems(items: readonly Item[], orderBy: OrderBy): ReadHistory {
+  // Errors cite line numbers, unless several items share a line, in which case they count items.
   const isByLine = items.every(({ line }, index) => index === 0 || line > (items[index - 1]?.line ?? 0));
   const unit = isByLine ? 'line' : 'item';
   const placed = items.map(({ line, value }, index) => ({ at: isByLine ? line : index + 1, value }));

@@ -10,8 +10,10 @@ export type RegisterVerdict =
   { readonly kind: 'ok' | 'undecided' } | { readonly kind: 'violated'; readonly certificate: Certificate };
 
 /**
- * Checks one register in O(n log n), provided that each read can be matched with a single write. It groups each write
- * with its readers into a block, which must be contiguous in any linearization, and tries to order the blocks.
+ * Checks the linearizability of one register in O(n log n), provided that each read can be matched with a single write
+ * (its source). It groups each write with its readers into a block, which must be contiguous in any linearization
+ * because another write in between would change what they read. zones.ts then tries to order the blocks. A violation
+ * comes with a certificate that certificate.ts can verify.
  */
 export function decideRegister(operations: readonly Operation[]): RegisterVerdict {
   // A claim may have found either an empty key or its own value.
@@ -30,6 +32,7 @@ export function decideRegister(operations: readonly Operation[]): RegisterVerdic
   const conflict = findConflict(blocksOf(relevant, chain));
   if (conflict !== null) return violated(certificateOf(conflict, chain));
   return {
+    // The blocks can be ordered, but a failed compare-and-set that was omitted above might still rule that order out.
     kind: operations.some((operation) => isConstrainingFailure(operation, operations)) ? 'undecided' : 'ok',
   };
 }

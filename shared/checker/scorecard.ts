@@ -6,6 +6,7 @@ import type { ServiceOutcome } from './served.ts';
 export type ScoredOperation = {
   readonly node: string;
   readonly invoked: number;
+  /** How the request counts for availability, as served.ts classifies it. */
   readonly served: ServiceOutcome;
   /** Its latency, or null if it did not succeed. */
   readonly took: number | null;

@@ -21,6 +21,7 @@ import { classesOf, REFUSED, type SequentialModel } from './models/machine.ts';
 export class Search {
   readonly #machine: SequentialModel;
   readonly #pending: PendingEvents;
+  /** For each operation, its equivalence class (R3). `#unknown` is 1 if its outcome is unknown. */
   readonly #classes: Int32Array;
   readonly #isReadOnly: Uint8Array;
   readonly #unknown: Uint8Array;
@@ -29,7 +30,7 @@ export class Search {
   readonly #byRank: Int32Array;
   readonly #done: DoneSet;
   readonly #seen: Configurations;
-  /** The linearization so far. */
+  /** The linearization so far, which is the first `#taken` entries. */
   readonly #order: Int32Array;
   #taken = 0;
   #completedLeft: number;
@@ -102,6 +103,10 @@ export class Search {
     this.#pushFrame(operation, after);
   }
 
+  /**
+   * Records the configuration, and returns false if it was visited before. Whether the last operation had an unknown
+   * outcome is part of it, because R4 then allows fewer candidates.
+   */
   #isNew(operation: number, state: number): boolean {
     const length = this.#done.describe(2 * state + (this.#unknown[operation] as number));
     return this.#seen.add(this.#done.row, length);

@@ -1,3 +1,6 @@
+// Decides how each request of a run counts for availability in the CAP sense, under which every request to a running
+// node must succeed. scorecard.ts adds up the outcomes.
+
 /** An interval in which the same nodes, those in `sides`, were running. Intervals follow each other without gaps. */
 type ObservedInterval = {
   readonly from: number;
@@ -55,6 +58,7 @@ export function servedAs(
     const isStopped = (outages.get(node) ?? []).some(
       ({ from, until }) => from <= outageDeadline(operation) && until > invoked,
     );
+    // The node's outage excuses the request. If it succeeded all the same, however late, it counts as served.
     if (isStopped) return outcome === 'ok' && returned !== null ? 'ok' : 'down';
     if (returned !== null && outcome !== 'ok') return outcome;
     return !isPatient && (returned ?? end) - invoked > ANSWER_MAX ? 'late' : 'open';

@@ -41,6 +41,7 @@ export function findSources(operations: readonly Operation[]): SourcesResult {
     const value = valueSeenBy(reader)[0] ?? UNWRITTEN;
     const writers = byValue.get(value) ?? [];
     let source: Operation | null | undefined = writers[0];
+    // A value's only writer is the source, unless the value may be the initial one or that writer is the reader.
     if (writers.length !== 1 || value === UNWRITTEN || source === reader) {
       const possible = writersByValue.get(value) ?? new Writers(writers);
       writersByValue.set(value, possible);

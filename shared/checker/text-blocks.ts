@@ -54,10 +54,14 @@ type PrefixNode = {
 
 const UNWRITTEN = 0;
 
-/** The prefixes of all values read, each linked to the prefix that it extends. */
+/**
+ * The prefixes of all values read, each linked to the prefix that it extends. An append happens only once, so a node
+ * has one parent and at most one child: reads of [a, b] and [a, c] cannot both be right. Each chain is one block.
+ */
 class PrefixTree {
   readonly #operations: readonly Operation[];
   readonly #view: TextView;
+  /** The writes, which can only start a value. `#appends` can occur anywhere in it. */
   readonly #starts: ItemIndex;
   readonly #appends: ItemIndex;
   readonly #nodes = new Map<Operation, PrefixNode>();
@@ -76,6 +80,7 @@ class PrefixTree {
 
   /** Splits a read's result into items and adds it to the tree. Returns null if it is consistent so far. */
   place(read: Operation, text: string): TextVerdict | null {
+    // A write of the empty value cannot be told apart from the initial value.
     if (this.#starts.isAmbiguous('') || this.#starts.at('', 0) !== null) return { kind: 'undecided' };
     let node = this.#latest !== null && text.startsWith(this.#latest.text) ? this.#latest : null;
     if (node?.text === '') node = null;
@@ -102,6 +107,7 @@ class PrefixTree {
     return null;
   }
 
+  /** One block per chain. An update has an even level, and the reads that end with it have the odd level just above. */
   blocks(): Block[] {
     const blocks = new Map<number | Operation, Member[]>();
     const put = (block: number | Operation, member: Member) => {

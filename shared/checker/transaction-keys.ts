@@ -1,4 +1,6 @@
-// The per-key ordering constraints that transaction-order.ts uses.
+// The per-key ordering constraints for transaction-order.ts, which builds a serial order of transactions one at a time.
+// Each key tracks its state in that order, and says what blocks a transaction from going next: the writer of a state
+// that it read but that is still to come, or an unplaced reader of the state that it would replace.
 
 import type { Json } from '../base/json.ts';
 import { canonicalText } from './history.ts';
@@ -82,10 +84,12 @@ function analyseList(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | 
         continue;
       }
       const items = itemsOf(value);
+      // A read must end with the transaction's own appends, and the length before them must not change between reads.
       const before = items.length - changes.length;
       const isOwn = before >= 0 && changes.every((change, index) => items[before + index] === change);
       if (!isOwn || (found !== null && found !== before)) return { liar: owner };
       found = before;
+      // All reads of a list must be prefixes of the longest one.
       const [short, long] = items.length < longest.length ? [items, longest] : [longest, items];
       if (short.some((item, index) => item !== long[index])) return null;
       longest = long;
@@ -153,12 +157,14 @@ function analyseRegister(all: readonly Accesses[]): KeyAnalysis | InternalAnomal
         ownWrite = text;
         continue;
       }
+      // A read must return the transaction's own last write or, before any, the same value as its earlier reads.
       if (ownWrite === null ? found !== null && found !== numberOf(text) : ownWrite !== text)
         return { liar: owner };
       if (ownWrite === null) found = numberOf(text);
     }
     if (ownWrite !== null) {
       const state = numberOf(ownWrite);
+      // If a value is written twice, or null is written, a read no longer identifies its writer.
       if (state === 0 || writers.has(state)) return null;
       writers.set(state, owner);
     }

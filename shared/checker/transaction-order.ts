@@ -27,6 +27,7 @@ export function orderTransactions(all: readonly Operation[]): TransactionVerdict
     for (const access of accessesOf(operation)) own.set(access.key, [...(own.get(access.key) ?? []), access]);
     for (const [key, accesses] of own) byKey.set(key, [...(byKey.get(key) ?? []), { owner, accesses }]);
   });
+  // For each transaction (an `owner` is its index), the keys that it touches and what it does to each.
   const needs: [KeyState, KeyPart][][] = operations.map(() => []);
   for (const accesses of byKey.values()) {
     const analysis = analyseKey(accesses);
@@ -66,6 +67,7 @@ class SerialOrder {
     this.#placed = new Uint8Array(operations.length);
   }
 
+  /** Repeatedly places the unblocked transaction that returned first, until all are placed or all are blocked. */
   fill(): TransactionVerdict {
     /** The transactions that real time allows next: no unplaced transaction returned before their call. */
     let eligible: number[] = [];
@@ -112,6 +114,7 @@ class SerialOrder {
       }
       path.push(at);
       const { call } = this.#at(at);
+      // A transaction also depends on any unplaced one that returned before it was called.
       const earlier = this.#operations.findIndex(({ ret }, each) => this.#placed[each] === 0 && ret < call);
       if (earlier >= 0) {
         at = earlier;

@@ -1,3 +1,6 @@
+// Explains a linearizability violation in three steps: find the earliest time at which the history is not linearizable,
+// cut the history off there, and shrink what remains to a few operations (the witness).
+
 import { byCall, isReadOnly, canonicalText, type Model, type Operation } from './history.ts';
 import { firstViolationTime } from './live.ts';
 import { isLinearizable, violationOf, type Violation } from './linearizable.ts';
@@ -10,7 +13,7 @@ import { isWrite } from './sources.ts';
  */
 export type Witness = {
   readonly operations: readonly Operation[];
-  /** The writes of the values that these operations read. They help the explanation, but their timing is irrelevant. */
+  /** The sole writer of each value that these operations read. It helps the explanation; its timing is irrelevant. */
   readonly context: readonly Operation[];
   /** When the violation occurred. Every earlier prefix of the history is linearizable. */
   readonly brokenAt: number;
@@ -43,6 +46,7 @@ function suspectsAt(
   singleWitness: Witness | null,
 ): readonly Operation[] {
   if (singleWitness?.brokenAt === brokenAt) {
+    // The integer part of `at` identifies the original transfer or transaction (single-keys.ts).
     const lines = new Set(singleWitness.operations.map(({ at }) => Math.floor(at)));
     return known.filter(({ at }) => lines.has(at));
   }

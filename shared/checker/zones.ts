@@ -42,6 +42,7 @@ export function findConflict(blocks: readonly Block[]): Conflict | null {
   return conflictBetween(blocks.map(zoneOf));
 }
 
+/** Finds a member that returned before a member of a lower level was called, such as a read before its own write. */
 function conflictWithin({ members }: Block): Conflict | null {
   if (members.length === 1) return null;
   const descending = [...members].sort((a, b) => b.level - a.level);
@@ -81,7 +82,11 @@ function zoneOf({ members, isFirst }: Block): Zone {
   return { firstReturn: ended.ret, lastCall: began.call, ended, began };
 }
 
-/** In a forward zone the first return precedes the last call, so the block occupies the whole interval between them. */
+/**
+ * In a forward zone the first return precedes the last call, so the block occupies the whole interval between them. Any
+ * other block can take effect at a single instant within its zone. There is a conflict if two forward zones overlap, or
+ * if a zone of the other kind lies inside a forward one.
+ */
 function conflictBetween(zones: readonly Zone[]): Conflict | null {
   const forward = zones
     .filter(({ firstReturn, lastCall }) => firstReturn < lastCall)

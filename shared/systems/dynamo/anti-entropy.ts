@@ -79,6 +79,7 @@ function coOwners(state: QuorumState): NodeId[] {
   return [...peers].sort();
 }
 
+/** The Merkle tree over the keys shared with a peer. `labelOf` is a fingerprint of a key's versions. */
 function treeWith(state: QuorumState, peer: NodeId): MerkleTree {
   return merkleTree(
     sharedWith(state, peer).map(([key, versions]) => ({
@@ -92,6 +93,7 @@ function entriesIn(state: QuorumState, peer: NodeId, buckets: readonly number[])
   return sharedWith(state, peer).filter(([key]) => buckets.includes(bucketOf(positionOf(key))));
 }
 
+/** The keys stored here of which the peer is an owner, with their versions. */
 function sharedWith(state: QuorumState, peer: NodeId): [string, KeyVersions][] {
   const { data } = state.durable;
   return keysOf(data)

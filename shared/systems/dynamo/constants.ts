@@ -7,7 +7,7 @@
 /** How long to wait for a peer before marking it down and trying the next. */
 export const PEER_TIMEOUT_MS = 300;
 
-/** How long a finished write waits for owners that timed out. If one answers, the hint kept for it is dropped. */
+/** How long a finished write waits for nodes that timed out. If an owner answers, the hint kept for it is dropped. */
 export const LATE_ACK_WAIT_MS = 1000;
 
 /** The maximum rounds of replacing silent nodes, and the maximum coordinators tried. Either takes up to 1.5 s. */

@@ -7,6 +7,8 @@ import { describeEach, describeVersions } from '../../data/versions.ts';
 import type { KeyVersions, KeyVersion, Message, QuorumState, Reply, Request } from './types.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 
+// One-line descriptions of Dynamo's messages and state, for traces and screens. A message reads as its sender's words.
+
 export function describeMessage(message: Message): string {
   switch (message.kind) {
     case 'put': {

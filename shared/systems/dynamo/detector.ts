@@ -14,6 +14,7 @@ export function isDown(state: QuorumState, peer: NodeId): boolean {
   return lookUp(state.down, peer) !== undefined;
 }
 
+/** Marks a peer down. The tick (`onTick` in hints.ts) then pings it until it responds. */
 export function suspect(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   if (isDown(state, peer)) return;
@@ -35,6 +36,7 @@ export function expectAnswer(ctx: StepContext, peer: NodeId): void {
   scheduleTick(ctx);
 }
 
+/** Starts the timer for background work, unless it is already running. */
 export function scheduleTick(ctx: StepContext): void {
   if (ctx.state.ticking) return;
   ctx.state.ticking = true;

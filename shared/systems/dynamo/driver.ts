@@ -25,10 +25,11 @@ export type DynamoDriverState = {
   readonly contexts: Table<Readonly<VersionVector>>;
   /** Pending operations, by the ID of their current request. */
   readonly pending: Table<Pending>;
+  /** The last request ID used. */
   requests: number;
 };
 
-/** `written` is the value of the put, and null during the preceding get. */
+/** An operation in progress. `written` is the value of its put, and null during the preceding get. */
 type Pending = {
   readonly operation: Operation;
   readonly written: StoredValue | null;
@@ -40,8 +41,9 @@ type Output = DriverOutput<DynamoDriverShape>;
 /**
  * Dynamo's client library and the application that uses it (DeCandia et al. 2007 §4.1, §4.4). It sends requests to its
  * local node, as if routed there by a load balancer. A put carries a context (a version vector of what the user has
- * seen), so unseen versions survive as siblings. Without a context it reads first, as the shopping cart does. If that
- * read fails, it writes with an empty context, because an add to the cart must never be rejected.
+ * seen), so unseen versions survive as siblings. A write or delete without a context reads first, and a cart update
+ * (add, remove, merge) always does. If that read fails, a write, delete or add goes ahead with an empty context,
+ * because an add to the cart must never be rejected.
  */
 export const dynamoDriver: Driver<DynamoDriverShape> = {
   init: ({ self }) => ({ self, contexts: {}, pending: {}, requests: 0 }),
@@ -75,6 +77,7 @@ function startOperation(state: DynamoDriverState, operation: Operation): Output[
   const { kind, key } = operation;
   if (kind === 'join' || kind === 'leave') {
     const request: Request = { kind: 'change', node: key, joins: kind === 'join' };
+    // The stage is `put` so that a refusal ends the operation.
     return sendRequest(state, { operation, written: null, stage: 'put' }, request);
   }
   const context = lookUp(state.contexts, key);
@@ -108,6 +111,7 @@ function onReply(state: DynamoDriverState, id: number, reply: Reply): Output[] {
   }
 }
 
+/** Finishes a read, or continues any other operation with its put. A cart's siblings are merged by union. */
 function onFound(
   state: DynamoDriverState,
   operation: Operation,

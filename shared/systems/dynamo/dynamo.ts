@@ -135,7 +135,10 @@ export const dynamo: RunnableSystem = {
   placement: (key, nodes, knobs) => placement(key, nodes, Number(knobs['n'])),
 };
 
-/** With a sloppy quorum, any nodes will do. With a strict one, each key range needs enough of its owners. */
+/**
+ * Reports what one side of a network partition can serve, given the `members` on that side. With a sloppy quorum, any
+ * nodes will do. With a strict one, each key range needs enough of its owners.
+ */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const present = new Set(members.filter(({ view }) => view.role !== 'spare').map(({ node }) => node));
   const [r, w] = [Number(knobs['r']), Number(knobs['w'])];
@@ -154,6 +157,7 @@ function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: 
     writable === readable
       ? `can write and read ${writable} ${whole}`
       : `can write ${writable} and read ${readable} ${whole}`;
+  // The side is `serving` if it can write and read every range, and `partly` if it can write or read any.
   const capabilities = [writable, readable].flatMap((count) => [count > 0, count === ranges.length]);
   return { state: stateOf(capabilities), leader: null, text };
 }

@@ -9,9 +9,10 @@ import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
  * Routes a write to a coordinator: one of the first N healthy nodes for its key, preferably this one (DeCandia et al.
- * 2007 §4.5, §6.4). A coordinator that does not accept in time is marked down, and the next is tried. The first may
- * still have executed the write. The value then exists as two concurrent versions, and a later write may replace only
- * one of them.
+ * 2007 §4.5, §6.4). Another node is sent `forward`, accepts with `taken`, and later reports the `outcome`. A
+ * coordinator that does not accept in time is marked down, and the next is tried; `asked` lists them, with the current
+ * one last. The first may still have executed the write. The value then exists as two concurrent versions, and a later
+ * write may replace only one of them.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const places = placesOf(ctx.state, put.key);
@@ -32,6 +33,7 @@ export function onForward(ctx: StepContext, from: NodeId, id: string, put: PutRe
   startPut(ctx, { kind: 'node', node: from, id }, put);
 }
 
+/** The current coordinator has accepted the write, so it gets a longer timeout in which to reach a quorum. */
 export function onForwardAccepted(ctx: StepContext, from: NodeId, work: ForwardWork): void {
   if (work.taken || from !== work.asked.at(-1)) return;
   work.taken = true;
@@ -45,10 +47,12 @@ export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, rep
   endWork(ctx, work);
 }
 
+/** Tries another coordinator. If the last one had accepted the write, or none is left, the outcome is unknown. */
 export function onForwardTimeout(ctx: StepContext, work: ForwardWork): void {
   const silent = work.asked.at(-1);
   if (silent !== undefined && !work.taken) suspect(ctx, silent);
   const places = placesOf(ctx.state, work.put.key);
+  // This node may now be among the first N healthy ones. `doubtful`: an earlier coordinator may have the write.
   if (!work.taken && places.some(({ node }) => node === ctx.state.self)) {
     endWork(ctx, work);
     startPut(ctx, { ...work.asker, doubtful: true }, work.put);

@@ -10,10 +10,10 @@ import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, KeyVersions, GetWork, ReplicaSlot } from './types.ts';
 
 /**
- * Coordinates a read (DeCandia et al. 2007 §4.5). It queries the key's N replicas and, after R responses,
- * returns all causally unrelated versions. It then waits briefly for the rest, and repairs stale replicas
- * (§5). Any node can coordinate a read; only a write needs one of the first N, which creates the new version
- * (§6.4).
+ * Coordinates a read (DeCandia et al. 2007 §4.5). It queries the key's N replicas (`places`) and, after R responses,
+ * returns all causally unrelated versions. It then waits briefly for the rest, and repairs stale replicas (§5). Any
+ * node can coordinate a read; only a write needs one of the first N, which creates the new version (§6.4). `asker`
+ * receives the outcome, and `told` records that it has been sent.
  */
 export function startGet(ctx: StepContext, requester: Requester, key: string): void {
   const { state } = ctx;
@@ -46,6 +46,7 @@ export function onGetResponse(ctx: StepContext, from: NodeId, work: GetWork, ver
   checkQuorum(ctx, work);
 }
 
+/** Marks the nodes that did not respond as down and, if the read still lacks a quorum, queries stand-ins for them. */
 export function onGetTimeout(ctx: StepContext, work: GetWork): void {
   for (const place of work.places) {
     if (place.state !== 'waiting') continue;
@@ -70,6 +71,7 @@ function sendRequest(ctx: StepContext, work: GetWork, places: readonly ReplicaSl
   if (isWaiting(places)) setTimer(ctx, `wait-${work.id}`, PEER_TIMEOUT_MS);
 }
 
+/** Responds at R replies. Once none is awaited, ends with read repair, or with an error if R was missed. */
 function checkQuorum(ctx: StepContext, work: GetWork): void {
   const { knobs } = ctx.state;
   const replies = countResponses(work.places);
@@ -96,6 +98,7 @@ function readRepair(ctx: StepContext, work: GetWork): void {
   const label = labelOf(all);
   for (const owner of ownersOf(ctx.state, key)) {
     const known = lookUp(found, owner);
+    // An owner that did not respond is skipped. Equal labels (fingerprints) mean equal versions.
     if (known === undefined || labelOf(known) === label) continue;
     logEvent(ctx, 'repair', `${self} repairs ${key} at ${owner} (${describeVersions(all)})`);
     if (owner === self) storeVersions(ctx, key, all, null);

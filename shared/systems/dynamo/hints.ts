@@ -16,6 +16,8 @@ import type { KeyVersions, QuorumState } from './types.ts';
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
   state.ticking = false;
+  // `unanswered` counts the ticks that a response has been awaited. The first may come at once, so only the second
+  // marks the peer down.
   for (const peer of keysOf(state.unanswered)) {
     const ticks = lookUp(state.unanswered, peer) ?? 0;
     state.unanswered[peer] = ticks + 1;
@@ -38,6 +40,7 @@ export function handOff(ctx: StepContext, owner: NodeId): void {
   }
 }
 
+/** The owner stores a hint, and acknowledges it with a fingerprint (`label`) of the versions received. */
 export function onHandOff(ctx: StepContext, from: NodeId, key: string, versions: KeyVersions): void {
   if (storeVersions(ctx, key, versions, null)) {
     logEvent(ctx, 'handoff', `${ctx.state.self} gets ${key} back from ${from}`);
@@ -56,8 +59,8 @@ export function hasBackgroundWork({ down, unanswered, durable, keepsHints }: Quo
 }
 
 /**
- * Pings the next few peers that are marked down, in name order. Each ping uses a new connection, because
- * TCP's backoff on an old one would delay it even if the peer is reachable again.
+ * Pings the next few peers that are marked down, in name order, continuing after the last one `probed`. Each ping uses
+ * a new connection, because TCP's backoff on an old one would delay it even if the peer is reachable again.
  */
 function probe(ctx: StepContext): void {
   const { state } = ctx;

@@ -8,6 +8,9 @@ import { logEvent, markDirty, send, setTimer } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { MembershipChange, MembershipChanges, KeyVersions, QuorumState, Reply } from './types.ts';
 
+// Ring membership. Every node keeps the latest join or departure of each node (`changes`, timestamped by `at`), gossips
+// them, derives the ring from them, and hands over the keys that it no longer owns.
+
 /** The paper gives no error messages, so these are ours. */
 export const MEMBERSHIP_ERRORS = {
   member: (node: string) => `${node} is a member already`,
@@ -38,6 +41,7 @@ export function changeMembers(ctx: StepContext, node: NodeId, joins: boolean): R
     return refused(joins ? MEMBERSHIP_ERRORS.member(node) : MEMBERSHIP_ERRORS.stranger(node));
   }
   if (!joins && ring.length <= n) return refused(MEMBERSHIP_ERRORS.tooFew(n));
+  // The change must supersede the node's previous one, even if this clock is behind.
   const at = Math.max(ctx.now, (lookUp(state.durable.changes ?? {}, node)?.at ?? -1) + 1);
   mergeChanges(ctx, { [node]: { joined: joins, at } });
   return { kind: 'changed' };
@@ -58,6 +62,7 @@ export function onGossip(ctx: StepContext): void {
   scheduleGossip(ctx);
 }
 
+/** Merges a peer's gossip and, unless it is itself a reply, sends back the changes known here. */
 export function onChanges(
   ctx: StepContext,
   from: NodeId,
@@ -128,6 +133,7 @@ function transferUnownedKeys(ctx: StepContext): void {
     delete data[key];
     transferKey(ctx, key, versions);
   }
+  // Hints for a node that has left the ring go to the keys' current owners instead.
   for (const owner of keysOf(hints).filter((node) => !ring.includes(node))) {
     const hinted = lookUp(hints, owner) ?? {};
     delete hints[owner];
@@ -135,6 +141,7 @@ function transferUnownedKeys(ctx: StepContext): void {
   }
 }
 
+/** Queues a key for the owners that the last change added (`before` is the old ring), or for all if it added none. */
 function transferKey(ctx: StepContext, key: string, versions: KeyVersions): void {
   const { state } = ctx;
   const owners = ownersIn(state, ringOf(state), key);

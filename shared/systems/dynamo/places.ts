@@ -47,6 +47,7 @@ export function countAcks(places: readonly ReplicaSlot[]): number {
   return new Set(owners).size;
 }
 
+/** The number of responses that count towards R: one per node. */
 export function countResponses(places: readonly ReplicaSlot[]): number {
   return places.filter((place) => place.state === 'answered').length;
 }
@@ -60,6 +61,7 @@ export function ownersOf(state: QuorumState, key: string): NodeId[] {
   return placement(key, ringOf(state), state.knobs.n);
 }
 
+/** The next healthy, unused node on the ring from the key; null if there is none or quorums are strict. */
 function standIn(state: QuorumState, key: string, taken: readonly NodeId[]): NodeId | null {
   if (!state.knobs.sloppy) return null;
   for (const node of walk(key, ringOf(state))) {

@@ -11,9 +11,9 @@ import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, KeyVersion, ReplicaSlot, PutRequest, PutWork } from './types.ts';
 
 /**
- * Coordinates a write (DeCandia et al. 2007 §4.5): creates the version, sends it to the key's N replicas, and
- * reports success once W have stored it. There is no rollback, so a write that misses W stays where it
- * arrived and may be read later.
+ * Coordinates a write (DeCandia et al. 2007 §4.5): creates the version, sends it to the key's N replicas (`places`),
+ * and reports success once W have stored it. There is no rollback, so a write that misses W stays where it arrived and
+ * may be read later. `asker` receives the outcome, and `told` records that it has been sent.
  */
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
@@ -47,8 +47,9 @@ export function onPutOk(ctx: StepContext, from: NodeId, work: PutWork): void {
   checkQuorum(ctx, work);
 }
 
-/** Marks the silent nodes as down, and tries the next healthy ones. */
+/** Marks the nodes that did not respond as down, and sends the write to the next healthy ones as stand-ins. */
 export function onPutTimeout(ctx: StepContext, work: PutWork): void {
+  // With no response awaited, this timeout ends the extra wait for late acknowledgements.
   if (!isWaiting(work.places)) {
     endWork(ctx, work);
     return;
@@ -115,6 +116,7 @@ function standInFor({ owner, node }: ReplicaSlot): NodeId | null {
   return node === owner ? null : owner;
 }
 
+/** Reports success at W acknowledgements, or an unknown outcome (`info`) once no more are awaited. */
 function checkQuorum(ctx: StepContext, work: PutWork): void {
   const { w } = ctx.state.knobs;
   const acks = countAcks(work.places);
@@ -129,6 +131,7 @@ function checkQuorum(ctx: StepContext, work: PutWork): void {
     work.told = true;
     respond(ctx, work.asker, { kind: 'refused', class: 'info', error });
   }
+  // An owner that timed out may still acknowledge, which makes its hints unnecessary.
   if (work.places.some(({ state }) => state === 'silent')) setTimer(ctx, `wait-${work.id}`, LATE_ACK_WAIT_MS);
   else endWork(ctx, work);
 }

@@ -70,7 +70,7 @@ function emptyDisk({ self, incarnation }: Config<QuorumKnobs>): Durable {
   return { writer, counters: {}, data: {}, hints: {} };
 }
 
-/** A queued gossip or Merkle tree message is superseded by the next of its kind. */
+/** While a connection is stalled, a queued gossip (`changes`) or Merkle tree message is replaced by the next one. */
 function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'changes' || kind === 'tree');
 }
@@ -95,6 +95,7 @@ function onStart(ctx: StepContext): void {
 }
 
 function receive(ctx: StepContext, from: NodeId, message: Message): void {
+  // A peer that turns out to be reachable again gets its hints at once, without waiting for the next tick.
   if (isResponse(message) && markUp(ctx.state, from)) handOff(ctx, from);
   onMessage(ctx, from, message);
 }
@@ -115,6 +116,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   else onWorkTimeout(ctx, timer.slice('wait-'.length));
 }
 
+/** Handles the timer `wait-ID` of a request that this node is coordinating or has forwarded. */
 function onWorkTimeout(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work === undefined) return;
@@ -211,6 +213,7 @@ function isResponse(message: Message): boolean {
     case 'leaves':
       return true;
     case 'tree':
+      // The root opens an anti-entropy exchange. Every deeper level replies to the one above it.
       return message.level > 0;
     case 'changes':
       return message.answer;

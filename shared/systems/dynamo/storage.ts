@@ -7,6 +7,9 @@ import { logEvent, markDirty } from '../common/step-context.ts';
 import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumRules, QuorumState } from './types.ts';
 
+// A Dynamo node's local storage: `data` holds the keys that it owns, and `hints` the writes that it keeps for other
+// owners. A key can have several concurrent versions (siblings).
+
 /**
  * Stores versions of a key, as its owner or as a hint for `standInFor`. Returns true if any was new. Versions
  * are merged rather than overwritten, so their order and duplicates do not matter.
@@ -22,6 +25,7 @@ export function storeVersions(
   const table = standInFor === null ? data : (hints[standInFor] ??= {});
   const before = lookUp(table, key) ?? [];
   const after = mergeVersions(before, versions);
+  // The merge returns the same array if nothing was new.
   if (after === before) return false;
   table[key] = after;
   markDirty(ctx);
@@ -61,6 +65,7 @@ export function resolve(knobs: QuorumRules, versions: KeyVersions): KeyVersions 
   return knobs.resolver === 'last-write-wins' ? newestOf(versions) : versions;
 }
 
+/** Logs an event when a key gains a sibling, or when its siblings are replaced by one version. */
 function logConflict(ctx: StepContext, key: string, before: KeyVersions, after: KeyVersions): void {
   const { self, knobs } = ctx.state;
   if (after.length > 1 && after.length > before.length) {

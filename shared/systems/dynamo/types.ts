@@ -5,6 +5,9 @@ import type { Version, Versions } from '../../data/versions.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 
+// The state and messages of a Dynamo node. A key's owners are its first N nodes on the ring. A stand-in takes the place
+// of an owner that is down, and stores the write as a hint, to be delivered to that owner later.
+
 export interface QuorumShape extends ProtocolTypes {
   readonly knobs: QuorumKnobs;
   readonly state: QuorumState;
@@ -43,8 +46,9 @@ export type MembershipChanges = Readonly<Table<MembershipChange>>;
 export type QuorumState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
-  /** `members`: the initial members, if some nodes start outside the ring. `ring`, `before`: current and previous. */
+  /** The initial members, if some nodes start outside the ring. */
   readonly members?: readonly NodeId[];
+  /** The ring's members after and before the latest membership change. */
   ring?: readonly NodeId[];
   before?: readonly NodeId[];
   /** True while the gossip timer is running, which it does once there is a membership change. */
@@ -52,10 +56,12 @@ export type QuorumState = {
   readonly knobs: QuorumRules;
   /** Set if hinted handoff is off, so that stand-ins keep their hints forever. */
   readonly keepsHints?: true;
+  /** How many times this node has been started. */
   readonly incarnation: number;
   readonly durable: Durable;
   /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
+  /** How many requests it has begun since then. The count and `incarnation` form a request's ID. */
   started: number;
   /** The peers that this node has marked down, and when, by its own clock. */
   readonly down: Table<number>;
@@ -63,7 +69,7 @@ export type QuorumState = {
   readonly unanswered: Table<number>;
   /** The last peer probed, for the rotation. */
   probed: NodeId;
-  /** True while the tick timer is running. */
+  /** True while the `tick` timer is running, which probes peers and delivers hints. */
   ticking: boolean;
 };
 
@@ -88,14 +94,20 @@ export type Requester =
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
 
-/** One of a request's N replicas: its intended `owner`, the `node` actually contacted, and that node's response. */
+/**
+ * One of a request's N replicas: its intended `owner`, and the `node` actually contacted, which is the owner or a
+ * stand-in. `silent` means that the node timed out.
+ */
 export type ReplicaSlot = {
   readonly owner: NodeId;
   readonly node: NodeId;
   state: 'waiting' | 'answered' | 'silent';
 };
 
-/** A request in progress. `asker` gets its outcome, and `rounds` counts the attempts to reach enough nodes. */
+/**
+ * A request in progress. `asker` gets its outcome, `places` are the replicas contacted, and `rounds` counts the
+ * attempts to reach enough of them.
+ */
 export type Work = PutWork | GetWork | ForwardWork;
 export type PutWork = {
   readonly kind: 'put';
@@ -151,7 +163,7 @@ export type Reply =
   | { readonly kind: 'refused'; readonly class: 'fail' | 'info'; readonly error: string };
 
 export type Message =
-  /** Stores a version, as its owner or as a hint for `standInFor`. */
+  /** Asks the receiver to store a version, as its owner or as a hint for `standInFor`. `id` names the `Work`. */
   | {
       readonly kind: 'put';
       readonly id: string;
@@ -161,9 +173,11 @@ export type Message =
     }
   | { readonly kind: 'put-ok'; readonly id: string; readonly key: string }
   | { readonly kind: 'get'; readonly id: string; readonly key: string }
+  /** The reply to `get`. */
   | { readonly kind: 'got'; readonly id: string; readonly key: string; readonly versions: KeyVersions }
   /** Asks the receiver to coordinate a write, because the sender is not among the key's first N healthy nodes. */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
+  /** The coordinator's replies to `forward`: `taken` on receipt, and `outcome` when the write has ended. */
   | { readonly kind: 'taken'; readonly id: string }
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
   /** Read repair: the merged versions, for a replica whose response was stale. */
@@ -175,9 +189,13 @@ export type Message =
   | { readonly kind: 'drop-hint'; readonly owner: NodeId; readonly key: string; readonly label: string }
   /** Membership gossip. With `answer`, it is the reply to the peer's gossip. */
   | { readonly kind: 'changes'; readonly changes: MembershipChanges; readonly answer: boolean }
+  /** Probes a peer that is marked down. */
   | { readonly kind: 'ping' }
   | { readonly kind: 'pong' }
-  /** Anti-entropy: the hashes of one level of the Merkle tree over the keys that both nodes own. */
+  /**
+   * Anti-entropy. `tree` carries the hashes of one level of the Merkle tree over the keys that both nodes own, and
+   * `leaves` the keys in the leaf buckets that differ.
+   */
   | { readonly kind: 'tree'; readonly level: number; readonly hashes: MerkleHashes }
   | {
       readonly kind: 'leaves';
@@ -187,4 +205,5 @@ export type Message =
       readonly answer: boolean;
     };
 
+/** `wait-ID` is the timeout of the `Work` with that ID. */
 export type Timer = 'tick' | 'anti-entropy' | 'gossip' | `wait-${string}`;

@@ -27,6 +27,7 @@ export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   if (down.length > 0) facts.push(['thought down', down.join(', ')]);
   const plain = { term: null, leader: null, data: shown, facts, hints: hintViews };
   const { changes } = state.durable;
+  // Membership is shown only in runs that use it. Its version is the time of the latest known change.
   if (changes === undefined && state.members === undefined) return { role: 'replica', ...plain };
   const times = keysOf(changes ?? {}).map((node) => lookUp(changes ?? {}, node)?.at ?? 0);
   const version = Math.max(0, ...times);
@@ -34,6 +35,7 @@ export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   return { role, ...plain, members: { version, voters: ringOf(state) } };
 }
 
+/** The IDs of the siblings, in the order of `liveValues`. A single version needs none. */
 function siblingsIn(versions: KeyVersions): Pick<DataView, 'versions'> {
   if (versions.length === 1) return {};
   return {

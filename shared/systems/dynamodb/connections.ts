@@ -2,12 +2,15 @@ import { unreachable } from '../../base/assert.ts';
 import type { StreamsOf } from '../../sim/protocol.ts';
 import type { DynamoDbShape, Message } from './types.ts';
 
-/** The three connections between two nodes: for a partition's replicas, for request routers, and between Regions. */
+/**
+ * The three TCP connections (lanes) between two nodes: for Paxos among a partition's replicas, for request routers, and
+ * for replication between Regions. Each stalls and closes independently.
+ */
 export const REPLICAS = 0;
 export const ROUTERS = 1;
 export const REGIONS = 2;
 
-/** The response timeout in milliseconds. It is our choice. */
+/** How long a router or Region waits for a response before it reconnects, in milliseconds. It is our choice. */
 export const RESPONSE_TIMEOUT_MS = 1000;
 
 /**

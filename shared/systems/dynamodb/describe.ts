@@ -6,6 +6,9 @@ import { diskOf } from './group.ts';
 import { valueOf } from './items.ts';
 import type { DynamoDbState, Item, Message, Reply, Request, Update } from './types.ts';
 
+// One-line descriptions of DynamoDB's messages and state, for traces and screens. A message reads as its sender's
+// words, after the name of its replication group (`p1 r0` is partition 1 in Region 0).
+
 export function describeMessage(message: Message): string {
   return `${message.group}: ${describeBody(message)}`;
 }

@@ -18,6 +18,7 @@ export type DynamoDbDriverState = {
   readonly self: NodeId;
   /** Pending operations, by the request ID of their latest attempt. */
   readonly pending: Table<Pending>;
+  /** The last request ID used. A backoff also takes one, to name its timer. */
   requests: number;
 };
 
@@ -121,6 +122,7 @@ function retry(
   return [{ kind: 'set-timer', timer: `retry-${retryId}`, after: BACKOFF_MS * 2 ** (attempts - 1) }];
 }
 
+/** Reports an error as a definite failure, or as unknown (`info`) if any attempt may have taken effect. */
 function fail({ operation, doubtful }: Pending, error: string): Output[] {
   return finish(operation, { class: doubtful ? 'info' : 'fail', error });
 }
@@ -133,6 +135,7 @@ function sendRequest(state: DynamoDbDriverState, pending: Pending): Output[] {
 
 function requestOf({ kind, key, value = null, expected = null, options = {} }: Operation): Request {
   const option = lookUp(options, 'condition');
+  // An option may be a record, but a condition must be a plain value.
   const condition = typeof option === 'object' && option !== null ? undefined : option;
   const conditional = condition === undefined ? {} : { condition };
   const update = { kind: 'update', key, ...conditional } as const;

@@ -141,6 +141,7 @@ function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonl
     .flatMap((id) => groups[id] ?? []);
 }
 
+/** Summarises what one side of a network partition can do with the table's `count` partitions. */
 function statusOf(services: readonly KeyService[], count: number): SideStatus {
   const writable = services.filter((service) => service === 'read-write').length;
   const readOnly = services.filter((service) => service === 'read').length;
@@ -149,7 +150,10 @@ function statusOf(services: readonly KeyService[], count: number): SideStatus {
   return { state, leader: null, text };
 }
 
-/** The best service that any Region on this side can give for a partition. */
+/**
+ * The best service that the `members` on one side of a network partition can give for a table partition: writes need a
+ * majority of a group's replicas, and eventually consistent reads need one.
+ */
 function serviceOf(
   partition: number,
   members: readonly SideMember[],
@@ -162,6 +166,7 @@ function serviceOf(
   const groups = groupsOf(layout);
   let best: KeyService = 'none';
   for (const id of keysOf(groups)) {
+    // Group IDs are `p1 r0`, or just `p1` if all Regions share the group. Clients use only their own Region's group.
     const [name, region] = id.split(' r');
     if (name !== `p${partition}`) continue;
     const hasClients = region === undefined || regions[Number(region)]?.some((node) => here.includes(node));

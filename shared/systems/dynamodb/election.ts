@@ -17,10 +17,12 @@ import { replicateAll } from './regions.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * A follower's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2). A leader
- * renews its lease with heartbeats. A replica that hears none first asks the others whether they do (a pre-vote:
- * `may-i`, `go-ahead`), so that its own bad link cannot depose a healthy leader. No replica supports a candidate until
- * the old leader's lease must have expired, so the new leader need not wait for that.
+ * A follower's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2):
+ * 1. After `patience` ticks without a heartbeat (`silent`), a replica sends `may-i`, and the others reply `go-ahead` if
+ *    they hear no leader either. This pre-vote keeps one replica's bad link from deposing a healthy leader.
+ * 2. Once a majority has `agreed`, it sends `prepare` with a higher ballot, and each `promise` returns accepted items.
+ * 3. With a majority of promises it becomes leader, and proposes those items again.
+ * No replica supports a candidate until the old leader's lease must have expired, so the new leader need not wait.
  */
 export function tickFollower(ctx: StepContext, group: Group): void {
   group.silent++;
@@ -28,6 +30,7 @@ export function tickFollower(ctx: StepContext, group: Group): void {
   group.patience = group.silent + 2 + randomBelow(ctx.random >>> 8, RETRY_TICKS);
   group.role = 'asking';
   group.agreed = [ctx.state.self];
+  // Reconnect, so that the pre-vote does not queue behind a stalled connection's retransmissions.
   for (const member of group.members) if (member !== ctx.state.self) close(ctx, member, REPLICAS);
   sendToOthers(ctx, group, { kind: 'may-i', group: group.id });
   if (group.agreed.length >= majorityOf(group)) prepare(ctx, group);
@@ -73,6 +76,7 @@ export function onPromise(
 /** A failed election is retried after two ticks, plus a random number below this. */
 const RETRY_TICKS = 3;
 
+/** Starts phase 1 of Paxos with the next ballot that belongs to this node. */
 function prepare(ctx: StepContext, group: Group): void {
   const { state } = ctx;
   const disk = diskOf(state, group);
@@ -102,6 +106,7 @@ function becomeLeader(ctx: StepContext, group: Group): void {
     const accepted = lookUp(disk.items, key)?.accepted;
     if (accepted !== undefined) propose(ctx, group, key, accepted, null);
   }
+  // The leader serves no requests until everything up to this sequence number has committed.
   group.synced = group.sequence;
   replicateAll(ctx, group);
 }

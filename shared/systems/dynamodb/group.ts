@@ -7,7 +7,7 @@ import { logEvent, markDirty, send } from '../common/step-context.ts';
 import { membersOf } from './placement.ts';
 import type { DurableGroup, DynamoDbState, Group, Item, Message, StepContext } from './types.ts';
 
-/** A node's initial volatile state in one partition's replication group. */
+/** A node's initial volatile state in one partition's replication group. `Group` in types.ts explains the fields. */
 export function createGroup(id: string, members: readonly NodeId[]): Group {
   return {
     id,
@@ -28,6 +28,7 @@ export function createGroup(id: string, members: readonly NodeId[]): Group {
   };
 }
 
+/** This node's durable state in a group, which is created on first use. */
 export function diskOf({ durable }: DynamoDbState, { id }: Pick<Group, 'id'>): DurableGroup {
   return (durable.groups[id] ??= { ballot: 0, items: {} });
 }
@@ -46,7 +47,10 @@ export function leaseGuardTicks({ knobs }: DynamoDbState): number {
   return knobs.leaseHeartbeats + 2;
 }
 
-/** Randomises the election timeout, so that replicas do not campaign at the same time. */
+/**
+ * Restarts the election timeout: an election begins when `silent`, the ticks without a leader, reaches `patience`. The
+ * latter is random, so that replicas do not campaign at the same time.
+ */
 export function resetElectionTimeout(ctx: StepContext, group: Group): void {
   const own = randomAt(ctx.random, group.members.indexOf(ctx.state.self));
   group.patience = leaseGuardTicks(ctx.state) + randomBelow(own, leaseGuardTicks(ctx.state));
@@ -86,7 +90,7 @@ export function stepDown(ctx: StepContext, group: Group, reason: string): void {
   resetElectionTimeout(ctx, group);
 }
 
-/** The leader's commit point: every sequence number up to this one is on a majority. */
+/** The leader's commit point: the sequence number just before its oldest uncommitted proposal. */
 export function committedThrough(group: Group): number {
   return (group.pending[0]?.sequence ?? group.sequence + 1) - 1;
 }

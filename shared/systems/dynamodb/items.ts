@@ -3,6 +3,8 @@ import { equal } from '../../base/json.ts';
 import type { StoredValue } from '../../sim/operation.ts';
 import type { Item, Update } from './types.ts';
 
+// Operations on one DynamoDB item: put, delete, and the ADD and DELETE actions of an update on a number or a set.
+
 /** An item's value as clients see it, or null if it is absent or deleted. */
 export function valueOf(item: Item | null | undefined): StoredValue {
   return item == null || item.deleted ? null : item.value;

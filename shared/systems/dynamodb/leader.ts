@@ -26,6 +26,10 @@ export function sendHeartbeat(ctx: StepContext, group: Group): void {
   renewLease(group);
 }
 
+/**
+ * Steps down if the lease has expired; `confirmed` is the last tick whose heartbeat a majority acknowledged. Otherwise
+ * sends a heartbeat, and resends the items that each member has not acknowledged (`missing`).
+ */
 export function tickLeader(ctx: StepContext, group: Group): void {
   if (group.tick > FIRST_LEASE_TICKS && group.tick > group.confirmed + ctx.state.knobs.leaseHeartbeats) {
     stepDown(ctx, group, 'its lease has run out');
@@ -36,8 +40,9 @@ export function tickLeader(ctx: StepContext, group: Group): void {
 }
 
 /**
- * True if this leader may serve requests: its lease is valid, and the items inherited from earlier leaders are
- * committed. It checks the clock as well as the ticks, because ticks do not advance while a node is paused.
+ * True if this leader may serve requests: its lease is valid, and the items inherited from earlier leaders (up to
+ * sequence number `synced`) are committed. It checks the clock as well as the ticks, because ticks do not advance while
+ * a node is paused.
  */
 export function hasLease(ctx: StepContext, group: Group): boolean {
   const { leaseHeartbeats, heartbeatMs } = ctx.state.knobs;
@@ -66,7 +71,10 @@ export function onHeartbeatOk(
 
 type FromLeader = Extract<Message, { readonly kind: 'heartbeat' | 'accept' }>;
 
-/** Handles a heartbeat or accept from a leader. A leader with an old ballot is told the current one. */
+/**
+ * A follower handles a heartbeat or accept, whose `through` is the leader's commit point. A leader with an old ballot
+ * is told the current one.
+ */
 export function onLeaderMessage(ctx: StepContext, from: NodeId, group: Group, message: FromLeader): void {
   const { state } = ctx;
   const { ballot } = diskOf(state, group);
@@ -150,6 +158,7 @@ function renewLease(group: Group): void {
   }
 }
 
+/** Commits the proposals that a majority has accepted. `onCommitted` in serve.ts answers them later in this step. */
 function commit(ctx: StepContext, group: Group): void {
   const done = group.pending.filter(({ acks }) => acks.length >= majorityOf(group));
   if (done.length === 0) return;

@@ -10,6 +10,7 @@ type Layout = {
   readonly knobs: Pick<DynamoDbKnobs, 'mode' | 'regions' | 'partitions'>;
 };
 
+/** An arbitrary fixed seed for hashing keys, so that a key has the same partition in every run. */
 const SEED = 0x64796e61;
 /** A partition has three replicas, in three Availability Zones (Elhemali et al. 2022, section 3), if nodes suffice. */
 const REPLICAS = 3;
@@ -67,6 +68,10 @@ let latest: { readonly name: string; readonly groups: Record<string, readonly No
   groups: {},
 };
 
+/**
+ * With strong consistency, a partition has one group, with a node from each Region. Otherwise it has a group in every
+ * Region. Rotating the nodes by the partition number spreads the replicas and leaders.
+ */
 function createGroups(layout: Layout): Record<string, readonly NodeId[]> {
   const regions = regionsOf(layout);
   const groups: Record<string, readonly NodeId[]> = {};

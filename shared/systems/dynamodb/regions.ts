@@ -9,9 +9,10 @@ import { groupInRegion, membersOf, regionOfGroup } from './placement.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * Global tables with eventual consistency: queues a write for every other Region, and sends it at once unless a lag is
- * configured. It is retried until acknowledged. Conflicts are resolved by last writer wins, and the losing write is
- * dropped without any error or log entry that its client could see.
+ * Global tables with eventual consistency: a partition's leader queues a write for every other Region, and sends it at
+ * once (`replicate`) unless a lag is configured. It is retried until acknowledged (`replicated`); until then,
+ * `unshipped` holds its timestamp (`at`) by Region and key. Conflicts are resolved by last writer wins, and the losing
+ * write is dropped without any error or log entry that its client could see.
  */
 export function replicateToRegions(ctx: StepContext, group: Group, key: string, item: Item): void {
   for (const region of otherRegions(ctx, group)) {
@@ -43,6 +44,7 @@ export function retryReplication(ctx: StepContext, group: Group): void {
     const members = membersOf(remoteGroup, ctx.state);
     const target = members[group.tick % Math.max(1, members.length)];
     const due = keysOf(unshipped).filter((key) => isDue(lookUp(unshipped, key) ?? 0));
+    // If an acknowledgement is overdue, the connection may be stalled, so the retry uses a new one.
     const isOverdue = due.some((key) => isDue((lookUp(unshipped, key) ?? 0) + RESPONSE_TIMEOUT_MS));
     if (target !== undefined && isOverdue) close(ctx, target, REGIONS);
     for (const key of due.slice(0, BATCH_SIZE)) {
@@ -54,6 +56,7 @@ export function retryReplication(ctx: StepContext, group: Group): void {
   }
 }
 
+/** A leader proposes another Region's write if it wins over the local item. Other replicas ignore it. */
 export function onReplicate(ctx: StepContext, from: NodeId, group: Group, key: string, item: Item): void {
   if (!hasLease(ctx, group)) return;
   const { self } = ctx.state;
@@ -69,7 +72,7 @@ export function onReplicate(ctx: StepContext, from: NodeId, group: Group, key: s
   acknowledgeReplication(ctx, group, key, requester);
 }
 
-/** Acknowledges to the other Region that its write is committed here, or was superseded. */
+/** Tells the other Region that its write has committed here, or that the item accepted here is at least as new. */
 export function acknowledgeReplication(
   ctx: StepContext,
   group: Group,
@@ -90,9 +93,11 @@ export function onReplicated(
   ctx.state.leaders[groupInRegion(group.id, region)] = from;
   const unshipped: Table<number> = group.unshipped[String(region)] ?? {};
   const waiting = lookUp(unshipped, key);
+  // A newer write of the key stays queued.
   if (waiting !== undefined && waiting <= at) delete unshipped[key];
 }
 
+/** The maximum number of items that a group resends to one Region per tick. */
 const BATCH_SIZE = 50;
 
 function otherRegions({ state }: StepContext, group: Group): number[] {

@@ -53,6 +53,7 @@ function init(config: Config<DynamoDbKnobs>, durable: Durable | null): DynamoDbS
   const state: DynamoDbState = {
     ...{ self, nodes, knobs, durable: durable ?? { groups: {} } },
     ...(regionLagMs === 0 ? {} : { regionLag: regionLagMs }),
+    // `numbers` is the last routed request's ID. Each start has its own range, so that old answers match nothing.
     ...{ groups: {}, routed: {}, leaders: {}, numbers: incarnation * 1_000_000 },
   };
   const groups = groupsOf({ nodes, knobs });
@@ -123,6 +124,7 @@ function onTimer(ctx: StepContext, timer: Timer): void {
   else if (timer.startsWith('route-')) onRouteTimer(ctx, Number(timer.slice('route-'.length)));
 }
 
+/** Runs once per heartbeat interval, for every replication group of this node. */
 function onTick(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'tick', state.knobs.heartbeatMs);
@@ -135,6 +137,7 @@ function onTick(ctx: StepContext): void {
   }
 }
 
+/** `ask` is a router's request to a storage node, and `answer` and `not-leader` are the responses. */
 function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   switch (message.kind) {
     case 'ask':
@@ -155,6 +158,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
 
 type GroupMessage = Exclude<Message, { readonly kind: 'ask' | 'answer' | 'not-leader' }>;
 
+/** Dispatches elections (`may-i` and `go-ahead` are the pre-vote), Paxos replication, and writes from other Regions. */
 function onGroupMessage(ctx: StepContext, from: NodeId, group: Group, message: GroupMessage): void {
   switch (message.kind) {
     case 'may-i':

@@ -11,8 +11,10 @@ const PAUSE_MS = 200;
 const ROUNDS_MAX = 10;
 
 /**
- * The request router (Elhemali et al. 2022, figure 4), which runs on every node. It sends a request to the
- * leader of the item's partition, or an eventually consistent read to the nearest replica.
+ * The request router (Elhemali et al. 2022, figure 4), which runs on every node. It sends a request to the leader of
+ * the item's partition, or an eventually consistent read to the nearest replica. In each round it tries the replicas in
+ * turn (`ask`) until one answers. If all reply `not-leader`, it pauses and starts another round. `node` and `request`
+ * are the client's node and request ID.
  */
 export function route(ctx: StepContext, node: NodeId, request: number, body: Request): void {
   const { state } = ctx;
@@ -35,13 +37,14 @@ export function route(ctx: StepContext, node: NodeId, request: number, body: Req
 export function onAnswer(ctx: StepContext, from: NodeId, id: number, group: string, answer: Reply): void {
   const routed = lookUp(ctx.state.routed, String(id));
   if (routed === undefined) return;
+  // Only a leader answers an update, so remember it for the next request.
   if (routed.asked.kind === 'update') ctx.state.leaders[group] = from;
   finish(ctx, id, routed, answer);
 }
 
 type NotLeader = Extract<Message, { readonly kind: 'not-leader' }>;
 
-/** The replica did not execute the request, so it is safe to try another. */
+/** The replica did not execute the request, so it is safe to try another, starting with the leader that it suggests. */
 export function onNotLeader(ctx: StepContext, from: NodeId, { id, group, leader }: NotLeader): void {
   const { state } = ctx;
   const routed = lookUp(state.routed, String(id));
@@ -64,6 +67,7 @@ export function onRouteTimer(ctx: StepContext, id: number): void {
   }
 }
 
+/** A storage node's connection was reset, so the requests that await it are treated as timed out at once. */
 export function onNodeDied(ctx: StepContext, node: NodeId): void {
   for (const id of keysOf(ctx.state.routed)) {
     const routed = lookUp(ctx.state.routed, id);
@@ -90,6 +94,7 @@ function startRound(ctx: StepContext, id: number, routed: RoutedRequest): void {
   tryNext(ctx, id, routed);
 }
 
+/** Asks the next replica. After the last, it pauses for another round, unless one failed to respond (`silence`). */
 function tryNext(ctx: StepContext, id: number, routed: RoutedRequest): void {
   const { state } = ctx;
   const [target, ...others] = routed.untried;

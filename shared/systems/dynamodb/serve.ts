@@ -12,7 +12,7 @@ import type { CommittedProposal, Group, Message, Reply, Request, StepContext } f
 type RoutedRequestMessage = Extract<Message, { readonly kind: 'ask' }>;
 
 /**
- * Handles a routed request at a storage node. Any replica serves an eventually consistent read from its
+ * Handles a router's request (`ask`) at a storage node. Any replica serves an eventually consistent read from its
  * committed items. All other requests need the leader, with a valid lease.
  */
 export function onRoutedRequest(
@@ -40,6 +40,7 @@ export function onRoutedRequest(
 /** A proposal has committed: responds to the requester, and replicates a client's write to the other Regions. */
 export function onCommitted(ctx: StepContext, { group, pending }: CommittedProposal): void {
   const { asker: requester, item, key } = pending;
+  // Nobody waits for an item that a new leader inherited and proposed again.
   if (requester === null) return;
   if (requester.kind === 'region') {
     acknowledgeReplication(ctx, group, key, requester);
@@ -67,11 +68,14 @@ function proposeUpdate(
       busy === key && requester?.kind === 'router' && requester.region !== region,
   );
   if (isContended) return { kind: 'write-conflict' };
+  // An update builds on the latest accepted item, even an uncommitted one, because it is ordered after it.
   const before = lookUp(diskOf(ctx.state, group).items, key)?.accepted;
   if (condition !== undefined && !equal(valueOf(before), condition)) return { kind: 'condition-failed' };
   const changed = applyUpdate(valueOf(before), request.update);
   if (changed === null) return { kind: 'wrong-type' };
+  // The timestamp must exceed the previous item's, or last writer wins would discard this write in other Regions.
   const at = Math.max(ctx.now, (before?.at ?? ctx.now - 1) + 1);
+  // `propose` fills in the ballot and sequence number.
   const item = { ...changed, at, region: regionOfGroup(group.id), ballot: 0, sequence: 0 };
   propose(ctx, group, key, item, { kind: 'router', node: from, id, region });
   return null;

@@ -3,6 +3,9 @@ import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import type { StepContextOf } from '../common/step-context.ts';
 
+// The state and messages of a DynamoDB node, which is both a request router and a storage node. The replicas of one
+// partition form a replication group, which runs Multi-Paxos. A tick is one heartbeat interval.
+
 export interface DynamoDbShape extends ProtocolTypes {
   readonly knobs: DynamoDbKnobs;
   readonly state: DynamoDbState;
@@ -75,6 +78,7 @@ export type Item = {
   readonly sequence: number;
 };
 
+/** A storage node's volatile state in one replication group. */
 export type Group = {
   readonly id: string;
   readonly members: readonly NodeId[];
@@ -102,8 +106,10 @@ export type Group = {
   readonly unshipped: Table<Table<number>>;
 };
 
+/** One heartbeat: its tick, when it was sent, and the members that have acknowledged it. */
 export type HeartbeatRound = { readonly tick: number; readonly at: number; readonly acks: readonly NodeId[] };
 
+/** A write that awaits a majority of `acks`. `asker` is null for an item inherited from an earlier leader. */
 export type Proposal = {
   readonly sequence: number;
   readonly key: string;
@@ -112,18 +118,22 @@ export type Proposal = {
   readonly asker: Requester | null;
 };
 
-/** Who is waiting for a proposal: a router, or the leader of the same partition in another Region. */
+/**
+ * Who is waiting for a proposal: a router, with its request ID and Region, or the leader of the same partition in
+ * another Region, with the timestamp (`at`) and Region of the write that it is replicating.
+ */
 export type Requester =
   | { readonly kind: 'router'; readonly node: NodeId; readonly id: number; readonly region: number }
   | { readonly kind: 'region'; readonly node: NodeId; readonly at: number; readonly region: number };
 
+/** A client's request, while the router looks for a replica that will serve it. */
 export type RoutedRequest = {
-  /** The client's node and request ID, and what it asked for. */
+  /** The client's node, its ID for the request (`request`), and the request itself (`asked`). */
   readonly node: NodeId;
   readonly request: number;
   readonly asked: Request;
   readonly group: string;
-  /** The replica whose response is awaited. */
+  /** The replica whose response is awaited; null during the pause between rounds. */
   waitingFor: NodeId | null;
   /** The members still to try in this round, and the number of rounds so far. */
   untried: readonly NodeId[];
@@ -148,6 +158,7 @@ export type Request =
       readonly condition?: Value;
     };
 
+/** `item` answers a read, and `done` an update, with the new value. */
 export type Reply =
   | { readonly kind: 'item'; readonly value: StoredValue }
   | { readonly kind: 'done'; readonly value: StoredValue }
@@ -160,8 +171,10 @@ export type Reply =
   | { readonly kind: 'internal-error' };
 
 /**
- * `may-i` is a pre-vote request, and `go-ahead` grants it. `through` is the sequence number up to which all is
- * committed. `ask` carries a request from a router to a replica, and `replicate` a write to another Region.
+ * `may-i` is a pre-vote request, and `go-ahead` grants it. `prepare`, `promise`, `accept` and `accepted` are the two
+ * phases of Paxos. `through` is the sequence number up to which everything is committed. `ask` carries a request from a
+ * router to a replica, which responds with `answer` or `not-leader`. `replicate` carries a write to another Region, and
+ * `replicated` acknowledges it.
  */
 export type Message = { readonly group: string } & (
   | { readonly kind: 'may-i' | 'go-ahead' }
@@ -190,4 +203,5 @@ export type Message = { readonly group: string } & (
   | { readonly kind: 'replicated'; readonly key: string; readonly at: number; readonly region: number }
 );
 
+/** `route-ID` is a routed request's response timeout, or its pause between rounds. */
 export type Timer = 'tick' | `route-${number}`;

@@ -5,7 +5,10 @@ import { valueOf } from './items.ts';
 import { regionOf } from './placement.ts';
 import type { DynamoDbState } from './types.ts';
 
-/** A storage node's view. Its data is what an eventually consistent read would return. */
+/**
+ * What screens show of a DynamoDB storage node: the data that an eventually consistent read would return, the
+ * replication groups that it leads or follows in, and the keys that other Regions have not acknowledged (`unshipped`).
+ */
 export function view(state: DynamoDbState, onlyKey?: string): ReplicaView {
   const { self, knobs } = state;
   const data: Table<DataView> = {};

@@ -5,6 +5,10 @@ import { DECISION_WINDOW, type Decision, type AppliedDecision, type OpenDecision
 import type { PendingDecision, NodeDefinition, NodeHost, NodeState, QueuedInput } from './node.ts';
 import type { StepEnvironment, Input, Output, ProtocolTypes } from './protocol.ts';
 
+// Lets a person make a replica's decisions, such as whether to grant a vote. A decision stays open for a fixed window
+// of virtual time. If nobody has chosen by then, the replica follows the `rule`: the option that the protocol would
+// take.
+
 /** The replica timer that closes an open decision. No protocol has a timer of this name. */
 const DECISION_TIMER = '#decision';
 
@@ -66,6 +70,7 @@ export class ByHandStep {
     this.#at = at;
   }
 
+  /** Runs the input, or queues it while a decision is open. Returns the outputs of the steps that completed. */
   take(input: Input<ProtocolTypes>, { now, random }: StepEnvironment): readonly Output<ProtocolTypes>[] {
     const node = this.#node;
     const { deciding } = node;
@@ -76,6 +81,7 @@ export class ByHandStep {
     return this.#outputs;
   }
 
+  /** Logs the decisions whose window has ended, and reruns the suspended step with their answers. */
   #close({ open, others = [], now, answers, queue }: PendingDecision): void {
     delete this.#node.deciding;
     this.#queue = queue;
@@ -100,6 +106,7 @@ export class ByHandStep {
       return answer ?? decision.rule;
     };
     const { protocol } = this.#definition;
+    // Only a step that may be suspended needs a copy of the state.
     const mayStop = !this.#isOverloaded && protocol.mayDecide?.(node.replica, first.input) === true;
     const trial = mayStop ? { ...node, replica: clone(node.replica) } : node;
     const env = { now, random: first.random, choose };
@@ -127,6 +134,7 @@ export class ByHandStep {
     }
   }
 
+  /** Logs a decision that has taken effect. `chosen` is null if no person made it. */
   #mark(decision: Decision, opened: number, chosen: string | null): void {
     const { id: node } = this.#node;
     const { kind, rule } = decision;

@@ -19,7 +19,11 @@ const BACKLOG_MAX = 10_000;
 const INSTANT_EVENTS = 100_000;
 const INSTANT_EVENTS_PER_LINK = 20;
 
-/** A world's nodes and its event loop: delivers their inputs, and routes their messages and timers. */
+/**
+ * The nodes of a simulation and their event handling. `World` passes each due event to `run`, which turns it into an
+ * input for a node. The node's outputs come back through the `NodeHost` and become future events. A node has a server
+ * (its replica) and a client (its driver); `hasClient` means that the client runs while the server is paused or down.
+ */
 export class Cluster {
   readonly setup: Setup;
   readonly network: Network;
@@ -106,6 +110,7 @@ export class Cluster {
     const wasUp = node.up;
     this.#activeIndex = slot.index;
     takeInput(this.setup, node, input, this.now, random, this.#host);
+    // If the input started or ended the server process, its connections are affected too.
     if (wasUp === node.up) return;
     if (node.up) this.transport.started(slot.index, this.now);
     else {
@@ -118,7 +123,7 @@ export class Cluster {
   crash(slot: Slot, extent: Crash): void {
     const hadServer = slot.node.up;
     this.#wake(slot, { kind: 'crash', ...extent });
-    // The client outlived the server and had its own connections.
+    // If the server was already down, this crash ends the surviving client, whose connections must be reset too.
     if (!hadServer) this.#resetAll(slot);
   }
 
@@ -187,6 +192,7 @@ export class Cluster {
     if (++this.#instantEvents > max) failInvariant(`more than ${max} events in the instant ${at}`);
   }
 
+  /** Hands a due message to its receiver, unless the link is cut, the receiver is down or its backlog is full. */
   #arrive(delivery: Delivery): void {
     if (!this.transport.arrives(delivery, this.now)) return;
     const slot = this.#slotAt(delivery.to);

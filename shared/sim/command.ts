@@ -3,6 +3,9 @@ import { DecisionId } from './decision.ts';
 import { Name, Request } from './operation.ts';
 import { ShapeName } from './shapes.ts';
 
+// The schemas of the commands that drive a simulation: client operations and injected faults. They check only a
+// command's form; refuse.ts checks it against the state of the cluster.
+
 /** The largest cluster. The network keeps a few bytes for every pair of nodes. */
 export const NODES_MAX = 2048;
 

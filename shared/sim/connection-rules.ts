@@ -2,7 +2,11 @@ import type { MessageBody } from './node.ts';
 import type { Setup } from './setup.ts';
 import type { Backoff } from './streams.ts';
 
-/** A protocol's rules for the connections between its replicas. Times are in virtual milliseconds. */
+/**
+ * A protocol's rules for the TCP connections between its replicas (`Protocol.streams`), with the defaults filled in for
+ * transport.ts. A lane is one of the connections between two nodes, and a beat is a keepalive. Times are in virtual
+ * milliseconds.
+ */
 export class ConnectionRules {
   /** The number of connections between each pair of replicas. */
   readonly lanes: number;
@@ -41,10 +45,12 @@ export class ConnectionRules {
     return this.#streams?.lifetime?.(body.message, this.#knobs) ?? Infinity;
   }
 
+  /** The interval at which a restarted replica and its unreachable peers dial each other, if they do. */
   redialEvery(lane: number): number | undefined {
     return this.#streams?.redialEvery?.(lane);
   }
 
+  /** Whether each direction has its own connection, so that closing one leaves the other open. */
   isOneWay(lane: number): boolean {
     return this.#streams?.rule?.(lane)?.oneWay === true;
   }
@@ -64,6 +70,7 @@ export class ConnectionRules {
   beatAfter(now: number, lane: number): number | null {
     const beat = this.#streams?.beat?.(lane);
     if (beat === undefined) return null;
+    // The phase is unknown, so assume the average wait.
     if (beat.first === undefined) return now + Math.floor(beat.every / 2);
     return beat.first + Math.max(0, Math.ceil((now - beat.first) / beat.every)) * beat.every;
   }

@@ -13,6 +13,7 @@ export function crash(
   host: NodeHost,
 ): void {
   assert(node.up || node.hasClient === true, `${node.id} crashes while it is down`);
+  // If the server was already down, its disk was saved when it crashed.
   if (disk === 'lost') node.durable = null;
   else if (node.up) node.durable = clone(definition.protocol.durable(node.replica));
   node.up = false;
@@ -26,6 +27,7 @@ export function crash(
   delete node.hasClient;
   delete node.clientIncarnation;
   host.cancelAllTimers(node);
+  // The client dies too, so the outcome of its pending operations is unknown (`info`).
   const interrupted = node.pending;
   node.pending = [];
   for (const id of interrupted) {

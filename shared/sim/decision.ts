@@ -2,6 +2,9 @@ import * as v from 'valibot';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from './operation.ts';
 
+// Decisions let a student act as their node: at certain branches, the protocol waits for a person to pick an option.
+// by-hand.ts suspends and resumes the step.
+
 /** How long a decision stays open, in virtual milliseconds of true time. */
 export const DECISION_WINDOW = 100;
 
@@ -38,6 +41,6 @@ export type AppliedDecision = Decision & {
   readonly opened: number;
   readonly at: number;
   readonly option: string;
-  /** `rule` means that nobody chose in time. */
+  /** `hand` if a person chose the option, and `rule` if nobody did and the protocol's own choice applied. */
   readonly by: 'hand' | 'rule';
 };

@@ -1,6 +1,9 @@
 import type { StepEnvironment, Config } from './protocol.ts';
 import type { NodeId, Operation, Outcome } from './operation.ts';
 
+// The interface that every simulated system implements for its client library. Like a replica (protocol.ts), a driver
+// is a deterministic state machine: it turns a user's operation into requests, and their replies into an outcome.
+
 /** The types of one driver; request and reply are its protocol's. */
 export interface DriverTypes {
   readonly knobs: object;

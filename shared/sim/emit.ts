@@ -1,6 +1,9 @@
 import * as v from 'valibot';
 import { Name, Value } from './operation.ts';
 
+// A node can run an external program in place of a built-in protocol. These schemas validate what such a program
+// produced, which enters the simulation as an `emit` command.
+
 /** The limits of one `emit` command. Lengths are in characters. */
 export const EMIT_LIMITS = {
   lines: 200,

@@ -2,7 +2,7 @@ import { BucketQueue } from '../base/bucket-queue.ts';
 import { unreachable } from '../base/assert.ts';
 import type { MessageBody, TimerOwner } from './node.ts';
 
-/** A message arrives. Nodes are identified by index to keep events small. */
+/** A message arrives at time `at`. `number` counts its sender's messages. Nodes are indexes, to keep events small. */
 export type Delivery = {
   readonly kind: 'deliver';
   readonly at: number;
@@ -22,7 +22,7 @@ export type TimerEvent = {
   readonly timer: string;
 };
 
-/** A stalled stream retransmits, unless it has since been rescheduled or ended. Nodes are identified by index. */
+/** A stalled TCP stream retransmits, unless it has since been rescheduled or ended. `lane` is its connection. */
 export type Retry = {
   readonly kind: 'retry';
   readonly at: number;
@@ -45,7 +45,7 @@ export type EventQueueState = readonly QueuedEvent[];
  */
 export class EventQueue {
   #calendar = new BucketQueue<QueuedEvent>();
-  /** The current alarm of each running timer, by node, owner and name. */
+  /** The pending event of each running timer, by node, owner and name. Any other timer event in the queue is stale. */
   readonly #running: readonly Readonly<Record<TimerOwner, Map<string, TimerEvent>>>[];
 
   constructor(nodes: number) {

@@ -48,7 +48,7 @@ export type Fault =
   | Cut
   | { readonly id: number; readonly kind: 'link'; readonly links: Links; readonly quality: Partial<Quality> };
 
-/** Groups and faults as plain data. */
+/** Groups and faults as plain data. `faultCount` is the last fault ID assigned. */
 export type FaultsState = {
   readonly groups: Table<NodeId[]>;
   readonly faults: readonly Fault[];
@@ -56,8 +56,9 @@ export type FaultsState = {
 };
 
 /**
- * The groups and active faults. Faults are stored as they were specified and resolved to links on demand, because a cut
- * between groups follows changes to their membership.
+ * The network faults that are active, and the named groups of nodes to which they can refer. Faults are stored as they
+ * were specified and resolved to links on demand (by network.ts), because a cut between groups follows changes to their
+ * membership.
  */
 export class Faults {
   readonly #nodes: readonly NodeId[];
@@ -192,6 +193,7 @@ export class Faults {
   /** Restores all links, or the given ones, regardless of which faults cut them. */
   #heal(links: Links | null): void {
     this.#active = this.#active.flatMap((fault): Fault[] => {
+      // Healing leaves delay and loss in place. A cut is removed once all of its links have been healed.
       if (fault.kind === 'link') return [fault];
       if (links === null || (fault.kind === 'cut' && equal(fault.links, links))) return [];
       const healed = { ...fault, healed: [...fault.healed, links] };

@@ -1,5 +1,9 @@
 import { firstRetryAt, type Backoff } from './streams.ts';
 
+// A partition also stalls idle TCP connections, because their keepalives are lost and retransmitted with backoff. One
+// cut can stall very many streams (directions of a connection), so transport.ts tracks them here in bulk. A `lane` is
+// one of the connections between two nodes.
+
 /**
  * The streams that lost a keepalive to the same cut and have had nothing else to send. They retransmit at the
  * same times, so they share one record. `links` are encoded as from × node count + to, in ascending order.

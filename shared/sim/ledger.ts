@@ -16,13 +16,14 @@ export type LedgerState = {
   readonly operations: readonly OperationRecord[];
   readonly leaders: readonly Leadership[];
   readonly counts: Counts;
-  /** Absent while there are none. */
+  /** The decisions that were left to people and have taken effect. Absent while there are none. */
   readonly moves?: readonly AppliedDecision[];
 };
 
 /** The log of a run: its operation history, leader changes, decisions and message counts. */
 export class Ledger {
   #operations: OperationRecord[] = [];
+  /** The operations that have no outcome yet, by ID. */
   #open = new Map<string, OperationRecord>();
   #leaders: Leadership[] = [];
   #moves: AppliedDecision[] = [];
@@ -49,11 +50,13 @@ export class Ledger {
     return this.#counts;
   }
 
+  /** Records a replica's event if it announces a new leader or a decision. Other events are not kept. */
   mark(node: NodeId, mark: Mark, at: number): void {
     if (mark.name === 'leader') this.#leaders.push({ at, node, term: mark.term });
     else if (mark.move !== undefined) this.#moves.push(freeze(mark.move));
   }
 
+  /** Adds an operation to the history. Its outcome counts as unknown (`info`) until it finishes. */
   invoked(node: NodeId, operation: Operation, at: number): void {
     const record: OperationRecord = {
       id: operation.id,

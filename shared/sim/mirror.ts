@@ -75,6 +75,7 @@ export class Mirror {
     return this.#ledger.operations;
   }
 
+  /** Replays the node's next input, with the time and random number that it had on the server. */
   take({ at, random, input }: SeatInput): void {
     this.#now = Math.max(this.#now, at);
     if (input.kind === 'arrival' && input.from !== this.#node.id) {

@@ -22,7 +22,10 @@ export type SendOutcome = 'cut' | 'loss' | readonly number[];
 /** A cut that flaps, or that blocks only one kind of message. */
 type PartialCut = { readonly cut: Cut; readonly links: ReadonlySet<number> };
 
-/** A cluster's directed links. Their state is recomputed whenever faults or groups change. */
+/**
+ * A cluster's directed links, which decide for transport.ts whether a message is cut off, lost, delayed or duplicated.
+ * Nodes are identified by index. The links' state is recomputed whenever faults or groups change.
+ */
 export class Network {
   readonly #size: number;
   readonly #base: Quality;
@@ -34,6 +37,7 @@ export class Network {
   #partialCuts: PartialCut[] = [];
   #isPartitioned = false;
   #quality: Map<number, Quality> = new Map();
+  /** For each link, the latest arrival time so far, which keeps an ordered channel in order. */
   readonly #busyUntil: Float64Array;
   /** The latest of each sender's `#busyUntil`, which lets `save` skip most links. */
   readonly #senderBusyUntil: Float64Array;
@@ -93,6 +97,7 @@ export class Network {
     const reached = new Set([origin]);
     const others = Array.from({ length: this.#size }, (_, node) => node);
     for (const from of reached) {
+      // `others` is compacted in place to the nodes not yet reached. The outer loop also visits newly reached nodes.
       let left = 0;
       for (const to of others) {
         if (!this.isCut(from, to, 'clients', now) || !this.isCut(from, to, 'replicas', now)) reached.add(to);
@@ -141,6 +146,7 @@ export class Network {
     const link = from * this.#size + to;
     const quality = this.#quality.size === 0 ? this.#base : (this.#quality.get(link) ?? this.#base);
     const seed = this.#seedOf(link);
+    // Each message has four draws: for loss, jitter, duplication and the duplicate's jitter.
     if (quality.loss > 0 && randomAt(seed, 4 * number) % 1_000_000 < quality.loss) return 'loss';
     const first = this.#arrival(link, quality, randomAt(seed, 4 * number + 1), now);
     if (quality.duplication === 0 || randomAt(seed, 4 * number + 2) % 1_000_000 >= quality.duplication)
@@ -205,6 +211,7 @@ export class Network {
     this.#senderBusyUntil[from] = Math.max(until, this.#senderBusyUntil[from] ?? 0);
   }
 
+  /** Recomputes every link's cuts and quality from the active faults. */
   #derive(): void {
     this.#cuts.fill(0);
     this.#isPartitioned = false;
@@ -228,6 +235,7 @@ export class Network {
   }
 }
 
+/** Whether a partial cut blocks this traffic now. A flapping link starts each cycle down. */
 function blocks({ traffic: stopped, flap }: Cut, traffic: Traffic, now: number): boolean {
   if (stopped !== undefined && stopped !== traffic) return false;
   return flap === undefined || (now - flap.since) % (flap.down + flap.up) < flap.down;

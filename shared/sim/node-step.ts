@@ -19,13 +19,15 @@ import type { StepEnvironment, Input, Output, ProtocolTypes } from './protocol.t
 const IDS_PER_INCARNATION = 1_000_000;
 
 /**
- * Processes one input at one node. The node's replica and driver communicate instantly, but their messages to each
+ * Processes one input at one node: take-input.ts calls `replica` or `driver`, whose outputs go to the host, and then
+ * `settle`. The node's replica (its server) and driver (its client) communicate instantly, but their messages to each
  * other are deferred until the current outputs have been handled, so that messages leave in the order they were
  * produced.
  */
 export class NodeStep {
   readonly #definition: NodeDefinition;
   readonly #node: NodeState;
+  /** `#at` is true virtual time, and `#now` is the same instant on the node's own clock. */
   readonly #at: number;
   readonly #now: number;
   readonly #random: number;
@@ -48,6 +50,7 @@ export class NodeStep {
     return this.#node.up;
   }
 
+  /** Steps the replica and executes its outputs. With `byHand`, the step may stop and wait for a person's decision. */
   replica(input: Input<ProtocolTypes>): void {
     if (this.#halted) return;
     const node = this.#node;
@@ -105,6 +108,7 @@ export class NodeStep {
       this.driver({ kind: 'reply', from, id: driverId, reply });
   }
 
+  /** Steps the driver and executes its outputs. */
   driver(input: DriverInput<DriverTypes>): void {
     if (this.#halted) return;
     const node = this.#node;
@@ -116,6 +120,7 @@ export class NodeStep {
           assert(output.id < IDS_PER_INCARNATION, `${node.id}: the driver ran out of request ids`);
           const id = output.id + this.#clientIncarnation * IDS_PER_INCARNATION;
           const request = output.request;
+          // A request to the local server waits while it is paused, and is refused while it is down.
           if (output.to !== node.id)
             host.send(node, output.to, ++node.sent, { kind: 'request', id, request });
           else if (node.paused) host.keep(node, id, request);
@@ -143,7 +148,7 @@ export class NodeStep {
     }
   }
 
-  /** Delivers messages between the replica and the driver until none are left. */
+  /** Delivers the deferred messages between replica and driver, then crashes the server if the replica has halted. */
   settle(): void {
     const deferred = this.#deferred;
     if (deferred !== null) {
@@ -176,6 +181,7 @@ export class NodeStep {
     else this.#deferred.push(work);
   }
 
+  /** One input can cause several steps, and each gets its own random number, derived from the input's. */
   #environment(): StepEnvironment {
     const step = this.#steps++;
     return { now: this.#now, random: step === 0 ? this.#random : randomAt(this.#random, step) };

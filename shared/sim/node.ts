@@ -6,10 +6,14 @@ import { membersOf } from './members.ts';
 import type { NodeId, Operation, OperationRequest, Outcome } from './operation.ts';
 import type { Config, Input, Mark, Protocol, ProtocolTypes } from './protocol.ts';
 
+// The types of one simulated machine: its state, its inputs, and the host that receives its outputs. Its server runs
+// the protocol's replica, and its client runs the driver. take-input.ts applies the inputs.
+
 /** The algorithms every node of a cluster runs. */
 export interface NodeDefinition {
   readonly protocol: Protocol;
   readonly driver: Driver;
+  /** The system's settings. */
   readonly knobs: object;
   readonly nodes: readonly NodeId[];
   /** The nodes that run but are not initially cluster members. Default: none. */
@@ -54,6 +58,7 @@ export type NodeState = {
   operations: number;
   /** Operations without an outcome yet. */
   pending: string[];
+  /** The states of the protocol and of the driver, which are opaque to the kernel. */
   replica: object;
   driver: object;
   /** The disk's contents while the node is down. */
@@ -123,7 +128,7 @@ export interface NodeHost {
   finished(node: NodeState, id: string, outcome: Outcome): void;
 }
 
-/** How many of the node's inputs consumed a random draw. Choices do not, so agreeing with the rule changes nothing. */
+/** How many inputs consumed a random draw. A person's choices do not, so agreeing with the protocol changes nothing. */
 export function drawsOf({ inputs, choices }: NodeState): number {
   return choices === undefined ? inputs : inputs - choices;
 }

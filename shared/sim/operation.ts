@@ -1,6 +1,9 @@
 import * as v from 'valibot';
 import { isName } from '../base/table.ts';
 
+// The vocabulary of client operations, shared by all systems: what a user can request, how an operation can end, and
+// how it is recorded in the history that the consistency checkers read.
+
 /** A node's name, as people see it: `n1`. */
 export type NodeId = string;
 
@@ -27,11 +30,11 @@ export const Options = v.record(Name, OptionValue);
 export type Options = v.InferOutput<typeof Options>;
 
 /**
- * All operation kinds. First, a store's single-key operations: `cas` writes `value` if the key holds `expected` (null:
- * absent), `add` and `remove` change a set, `increment` a counter and `append` a list, and `merge` replaces
- * conflicting versions with one. Next, the workloads' application
- * operations, which are built from those. Last, administration: the node named by the key joins, leaves or becomes
- * leader, or the key's shard moves to the node named by `to`.
+ * All operation kinds. First come a store's single-key operations: `cas` writes `value` if the key holds `expected`
+ * (null: absent), `add` and `remove` change a set, `increment` a counter and `append` a list, and `merge` replaces
+ * conflicting versions with one. Next come the workloads' application operations, which are built from those. Last
+ * comes administration: the node named by the key joins, leaves or becomes leader, or the key's shard moves to the node
+ * named by `to`.
  */
 export const OPERATION_KINDS = [
   'read',
@@ -192,6 +195,7 @@ export type OperationRecord = {
   readonly options: Options | null;
   readonly invoked: number;
   returned: number | null;
+  /** The class of its `Outcome`, and `info` while it is pending. */
   class: 'ok' | 'fail' | 'info';
   error: string | null;
   result: Result | null;

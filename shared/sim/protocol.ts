@@ -33,6 +33,7 @@ export interface Config<Knobs> {
   readonly incarnation: number;
 }
 
+/** What a replica can receive. Each input causes one call of `Protocol.step`. */
 export type Input<P extends ProtocolTypes> =
   /** First boot or a restart. Only durable state has survived. */
   | { readonly kind: 'start' }
@@ -48,6 +49,7 @@ export type Input<P extends ProtocolTypes> =
   /** The peer or its operating system closed a connection between replicas. Requires `streams`. */
   | { readonly kind: 'closed'; readonly from: NodeId; readonly lane: number };
 
+/** What a replica asks the kernel to do. `after` is in milliseconds, and a `lane` is one connection to a peer. */
 export type Output<P extends ProtocolTypes> =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: P['message'] }
   | { readonly kind: 'set-timer'; readonly timer: P['timer']; readonly after: number }
@@ -78,7 +80,7 @@ export type Mark = {
   /** The term or epoch it belongs to, where the protocol has one. */
   readonly term: number | null;
   readonly text: string;
-  /** Only for a `decision`. */
+  /** The decision that took effect. Only for a `decision` mark. */
   readonly move?: AppliedDecision;
 };
 
@@ -119,9 +121,9 @@ export type MarkName =
 export interface StepEnvironment {
   /** The node's own clock, virtual milliseconds: true time plus the node's skew. */
   readonly now: number;
-  /** A fresh uint32. More are derived from it with `draw(random, i)`. */
+  /** A fresh uint32. More are derived from it with `randomAt(random, i)`. */
   readonly random: number;
-  /** Returns the option to take. Present only if decisions are made by hand. */
+  /** Returns the option to take at a decision. Present only if people make decisions in place of the protocol. */
   readonly choose?: ((decision: Decision) => string) | undefined;
 }
 

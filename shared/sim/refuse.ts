@@ -9,6 +9,9 @@ import { refuseShape } from './shapes.ts';
 import { unreachable } from '../base/assert.ts';
 import type { Table } from '../base/table.ts';
 
+// Checks a well-formed command against the current state of the cluster before `World` applies it. Each check returns
+// an error message that starts with the offending field, or null, so `??` chains checks and yields the first error.
+
 /** The facts that a command is checked against. */
 interface CommandContext {
   readonly setup: {

@@ -4,8 +4,9 @@ import { createNode, type NodeDefinition, type NodeState } from './node.ts';
 import type { NodeId } from './operation.ts';
 
 /**
- * A student's node as sent to their browser. A node's state grows with the cluster but mostly keeps its initial values,
- * which the browser can compute itself, so only the delta from a never-started node is sent.
+ * The snapshot from which a student's browser starts to replay their node (see mirror.ts). A node's state grows with
+ * the cluster but mostly keeps its initial values, which the browser can compute itself, so only the delta from a
+ * never-started node is sent.
  */
 export type SeatMirror = Omit<MirrorState, 'node'> & { readonly id: NodeId; readonly node: Delta };
 

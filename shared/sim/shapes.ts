@@ -30,15 +30,18 @@ export function refuseShape(shape: ShapeName, count: number, sides: number): str
   return `${what} at least ${minimum} nodes, but there are ${count}`;
 }
 
+/** Returns a test of whether two nodes can still reach each other in this shape. */
 function reachability(shape: ShapeName, count: number, sides: number): (a: number, b: number) => boolean {
   switch (shape) {
     case 'halves':
       return sameSide((node) => Math.floor((2 * node) / count));
     case 'minority':
+      // The first side is the largest that has fewer than half of the nodes.
       return sameSide((node) => (node < Math.ceil(count / 2) - 1 ? 0 : 1));
     case 'sides':
       return sameSide((node) => Math.floor((sides * node) / count));
     case 'bridge':
+      // Node 0 reaches all. Two others reach each other if both are in the lower half, or both in the upper.
       return (a, b) => a === 0 || b === 0 || 2 * a <= count - 1 === 2 * b <= count - 1;
     case 'star':
       return (a, b) => a === 0 || b === 0;

@@ -12,7 +12,7 @@ export type Slot = {
   backlog: NodeInput[];
 };
 
-/** Nodes, links and everything in flight, as plain data. `agenda` is the event queue. */
+/** The cluster as plain data. `streams` holds TCP connections, `agenda` future events, and `ledger` the history. */
 export type ClusterState = {
   readonly now: number;
   readonly nodes: readonly { readonly node: NodeState; readonly backlog: readonly NodeInput[] }[];
@@ -22,5 +22,5 @@ export type ClusterState = {
   readonly ledger: LedgerState;
 };
 
-/** A whole world as plain data: a checkpoint. `wholeSince` is when the last partition healed. */
+/** A simulation's checkpoint. `wholeSince` is when the last partition healed: null during one, 0 if none yet. */
 export type WorldState = ClusterState & { readonly wholeSince: number | null };

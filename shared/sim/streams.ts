@@ -1,5 +1,8 @@
 import type { Delivery } from './event-queue.ts';
 
+// TCP retransmission state, kept for transport.ts. A stream is one direction of a connection. It stalls when a message
+// goes unacknowledged, and then queues later messages until a retransmission gets through or the connection closes.
+
 /** The first retransmission timeout: Linux's minimum of 200 ms plus a round trip. */
 const FIRST_RTO_MS = 210;
 /** The first retransmission timeout while connecting: Linux's initial value (RFC 6298). */
@@ -37,6 +40,7 @@ export type StalledStream = Backoff & {
   readonly waiting: Delivery[];
 };
 
+/** When a stream that stalled at `since` first retransmits. `isNew` means that it is still connecting. */
 export function firstRetryAt(since: number, isNew: boolean, now: number): number {
   return Math.max(now, since + (isNew ? CONNECT_RTO_MS : FIRST_RTO_MS));
 }
@@ -107,6 +111,8 @@ export class Streams {
   /** Exponential backoff after a failed attempt: waits as long again as it has so far, but not beyond `latest`. */
   postpone(stalled: Backoff, now: number, latest: number): void {
     stalled.attempts++;
+    // Attempts to connect come 1, 3, 7 … seconds after the start, so each gap is the time so far plus the first
+    // timeout.
     const waited = now - stalled.since + (stalled.isNew ? CONNECT_RTO_MS : 0);
     stalled.retryAt = Math.min(now + (stalled.every ?? Math.min(this.#rtoMaxMs, waited)), latest);
   }

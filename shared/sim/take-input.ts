@@ -11,7 +11,10 @@ import {
 import { operationId, type NodeId, type Operation, type OperationRequest } from './operation.ts';
 import { NodeStep } from './node-step.ts';
 
-/** Processes one input at a node. `at` is true virtual time, and `random` is the input's random number. */
+/**
+ * Applies one input to a node and reports the effects to `host`. The cluster and the mirror in a student's browser both
+ * call this, so they compute the same state. `at` is true virtual time, and `random` is the input's random number.
+ */
 export function takeInput(
   definition: NodeDefinition,
   node: NodeState,
@@ -52,6 +55,7 @@ export function takeInput(
       return;
     case 'pause':
       node.paused = true;
+      // `hasClient` records that the client keeps running while the server is paused or down.
       if (input.only === 'server') node.hasClient = true;
       return;
     case 'resume':
@@ -71,6 +75,7 @@ export function takeInput(
   }
 }
 
+/** Boots the server from its disk. The client starts afresh too, unless it outlived the previous server. */
 function start(
   definition: NodeDefinition,
   node: NodeState,
@@ -94,6 +99,7 @@ function start(
   step.settle();
 }
 
+/** Records an operation in the history and passes it to the driver. It fails at once if no client is running. */
 function operate(
   definition: NodeDefinition,
   node: NodeState,
@@ -114,6 +120,7 @@ function operate(
   step.settle();
 }
 
+/** Passes a message from the network to the replica, the driver or, for a connection reset, both. */
 function arrive(step: NodeStep, from: NodeId, body: MessageBody): void {
   switch (body.kind) {
     case 'message':

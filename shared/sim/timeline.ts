@@ -3,9 +3,12 @@ import type { MessageBody, NodeInput } from './node.ts';
 import type { NodeId, Operation, Outcome } from './operation.ts';
 import type { Mark } from './protocol.ts';
 
+// The events that a running simulation reports to its observers, such as screens and traces.
+
 /**
- * Why a message did not arrive. `overflow`: a paused node's backlog or a stream's queue was full, or a newer message
- * superseded it. `closed`: its connection closed while it was queued. `expired`: it was queued beyond its lifetime.
+ * Why a message did not arrive. `cut`: a partition. `loss`: random packet loss. `down`: the receiver was down.
+ * `overflow`: a paused node's backlog or a stream's queue was full, or a newer message superseded it. `closed`: its
+ * connection closed while it was queued. `expired`: it was queued beyond its lifetime.
  */
 export type LossCause = 'cut' | 'loss' | 'down' | 'overflow' | 'closed' | 'expired';
 export const LOSS_CAUSES: readonly LossCause[] = ['cut', 'loss', 'down', 'overflow', 'closed', 'expired'];
@@ -27,7 +30,7 @@ export type QueuedMessages = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly count: number;
-  /** Virtual milliseconds. */
+  /** The time of the next retransmission, in virtual milliseconds. */
   readonly retryAt: number;
 };
 
@@ -46,7 +49,9 @@ export type TimelineEvent =
   | { readonly kind: 'waits'; readonly at: number; readonly flight: InFlightMessage }
   /** A queued message was retransmitted, and arrives at `flight.at`. */
   | { readonly kind: 'resent'; readonly at: number; readonly flight: InFlightMessage }
+  /** A replica reported something worth showing, such as an election. */
   | { readonly kind: 'mark'; readonly at: number; readonly node: NodeId; readonly mark: Mark }
+  /** A client operation began. `finished` reports its outcome. */
   | { readonly kind: 'invoked'; readonly at: number; readonly node: NodeId; readonly operation: Operation }
   | {
       readonly kind: 'finished';
@@ -59,7 +64,7 @@ export type TimelineEvent =
 /** A node's input with its time and random number, as streamed to a student's browser. */
 export type SeatInput = { readonly at: number; readonly random: number; readonly input: NodeInput };
 
-/** An event at a student's own node. */
+/** An event at a student's own node. `heard` means that a message arrived from another node. */
 export type MirrorEvent =
   | {
       readonly kind: 'sent';

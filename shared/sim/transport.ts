@@ -13,8 +13,11 @@ export type TransportState = StreamsState & { readonly idle: IdleStreamsState };
 
 /**
  * Carries messages between nodes, which are identified by index. Replicas use TCP connections, so a partition delays
- * their messages, and drops them only if the connection closes or its queue overflows, or they expire. It always drops
- * client requests and datagrams.
+ * their messages, which are lost only if the connection closes, its queue overflows or they expire. Client requests and
+ * datagrams are not retransmitted, so a partition drops them.
+ * A lane is one of the connections between two nodes, and a stream is one direction of it. A stream stalls when a
+ * message goes unacknowledged: later ones queue behind it, and `retry` retransmits with backoff. A stalled stream
+ * `isNew` while it is still connecting, and `isDead` if the peer has closed it and this end has yet to find out.
  */
 export class Transport {
   readonly #setup: Setup;
@@ -41,6 +44,7 @@ export class Transport {
     return one !== other && (this.#rules.isHub(one) || this.#rules.isHub(other));
   }
 
+  /** Schedules a message's arrival, queues it or loses it. `number` counts the sender's messages. */
   send(from: number, to: number, number: number, body: MessageBody, now: number): void {
     const isUnobstructed =
       this.#streams.flow(from, to) &&
@@ -58,6 +62,7 @@ export class Transport {
       }
     }
     const arrivals = this.#network.send(from, to, number, trafficOf(body), now);
+    // A string is the reason why the message did not get through.
     if (typeof arrivals === 'string') {
       const delivery = this.#recordSent(from, to, number, body, now, now);
       const lane = this.#rules.laneOf(body);
@@ -90,6 +95,7 @@ export class Transport {
   /** Retransmits the first queued message. If it gets through, the rest follow. */
   retry({ at, from, to, lane }: Retry): void {
     const stalled = this.#streams.find(from, to, lane);
+    // The event is obsolete if the stream has since recovered, closed or been rescheduled.
     if (stalled?.retryAt !== at) return;
     const first = stalled.waiting[0]?.number ?? 0;
     if (!this.#getsThrough(from, to, first, stalled)) {
@@ -181,6 +187,7 @@ export class Transport {
     for (const stalled of this.#streams.stalled) {
       const { from, to, lane, isDead } = stalled;
       const redials = this.#rules.redialEvery(lane) !== undefined;
+      // A lane that redials replaces its streams in both directions. Otherwise only a peer's dead stream ends.
       const isObsolete = redials ? from === node || to === node : to === node && isDead;
       if (!isObsolete || !this.#network.isConnected(from, to, now)) continue;
       this.#drop(stalled, now);
@@ -306,6 +313,7 @@ export class Transport {
     return true;
   }
 
+  /** Returns a stream's stall. If there is none yet, starts one at `since` and schedules its first retransmission. */
   #stall(from: number, to: number, lane: number, since: number, now: number): StalledStream {
     const known = this.#find(from, to, lane);
     if (known !== undefined) {
@@ -323,6 +331,7 @@ export class Transport {
   }
 
   #enqueue(stalled: StalledStream, delivery: Delivery, now: number): void {
+    // A message may supersede the last one queued, but never the first, which is already being retransmitted.
     const last = stalled.waiting.length > 1 ? stalled.waiting.at(-1) : undefined;
     if (last !== undefined && this.#rules.repeats(delivery.body, last.body)) {
       stalled.waiting.pop();
@@ -360,6 +369,7 @@ export class Transport {
     else this.#stall(peer, node, lane, now, now).isDead = true;
   }
 
+  /** Tells `peer` of the close. The number is negative because the notice is not one of the node's own messages. */
   #notifyClosed(node: number, peer: number, lane: number, now: number): void {
     this.send(node, peer, -now, { kind: 'closed', lane }, now);
   }

@@ -271,6 +271,7 @@ export class World {
         return;
       }
       default:
+        // All remaining commands change the network.
         cluster.applyToLinks(command, () => this.leader);
         if (cluster.network.isPartitioned) this.#wholeSince = null;
         else this.#wholeSince ??= cluster.now;
@@ -293,8 +294,8 @@ export class World {
   }
 
   /**
-   * The initial state for a student's browser, with nothing that the node could not know. `heard`: when the node last
-   * heard from each peer.
+   * The state from which a student's browser starts to replay its node (see mirror.ts), with nothing that the node
+   * could not know. `heard` gives the time at which the node last heard from each peer.
    */
   seat(id: NodeId, heard: Table<number>): SeatMirror {
     const moves = this.moves.filter((move) => move.node === id);

@@ -144,17 +144,28 @@ export class LiveKey {
 
   /**
    * Two zones conflict if each one's first return precedes the other's last call. In order of first return, this
-   * compares the zone with its immediate predecessor and with those that follow up to its last call.
+   * compares the zone with the nearest ones before it, and with those that follow up to its last call.
    */
   #checkConflicts(zone: Zone): void {
     const start = this.#firstAfter(firstReturn(zone));
-    const before = this.#byFirstReturn[start - 1];
-    for (const other of [...(before === undefined ? [] : [before]), ...this.#within(start, lastCall(zone))]) {
+    for (const other of [...this.#before(start), ...this.#within(start, lastCall(zone))]) {
       if (other !== zone && firstReturn(other) < lastCall(zone) && firstReturn(zone) < lastCall(other)) {
         const named = [zone.write, zone.ended, zone.began, other.write, other.ended, other.began];
         this.#violate([...new Set(named)].filter((each) => each !== null));
         return;
       }
+    }
+  }
+
+  /**
+   * The zones before an index, backwards. It stops at one that was last called after all earlier ones had returned: an
+   * earlier zone that reached past it would conflict with it, which has been ruled out.
+   */
+  *#before(index: number): Generator<Zone> {
+    for (let i = index - 1; i >= 0; i--) {
+      const [zone, earlier] = [this.#byFirstReturn[i] as Zone, this.#byFirstReturn[i - 1]];
+      yield zone;
+      if (earlier !== undefined && firstReturn(earlier) < lastCall(zone)) return;
     }
   }
 

@@ -3,7 +3,7 @@ import type { Json } from '../../shared/base/json.ts';
 import { hasReturned, type Operation } from '../../shared/checker/history.ts';
 import { isLinearizable } from '../../shared/checker/linearizable.ts';
 import { LiveCheck } from '../../shared/checker/live.ts';
-import type { LiveVerdict } from '../../shared/checker/live-key.ts';
+import { LiveKey, type LiveVerdict } from '../../shared/checker/live-key.ts';
 import { decideRegister } from '../../shared/checker/register-blocks.ts';
 import { upTo } from '../../shared/checker/witness.ts';
 import { prepareLines } from '../support/checker/agreement.ts';
@@ -155,4 +155,28 @@ test('memory per key is bounded: an evicted value is undecided, and a recent sta
   expect(writeAll().returned(operation('read', 5000, 20_000)).kind).toBe('ok');
   expect(writeAll().returned(operation('read', 4999, 20_000)).kind).toBe('violated');
   expect(writeAll().returned(operation('read', 1, 20_000)).kind).toBe('undecided');
+});
+
+test('finds a conflict between two zones that have a concurrent write between them', () => {
+  const timed = (kind, value, call, ret, at) => ({
+    kind,
+    key: 'x',
+    value,
+    out: value,
+    call,
+    ret,
+    at,
+    line: {},
+  });
+  const operations = [
+    ['write', 'first', 0, 1],
+    ['write', 'unread', 0, 2],
+    ['write', 'last', 0, 3],
+    ['read', 'first', 4, 5],
+    ['read', 'last', 6, 7],
+  ].map((fields, at) => timed(...fields, at));
+  const key = new LiveKey('ok');
+  for (const { isReturn, operation } of momentsOf(operations))
+    key[isReturn ? 'returned' : 'called'](operation);
+  expect(key.verdict.kind).toBe('violated');
 });

@@ -32,7 +32,7 @@ test('a checkpoint that a restart would need does not wait for the rest that a s
 test('a checkpoint that blocks the class gives way to an urgent command, and stays due', async () => {
   let now = 0;
   // Every step of the copy fills a slice, as in a large cluster.
-  const clock = { now: () => (now += 10), after: (_: number, task: () => void) => queueMicrotask(task) };
+  const clock = { now: () => (now += 50), after: (_: number, task: () => void) => queueMicrotask(task) };
   const simulation = createSimulation(headerFor('etcd', 30, 5));
   const checkpointer = new Checkpointer(simulation.save());
   const checkpoints = new Checkpoints({ checkpointer, lastAt: 0 }, clock, expect.fail);

@@ -11,6 +11,8 @@ import { CpuBudget } from './cpu-budget.ts';
 /** Delays between work slices: none while the class is blocked, longer while it runs. */
 const BLOCKING_DELAY_MS = 0;
 const BACKGROUND_DELAY_MS = 10;
+/** A blocked class waits for all other work between two slices, so these are long. */
+const BLOCKING_SLICE_MS = 40;
 
 /** A finished checkpoint that is not yet written. `place`: its position in the recording. */
 export type PendingCheckpoint = Omit<Checkpoint, 'delta'> & {
@@ -91,7 +93,7 @@ export class Checkpoints {
     const copySlices = new Slices(this.#checkpointer.copy(simulation), this.#clock);
     let copied: readonly [CheckpointSource] | null;
     try {
-      while ((copied = copySlices.next()) === null) {
+      while ((copied = copySlices.next(BLOCKING_SLICE_MS)) === null) {
         if (isUrgent?.() === true) return;
         await sleep(this.#clock, BLOCKING_DELAY_MS);
       }

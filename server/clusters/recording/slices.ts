@@ -20,11 +20,11 @@ export class Slices<T> {
   }
 
   /** Runs one slice. Returns `[result]`, or null if there is more to do. Rethrows the work's errors. */
-  next(): readonly [T] | null {
+  next(sliceMs = SLICE_MS): readonly [T] | null {
     const startedAt = this.#clock.now();
     let elapsedMs = 0;
     try {
-      while (elapsedMs < SLICE_MS) {
+      while (elapsedMs < sliceMs) {
         const { done, value } = this.#work.next();
         if (done === true) return [value];
         elapsedMs = this.#clock.now() - startedAt;

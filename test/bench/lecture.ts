@@ -61,7 +61,7 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
   await server.kill();
   const returns = await crowd.delays('seat', STUDENTS, () => server.start());
   const restartCpuMs = server.cpuMs;
-  const stepMs = percentile(steps, 0.99);
+  const [stepMs, returnMs] = [percentile(steps, 0.99), percentile(returns, 0.99)];
   return [
     row('everybody has joined', joinMs, 'ms'),
     row('  compared with bare', joinMs / bare.joinMs, '×', 'target 2'),
@@ -75,12 +75,8 @@ async function measure(server: Server, crowd: Crowd, bare: Bare): Promise<Row[]>
     row('server CPU during the lesson', lessonCpuMs, 'ms', 'all threads'),
     row('  share of one core', 100 * busy, '%', 'target 50'),
     row('sent during the lesson', characters / 1e6, 'MB'),
-    row(
-      '99% are back after a restart',
-      percentile(returns, 0.99),
-      'ms',
-      'from the start of the process; target 4,000',
-    ),
+    row('99% are back after a restart', returnMs, 'ms', 'from the start of the process'),
+    row('  compared with bare joining', returnMs / bare.joinMs, '×', 'target 2.5'),
     row('  server CPU', restartCpuMs, 'ms'),
   ];
 }

@@ -32,7 +32,7 @@ export function onToolRequest(ctx: StepContext, tool: AdminCaller, request: Admi
 
 /**
  * Aborts this node's admin commands once it learns that it has been removed from the ring while still running
- * (service/StorageService.java, handleStateRemoving).
+ * (service/StorageService.java, handleStateRemoving). A movement in the stage `contact` or `farewell` continues.
  */
 export function stopIfRemoved(ctx: StepContext): void {
   const { state } = ctx;

@@ -23,7 +23,7 @@ export function cellsOf(change: Change, at: number, now: number, self: NodeId): 
     case 'assign': {
       const cell: Cell = { at, value: change.value, deleted: null };
       if (change.column !== null) return { [columnName(change.column)]: cell };
-      // A plain value deletes the collections, so that a read returns what was written last.
+      // A plain value deletes the set and the list, which would otherwise hide it from `read`. Counter shards stay.
       return { [VALUE]: cell, [ITEMS]: tombstone, [LIST]: tombstone };
     }
     case 'delete':

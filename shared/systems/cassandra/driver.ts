@@ -43,10 +43,10 @@ type Output = DriverOutput<CassandraDriverShape>;
 
 /**
  * The Java driver with a single contact point: the student's own node, which coordinates every request. It never
- * retries: under the default policy, a write timeout is left to the application.
+ * retries a statement: under the default policy, a write timeout is left to the application.
  *
  * It also plays the administrator's tool for `join` and `leave`. Such a command is kept in `errands`, and its
- * `errand-<id>` timer repeats the request every second until the reply is no longer `moving`.
+ * `errand-<id>` timer repeats the request every second until a final reply arrives or the command times out.
  */
 export const cassandraDriver: Driver<CassandraDriverShape> = {
   init: ({ self, knobs }) => ({ self, consistency: knobs.consistency, pending: {}, requests: 0 }),

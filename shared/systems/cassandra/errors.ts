@@ -41,7 +41,7 @@ export function errorOf(failure: Failure): string {
   }
 }
 
-/** A write that timed out may have taken effect (`info`). A rejected request or a failed read has not (`fail`). */
+/** `info` if the request may have taken effect, as a write that timed out may have. `fail` if it has not. */
 export function classOf(failure: Failure): 'fail' | 'info' {
   switch (failure.kind) {
     case 'write-timeout':

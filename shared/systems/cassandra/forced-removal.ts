@@ -1,6 +1,6 @@
 // The two forced ways to take a node off the ring. Neither re-replicates its data. Commands in progress are kept in
 // `state.lastResorts`, and the `last-resort` timer checks them every second. Their caller (`tool`) gets the reply
-// `moving` at once, and `moved` or `move-failed` at the end.
+// `moving` at once, unless the command is refused, and `moved` or `move-failed` at the end.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { generationOf } from './heartbeats.ts';
@@ -16,8 +16,8 @@ import type { Reply } from './requests.ts';
 
 /**
  * `nodetool removenode force` (service/StorageService.java, forceRemoveCompletion) ends a removal that is stuck,
- * for example because its coordinator died. It takes no node name: every node that is leaving or being removed is
- * dropped from the ring at once, and the new owners keep only what they have streamed so far.
+ * for example because its coordinator died. It takes no node name: every other node that is leaving or being
+ * removed is dropped from the ring at once, and the new owners keep only what they have streamed so far.
  */
 export function forceRemovals(ctx: StepContext, tool: AdminCaller): void {
   const { state } = ctx;
@@ -36,7 +36,7 @@ export function forceRemovals(ctx: StepContext, tool: AdminCaller): void {
 
 /**
  * `nodetool assassinate` (gms/Gossiper.java, assassinateEndpoint) drops a node from the ring, whatever its status,
- * if it stays silent for 30 seconds. For an unknown node that check is skipped.
+ * if it stays silent for 30 seconds. For an unknown node it drops nothing, and succeeds after a short wait.
  */
 export function startAssassination(ctx: StepContext, tool: AdminCaller, node: NodeId): void {
   const { state, now } = ctx;

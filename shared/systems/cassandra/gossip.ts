@@ -18,8 +18,8 @@ import type { CassandraState } from './types.ts';
 /**
  * One gossip round (gms/Gossiper.java). Every second a node increments its heartbeat and exchanges all known
  * heartbeats with one live peer, and sometimes also with a down peer and a seed. Heartbeats spread indirectly, so a
- * peer stays up as long as any path to it exists. It is marked down when its φ exceeds the threshold, and up again
- * only once it answers an echo. Each node decides this alone.
+ * peer can stay up without a direct link. It is marked down when its φ exceeds the threshold or it has restarted, and
+ * up again when it answers an echo or rejoins (`learnStatuses`). Each node decides this alone.
  */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
@@ -43,7 +43,7 @@ export function onGossip(ctx: StepContext): void {
   convictSilentPeers(ctx);
 }
 
-/** A starting node gossips with the seeds at once. */
+/** Gossips with every seed at once. */
 export function gossipToSeeds(ctx: StepContext): void {
   for (const seed of seedsFor(ctx.state)) sendSyn(ctx, seed);
 }
@@ -51,6 +51,7 @@ export function gossipToSeeds(ctx: StepContext): void {
 /**
  * Handles one step of an exchange: `syn` lists the sender's heartbeats, `ack` returns newer ones (`news`) and asks for
  * those that it lacks (`wanted`), and `ack2` supplies them. Nodes are identified by their index in the node list.
+ * All three may carry statuses, which can abort this node's commands or start a restoration. Echoes also arrive here.
  */
 export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipMessage): void {
   if (message.kind !== 'echo' && message.kind !== 'echo-ok' && message.statuses !== undefined) {
@@ -83,7 +84,7 @@ export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipM
 }
 
 export const GOSSIP_INTERVAL_MS = 1000;
-/** The number of seeds, the nodes that everyone gossips with more often. They are the first in the node list. */
+/** The number of seeds, the nodes that everyone gossips with more often. They are the first of `peersOf`. */
 const SEED_COUNT = 3;
 
 function sendSyn(ctx: StepContext, to: NodeId): void {
@@ -131,7 +132,7 @@ function markAlive(ctx: StepContext, node: NodeId): void {
   if (lookUp(state.durable.hints, node) !== undefined) dispatchHints(ctx);
 }
 
-/** Marks down each peer whose φ, the failure detector's measure of how overdue its heartbeat is, is too high. */
+/** Marks down each peer whose φ (how overdue its heartbeat is) is too high, then times out silent joining nodes. */
 function convictSilentPeers(ctx: StepContext): void {
   const { state, now } = ctx;
   const peers = peersOf(state);

@@ -11,9 +11,9 @@ type HintEntries = readonly (readonly [key: string, hint: number, cells: Cells])
 type HintAcks = readonly (readonly [key: string, hint: number])[];
 
 /**
- * Hinted handoff (hints/HintsService.java): the coordinator stores a write for a replica that missed it, unless
- * that replica has been down for longer than the hint window. This is best effort: a hint counts towards no level
- * but ANY, and is lost with the coordinator's disk. Returns true if a hint was stored.
+ * Hinted handoff (hints/HintsService.java): the coordinator stores a write for a replica that missed it, unless it is
+ * that replica, hints are disabled, or the replica has been down for longer than the hint window. This is best effort:
+ * a hint counts towards no level but ANY, and is lost with the coordinator's disk. Returns true if a hint was stored.
  */
 export function storeHint(ctx: StepContext, owner: NodeId, key: string, cells: Cells): boolean {
   const { state } = ctx;
@@ -46,7 +46,7 @@ export function scheduleHintDispatch(ctx: StepContext): void {
   setTimer(ctx, 'hints', DISPATCH_INTERVAL_MS);
 }
 
-/** Sends one batch of hints to each replica that is up. They are kept until it acknowledges them. */
+/** Sends one batch of hints to each replica that is up. Drops its expired hints first. Sending deletes none. */
 export function dispatchHints(ctx: StepContext): void {
   const { state } = ctx;
   const { hints } = state.durable;
@@ -79,7 +79,7 @@ export function onHintsOk(ctx: StepContext, from: NodeId, acks: HintAcks): void 
     from,
     done.map(([key]) => key),
   );
-  // The batch was full, so send the next one at once.
+  // A full batch was delivered and deleted, so send the next one at once.
   if (done.length === HINT_BATCH_SIZE) dispatchHints(ctx);
 }
 

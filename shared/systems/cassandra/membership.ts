@@ -4,11 +4,11 @@ import type { NodeId } from '../../sim/operation.ts';
 
 /**
  * A node's STATUS in gossip. A spare machine has none. A node is JOINING or LEAVING while rows are streamed to or
- * from it. A REMOVING node is dead, and the other nodes re-replicate its rows.
+ * from it. A REMOVING node is presumed dead, and the other nodes re-replicate its rows.
  */
 export type Status = 'NORMAL' | 'JOINING' | 'LEAVING' | 'REMOVING' | 'LEFT';
 
-/** A node's latest known status. The node increments `version` at each change, as does a node that removes it. */
+/** A node's latest known status. Each change increments `version`, except a joining node's timeout. */
 export type StatusEntry = {
   readonly status: Status;
   readonly version: number;
@@ -53,7 +53,7 @@ export type Removal = {
   stage: 'announce' | 'stream';
   /** When the `announce` stage ends. */
   readonly until: number;
-  /** The new owners that have not finished streaming. */
+  /** The new owners that the coordinator is still waiting for. */
   waiting: readonly NodeId[];
 };
 

@@ -8,7 +8,7 @@ import type { StatusEntry } from './membership.ts';
 
 /** Heartbeats, each with its node's index in the node list. */
 export type HeartbeatUpdates = readonly (readonly [index: number, heartbeat: number])[];
-/** The gossip statuses of the nodes that have joined or left since the start. */
+/** The gossip statuses of the nodes whose status has changed since the start. */
 export type Statuses = Readonly<Table<StatusEntry>>;
 export type Entries = readonly (readonly [key: string, cells: Cells])[];
 
@@ -118,5 +118,5 @@ export type MovementMessage =
     }
   /** Acknowledges the rows that a leaving node pushed. */
   | { readonly kind: 'stream-taken'; readonly id: string }
-  /** To a removal's coordinator: the sender has finished streaming the dead node's rows. */
+  /** To a removal's coordinator: the sender has fetched the dead node's rows, or given up on their sources. */
   | { readonly kind: 'restored'; readonly node: string };

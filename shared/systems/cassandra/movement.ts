@@ -1,7 +1,7 @@
 // A node's own bootstrap (`join`) or decommission (`leave`), advanced by a timer that fires every second.
 // - Bootstrap: `contact` (learn the cluster's state from a peer), `announce` (JOINING), `stream`, then NORMAL.
 // - Decommission: `announce` (LEAVING), `stream`, then `farewell` (keep gossiping LEFT for a while).
-// The command's caller (`tool`) gets the reply `moving` at once, and `moved` or `move-failed` at the end.
+// Unless refused, the caller (`tool`) gets the reply `moving` at once, and `moved` or `move-failed` at the end.
 
 import { unreachable } from '../../base/assert.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -117,7 +117,7 @@ export function recoverMovement(ctx: StepContext): void {
   if (status === 'LEAVING') setOwnStatus(ctx, 'NORMAL');
 }
 
-/** A bootstrapping node starts with no data, and with every peer marked down. */
+/** A bootstrapping node starts with no rows or Paxos state, and with every peer marked down. */
 function resetForBootstrap(ctx: StepContext): void {
   const { self, nodes, durable, down } = ctx.state;
   for (const key of keysOf(durable.rows)) delete durable.rows[key];

@@ -7,7 +7,7 @@ import { isServing, normalNodesOf, statusOf } from './statuses.ts';
 import { isAlive } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
-/** Checks that a bootstrap can start here: this node is not a member, and is not already joining or leaving. */
+/** Checks that a bootstrap can start here: this node is not serving, and is not already joining or leaving. */
 export function checkStart(state: CassandraState): string | null {
   if (isServing(state)) return MOVEMENT_ERRORS.exists(state.self);
   return state.movement === undefined ? null : MOVEMENT_ERRORS.running;

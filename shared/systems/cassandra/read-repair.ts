@@ -8,9 +8,9 @@ import { isAlive, send, type StepContext } from './step-context.ts';
 import type { ReadWork } from './work.ts';
 
 /**
- * Blocking read repair (service/reads/repair/BlockingReadRepair.java): contacted replicas that lack the merged
- * value are updated before the client gets it, so a later quorum read never returns an older one. At level ONE
- * there is nothing to compare.
+ * Blocking read repair (service/reads/repair/BlockingReadRepair.java): sends the merged value to the replicas whose
+ * rows differ from it. The client gets it once enough are up to date for the level (`onRepaired`), so that successive
+ * quorum reads are monotonic. At level ONE there is nothing to compare.
  */
 export function startReadRepair(ctx: StepContext, work: ReadWork, result: Cells): void {
   const digest = digestOf(cellsToRepair(work, result));
@@ -25,7 +25,7 @@ export function startReadRepair(ctx: StepContext, work: ReadWork, result: Cells)
   for (const node of stale) sendRepair(ctx, work, node);
 }
 
-/** Sends a slow repair to the remaining replicas too (BlockingPartitionRepair.java, maybeSendAdditionalWrites). */
+/** Also repairs the live replicas that sent no row (BlockingPartitionRepair.java, maybeSendAdditionalWrites). */
 export function sendAdditionalRepairs(ctx: StepContext, work: ReadWork): void {
   for (const node of work.replicas) {
     if (lookUp(work.rows, node) === undefined && isAlive(ctx.state, node)) sendRepair(ctx, work, node);

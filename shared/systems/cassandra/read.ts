@@ -74,13 +74,13 @@ export function onDigest(ctx: StepContext, from: NodeId, work: ReadWork, digest:
   advanceRead(ctx, work);
 }
 
-/** Speculative retry: the current stage is slow, so contact another replica. */
+/** Speculative retry: the current stage is slow, so contact further replicas, where the stage and level allow it. */
 export function onSpeculation(ctx: StepContext, work: ReadWork): void {
   if (work.stage === 'repair') sendAdditionalRepairs(ctx, work);
   else if (work.stage === 'digests' || speculatesAfterMismatch(ctx, work)) sendAdditionalRead(ctx, work);
 }
 
-/** After a digest mismatch, only reads of at least a quorum speculate (AbstractReadRepair.java, shouldSpeculate). */
+/** True for reads of at least a quorum, except at EACH_QUORUM (AbstractReadRepair.java, shouldSpeculate). */
 function speculatesAfterMismatch({ state }: StepContext, { consistency, required }: ReadWork): boolean {
   return consistency !== 'EACH_QUORUM' && required >= quorumOf(state.knobs.replicationFactor);
 }
@@ -140,7 +140,7 @@ function compareDigests(ctx: StepContext, work: ReadWork): void {
   else resolveRows(ctx, work);
 }
 
-/** Asks each contacted replica for its row, even one that sent no digest (AbstractReadRepair.java, startRepair). */
+/** Asks contacted replicas for the missing rows, even those with no digest (AbstractReadRepair.java, startRepair). */
 function requestMissingRows(ctx: StepContext, work: ReadWork): void {
   restartSpeculationTimer(ctx, work);
   for (const node of work.replicas.slice(0, work.contacted)) {

@@ -20,9 +20,9 @@ import type { CassandraState } from './types.ts';
 import type { Reply } from './requests.ts';
 
 /**
- * Starts a removal at its coordinator (service/StorageService.java, removeNode), and tells the caller, `tool`, that it
- * is in progress (`moving`). A dead node cannot stream its rows, so each new owner fetches each range from one other
- * live replica. Rows which that replica has missed are then missing on the new owner too, until the next repair.
+ * Starts a removal at its coordinator (service/StorageService.java, removeNode), and replies `moving` to the caller,
+ * `tool`, unless it is refused. A dead node cannot stream its rows, so each new owner fetches each range from one
+ * other live replica. Rows which that replica has missed are then missing on the new owner too, until a repair.
  */
 export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId): void {
   const { state, now } = ctx;
@@ -39,8 +39,8 @@ export function startRemoval(ctx: StepContext, tool: AdminCaller, node: NodeId):
 }
 
 /**
- * Starts fetching the ranges that this node gains from each REMOVING node. It runs at startup, when gossip brings
- * statuses, and when this node announces a removal itself.
+ * If this node is NORMAL, starts fetching the ranges that it gains from each REMOVING node. It runs at startup, when
+ * gossip brings statuses, and when this node announces a removal itself.
  */
 export function restoreRanges(ctx: StepContext): void {
   const { state, now } = ctx;
@@ -96,7 +96,7 @@ export function endRemoval(ctx: StepContext, { tool }: Removal, reply: Reply): v
   finishCommand(ctx, tool, reply);
 }
 
-/** Requests the outstanding rows again. Gives up on sources that are down or gone, and on all after the timeout. */
+/** Retries while the node is REMOVING. Gives up on sources that are down or gone, and on all after the timeout. */
 function retryRestoration(ctx: StepContext, node: NodeId, restoration: Restoration): void {
   const { state } = ctx;
   if (statusOf(state, node) !== 'REMOVING') {
@@ -139,11 +139,11 @@ function advanceRemoval(ctx: StepContext, removal: Removal): void {
   if (removal.waiting.length === 0) complete(ctx, removal);
 }
 
-/** Unless the node has restarted, gossips it as REMOVING, which makes its live new owners fetch its rows. */
+/** Unless the node has restarted or is LEFT, gossips it as REMOVING, which makes its live new owners fetch its rows. */
 function announce(ctx: StepContext, removal: Removal): void {
   const { state } = ctx;
   const { node } = removal;
-  // If another command has removed the node meanwhile, its generation is no longer known either.
+  // A node that has become LEFT meanwhile causes the same error as one that has restarted.
   if (statusOf(state, node) === 'LEFT' || knownGeneration(state, node) !== removal.generation) {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(node), 'fail'));
     return;

@@ -22,7 +22,7 @@ import type { CassandraState } from './types.ts';
 import type { Requester, RepairWork } from './work.ts';
 
 /**
- * Starts `nodetool repair` on this node (repair/RepairJob.java). It is the only anti-entropy, and an operator must
+ * Starts `nodetool repair` on this node (repair/RepairJob.java). It never starts by itself: an operator must
  * run it. Each neighbour sends a Merkle tree of the keys that it shares with this node. Rows in differing leaves
  * are fetched, merged and pushed back. If a neighbour is marked down, the repair fails before it starts.
  *
@@ -95,7 +95,7 @@ export function onRepairTimeout(ctx: StepContext, work: RepairWork): void {
 /** The timeout of a whole repair, in ms. It is enough for the few keys of a simulated cluster. */
 const REPAIR_TIMEOUT = 10_000;
 
-/** Moves to the next stage once every neighbour has answered the current one. */
+/** Moves to the next stage once every neighbour asked in the current one has answered. */
 function advanceRepair(ctx: StepContext, work: RepairWork): void {
   while (work.waiting.length === 0) {
     if (work.stage === 'pushes') {
@@ -116,7 +116,7 @@ function fetch(ctx: StepContext, work: RepairWork): void {
   }
 }
 
-/** Pushes the differing rows to all neighbours: data from one may be new even to those that matched this node. */
+/** Pushes differing rows to every neighbour that shares them: they may be new even to one that matched this node. */
 function push(ctx: StepContext, work: RepairWork): void {
   const { state } = ctx;
   work.stage = 'pushes';

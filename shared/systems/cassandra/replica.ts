@@ -34,8 +34,8 @@ import type { Request } from './requests.ts';
  * Apache Cassandra 4: a ring of equal nodes, RF replicas of each key, and a consistency level per request. Any node
  * can coordinate. Every cell has a timestamp, and the last write wins; there are no siblings.
  *
- * At ONE, both sides of a partition stay available, and the later timestamp silently wins. At QUORUM, a key is
- * available only on the side that has a majority of its replicas.
+ * At ONE, a key is available on each side of a partition that has a replica of it, and the later timestamp silently
+ * wins. At QUORUM, it is available only on the side that has a majority of its replicas.
  */
 export const cassandra: Protocol<CassandraShape> = {
   name: 'cassandra',
@@ -52,7 +52,7 @@ export const cassandra: Protocol<CassandraShape> = {
 
 /**
  * A run starts with the cluster in its steady state: every node is up, and heartbeats arrive once a second. A restarted
- * node knows its peers from disk, and treats them as down until it hears from them (see onStart).
+ * node knows its peers from disk, and treats them as down until they answer an echo (see onStart).
  */
 function init(config: Config<CassandraKnobs>, durable: Durable | null): CassandraState {
   const { self, nodes, members, incarnation } = config;

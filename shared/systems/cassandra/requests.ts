@@ -79,7 +79,7 @@ export type Reply =
   /** A conditional write was `accepted` by some replicas, but not by a quorum. It may still take effect. */
   | { readonly kind: 'cas-unknown'; readonly accepted: number }
   | { readonly kind: 'invalid'; readonly error: string }
-  /** The node has not joined the ring, or has left it. */
+  /** The node has not joined the ring, has left it, or is being removed. */
   | { readonly kind: 'not-serving' }
   | {
       readonly kind: 'repair-failed' | 'move-failed';

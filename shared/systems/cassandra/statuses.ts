@@ -1,6 +1,6 @@
-// The gossip statuses of nodes, and the ring that follows from them. A node goes from JOINING to NORMAL, and then
-// through LEAVING (decommission) or REMOVING (removed by another node) to LEFT. Only changed statuses are stored: a
-// node without an entry is NORMAL if it was an initial member, and otherwise a spare machine.
+// The gossip statuses of nodes, and the ring that follows from them. A node usually goes from JOINING to NORMAL, and
+// then through LEAVING (decommission) or REMOVING (removed by another node) to LEFT. Only changed statuses are stored:
+// a node without an entry is NORMAL if it was an initial member, and otherwise a spare machine.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import { firstArrival } from '../../data/phi-accrual.ts';
@@ -11,7 +11,7 @@ import { ringOf, type StepContext } from './step-context.ts';
 import type { Status, StatusEntry } from './membership.ts';
 import type { CassandraState } from './types.ts';
 
-/** A node's lifecycle status, as far as this node knows. Null if it has never been a member. */
+/** A node's lifecycle status, as far as this node knows. Null for a spare machine without an entry. */
 export function statusOf(
   { members, nodes, durable }: Pick<CassandraState, 'members' | 'nodes' | 'durable'>,
   node: NodeId,
@@ -25,7 +25,7 @@ export function isServing(state: CassandraState): boolean {
   return ringOf(state).includes(state.self) && statusOf(state, state.self) !== 'REMOVING';
 }
 
-/** True if this node is a member or is joining. */
+/** True if this node is NORMAL, JOINING or LEAVING. False if it is REMOVING, although it is then still on the ring. */
 export function isActive(state: CassandraState): boolean {
   return ['NORMAL', 'JOINING', 'LEAVING'].includes(statusOf(state, state.self) ?? '');
 }
@@ -35,13 +35,13 @@ export function normalNodesOf(state: CassandraState): readonly NodeId[] {
   return state.nodes.filter((node) => statusOf(state, node) === 'NORMAL');
 }
 
-/** The nodes that gossip: those on the ring, and those joining it. */
+/** The nodes on the ring, even if REMOVING, and those joining it. This node is included if it is one of them. */
 export function peersOf(state: CassandraState): readonly NodeId[] {
   if (state.members === undefined && state.durable.statuses === undefined) return state.nodes;
   return state.nodes.filter((node) => !['LEFT', null].includes(statusOf(state, node)));
 }
 
-/** The statuses to include in gossip. There are none until a node has joined or left. */
+/** The statuses to include in gossip. There are none until a node's status has changed. */
 export function statusesOf({ durable }: CassandraState): { readonly statuses?: Statuses } {
   return durable.statuses === undefined ? {} : { statuses: { ...durable.statuses } };
 }
@@ -57,7 +57,7 @@ export function declareStatus(ctx: StepContext, node: NodeId, status: 'REMOVING'
   setStatus(ctx, node, { status, version: nextVersion(ctx, node), by: ctx.state.self });
 }
 
-/** Merges gossiped statuses. For each node, the later one wins. */
+/** Merges gossiped statuses. The later one wins. If `isForgotten`, this node reasserts its own with a new version. */
 export function learnStatuses(ctx: StepContext, statuses: Statuses): void {
   const { state } = ctx;
   for (const node of keysOf(statuses)) {
@@ -117,7 +117,7 @@ function isLater(incoming: StatusEntry, known: StatusEntry | undefined): boolean
   return incoming.status === known.status ? incoming.by < known.by : incoming.status === 'LEFT';
 }
 
-/** True if a peer has timed out this joining node, which must then gossip its status with a new version. */
+/** True if the statuses differ at the same version, for example after a peer has timed out this node as a joiner. */
 function isForgotten(incoming: StatusEntry, own: StatusEntry): boolean {
   return incoming.version === own.version && incoming.status !== own.status;
 }

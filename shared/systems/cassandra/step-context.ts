@@ -21,7 +21,7 @@ export type StepContext = StepContextOf<CassandraShape> & {
   draws: number;
 };
 
-/** The result of one part of a lightweight transaction: the row for a read, and otherwise a reply. */
+/** The result of one part of a lightweight transaction: the row for a successful read, and otherwise a reply. */
 export type PartOutcome = Reply | { readonly kind: 'cells'; readonly cells: Cells };
 
 export function send(ctx: StepContext, to: NodeId, message: Message): void {
@@ -70,7 +70,7 @@ function nearestFirst({ self }: CassandraState, nodes: readonly NodeId[]): NodeI
   return [...nodes.filter((node) => node === self), ...nodes.filter((node) => node !== self)];
 }
 
-/** True unless this node's failure detector has marked `node` as down. */
+/** True unless this node has marked `node` as down, whether for its silence or after a restart or bootstrap. */
 export function isAlive(state: CassandraState, node: NodeId): boolean {
   return lookUp(state.down, node) === undefined;
 }

@@ -27,7 +27,7 @@ export function apply(ctx: StepContext, key: string, cells: Cells): boolean {
   return true;
 }
 
-/** Like `apply`, for cells from a hint, repair or stream. Also logs each value that loses to a later timestamp. */
+/** Like `apply`, for cells from a hint, repair or stream. Also logs each value that loses to a newer value. */
 export function applyLate(ctx: StepContext, key: string, cells: Cells, from: NodeId): boolean {
   const { self } = ctx.state;
   const before = rowOf(ctx.state, key);
@@ -48,7 +48,7 @@ export function digestOf(cells: Cells): number {
   return streamSeed(0, canonical(cells));
 }
 
-/** Purges tombstones older than gc_grace. A replica that has still missed the delete will never learn of it. */
+/** Purges tombstones older than gc_grace. A replica that missed the delete can then no longer learn of it here. */
 export function compact(ctx: StepContext): void {
   const { state } = ctx;
   const { rows } = state.durable;

@@ -50,7 +50,7 @@ export function streamsToRestore(state: CassandraState, dead: NodeId): StreamSes
   return streamsOf(state, before, after, sources);
 }
 
-/** Requests rows from every node that has sent none. Safe to repeat, since a node may have restarted meanwhile. */
+/** Requests rows from every node in `waiting`. Safe to repeat, since a node may have restarted meanwhile. */
 export function requestRows(ctx: StepContext, { id, waiting, before, after }: StreamSession): void {
   for (const node of waiting) send(ctx, node, { kind: 'stream-ask', id, before, after });
 }

@@ -5,9 +5,9 @@ import type { StepContext } from './step-context.ts';
 import type { AdminCaller } from './membership.ts';
 import type { Reply } from './requests.ts';
 
-/** Cassandra's RING_DELAY: how long a ring change waits for gossip to spread it before streaming, in ms. */
+/** Cassandra's RING_DELAY: how long a ring change waits for gossip to spread a status or bring news, in ms. */
 export const RING_DELAY = 30_000;
-/** How long a stream may go unanswered before it fails, in ms (internode_streaming_tcp_user_timeout). */
+/** How long a streaming session may take before it is given up, in ms (internode_streaming_tcp_user_timeout). */
 export const STREAM_TIMEOUT = 300_000;
 
 /** Checks a command's progress again in a second. */

@@ -34,7 +34,8 @@ import type { Ballot, PaxosState } from './messages.ts';
  * 3. Propose the write if its condition holds. Otherwise, and for a read, propose an empty update.
  * 4. Commit the write, if the condition held. An empty update is not committed.
  *
- * On meeting a higher ballot, it backs off for up to 100 ms and starts again, until the contention timeout.
+ * On meeting a higher ballot, it backs off for up to 100 ms and starts again, until the contention timeout. But if
+ * the client's write was accepted by some replicas and not by a quorum, the outcome is reported as unknown.
  */
 export function startTransaction(
   ctx: StepContext,
@@ -120,7 +121,7 @@ export function onProposed(
   }
 }
 
-/** Resumes a transaction after its read, or after the commit of another proposer's unfinished proposal. */
+/** Resumes a transaction after its read, or after the commit of an earlier, unfinished proposal. */
 export function onPartEnded(ctx: StepContext, work: TransactionWork, outcome: PartOutcome): void {
   if (outcome.kind === 'cells') onRow(ctx, work, outcome.cells);
   else if (outcome.kind === 'written') prepare(ctx, work);
@@ -156,7 +157,7 @@ function prepare(ctx: StepContext, work: TransactionWork): void {
   for (const node of work.replicas) send(ctx, node, { kind: 'prepare', id, key, ballot });
 }
 
-/** A quorum has promised. A proposal that was accepted but not committed must be completed first. */
+/** A quorum has promised. A non-empty proposal that was accepted but not committed must be completed first. */
 function onPromises(ctx: StepContext, work: TransactionWork): void {
   const answers = keysOf(work.answers).map((node) => ({ node, ...lookUp(work.answers, node) }));
   const accepted = newestOf(answers.map((answer) => answer.accepted ?? null));

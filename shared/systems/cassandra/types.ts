@@ -82,9 +82,9 @@ export type CassandraState = {
   readonly work: Table<Work>;
   /** How many times this node has started, counting from 1. */
   readonly incarnation: number;
-  /** The counter behind request IDs: how many have been issued since this process started. */
+  /** The counter behind request and streaming session IDs: how many have been issued since this process started. */
   started: number;
-  /** The last write timestamp issued, in µs. The next is higher even if the clock goes back. */
+  /** The last write or ballot timestamp issued, in µs. The next is higher even if the clock goes back. */
   timestamp: number;
   /** True while the timer for sending hints is set, which it is only after hints have been stored. */
   dispatching: boolean;

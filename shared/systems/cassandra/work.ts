@@ -1,5 +1,5 @@
-// The state that a coordinator keeps for each request in progress. `required` is always the number of replicas that
-// must respond for the consistency level.
+// The state that a coordinator keeps for each request in progress. `required` is the number of responses that the
+// consistency level needs. For a write, `requiredFor` in write.ts adds the pending replicas.
 
 import type { Table } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
@@ -32,9 +32,9 @@ export type WriteWork = {
   readonly required: number;
   /** The reply to the requester on success. */
   readonly success: Reply;
-  /** Replicas that have not answered yet. */
+  /** The replicas that were sent the write and have not answered yet. */
   waiting: NodeId[];
-  /** The number of acknowledgements. At level ANY, stored hints count too. */
+  /** The number of acknowledgements. At level ANY, hints stored for down replicas count too. */
   received: number;
   /** True once the requester has been told of success. */
   told: boolean;
@@ -59,7 +59,7 @@ export type ReadWork = {
   readonly readsWholeRow: boolean;
   readonly consistency: Consistency;
   readonly required: number;
-  /** The live replicas, nearest first. The first `contacted` of them have been sent a request. */
+  /** The replicas that were up at the start, nearest first. The first `contacted` of them have been sent a request. */
   readonly replicas: readonly NodeId[];
   contacted: number;
   /** What it waits for. `digests`: one row and digests. `rows`: full rows, after a mismatch. `repair`: repair acks. */
@@ -89,12 +89,12 @@ export type TransactionWork = {
   readonly participants?: number;
   /** The contention deadline, in ms. */
   readonly deadline: number;
-  /** `commit` waits for the commit of another proposer's proposal. `pause` is the backoff after contention. */
+  /** `commit` waits for the commit of an earlier, unfinished proposal. `pause` is the backoff after contention. */
   stage: 'prepare' | 'read' | 'propose' | 'commit' | 'pause';
   ballot: Ballot;
   /** The highest ballot timestamp seen. The next ballot must exceed it. */
   highest: number;
-  /** The current proposal. `finishing` is true if it completes another proposer's unfinished one. */
+  /** The current proposal. `finishing` is true if it completes an earlier, unfinished one. */
   proposal: Proposal | null;
   finishing: boolean;
   /** The row that the condition was checked against. `applies` is true if it held. */

@@ -46,9 +46,9 @@ export function startPlainWrite(
 }
 
 /**
- * Coordinates a write (service/StorageProxy.java). It goes to every live replica, with a hint for each down one,
- * and succeeds once the level's number of replicas has acknowledged it. If too few are up, it fails before anything
- * is sent, except at ANY, where a hint is enough. A write that times out is not undone where it has arrived.
+ * Coordinates a write (service/StorageProxy.java). It goes to every live replica, with hints for down ones if
+ * `storeHint` allows, and succeeds once the level's number of replicas has acknowledged it. If too few are up, it fails
+ * before anything is sent, except at ANY, where a hint is enough. A write that times out is not undone.
  */
 export function startWrite(ctx: StepContext, requester: Requester, write: Write): void {
   const { state } = ctx;
@@ -117,7 +117,7 @@ function sendWrite(
     );
   }
   for (const node of replicas) {
-    // Every down replica gets a hint, but only at ANY does that count as an acknowledgement.
+    // `storeHint` may store a hint for a down replica, but only at ANY does that count as an acknowledgement.
     if (!up.includes(node) && storeHint(ctx, node, key, cells) && consistency === 'ANY') work.received++;
   }
   advanceWrite(ctx, work);
@@ -131,7 +131,7 @@ export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void
   advanceWrite(ctx, work);
 }
 
-/** Stores a hint for each replica that has not acknowledged, even if the write has already succeeded. */
+/** Tries to store a hint for each replica still in `waiting`, even if the write has already succeeded. */
 export function onWriteTimeout(ctx: StepContext, work: WriteWork): void {
   const { asker: requester, type, consistency, required, received } = work;
   for (const node of work.waiting) storeHint(ctx, node, work.key, work.cells);
@@ -144,13 +144,13 @@ function targetsOf(state: CassandraState, key: string): NodeId[] {
   return [...replicasOf(state, key), ...pendingReplicasOf(state, key)];
 }
 
-/** The number of acknowledgements needed. Each pending replica adds one (ConsistencyLevel.blockForWrite). */
+/** The acknowledgements needed. Except at ANY, each pending replica adds one (ConsistencyLevel.blockForWrite). */
 function requiredFor(state: CassandraState, key: string, consistency: Consistency): number {
   const required = blockFor(consistency, state.knobs.replicationFactor);
   return consistency === 'ANY' ? required : required + pendingReplicasOf(state, key).length;
 }
 
-/** Reports success once (`told`), but keeps the write until all replicas answer, since silent ones need hints. */
+/** Reports success once (`told`), but keeps the write while `waiting` has replicas, since they may need hints. */
 function advanceWrite(ctx: StepContext, work: WriteWork): void {
   if (!work.told && work.received >= work.required) {
     work.told = true;

@@ -1,5 +1,7 @@
 // The administrator's tool, which runs in the client. job.ts describes its steps. Most steps send one request to each
 // of `job.targets` in turn (`askNext`), and `onStepDone` then chooses the next step.
+// After a failure, `revert` takes back the addition or removal of a node, and `rollback` a batch's switch and its
+// tasks. `undo` follows a failed fetch: it takes back the switch too, but leaves the servers their unfinished tasks.
 
 import { lookUp } from '../../base/table.ts';
 import type { NodeId, Operation, Outcome } from '../../sim/operation.ts';
@@ -13,11 +15,10 @@ import { requestOf } from './job-requests.ts';
 import type { Reply } from './types.ts';
 
 /**
- * Starts a join or leave, automating the manual steps in Voldemort's documentation. A new server is first
- * added to cluster.xml without partitions. `voldemort-rebalance` then moves partitions in batches, and for
- * each batch all servers switch or roll back. Finally, a node without partitions is removed. Every server
- * must respond, and a change that fails halfway needs manual repair
- * (client/rebalance/RebalanceController.java; client/protocol/admin/AdminClient.java, rebalanceStateChange).
+ * Starts a join, a leave or `clear-rebalance`, automating the manual steps in Voldemort's documentation. A new server
+ * is first added to cluster.xml without partitions, `voldemort-rebalance` moves partitions in batches, and a leaving
+ * node is removed last. Every server must respond. A change that fails halfway may need `clear-rebalance` as a manual
+ * repair (client/rebalance/RebalanceController.java; client/protocol/admin/AdminClient.java, rebalanceStateChange).
  */
 export function startJob(ctx: ClientContext, operation: Operation): void {
   const job = createJob(operation, ctx.state.nodes);
@@ -71,7 +72,7 @@ function sendRequest(ctx: ClientContext, job: Job, node: NodeId): void {
   callWithTimeout(ctx, { node, purpose: 'job', job: id }, requestOf(job, node), ADMIN_TIMEOUT_MS);
 }
 
-/** The other steps carry on past a failed server: `bootstrap` needs only one, and undoing a change is best effort. */
+/** `bootstrap` needs only one server, `steal` collects its failures, and taking back a change is best effort. */
 function mustAllAnswer(step: JobStep): boolean {
   return ['check', 'interim', 'change', 'farewell', 'repair', 'restore'].includes(step);
 }
@@ -133,7 +134,7 @@ function checkMetadata(ctx: ClientContext, job: Job, current: Cluster): void {
   startStep(ctx, job, 'check', isClearRebalance(job) ? nodes : nodes.filter(isAsked));
 }
 
-/** The servers' metadata has been collected. Refuses the job, or plans its batches and makes the first change. */
+/** Given the metadata, starts `restore` for `clear-rebalance`. Any other job is refused, or planned and started. */
 function runJob(ctx: ClientContext, job: Job): void {
   const { nodes, knobs } = ctx.state;
   const { kind, key } = job.operation;
@@ -167,7 +168,7 @@ function plan(job: Job, current: Cluster, final: Cluster): void {
   job.clusters = batchesOf(current, final, typeof size === 'number' ? size : Number.MAX_SAFE_INTEGER);
 }
 
-/** Switches the servers to the next batch's cluster.xml. After the last batch, a leaving node is removed from it. */
+/** Switches the servers to the next batch's cluster.xml. After the last, starts `farewell` or completes a join. */
 function startBatch(ctx: ClientContext, job: Job): void {
   const { kind, key } = job.operation;
   const [before, after] = job.clusters.slice(job.batch);
@@ -183,7 +184,7 @@ function startBatch(ctx: ClientContext, job: Job): void {
   } else completeJob(ctx, job, before.nodes);
 }
 
-/** All servers have switched. For a while, new owners proxy to the old ones (RebalanceController.java, proxyPause). */
+/** If the batch has tasks, pauses while new owners proxy to the old ones (RebalanceController.java, proxyPause). */
 function onBatchSwitched(ctx: ClientContext, job: Job): void {
   if (job.tasks.length === 0) {
     job.batch++;

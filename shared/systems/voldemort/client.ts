@@ -46,13 +46,13 @@ export type ClientState = {
   jobs?: Table<Job>;
   readonly knobs: VoldemortKnobs;
   readonly detector: Detector;
-  /** Pending data operations, by operation ID. */
+  /** Data operations that are pending or still await late replies, by operation ID. */
   readonly tasks: Table<Task>;
   /** Outstanding requests, by request ID. */
   readonly calls: Table<Call>;
   /** The last request ID issued. */
   requests: number;
-  /** For each key, the vector clock that this client last read or wrote. */
+  /** For each key, the vector clock of this client's last successful `read` operation or put. */
   readonly read: Table<VectorClock>;
   /** True while the timer for pinging unavailable servers is running. */
   probing: boolean;
@@ -91,7 +91,7 @@ export function call(ctx: ClientContext, call: Call, request: Request): void {
   callWithTimeout(ctx, call, request, timeoutFor(detector, call.node, knobs.routingTimeout));
 }
 
-/** Sends a request as an admin tool does: without a failure detector, waiting for up to `timeoutMs`. */
+/** Sends a request that times out after `timeoutMs`. Admin jobs use this directly, bypassing the failure detector. */
 export function callWithTimeout(
   { state, outputs }: ClientContext,
   call: Call,
@@ -104,7 +104,7 @@ export function callWithTimeout(
   outputs.push({ kind: 'request', to: call.node, id, request });
 }
 
-/** Ends a call that got a reply, and updates the failure detector. Returns undefined if it had already ended. */
+/** Ends an answered call and, except for a job, updates the failure detector. Undefined if it had already ended. */
 export function completeCall(ctx: ClientContext, id: number): Call | undefined {
   const ended = endCall(ctx, id);
   if (ended === undefined || ended.purpose === 'job') return ended;
@@ -113,7 +113,7 @@ export function completeCall(ctx: ClientContext, id: number): Call | undefined {
   return ended;
 }
 
-/** Ends a call that got no reply, and updates the failure detector. */
+/** Ends a failed call and, except for a probe or a job, updates the failure detector. */
 export function failCall(ctx: ClientContext, id: number): Call | undefined {
   const ended = endCall(ctx, id);
   if (ended === undefined || ended.purpose === 'probe' || ended.purpose === 'job') return ended;

@@ -6,9 +6,9 @@ import { partitionOf, partitionsOf } from '../common/ring.ts';
  * positions are fixed when the cluster is created. Only their owners change (cluster/Cluster.java).
  */
 export type Cluster = {
-  /** Incremented whenever a server gets a new cluster.xml. Servers that took the same change have the same version. */
+  /** The request `set-cluster` carries the tool's number, and `change-state` adds one to the server's (metadata.ts). */
   readonly version: number;
-  /** In node order. A node without partitions stores no data. */
+  /** In node order. A node without partitions owns no keys. */
   readonly nodes: readonly NodeId[];
   /** The owner of each partition, by partition number. */
   readonly owners: readonly NodeId[];

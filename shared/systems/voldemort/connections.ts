@@ -8,10 +8,10 @@ export const PROXIES = 1;
 export const FETCHES = 2;
 
 /**
- * A server acts as a client of its peers, and closes a connection whose response is overdue
+ * A real server acts as a client of its peers, and closes a connection whose response is overdue
  * (store/socket/clientrequest/ClientRequestExecutor.java, `checkTimeout`). For slops and partitions that
  * timeout is a day, but the connection must open within a minute
- * (client/protocol/admin/AdminClientConfig.java).
+ * (client/protocol/admin/AdminClientConfig.java). Here redirect.ts, rebalance.ts and slops.ts close the connections.
  */
 export const streams: StreamsOf<VoldemortShape> = {
   lanes: 3,

@@ -10,7 +10,7 @@ export type ServerStats = {
   /** The number of requests that ended in this interval, and how many of them got a reply. */
   total: number;
   successes: number;
-  /** The number of failed connection attempts. */
+  /** The number of failed connection attempts in this interval. */
   refused: number;
   /** Whether a connection is open. That decides which timeout applies, and whether a failure counts as `refused`. */
   connected: boolean;
@@ -20,7 +20,7 @@ export type ServerStats = {
 /**
  * The threshold failure detector (cluster/failuredetector/ThresholdFailureDetector.java). A server is marked
  * unavailable if, within five minutes, under 95% of at least 30 requests succeed or ten connection attempts fail. It
- * recovers when it answers a probe, sent every ten seconds. Until it is marked, each request to it must time out.
+ * recovers when it answers a probe, sent every ten seconds. Until it is marked, requests are still sent to it.
  */
 export function isAvailable({ servers }: Detector, node: NodeId): boolean {
   return lookUp(servers, node)?.available ?? true;
@@ -66,6 +66,7 @@ const CONNECTION_TIMEOUT = 500;
 /** The interval for probing unavailable servers, in milliseconds. */
 export const PROBE_INTERVAL_MS = 10_000;
 
+/** A server's statistics. Creates them if absent, and starts a new counting interval if the last one is over. */
 function statsOf({ servers }: Detector, node: NodeId, now: number): ServerStats {
   const server = (servers[node] ??= {
     since: now,

@@ -118,7 +118,7 @@ function startOperation(ctx: ClientContext, task: Task): StageResult | null {
   return startGet(ctx, task);
 }
 
-/** Passes a reply, or null for a failed request, to whatever sent it. Replies from before a refresh are ignored. */
+/** Passes a reply, or null for a failure, to its slop, job or task. A stage ignores those predating a refresh. */
 function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | null): void {
   if (call?.purpose === 'slop' && reply === null) onSlopFailed(ctx, call);
   if (call?.purpose === 'job') onJobAnswer(ctx, call.job, call.node, reply);
@@ -129,7 +129,7 @@ function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | 
   else if (call.refreshes === task.refreshes) proceed(ctx, task, onResponse(ctx, task, call.node, reply));
 }
 
-/** Handles a bootstrap reply: tries the next server, or stores cluster.xml and starts or resumes the operation. */
+/** Tries the next server, or stores cluster.xml and starts or resumes the operation, which fails at REFRESHES_MAX. */
 function onBootstrap(
   ctx: ClientContext,
   task: Task,
@@ -146,7 +146,7 @@ function onBootstrap(
   return { kind: 'failed', class: 'fail', error: `${REFRESHES_MAX} metadata refresh attempts failed.` };
 }
 
-/** A server crashed, so all requests to it have failed. */
+/** A server crashed or refused a request, so all outstanding requests to it fail. */
 function onDisconnected(ctx: ClientContext, node: NodeId): void {
   for (const id of keysOf(ctx.state.calls)) {
     if (lookUp(ctx.state.calls, id)?.node === node) onCallEnded(ctx, failCall(ctx, Number(id)), null);
@@ -186,7 +186,7 @@ function onStageEnded(ctx: ClientContext, task: Task, ended: StageResult): Stage
   }
 }
 
-/** The read stage has finished: returns its result, or starts the write that depends on it. */
+/** The read stage has finished: ends the operation, or starts the write that depends on it. */
 function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versioned[]): StageResult | null {
   const { kind, key, value: item = null } = task.operation;
   const versions = resolve(found, ctx.state.knobs.resolver);

@@ -4,9 +4,10 @@ import { isAvailable } from './detector.ts';
 import type { Task } from './task.ts';
 
 /**
- * Hinted handoff (store/slop/HintedHandoff.java). Once a write has its quorum, the client stores a slop
- * (Voldemort's name for a hint) on another node for each owner that missed it. That node may also be an owner
- * (HandoffToAnyStrategy.java). Slops never count towards a quorum, and a failed write creates none.
+ * Hinted handoff (store/slop/HintedHandoff.java). If it is enabled, the client tries to store a slop (Voldemort's name
+ * for a hint) on another node for each owner that missed a write. That node may also be an owner
+ * (HandoffToAnyStrategy.java). Slops never count towards a quorum. pipeline.ts calls this once a write has its quorum,
+ * and for each owner that fails after the outcome is settled, even if that outcome was a failure.
  */
 export function handOff(ctx: ClientContext, task: Task, owners: readonly NodeId[]): void {
   const { write, operation } = task;

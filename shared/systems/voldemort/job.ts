@@ -34,7 +34,7 @@ export type JobStep =
   | 'revert'
   /** `change` failed: the servers that had switched return to the previous cluster.xml, and drop their tasks. */
   | 'rollback'
-  /** A fetch failed: all servers return to the previous cluster.xml, but keep unfinished tasks and fetched data. */
+  /** A fetch failed: reachable servers return to the previous cluster.xml, keeping unfinished tasks and fetched data. */
   | 'undo';
 
 export type Job = {
@@ -46,14 +46,14 @@ export type Job = {
   done: NodeId[];
   /** The metadata that each server returned. */
   readonly found: Table<Metadata>;
-  /** The highest version of cluster.xml that any server can have. */
+  /** The highest cluster.xml version found by `check`, plus one for each later change except `undo`. */
   version: number;
   /**
    * The cluster.xml that `interim`, `farewell`, `restore` or `revert` sends, and the one that `revert` goes back to.
    */
   setting: Cluster;
   fallback: Cluster;
-  /** The cluster.xml before the first batch and after each batch. */
+  /** The cluster.xml before the first batch and, once they are planned, after each batch. */
   clusters: readonly Cluster[];
   /** The index of the current batch, and its fetch tasks. */
   batch: number;

@@ -39,7 +39,7 @@ export function ownersBy(cluster: Cluster, state: VoldemortState, key: string): 
 }
 
 /**
- * The error for a key that this server does not own, or null (store/StoreUtils.java, assertValidMetadata).
+ * The error if this node is no member or does not own the key, or null (store/StoreUtils.java, assertValidMetadata).
  * Before the first cluster.xml change, members accept every key.
  */
 export function refuseKey(state: VoldemortState, { key }: KeyRequest): Reply | null {
@@ -70,7 +70,8 @@ export function setCluster(
 
 /**
  * Atomically changes cluster.xml and this server's fetch tasks (server/rebalance/Rebalancer.java,
- * rebalanceStateChange). The server is a REBALANCING_MASTER_SERVER until all its tasks are done.
+ * rebalanceStateChange). The server is a REBALANCING_MASTER_SERVER until all its tasks are done. Except in a
+ * rollback, it refuses the change if it already has a task for one of the donors.
  */
 export function changeState(
   ctx: StepContext,

@@ -36,9 +36,9 @@ export function startGet(ctx: ClientContext, task: Task): StageResult | null {
 }
 
 /**
- * Starts a put. It tries the owners one at a time until one accepts. That owner is the master, and its entry
- * in the vector clock is incremented. The version then goes to the remaining owners in parallel. A put that
- * misses its quorum is not rolled back.
+ * Starts a put. It tries the owners one at a time until one accepts it or calls it obsolete. One that accepts is the
+ * master, and its entry in the vector clock is incremented. The version then goes to the remaining owners in parallel.
+ * A put that misses its quorum is not rolled back.
  */
 export function startPut(ctx: ClientContext, task: Task, base: Versioned): StageResult | null {
   const refusal = beginStage(ctx, task, 'put', ctx.state.knobs.requiredWrites);
@@ -159,7 +159,7 @@ function onMasterResponse(
   return checkWriteQuorum(ctx, task);
 }
 
-/** Any reply counts as a success, even from an owner that already has a newer version. */
+/** Any reply that gets here counts as a success, even `obsolete` from an owner that already has a newer version. */
 function onWriteResponse(
   ctx: ClientContext,
   task: Task,
@@ -173,8 +173,8 @@ function onWriteResponse(
 }
 
 /**
- * Checks a write's quorum. The routing timeout runs from the start of the put, so if finding a master used it
- * up, the client does not wait for the other owners.
+ * Settles a write once it need not wait any longer, and on success starts hinted handoff. The routing timeout runs from
+ * the start of the stage, so if finding a master used it up, the client does not wait for the other owners.
  */
 function checkWriteQuorum(ctx: ClientContext, task: Task): StageResult | null {
   const { requiredWrites, preferredWrites, routingTimeout } = ctx.state.knobs;
@@ -186,7 +186,7 @@ function checkWriteQuorum(ctx: ClientContext, task: Task): StageResult | null {
   task.told = true;
   if (task.successes < requiredWrites)
     return quorumFailure(task.stage, requiredWrites, task.successes, 'info');
-  // The owners that were skipped as unavailable, and those that failed, get the write later as a slop (a hint).
+  // The owners that were skipped as unavailable, and those that failed, may get the write later as a slop (a hint).
   handOff(ctx, task, [
     ...ownersOf(ctx.state, keyOf(task)).filter((owner) => !task.nodes.includes(owner)),
     ...task.failed,

@@ -50,7 +50,7 @@ export function onFetched(
   const { rebalancing } = state.durable;
   const fetch = lookUp(state.fetches ?? {}, donor);
   if (rebalancing === undefined || fetch?.status !== 'running') return;
-  // Ignore a late answer to an earlier fetch from the same donor.
+  // Ignore an answer for other partitions, which belongs to an earlier fetch from the same donor.
   if (fetch.task.partitions.join() !== partitions.join()) return;
   for (const [key, versions] of entries) for (const version of versions) put(ctx, key, version);
   fetch.status = 'done';

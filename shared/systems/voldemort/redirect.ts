@@ -98,7 +98,7 @@ function serve(ctx: StepContext, from: NodeId, id: number, request: KeyRequest):
   }
 }
 
-/** Forwards each put asynchronously to a donor that is no longer an owner, so that a rollback loses no writes. */
+/** While rebalancing, forwards a put to a donor that is no longer an owner, in case of a rollback. Best effort. */
 function notifyDonor(ctx: StepContext, key: string, versioned: Versioned): void {
   const { state } = ctx;
   const donor = donorOf(state, key);

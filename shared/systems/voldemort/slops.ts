@@ -42,7 +42,7 @@ export function onSlopTimer(ctx: StepContext): void {
   schedulePush(ctx);
 }
 
-/** Sets the slop pusher's timer if there are slops, unless it is already set (`pushing`). */
+/** Sets the slop pusher's timer if this node is a member and has slops, unless it is already set (`pushing`). */
 export function schedulePush(ctx: StepContext): void {
   const { state } = ctx;
   if (state.pushing || keysOf(state.durable.slops).length === 0 || !isMember(state)) return;

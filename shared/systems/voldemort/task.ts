@@ -6,7 +6,7 @@ import type { Slop, Versioned } from './types.ts';
 export type Task = {
   readonly operation: Operation;
   stage: 'get' | 'put' | 'delete';
-  /** The number of attempts so far. A concurrent write causes another. */
+  /** The number of attempts so far. A concurrent write may cause a read-modify-write to make another. */
   attempts: number;
   /** When the current stage began, in milliseconds. */
   started: number;
@@ -16,7 +16,7 @@ export type Task = {
   /** The owners whose replies are outstanding, and how many have succeeded in this stage. */
   waiting: NodeId[];
   successes: number;
-  /** The owners that did not acknowledge the write. If it succeeds, another node keeps it for them (a slop). */
+  /** The owners that failed before the write was settled. If it succeeds, a slop may be stored for each of them. */
   failed: NodeId[];
   /** The versions that each owner returned in the `get` stage. */
   readonly found: Table<readonly Versioned[]>;
@@ -53,12 +53,12 @@ export function createTask(operation: Operation): Task {
   };
 }
 
-/** True if some server may have applied this task's write. */
+/** True if the write may have been applied by an owner that failed to answer, or before a metadata refresh. */
 export function mayBeWritten({ failed, isDoubtful }: Task): boolean {
   return failed.length > 0 || isDoubtful === true;
 }
 
-/** True for a read-modify-write, which is retried if its version is obsolete. */
+/** True for a read-modify-write, which driver.ts may retry if its version is obsolete. */
 export function isReadModifyWrite({ operation }: Task): boolean {
   return operation.kind === 'add' || operation.kind === 'remove' || operation.kind === 'cas';
 }

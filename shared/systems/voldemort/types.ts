@@ -48,7 +48,7 @@ export type VoldemortState = {
   readonly members?: readonly NodeId[];
   readonly knobs: VoldemortKnobs;
   readonly durable: Durable;
-  /** True while the slop pusher's timer is running, which it does only while there are slops. */
+  /** True while the slop pusher's timer is running. It is set only when there are slops. */
   pushing: boolean;
   /** The requests waiting for a donor (a key's former owner), by ID, and the counter for those IDs. */
   proxied?: Table<ProxiedRequest>;
@@ -93,7 +93,7 @@ export type Slop = {
   readonly write: Versioned | { readonly deleted: VectorClock };
 };
 
-/** The requests that only a key's owners accept. */
+/** The requests about one key. Once its cluster.xml has changed, a server accepts them only for keys that it owns. */
 export type KeyRequest =
   | { readonly kind: 'get'; readonly key: string }
   /** `repair` marks a read repair, which differs only in how it is logged and described. */
@@ -127,7 +127,7 @@ export type Request =
   /** The failure detector's probe. */
   | { readonly kind: 'ping' };
 
-/** `cluster` is null for a node that was never given a cluster.xml. `source` is the one before the latest batch. */
+/** `cluster` is null for a spare that was never given a cluster.xml. `source` is that of `rebalancing`, if any. */
 export type Metadata = {
   readonly cluster: Cluster | null;
   readonly source: Cluster | null;

@@ -14,7 +14,8 @@ import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
 
 /**
  * In a cluster that runs several systems (stores), combines their replicas into one protocol. A node's state is a table
- * with one entry per store. Outputs are tagged with their store, and the tag routes each input back to it.
+ * with one entry per store. Messages, requests, timers and lanes are tagged with their store, which routes them.
+ * `start` goes to every store, and `disconnected` to those that track connections.
  */
 export function storesProtocol(stores: Stores): Protocol {
   const { names } = stores;

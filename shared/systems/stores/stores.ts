@@ -72,7 +72,7 @@ function membersIn(name: string, members: readonly SideMember[]): SideMember[] {
   return members.map(({ node, view }) => ({ node, view: lookUp(view.parts ?? {}, name) ?? view }));
 }
 
-/** Combines the stores' statuses for one side of a partition. It is `partly` if only some are available. */
+/** Combines the stores' statuses for one side: `partly` if only some are available, else the main store's state. */
 function combineStatuses(names: readonly string[], statusIn: (name: string) => SideStatus): SideStatus {
   const statuses = names.map((name) => ({ name, status: statusIn(name) }));
   const first = statuses[0]?.status;

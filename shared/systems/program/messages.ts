@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/operation.ts';
 // Parses and routes what a student's program prints. It uses the protocol of Maelstrom (Jepsen's workbench): one JSON
 // object per line, with `src`, `dest` and `body`. Nodes are named n1, n2, …, and their clients c1, c2, ….
 
-/** A message, request or reply, as the line that the program printed. */
+/** A message or reply, as the line that the program printed. For a client's request, only its body as JSON. */
 export type Line = { readonly text: string };
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -12,7 +12,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 export type Route =
   | { readonly kind: 'peer'; readonly to: NodeId }
   | { readonly kind: 'client'; readonly at: NodeId; readonly id: number }
-  /** The reply to `init`, which is not needed. */
+  /** Anything addressed to the sender of `init`, whose reply is not needed. */
   | { readonly kind: 'ignored' }
   | { readonly kind: 'invalid'; readonly problem: string };
 
@@ -30,7 +30,7 @@ export function clientAt(node: NodeId, nodes: readonly NodeId[]): string {
   return `c${nodes.indexOf(node) + 1}`;
 }
 
-/** Routes a line that `self` printed. It travels on that node's links, whatever its `src` says. */
+/** Routes a line that `self` printed. It travels on that node's links, even if its `src` names a client. */
 export function routeOf(text: string, self: NodeId, nodes: readonly NodeId[]): Route {
   const message = parseFields(text);
   if (message === null) return invalid('that is not a JSON message; use console.error for debugging');

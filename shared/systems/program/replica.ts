@@ -52,7 +52,7 @@ function pipe({ self, nodes }: RelayState, input: Input<RelayShape>): Output<Rel
 }
 
 /**
- * Turns a program's output into effects. `lines` (stdout) become messages and replies, and any others are dropped here.
+ * Turns a program's output into effects. `lines` (stdout) become messages and replies, or are dropped if neither.
  * `notes` (stderr) are logged. `wake` is the delay in ms until its next timer, and `exit` is the reason why it ended.
  */
 function emit(

@@ -34,7 +34,7 @@ export type JobStep =
   | 'revert'
   /** `change` failed: the servers that had switched return to the previous cluster.xml, and drop their tasks. */
   | 'rollback'
-  /** A fetch failed: reachable servers return to the previous cluster.xml, keeping unfinished tasks and fetched data. */
+  /** A fetch failed: reachable servers restore the previous cluster.xml, but keep unfinished tasks and fetched data. */
   | 'undo';
 
 export type Job = {

@@ -7,7 +7,7 @@ import type { StepContext } from './step-context.ts';
 const BOOTSTRAP_TIMEOUT = 1000;
 
 /**
- * A founding member that starts on an empty disk first asks its peers whether it has run before, and exits if it has
+ * A founding member that restarts on an empty disk first asks its peers whether it has run before, and exits if it has
  * (etcdserver, isMemberBootstrapped): it may have forgotten votes and entries. It takes no part in Raft meanwhile.
  */
 export function startBootstrap(ctx: StepContext): void {
@@ -17,7 +17,7 @@ export function startBootstrap(ctx: StepContext): void {
 
 /**
  * A peer's side of the check. If anything is committed here, the sender counts as having run before. The exception is a
- * member that was once removed, because it may rejoin with no data.
+ * member whose removal is in this log, because it may rejoin with no data.
  */
 export function onBootstrapCheck(ctx: StepContext, from: NodeId): void {
   const { log, commit } = ctx.state;

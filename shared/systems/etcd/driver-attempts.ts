@@ -51,7 +51,7 @@ export function onError(
       return finish(state, open, { class: 'fail', error });
     case 'refused':
       return [reconnect(open, random)];
-    // The server withdrew the write before proposing it, so it is safe to retry until the client's deadline.
+    // The server withdrew the write before proposing it, so it is safe to retry.
     case 'deadline-exceeded':
       break;
     case 'unavailable':
@@ -62,8 +62,9 @@ export function onError(
 }
 
 /**
- * The local member's process is down. Calls in flight fail with EOF. A call whose connection was refused (request
- * ID `refused`) keeps reconnecting until its deadline (options.go, defaultWaitForReady).
+ * The local member's process is down. Calls in flight get EOF, which `onError` retries if harmless. A call whose
+ * connection was refused (request ID `refused`) keeps reconnecting until its deadline (options.go,
+ * defaultWaitForReady).
  */
 export function onDisconnected(
   state: EtcdDriverState,
@@ -72,7 +73,7 @@ export function onDisconnected(
 ): Output[] {
   return keysOf(state.open).flatMap((id) => {
     const open = state.open[id];
-    // A move-leader request goes to the leader, not to the local member.
+    // A move-leader request is skipped: it was first sent to the leader, which may be another member.
     if (open === undefined || open.request === 0 || open.asked?.kind === 'move-leader') return [];
     if (refused === undefined) {
       return onError(state, open, { code: 'unavailable', error: END_OF_FILE }, random);

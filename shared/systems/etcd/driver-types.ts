@@ -51,6 +51,6 @@ export type OpenOperation = {
 
 /**
  * The client's state of a concurrency.Mutex with its own session, as in `etcdctl lock`. `token` is the revision at
- * which it joined the lock's queue; `held` is set once it is first in the queue.
+ * which it joined the lock's queue; `held` is set once it is first in the queue and has found its key still there.
  */
 export type LockSession = { readonly lock: string; token: number; held: boolean };

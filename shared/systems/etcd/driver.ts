@@ -24,10 +24,10 @@ import { describeReply, describeRequest } from './words.ts';
 type Output = DriverOutput<EtcdDriver>;
 
 /**
- * etcd's Go client, connected to the member on its own node. It retries reads that fail with Unavailable, but never a
- * write that may have been proposed, which could then be applied twice. That write ends as `info` (outcome unknown).
- * Each operation has its own connection, like a run of `etcdctl`. Cart (set) updates use etcd's usual recipe: a read,
- * then a transaction conditional on the revision read.
+ * etcd's Go client. It sends to its own node, except that `move-leader` is first sent to the leader. It retries reads
+ * that fail with Unavailable, but never a write that may have been proposed, which could then be applied twice. That
+ * write ends as `info` (outcome unknown). Each operation has its own connection, like a run of `etcdctl`. Cart (set)
+ * updates use etcd's usual recipe: a read, then a transaction conditional on the revision read.
  *
  * The simulator calls `step` for each operation, reply and timer. An operation stays in `state.open` until it
  * finishes; `asked` is its latest request, and `harmless` says that this request cannot have changed the store.
@@ -127,7 +127,7 @@ function onReply(state: EtcdDriverState, id: number, reply: Reply, random: numbe
       return finish(state, open, { class: 'ok', result: { revision: reply.revision } });
     case 'put-if':
       if (reply.succeeded) return finish(state, open, { class: 'ok', result: { revision: reply.revision } });
-      // Another client changed the cart in between: read it again.
+      // The cart has changed in between: read it again.
       return [sendRequest(state, open, firstRequest(state, open.operation))];
     case 'watching':
       // Remember the start revision, so that the watch resumes there after a reconnect (watch.go, nextRev).
@@ -170,7 +170,7 @@ function onTimer(state: EtcdDriverState, timer: string): Output[] {
   if (open === undefined) return [];
   if (timer.startsWith('retry-')) return open.asked === null ? [] : [sendRequest(state, open, open.asked)];
   if (timer.startsWith('deadline-')) {
-    // Even if a lock's latest request only reads, an earlier one has put the client in the queue.
+    // Even if a lock's latest request only reads, an earlier one may have put the client in the queue.
     const hadNoEffect = open.harmless && open.operation.kind !== 'lock';
     const outcome = { class: hadNoEffect ? 'fail' : 'info', error: 'context deadline exceeded' } as const;
     return [...leaveLockQueue(state, open), ...finish(state, open, outcome)];
@@ -178,7 +178,7 @@ function onTimer(state: EtcdDriverState, timer: string): Output[] {
   return [];
 }
 
-/** Sends the next request of a lock acquisition, or fails if the lease is gone. */
+/** Sends the next request of a lock acquisition, or fails if the session or its lease is gone. */
 function onLockStep(state: EtcdDriverState, open: OpenOperation, reply: Reply): Output[] {
   const { id } = open.operation;
   const next = nextLockRequest(state, id, reply);

@@ -1,6 +1,6 @@
-// Raft leader election as etcd runs it. A node whose election timeout passes first asks whether it could win (PreVote),
-// which changes no term. If a majority agrees, it increments its term and asks for real votes, and with a majority of
-// those it becomes leader. `choose` marks the decisions that students can make by hand; otherwise Raft's rule applies.
+// Raft leader election as etcd runs it. With `preVote`, a voter that times out first asks whether it could win, which
+// changes no term. If a majority agrees, it increments its term and asks for real votes, and with a majority of those
+// it becomes leader. `choose` marks the decisions that students can make by hand; otherwise Raft's rule applies.
 
 import { freeze } from '../../base/json.ts';
 import { randomBelow } from '../../base/random.ts';
@@ -18,7 +18,7 @@ import type { TermMessage } from './messages.ts';
 type VoteMessage = Extract<TermMessage, { kind: 'pre-vote' | 'vote' }>;
 type VoteReply = Extract<TermMessage, { kind: 'pre-vote-reply' | 'vote-reply' }>;
 
-/** One tick at a node that is not the leader. It campaigns once its randomized election timeout has passed. */
+/** One tick at a node that is not the leader. A voter campaigns once its randomized election timeout has passed. */
 export function tickElection(ctx: StepContext): void {
   const { state } = ctx;
   if (++state.elapsed >= state.timeout) timeOutElection(ctx);
@@ -42,7 +42,7 @@ export function onTimeoutNow(ctx: StepContext): void {
   campaign(ctx, 'candidate', true);
 }
 
-/** True if `checkQuorum` is on and a leader was heard lately, so vote requests are ignored (Ongaro 2014 §4.2.3). */
+/** True if `checkQuorum` is on and this node leads or has lately heard from a leader (Ongaro 2014 §4.2.3). */
 export function isInLease(state: RaftState): boolean {
   return state.checkQuorum && state.leader !== null && state.elapsed < state.electionTicks;
 }
@@ -76,7 +76,7 @@ export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessa
     }
   }
   const kind = isPreVote ? 'pre-vote-reply' : 'vote-reply';
-  // A grant echoes the requested term. In a pre-vote that term is ahead of both nodes' terms, and a reply with the
+  // A grant echoes the requested term. In a pre-vote that term may be ahead of both nodes' terms, and a reply with the
   // voter's own older term would be ignored.
   send(ctx, from, { kind, term: granted ? message.term : state.term, granted });
 }
@@ -154,7 +154,7 @@ function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTrans
   for (const other of state.others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
-/** Counts the votes, and ends the campaign if it is won or lost. Returns true if it is won. */
+/** Counts the votes, and acts on a win or a loss. Returns true on a majority, even if a student declines to lead. */
 function tally(ctx: StepContext): boolean {
   const { state } = ctx;
   let granted = 0;
@@ -177,8 +177,9 @@ function tally(ctx: StepContext): boolean {
 }
 
 /**
- * A new leader appends an empty (no-op) entry. Only when that commits does it know which older entries are
- * committed, and only then may it serve reads (Ongaro 2014 §6.4). With `skipsNoOp`, both wait for the next write.
+ * A new leader appends an empty (no-op) entry. Only when that commits does it know which older entries are committed,
+ * and only then may it serve reads, unless it is the sole voter (Ongaro 2014 §6.4). With `skipsNoOp`, both wait for the
+ * next write.
  */
 function becomeLeader(ctx: StepContext): void {
   const { state } = ctx;

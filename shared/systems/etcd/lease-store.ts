@@ -40,7 +40,7 @@ export function lockKey(lock: string, lease: string): string {
   return `${lock}/${lease}`;
 }
 
-/** True if no older session holds the lock or waits for it. */
+/** True if no older session holds the lock or waits for it. If the lease has no key, true if nobody does. */
 export function isFirst<K extends { readonly created: number }>(
   store: LeaseStore<K>,
   lock: string,

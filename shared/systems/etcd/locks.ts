@@ -39,8 +39,8 @@ export function keepAlive(state: EtcdDriverState, lease: string): Outputs {
 }
 
 /**
- * The next request of a lock acquisition: join the queue, wait to be first, then check that the lease has not
- * expired meanwhile. Null if the session or its lease is gone.
+ * The next request of a lock acquisition: join the queue, wait to be first, then check that the lease has not expired
+ * meanwhile. Null if the session or its lease is gone. A `lock` reply also sets the session's token.
  */
 export function nextLockRequest(state: EtcdDriverState, lease: string, reply: Reply): Request | null {
   const session = lookUp(state.sessions ?? {}, lease);
@@ -60,7 +60,7 @@ export function nextLockRequest(state: EtcdDriverState, lease: string, reply: Re
   }
 }
 
-/** Marks the lock as held, given the final read of the session's key. False if that key (`modified` is 0) is gone. */
+/** Marks the lock as held after the final read. False if the session, or its key (`modified` is 0), is gone. */
 export function takeLock(
   state: EtcdDriverState,
   lease: string,

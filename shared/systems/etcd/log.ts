@@ -32,8 +32,8 @@ export function lastPossibleMatch(state: RaftState, index: number, term: number)
 
 /**
  * Appends the leader's entries after a successful consistency check. Our log is truncated at the first conflicting
- * entry, which cannot have been committed (Ongaro 2014 §3.5). Matching entries are kept, so that a delayed append
- * does not truncate what a newer one added.
+ * entry, which must be uncommitted (Ongaro 2014 §3.5), or the member panics. Matching entries are kept, so that a
+ * delayed append does not truncate what a newer one added.
  */
 export function appendEntries(ctx: StepContext, entries: readonly Entry[]): void {
   const { state } = ctx;

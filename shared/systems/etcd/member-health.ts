@@ -1,5 +1,5 @@
-// The checks that an etcd membership change must pass before it is proposed, so that it cannot cost the cluster its
-// quorum. A member is "started" once it has announced itself in the log, and healthy after 5 s of unbroken connection.
+// The checks that protect the quorum before an etcd membership change is proposed; `laxReconfig` turns most off. A
+// member is "started" unless it was added and has yet to announce itself, and healthy after 5 s of unbroken connection.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { isMemberChange } from './member-change.ts';
@@ -18,9 +18,9 @@ const NOT_STARTED = 'etcdserver: re-configuration failed due to not enough start
 const NOT_IN_SYNC = 'etcdserver: can only promote a learner member which is in sync with leader';
 
 /**
- * Decides whether the leader accepts a membership change. Only one may be pending: etcd replaces a second with an
- * empty entry (etcd-io/raft raft.go, pendingConfIndex), so its client never gets a reply. The same applies before
- * the leader's first commit of its term (Ongaro, "bug in single-server membership changes", 2015).
+ * Decides whether the leader accepts a membership change. Apart from `member-publish`, only one may be pending: etcd
+ * replaces a second with an empty entry (etcd-io/raft raft.go, pendingConfIndex), so its client never gets a reply. The
+ * same applies before the leader's first commit of its term (Ongaro, "bug in single-server membership changes", 2015).
  */
 export function admitChange(
   ctx: StepContext,

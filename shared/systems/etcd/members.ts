@@ -1,6 +1,7 @@
 // What an etcd node does when it is added to the cluster or removed from it. An added member announces that it has
-// started (`publish`). A removed one stops when it applies its removal, or when a peer answers it with `gone`. If it
-// has been added again since, it replies `back`. Both messages carry the log index of the change that they report.
+// started (`publish`). A removed one stops when it applies its removal (a leader, a little later), or when a peer
+// answers it with `gone`. If it has been added again since, it replies `back`. Both messages carry the log index of the
+// change that they report.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -67,8 +68,8 @@ export function publish(ctx: StepContext): void {
 }
 
 /**
- * Rejects a message from a removed node and tells it so, as rafthttp does. Returns true if rejected. Replies from a
- * removed node are accepted, because it may have been added again without this node knowing yet.
+ * Rejects a removed node's `MEMBER_ONLY_KINDS` and tells it so, as rafthttp does. Returns true if rejected. Its other
+ * messages are accepted, because it may have been added again without this node knowing yet.
  */
 export function rejectIfRemoved(ctx: StepContext, from: NodeId, { kind }: RaftMessage): boolean {
   const { membership } = ctx.state;

@@ -1,6 +1,6 @@
 import type { NodeId, StoredValue, Value } from '../../sim/operation.ts';
 
-// Everything that etcd sends or logs: log commands, client requests and replies, and the messages between members.
+// What etcd's members and clients send or log: commands, requests and replies, and the messages between members.
 
 /**
  * The commands in the log. `put-if` is a transaction that compares the key's mod revision. `put-if-value` compares
@@ -34,7 +34,7 @@ export type Request =
 /**
  * A request with its client's deadline `until`, by the clock of the client's node. No member starts a request after its
  * deadline (gRPC's grpc-timeout and stream reset). With `requireLeader` (clientv3.WithRequireLeader), a member that
- * knows of no leader rejects it.
+ * knows of no leader rejects it, unless it has committed nothing yet.
  */
 export type TimedRequest = Request & { readonly until?: number; readonly requireLeader?: true };
 
@@ -93,7 +93,7 @@ export type Proposal = { readonly id: string; readonly command: Command | Member
 /** An immutable log entry. A null proposal is the no-op entry that begins a leader's term. */
 export type Entry = { readonly index: number; readonly term: number; readonly proposal: Proposal | null };
 
-/** Messages that carry their sender's term. */
+/** Messages that carry their sender's term, or, in a pre-vote and its grant, the term that the candidate seeks. */
 export type TermMessage =
   | {
       readonly kind: 'pre-vote' | 'vote';
@@ -107,7 +107,7 @@ export type TermMessage =
   | { readonly kind: 'timeout-now'; readonly term: number }
   | { readonly kind: 'pre-vote-reply' | 'vote-reply'; readonly term: number; readonly granted: boolean }
   | AppendMessage
-  /** The follower's log matches the leader's up to `index`. */
+  /** The follower's log matches the leader's up to `index`. With index 0, it also tells a stale leader the term. */
   | { readonly kind: 'append-reply'; readonly term: number; readonly index: number }
   | {
       readonly kind: 'append-reject';
@@ -140,7 +140,7 @@ export type RaftMessage =
   | { readonly kind: 'propose'; readonly proposal: Proposal; readonly serial: number }
   /** The leader rejected a forwarded membership change. */
   | { readonly kind: 'refused'; readonly id: string; readonly error: string }
-  /** A member with an empty disk asks whether it has run before. Peers reply only if it has. */
+  /** A member with an empty disk asks whether it has run before. A peer replies only if it judges so (bootstrap.ts). */
   | { readonly kind: 'bootstrap-check' }
   | { readonly kind: 'bootstrapped' }
   /** The receiver was removed by the entry at `index` (rafthttp's 410 Gone). */

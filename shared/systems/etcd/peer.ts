@@ -27,7 +27,7 @@ export function createNewPeer(next: number): Peer {
   return { ...createPeer(next), heardAt: -CONNECTION_SILENCE_MS - 1 };
 }
 
-/** A peer's record, for reading: it may be the shared `silent` record. Undefined for a non-member. */
+/** A peer's record, for reading: it may be the shared `silent` record. Undefined for this node or a non-member. */
 export function peerOf({ peers, silent, others }: RaftState, node: NodeId): Readonly<Peer> | undefined {
   return peers[node] ?? (others.includes(node) ? silent : undefined);
 }

@@ -8,8 +8,8 @@ import type { StepContext } from './step-context.ts';
 import type { PendingRequest, RaftState } from './types.ts';
 import type { Proposal } from './messages.ts';
 
-// How a write enters Raft. A member forwards the proposal to the leader, which appends it to the log or rejects it. The
-// client waits in `state.pending` of its own member, under the proposal's ID, until that member applies the entry.
+// How a write enters Raft. A member forwards the proposal to the leader, which appends, rejects or drops it. Meanwhile
+// the client waits in `state.pending` of its own member, under the proposal's ID.
 
 /**
  * What the leader's own clients get during a leadership transfer (raft.go, ErrProposalDropped). Forwarded proposals

@@ -8,9 +8,10 @@ import type { Peer, RaftState, ReadRequest } from './types.ts';
 import { isVoter } from './voters.ts';
 
 /**
- * The leader's side of a linearizable read (ReadIndex, Ongaro 2014 §6.4): record the commit index, confirm
- * leadership with a round of heartbeats, then return the index to the requesting member. Each read gets an
- * increasing number, its `context`, which heartbeats carry and followers echo; `readAck` is a peer's highest echo.
+ * The leader's side of a linearizable read (ReadIndex, Ongaro 2014 §6.4): record the commit index, confirm leadership
+ * with a round of heartbeats, then return the index to the requesting member. A sole voter and lease reads skip the
+ * round. Each queued read gets an increasing number, its `context`, which heartbeats carry and followers echo;
+ * `readAck` is a peer's highest echo.
  */
 export function onReadIndex(ctx: StepContext, member: NodeId, id: number): void {
   const context = enqueue(ctx, member, id);
@@ -70,8 +71,8 @@ export function onReadAck(ctx: StepContext, peer: Peer, context: number): void {
 const ackBounds = new WeakMap<ReadRequest, number>();
 
 /**
- * False if the oldest read cannot have a quorum yet. Must be called for each acknowledgement that covers that read.
- * `isFirst` is true if this is the first such acknowledgement from its sender.
+ * False if the oldest read cannot have a quorum yet. Updates `ackBounds`, so it must be called for each acknowledgement
+ * that covers that read. `isFirst` is true if this is the first such acknowledgement from its sender.
  */
 function mayBeConfirmed(state: RaftState, oldest: ReadRequest, isFirst: boolean): boolean {
   const known = ackBounds.get(oldest);

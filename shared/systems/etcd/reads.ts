@@ -32,7 +32,7 @@ export function timeOutReads(ctx: StepContext): void {
   failRound(ctx, 'etcdserver: request timed out');
 }
 
-/** A leader change fails the reads that have no read index yet. The client library retries them. */
+/** A leader change fails the current round if it has no read index yet. The client library retries its reads. */
 export function failReadsOfOldLeader(ctx: StepContext): void {
   if (ctx.state.readRound?.index === null) failRound(ctx, 'etcdserver: leader changed');
 }

@@ -17,7 +17,7 @@ import type { RaftMessage, TermMessage } from './messages.ts';
 
 /**
  * Routes a message from another etcd member. Messages of the server layer (bootstrap, forwarded client requests,
- * notices of removal) have no term and go straight to their handlers. Raft's own must first pass the term check.
+ * notices of removal) have no term, and skip the term check that Raft's own must pass.
  */
 export function onMessage(ctx: StepContext, from: NodeId, message: RaftMessage): void {
   if (message.kind === 'bootstrapped') return onBootstrapped(ctx);
@@ -36,8 +36,9 @@ export function onMessage(ctx: StepContext, from: NodeId, message: RaftMessage):
 }
 
 /**
- * Compares the message's term with ours, and steps down if it is newer (Ongaro 2014 §3.3), except for pre-votes and for
- * vote requests that this node ignores because it has a leader. Returns false if the message must be ignored.
+ * Compares the message's term with ours, and steps down if it is newer (Ongaro 2014 §3.3), except for pre-votes, their
+ * grants, and vote requests that this node ignores because it has a leader. Returns false if the message must be
+ * ignored; an outdated leader or pre-candidate may then be sent our term.
  */
 function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolean {
   const { state } = ctx;
@@ -48,7 +49,7 @@ function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolea
       if (isInLease(state) && !('transfer' in message)) return false;
       if (kind === 'pre-vote') return true;
     }
-    // A granted pre-vote carries a future term, which no node has entered yet.
+    // A granted pre-vote carries a future term, which its candidate has not entered yet.
     if (kind === 'pre-vote-reply' && message.granted) return true;
     const isLeader = kind === 'append' || kind === 'heartbeat';
     becomeFollower(ctx, term, isLeader ? from : null, `${from} is in term ${term}`);

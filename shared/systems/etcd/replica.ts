@@ -46,7 +46,7 @@ export const raft: Protocol<Raft> = {
     repeats,
     // rafthttp's link heartbeats: every third of ConnReadTimeout, starting once the members have connected.
     beat: (lane) => (lane === 0 ? { first: 500, every: 1667 } : { every: 1667 }),
-    // The messages that forward a client's request. A member that resumes after a pause handles these last.
+    // Forwarded proposals and read-index requests. A member that resumes after a pause handles these last.
     asks: ({ kind }) => kind === 'propose' || kind === 'read-index',
   },
   electionTimer: 'election',
@@ -203,7 +203,7 @@ function onTimer(ctx: StepContext, timer: RaftTimer): void {
   }
 }
 
-/** One tick of Raft's clock. A leader sends heartbeats and checks its quorum; others count towards an election. */
+/** One tick of Raft's clock. A leader sends heartbeats and runs its timeouts; others count towards an election. */
 function tick(ctx: StepContext): void {
   const { state } = ctx;
   setTimer(ctx, 'tick', state.heartbeatMs);

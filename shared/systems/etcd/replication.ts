@@ -18,7 +18,7 @@ import type { AppendMessage, Entry, Proposal, TermMessage } from './messages.ts'
 
 /** etcd limits an append by bytes. Entries here are small, so a count is enough. */
 const ENTRIES_PER_APPEND = 64;
-/** The maximum number of unacknowledged entries per follower. */
+/** A follower with this many unacknowledged entries is sent no more. */
 const ENTRIES_IN_FLIGHT = 4096;
 const NO_ENTRIES: readonly Entry[] = [];
 
@@ -40,7 +40,7 @@ export function broadcastAppend(ctx: StepContext): void {
   }
 }
 
-/** The follower's side: appends the entries if its log matches at `prevIndex`, or else rejects with a hint. */
+/** The follower's side: appends if its log matches at `prevIndex`, or rejects with a hint. Skips a stale append. */
 export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage): void {
   const { state } = ctx;
   const { prevIndex, prevTerm, entries } = message;
@@ -124,7 +124,7 @@ export function onHeartbeatReply(ctx: StepContext, from: NodeId, peer: Peer, con
   if (context > 0) onReadAck(ctx, peer, context);
 }
 
-/** Sends the follower its next entries. Returns false if nothing was sent: it is paused, or no entry is due. */
+/** Sends the follower its next entries, or with `evenIfEmpty` possibly none, unless it is paused. True if it sent. */
 export function sendAppend(ctx: StepContext, to: NodeId, peer: Peer, evenIfEmpty: boolean): boolean {
   if (peer.paused) return false;
   const { state } = ctx;
@@ -159,7 +159,7 @@ export function maybeCommit(ctx: StepContext): boolean {
   return true;
 }
 
-/** True if a quorum of logs extends beyond the commit index. This cheap test usually avoids a sort. */
+/** True if `quorum` logs, counting learners, pass `commit`: a cheap test before sorting. Sets `followersAhead`. */
 function isMajorityAhead(state: RaftState): boolean {
   let ahead = 0;
   for (const other of state.others) {
@@ -175,7 +175,7 @@ function isMajorityAhead(state: RaftState): boolean {
  */
 const followersAhead = new WeakMap<RaftState, number>();
 
-/** False if a majority is not yet possible. Must be called for each reply that takes a follower beyond `commit`. */
+/** False if no majority is possible yet. Raises `followersAhead`: call it whenever a follower passes `commit`. */
 function mayCompleteMajority(state: RaftState): boolean {
   const bound = (followersAhead.get(state) ?? state.others.length) + 1;
   followersAhead.set(state, bound);

@@ -6,8 +6,8 @@ import type { Request } from './messages.ts';
 
 /**
  * The first request that the etcd client sends for an operation. Most need only this one. `add` and `remove` read the
- * set before writing it back, `lead` first finds the leader, and `lock` first obtains a lease. For `join`, `leave` and
- * `lead`, the operation's `key` names a node.
+ * set before writing it back, `lead` first finds the leader, and `lock` first obtains a lease, for a session that this
+ * call opens in `state`. For `join`, `leave` and `lead`, the operation's `key` names a node.
  */
 export function firstRequest(state: EtcdDriverState, operation: Operation): Request {
   const { kind, key, value, expected, options } = operation;

@@ -1,6 +1,7 @@
 // etcd's server around the Raft node. A write is proposed to Raft, and its client waits in `state.pending` until this
-// member applies the committed entry (`advanceServer`) or the request times out. A read (`range`) is answered from the
-// local store: at once if it is serializable, and otherwise after the leader has confirmed that the store is current.
+// member applies the committed entry (`advanceServer`) or the request fails. A read (`range`) is answered from the
+// local store: at once if it is serializable, and otherwise once the store has reached the leader's confirmed commit
+// index.
 
 import type { NodeId } from '../../sim/operation.ts';
 import { startLease, forgetExpiry, onKeepAlive } from './leases.ts';
@@ -58,7 +59,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, timed: Tim
     reply(ctx, from, id, { kind: 'error', code, error });
     return;
   }
-  // A new cluster serves no clients until it has committed something, so their requests wait for its first leader.
+  // Before this member's first commit the request waits instead, as a new etcd cluster serves no clients until then.
   if (requireLeader === true && ctx.state.leader === null && ctx.state.commit > 0) {
     reply(ctx, from, id, NO_LEADER);
     return;

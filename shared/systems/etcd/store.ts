@@ -18,7 +18,7 @@ export type KeyValue = {
   readonly via?: NodeId;
 };
 
-/** etcd's key space. Every change of any key gets the next revision; an empty store is at revision 1. */
+/** etcd's key space. Each command that changes keys gets the next revision; an empty store is at revision 1. */
 export type Store = {
   revision: number;
   readonly keys: Readonly<Table<KeyValue>>;

@@ -6,9 +6,9 @@ import { logEvent, type StepContext } from './step-context.ts';
 import { votersOf } from './voters.ts';
 
 /**
- * Handles `etcdctl move-leader`, which only the leader accepts (etcdserver: maintenance.go and server.go,
- * MoveLeader). The server sets no timeout. The request waits until its client gives up, even after the transfer is
- * aborted, so no client ever sees "leader transfer took too long".
+ * Handles `etcdctl move-leader`, which only the leader accepts (etcdserver: maintenance.go and server.go, MoveLeader).
+ * The server sets no timeout. The request waits until the target leads or its client gives up, even after the transfer
+ * is aborted, so no client ever sees "leader transfer took too long".
  */
 export function onMoveLeader(ctx: StepContext, to: NodeId, request: number, node: NodeId): void {
   const { state } = ctx;

@@ -77,13 +77,13 @@ export type Peer = {
   next: number;
   /** `probe`: one append at a time until the logs match. `replicate`: appends are pipelined. */
   mode: 'probe' | 'replicate';
-  /** Send no appends until the peer's next reply. */
+  /** No appends are sent while this is set. A heartbeat reply, or an append reply that is not stale, clears it. */
   paused: boolean;
   /** True if the peer has replied since the last quorum check. */
   active: boolean;
   /** The highest `readContext` (see RaftState) that the peer has echoed in a heartbeat reply in this term. */
   readAck: number;
-  /** When the peer's last message arrived, in ms. */
+  /** When the peer's last message arrived, in ms. Reset to now on starting or becoming leader; negative if lost. */
   heardAt: number;
   /** When the connection came up, in ms. Over five seconds of silence count as a break (rafthttp's read timeout). */
   connectedSince: number;
@@ -152,11 +152,11 @@ export type RaftState = {
 
   role: Role;
   leader: NodeId | null;
-  /** Ticks since the leader was last heard from. At the leader, ticks since the last quorum check. */
+  /** Ticks since the election timer was reset. At the leader, ticks since the last quorum check or transfer start. */
   elapsed: number;
   /** The randomized election timeout, in ticks. */
   timeout: number;
-  /** The replies to this node's current campaign, by voter: true if the vote was granted. */
+  /** The votes in this node's current campaign, including its own, by voter: true if granted. */
   votes: Table<boolean>;
   /** The peers that have a record of their own. A peer gets one when its record first changes individually. */
   readonly peers: Table<Peer>;
@@ -191,7 +191,7 @@ export type RaftState = {
   /** Reads are batched: `readRound` is the batch in progress, and `nextReads` have arrived since it began. */
   nextReads: ReadWaiter[];
   readRound: ReadRound | null;
-  /** Each lease's expiry time on the leader's clock. Absent until this node times a lease as leader. */
+  /** When the leader next proposes to revoke each lease, by its clock. Absent until it times a lease. */
   leaseExpiry?: Table<number>;
   /** The watches at this member. Absent if there are none. */
   watchers?: Watcher[];

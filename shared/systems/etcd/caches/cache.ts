@@ -41,7 +41,7 @@ import { FIRST_REVISION, type StoreEvent } from '../store.ts';
 import type { Answer, Forward } from './messages.ts';
 
 // A cache node of a large etcd cluster. It attaches to one member, receives that member's changes as `batch` messages,
-// and can move to another member that makes an `offer`. Requests go to the member as `forward` and return as `answer`.
+// and can move to another member that makes an `offer`. It relays requests as `forward`, and gets an `answer`.
 
 interface CacheShape extends ProtocolTypes {
   readonly knobs: HubKnobs;
@@ -75,7 +75,7 @@ const handlers: Handlers<CacheShape, Context> = {
     if (message.kind === 'batch') onBatch(ctx, from, message);
     else if (message.kind === 'offer') onOffer(ctx, attachment, from, message, () => disk.revision);
     else if (message.kind === 'answer') onAnswer(ctx, message);
-    // Silence alone fails no request. Those sent to a silent member fail only once a member answers again.
+    // Silence alone fails no request. Those sent to a silent member fail here, once a member answers again.
     if (silentHub !== null && isAnswering(attachment)) interruptRequests(ctx, silentHub);
   },
   timer: (ctx, timer) => {
@@ -93,7 +93,8 @@ const handlers: Handlers<CacheShape, Context> = {
 
 /**
  * A client that keeps a copy of the store by watching all keys at one member (its "hub"), as a Kubernetes API server
- * does. It has no log and no vote. It answers serializable reads itself, and forwards every other request.
+ * does. It has no log and no vote. It answers serializable reads itself, and forwards other requests, or refuses them
+ * while its member is not answering.
  */
 export const cache: NodeRole<CacheShape> = {
   init: (config, durable) => ({

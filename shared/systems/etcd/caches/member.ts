@@ -23,8 +23,8 @@ import { raft } from '../replica.ts';
 import type { Raft, RaftDurable, RaftKnobs, RaftState, RaftTimer } from '../types.ts';
 import type { Answer, Forward } from './messages.ts';
 
-// An etcd member in a cluster where most nodes are caches. It wraps the ordinary Raft member and adds two things: a
-// `feed` that sends the store's changes to subscribed caches, and the client requests that caches `forward`.
+// An etcd member in a cluster where most nodes are caches. It wraps the Raft member, denies membership changes, and
+// adds a `feed` that sends the store's changes to subscribed caches, and handles requests that caches `forward`.
 
 interface MemberShape extends ProtocolTypes {
   readonly knobs: RaftKnobs;
@@ -61,7 +61,7 @@ const handlers: Handlers<MemberShape, Context> = {
     const { feed, raft: state } = ctx.state;
     if (message.kind === 'forward') onForward(ctx, from, message);
     else if (isHubMessage(message)) {
-      // A restarted member serves no caches until it has announced itself through Raft.
+      // A restarted member ignores feed messages until it has announced itself through Raft.
       if (state.startup === undefined) onFeedMessage(ctx, feed, { leader: state.leader }, from, message);
     } else if (message.kind !== 'answer') stepRaft(ctx, { kind: 'message', from, message });
   },

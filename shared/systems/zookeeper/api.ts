@@ -76,7 +76,7 @@ export type ServerBody =
 
 export type Answer =
   | { readonly kind: 'error'; readonly error: ErrorCode }
-  /** `znode` is null if `exists` found none, or after a delete. */
+  /** `znode` is null if `exists` found none, or after a delete or a reconfig. */
   | { readonly kind: 'znode'; readonly path: string; readonly znode: Znode | null }
   | { readonly kind: 'children'; readonly names: readonly string[] }
   | { readonly kind: 'synced' };

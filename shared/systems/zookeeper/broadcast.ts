@@ -12,7 +12,7 @@ import type { Leading, Learner, Transaction } from './types.ts';
 import { describeChange } from './words.ts';
 import { makeZxid, showZxid } from './zxid.ts';
 
-/** Assigns a change the next zxid and proposes it. It commits once a quorum has it on disk. */
+/** Proposes a change under the next zxid, or drops it if this server is not a serving leader. */
 export function propose(
   ctx: StepContext,
   origin: Transaction['origin'],

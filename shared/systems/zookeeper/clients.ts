@@ -13,7 +13,7 @@ import { logEvent, type StepContext } from './step-context.ts';
 import { applyChange, type TransactionResult } from './tree.ts';
 import type { ClientConnection, Transaction } from './types.ts';
 
-/** Applies transactions up to `zxid`, replying to this server's own clients and firing watches. */
+/** Applies transactions and configurations up to `zxid`, replying to this server's clients and firing watches. */
 export function applyUpTo(ctx: StepContext, zxid: number): void {
   const { state } = ctx;
   while ((state.log[state.applied]?.zxid ?? Infinity) <= zxid) applyNext(ctx);

@@ -23,7 +23,7 @@ export function isQuorum(state: ZabState, counts: (node: NodeId) => boolean): bo
   return voterSetsOf(state).every((voters) => isMajority(voters, counts));
 }
 
-/** True if a server votes. A non-voting server still follows the leader and serves clients. */
+/** True if a server votes in the committed or a pending configuration. Others still follow and serve clients. */
 export function isVoter(state: ZabState, node: NodeId): boolean {
   return isFixed(state) || voterSetsOf(state).some((voters) => voters.includes(node));
 }

@@ -7,7 +7,7 @@ import { unreachable } from '../../base/assert.ts';
  * connection sends only pings.
  */
 export type Endpoint<Body> = {
-  /** The connection's ID, chosen by the client. IDs increase, so frames of an older connection are ignored. */
+  /** The connection's ID, chosen by the client. IDs increase, so handle.ts can ignore frames of an older one. */
   readonly connection: number;
   /** The number of bodies sent. `unacknowledged` holds those that the other end is not known to have. */
   sent: number;

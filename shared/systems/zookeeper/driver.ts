@@ -48,13 +48,14 @@ export type ZooKeeperDriverState = {
 /** The requests that write. If their reply is lost, the outcome is unknown. */
 const WRITE_KINDS: readonly ClientRequest['kind'][] = ['set', 'create', 'delete', 'reconfig'];
 
-/** How many servers a connect string names. */
+/** The most servers that a connect string names. */
 const SERVERS_MAX = 5;
 
 /**
  * ZooKeeper's Java client, with Curator's lock recipe. The first operation opens the session. It tries the local server
- * first, and moves on to others if that has no leader. A write that is in flight when the connection breaks has an
- * unknown outcome. The client learns that its session has expired only when it reaches a server again.
+ * first, and moves on if a server refuses, disconnects or is silent. Except in a lock acquisition, a write that is in
+ * flight when the connection breaks has an unknown outcome. The client learns that its session has expired only when it
+ * reaches a server again.
  *
  * Each step first passes its input to the session handle (handle.ts), then advances the open operations by the events
  * that the handle reports. An operation's `asked` is its outstanding request, and `xid` is that request's ID.
@@ -183,7 +184,7 @@ function onEvent(step: Step, event: ClientEvent): void {
   }
 }
 
-/** Locks and established watches wait for the next connection. Others end, as `info` (unknown) if they wrote. */
+/** Locks and established watches await the next connection. Others end, as `info` if they submitted a write. */
 function onConnectionLoss(step: Step, open: OpenOperation): void {
   const { kind } = open.operation;
   if (kind === 'lock' || (kind === 'watch' && open.seen !== null)) {

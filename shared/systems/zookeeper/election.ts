@@ -24,7 +24,7 @@ const WAIT_MAX = 60_000;
  */
 const ANNOUNCE_DELAY_MS = 1;
 
-/** A server without a leader turns read-only after one tick, but no sooner than this many ms. */
+/** With `readOnlyMode`, a server without a leader turns read-only after one tick, but no sooner than this many ms. */
 const READ_ONLY_AFTER_MIN = 2000;
 
 /** Starts an election: the server votes for itself and notifies all voters (FastLeaderElection.lookForLeader). */
@@ -53,7 +53,7 @@ export function startElection(ctx: StepContext): void {
 /** A server's initial vote, for itself. */
 function initialVote(state: ZabState): Vote {
   const { self, nodes, currentEpoch } = state;
-  // A server that may not lead casts a vote that loses to any other.
+  // A server that may not lead casts a vote that loses to that of any server that may.
   if (!mayLead(state, self)) return { leader: self, sid: -1, zxid: -1, epoch: -1 };
   return { leader: self, sid: nodes.indexOf(self) + 1, zxid: lastZxid(state), epoch: currentEpoch };
 }
@@ -80,7 +80,7 @@ export function onFinalizeTimer(ctx: StepContext): NodeId | null {
   return endElection(ctx, role.vote);
 }
 
-/** Handles a vote notification. Returns the leader if a quorum already follows one, and otherwise null. */
+/** Handles a vote notification. Returns the leader if this ends the server's election, and otherwise null. */
 export function onNotification(ctx: StepContext, from: NodeId, message: Notification): NodeId | null {
   const { state } = ctx;
   const { role } = state;
@@ -106,7 +106,7 @@ export function onNotification(ctx: StepContext, from: NodeId, message: Notifica
     answerLooking(ctx, role, from, message);
     return null;
   }
-  // The vote is for a server that is a voter only in a configuration which the sender has logged but not committed.
+  // Ignore a vote for a server that is no voter here, e.g. one from a configuration that only the sender has logged.
   if (!isVoter(state, message.vote.leader)) return null;
   if (message.state !== 'looking') return onSettledVote(ctx, role, from, message);
   onLookingVote(ctx, role, from, message);
@@ -201,7 +201,7 @@ function notifyAll(ctx: StepContext, role: Looking): void {
   for (const other of others) if (isVoter(state, other)) send(ctx, other, message);
 }
 
-/** Replies to a looking server, but never to a reply: servers with different voter sets would loop forever. */
+/** Replies to a looking server, but not to an `isAnswer`: servers with different voter sets would loop forever. */
 function answerLooking(ctx: StepContext, role: Looking, to: NodeId, { isAnswer }: Notification): void {
   if (isAnswer !== true) notify(ctx, to, role.vote);
 }

@@ -33,7 +33,7 @@ export type ClientState = {
   zxid: number;
   /** The current connection or connection attempt. */
   link: Link | null;
-  /** The index of the last server that accepted the client. `tries` counts the connection attempts from there. */
+  /** The index of the last server that accepted the session, or 0. `tries` counts the attempts from there. */
   home: number;
   tries: number;
   /** True during the pause before the next connection attempt. */
@@ -100,7 +100,7 @@ export function submitRequest(step: ClientStep, request: ClientRequest): number 
   return numbered.xid;
 }
 
-/** Connects, unless the handle is open already. */
+/** Connects, unless there is a link or a retry is scheduled. */
 export function openHandle(step: ClientStep): void {
   const { link, retrying } = step.state;
   if (link === null && !retrying) connect(step);

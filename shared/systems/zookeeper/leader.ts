@@ -23,7 +23,7 @@ import type { Leading, Learner, LearnerBody } from './types.ts';
 
 // The ZooKeeper leader's timers, and its handling of messages from learners (followers and observers). It first
 // establishes its epoch (discovery.ts), then orders writes (broadcast.ts). Setting `ctx.quit` to a reason makes it step
-// down: when no quorum has synchronized within initLimit (timer `init`), or when it later loses its quorum.
+// down. This file does so if it is not serving within initLimit (timer `init`), or later loses its quorum.
 
 /** Becomes the leader (Leader.lead). Before it serves, a quorum must agree on a new epoch and get its history. */
 export function startLeading(ctx: StepContext): void {

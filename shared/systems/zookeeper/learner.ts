@@ -1,6 +1,6 @@
 // The follower's side of Zab. ZooKeeper calls followers and observers "learners". A learner sends `follower-info`,
-// accepts the epoch in `leader-info`, adopts the history in `new-leader`, and serves clients after `up-to-date`. From
-// then on it logs and acknowledges each `proposal`, and applies it on `commit`. Setting `ctx.quit` starts an election.
+// accepts the epoch in `leader-info`, adopts the history in `new-leader`, and serves clients after `up-to-date`. It
+// logs and acknowledges each `proposal`, and applies it on `commit`. Setting `ctx.quit` starts an election.
 
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';

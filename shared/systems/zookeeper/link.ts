@@ -10,7 +10,7 @@ export type Link = {
   readonly server: NodeId;
   /** This end of the connection, which numbers frames and retransmits lost ones. */
   readonly end: Endpoint<ClientBody>;
-  /** `calling`: no reply yet. `connecting`: the server has replied, but there is no session yet. */
+  /** `calling`: no reply yet. `connecting`: the server has replied, but the handshake is not complete. */
   phase: 'calling' | 'connecting' | 'connected';
   /** The xids of the requests in flight. */
   unanswered: number[];
@@ -37,12 +37,12 @@ type Caller = {
   readonly outputs: ClientOutput[];
 };
 
-/** In place of TCP's retransmission, a client with an unanswered request pings after this delay, then doubles it. */
+/** In place of TCP's retransmission, an unanswered request causes pings: two at this interval, which then doubles. */
 const RETRANSMIT_PING_MS = 840;
 /** An unanswered connection attempt is repeated after this delay, as TCP's first SYN is. */
 export const CONNECT_RETRY_MS = 1000;
 
-/** How long a server may be silent: ClientCnxn's connectTimeout, and its readTimeout once there is a session. */
+/** How long a server may be silent: ClientCnxn's connectTimeout, and its readTimeout once connected. */
 export function timeoutOf({ granted, servers }: Caller['state'], { phase }: Link): number {
   return phase === 'connected' ? Math.floor((2 * granted) / 3) : Math.floor(granted / servers.length);
 }

@@ -38,7 +38,7 @@ export function onLockAnswer(open: OpenOperation, answer: Answer): NextStep {
   }
 }
 
-/** Lists the lock's contenders: after creating the znode, when the predecessor is gone, and after a reconnect. */
+/** The request that lists the lock's contenders. It sets no watch. */
 export function listContenders({ operation }: OpenOperation): ClientRequest {
   return { kind: 'children', path: operation.key, watch: false };
 }

@@ -9,7 +9,7 @@ export type OpenOperation = {
   asked: ClientRequest | null;
   /** The ID of that request, or 0. */
   xid: number;
-  /** True once it has submitted a write. If the connection is then lost, the outcome is unknown. */
+  /** True once it has submitted a write. A connection loss then makes the outcome unknown, except for a lock. */
   hasChanged: boolean;
   /** For a watch: the zxid of the key's last change (0 if absent), or null until that is known. */
   seen: number | null;

@@ -210,7 +210,7 @@ function enterElectedRole(ctx: StepContext, leader: NodeId | null): void {
   else startFollowing(ctx, leader);
 }
 
-/** Returns to LOOKING, closing all client and peer connections. The whole log is applied, committed or not. */
+/** Returns to LOOKING, closing client and quorum connections. The whole log is applied, committed or not. */
 function lookForLeader(ctx: StepContext, reason: string): void {
   const { state } = ctx;
   ctx.quit = null;

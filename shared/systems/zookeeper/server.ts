@@ -15,7 +15,7 @@ import { makeZxid } from './zxid.ts';
 
 // The client-facing side of a ZooKeeper server. A client connects, opens or resumes a session, and then sends requests,
 // which are processed in order. Reads are answered from local memory. Writes and syncs go to the leader, and are
-// answered later (clients.ts); `underWay` counts those still open. An `xid` is the client's ID for a request.
+// answered later (clients.ts); `underWay` counts those still open, and the handshake. An `xid` is a request's ID.
 
 /** Handles one frame of connection `id` from a client on node `from`: data, a ping, a resend request or a close. */
 export function onRequest(ctx: StepContext, from: NodeId, id: number, frame: Frame<ClientBody>): void {
@@ -39,7 +39,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, frame: Fra
   }
 }
 
-/** Processes a client's requests in FIFO order: a read waits until the client's earlier writes have completed. */
+/** Processes a client's requests in FIFO order: a read waits for its handshake and its earlier writes and syncs. */
 export function processQueue(ctx: StepContext, name: string): void {
   const client = lookUp(ctx.state.clients, name);
   while (client !== undefined) {
@@ -68,7 +68,7 @@ function openClient(
   if (frame.kind !== 'data' || frame.serial !== 1 || frame.body.kind !== 'connect') return null;
   const isReadOnly = state.role.kind === 'looking';
   if (!isServing(state) || (isReadOnly && !frame.body.readOnly)) return null;
-  // A client must never see older state than before, so it has to find a server that has caught up with it.
+  // A client should not see older state than before, so it has to find a server that has caught up with it.
   if (frame.body.zxid > processedZxid(state)) return null;
   return (state.clients[name] = {
     node,
@@ -91,7 +91,7 @@ function processedZxid(state: ZabState): number {
   return Math.max(appliedZxid(state), role.kind === 'leading' ? makeZxid(role.epoch, 0) : 0);
 }
 
-/** Opens a session through the log, or checks with the leader that the client's existing one has not expired. */
+/** Opens a session through the log, or has the leader check the existing one. A read-only server does neither. */
 function onConnect(
   ctx: StepContext,
   name: string,
@@ -182,7 +182,7 @@ function isRead(request: ClientRequest | (ClientBody & { kind: 'connect' })): re
   return request.kind === 'get' || request.kind === 'exists' || request.kind === 'children';
 }
 
-/** Reads from this server's memory without contacting any other, so the result may be stale. */
+/** Reads from this server's memory alone, so the result may be stale. Also sets the requested watch. */
 function read({ tree }: ZabState, client: ClientConnection, { kind, path, watch }: Read): Answer {
   if (kind === 'children') {
     if (watch) client.watches.push({ kind: 'children', path });

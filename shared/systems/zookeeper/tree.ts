@@ -5,8 +5,8 @@ import type { ErrorCode, Znode } from './api.ts';
 
 /**
  * The data tree that every ZooKeeper server keeps in memory and applies transactions to: its nodes (znodes) by path.
- * Paths have no leading slash, and parents need not exist, as if applications created them on demand (Curator's
- * creatingParentsIfNeeded). An ephemeral znode is deleted when the session that owns it ends.
+ * Paths are the clients' keys as given, and parents need not exist, as if applications created them on demand
+ * (Curator's creatingParentsIfNeeded). An ephemeral znode is deleted when the session that owns it ends.
  */
 export type Tree = {
   readonly znodes: Table<Znode>;
@@ -45,7 +45,7 @@ export type Change =
       /** The resulting voters, filled in by the leader. */
       readonly voters: readonly NodeId[];
     }
-  /** A request that the leader rejects is still ordered, as an error transaction. */
+  /** A reconfig that the leader rejects is still ordered, as an error transaction. */
   | { readonly kind: 'error'; readonly session: string; readonly error: ErrorCode };
 
 /** The result of a transaction. `touched`: the paths whose watches it fires. */
@@ -74,7 +74,7 @@ export function applyChange(tree: Tree, zxid: number, change: Change): Transacti
     case 'create':
     case 'set':
     case 'delete':
-      // A request that is ordered after its session's expiry is rejected.
+      // A create, set or delete that is ordered after its session's expiry is rejected.
       if (lookUp(tree.sessions, change.session) === undefined) return failed(change.path, 'Session expired');
       if (change.kind === 'create') return create(tree, zxid, change);
       return change.kind === 'set' ? set(tree, zxid, change) : remove(tree, change);

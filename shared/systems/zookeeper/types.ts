@@ -72,7 +72,7 @@ export type ZabDurable = {
 /** A vote for a leader, with that server's last zxid and epoch. The higher epoch wins, then zxid, then server ID. */
 export type Vote = {
   readonly leader: NodeId;
-  /** The leader's server ID (myid): its position in the node list, from 1. */
+  /** The leader's server ID (myid): its place in the node list, from 1. All three numbers are -1 if it may not lead. */
   readonly sid: number;
   readonly zxid: number;
   readonly epoch: number;
@@ -84,7 +84,7 @@ export type ServerState = 'looking' | 'following' | 'leading';
 export type Notification = {
   readonly kind: 'notification';
   readonly vote: Vote;
-  /** ZooKeeper's electionEpoch: counts the elections that the sender took part in. */
+  /** ZooKeeper's electionEpoch: the sender's election round. */
   readonly round: number;
   readonly state: ServerState;
   /** The sender's configuration. Absent if all servers vote and it has never changed. */
@@ -155,7 +155,7 @@ export type Looking = {
   /** The votes of this round. `settled` has those of servers that are already following or leading. */
   readonly received: Table<ReceivedVote>;
   readonly settled: Table<ReceivedVote>;
-  /** How long to wait for a notification before resending this node's vote, in milliseconds. Doubles each time. */
+  /** How long to wait for a notification before resending this node's vote, in ms. Doubles up to a limit. */
   patience: number;
   /** True while a quorum agrees, during the final wait for a better vote. */
   finalizing: boolean;
@@ -190,7 +190,7 @@ export type Leading = {
    */
   phase: 'discovery' | 'epoch' | 'sync' | 'start' | 'serve';
   epoch: number;
-  /** The log's length when this leadership began. All those transactions will be committed. */
+  /** The log's length when this leadership began. Those transactions are committed if it gets to serve. */
   readonly history: number;
   readonly learners: Table<Learner>;
   /** The ticks since it began to serve. `halfTick` is true in the second half of a tick. */
@@ -224,7 +224,7 @@ export type Learner = {
   zxid: number;
   /** The highest zxid that it has acknowledged as on disk. */
   acknowledged: number;
-  /** The tick after which it is dropped, unless it is heard from. */
+  /** The tick after which it is dropped. Once it is synced, each of its messages postpones this. */
   deadline: number;
 };
 
@@ -233,7 +233,7 @@ export type ClientConnection = {
   readonly node: NodeId;
   readonly id: number;
   readonly end: Endpoint<ServerBody>;
-  /** Null until the session is established. */
+  /** Null until the session is established, and always on a read-only connection. */
   session: string | null;
   readonly readOnly: boolean;
   /** Requests that are not processed yet. A read waits here until `underWay` is 0. */
@@ -257,7 +257,7 @@ export type ZabState = {
   /** The latest configuration known to be committed, from this log or a peer. Absent for the initial one. */
   inForce?: Configuration;
 
-  /** The latest epoch (leader's term) proposed to it. `currentEpoch` is the latest whose history it has adopted. */
+  /** The latest epoch (leader's term) it has accepted. `currentEpoch` is the latest whose history it has adopted. */
   acceptedEpoch: number;
   currentEpoch: number;
   /** In the order of zxids. */
@@ -274,7 +274,7 @@ export type ZabState = {
   /** Counters for IDs: of the connections opened to leaders (`opened`), and of the sessions created (`sessions`). */
   opened: number;
   sessions: number;
-  /** The highest connection ID ever accepted from each learner. */
+  /** The highest connection ID accepted from each learner since this server started. */
   readonly accepted: Table<number>;
   /** Client connections, keyed by `node/id`. A client's `connection` in messages and transactions is this key. */
   readonly clients: Table<ClientConnection>;

@@ -61,7 +61,7 @@ export type SideStatus = {
 /** What clients on a side can do with one key. */
 export type KeyService = 'read-write' | 'read' | 'write' | 'none';
 
-/** Who accepts a write: a majority, any replica or the key's owner. The start page groups systems by this. */
+/** The start page's groups: who accepts a write (a majority, any replica, the key's owner), or `textbook`. */
 export type Family = 'majority' | 'any' | 'owner' | 'textbook';
 
 /** A system that a class can choose: its description, settings (`knobs`), options, errors and availability rules. */
@@ -124,7 +124,7 @@ export function hasMembership({ kinds }: Pick<System, 'kinds'>): boolean {
   return kinds.some(isMembershipChange);
 }
 
-/** The voters in the latest configuration that any of these members knows. */
+/** The voters in the latest configuration that any of these members knows, or `initial` if none reports one. */
 export function latestVoters(members: readonly SideMember[], initial: readonly NodeId[]): readonly NodeId[] {
   let latest = members[0]?.view.members;
   for (const { view } of members) {

@@ -11,10 +11,10 @@ import { clearSource } from './sync-source.ts';
 const NOOP_MS = 10_000;
 
 /**
- * Primary catch-up: before it accepts writes, a new primary fetches any entries that other members have and it
- * lacks. This is not needed for safety, since no majority has them, but it reduces rollbacks. It waits until a
- * heartbeat to every member has succeeded or failed, so an unreachable member, such as the old primary, costs up to
- * ten seconds (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
+ * Primary catch-up: before it accepts writes, a new primary fetches any entries that other members have and it lacks.
+ * This is not needed for safety, since no majority has them, but it reduces rollbacks. checkCatchUp waits until a
+ * heartbeat to every member has succeeded or failed, so an unreachable member, such as the old primary, costs up to ten
+ * seconds (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
  */
 export function startCatchUp(ctx: StepContext): void {
   const { state } = ctx;
@@ -65,6 +65,6 @@ function startAcceptingWrites(ctx: StepContext): void {
   logEvent(ctx, 'role', `${state.self} takes writes in term ${state.term}`);
   state.lastSeen = state.log.length;
   onNoopTimer(ctx);
-  // The new term gives the configuration a new term too, and a new configuration restarts all heartbeats.
+  // Restart all heartbeats, as MongoDB does when it gives the configuration the new term (here, reconfig.ts does).
   for (const other of state.others) sendHeartbeat(ctx, other);
 }

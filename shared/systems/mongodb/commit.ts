@@ -26,7 +26,7 @@ export function advanceCommitPoint(ctx: StepContext): void {
   logEvent(ctx, 'commit', `${what} on a majority: committed`);
 }
 
-/** A secondary adopts another member's commit point, but only if its own oplog contains that entry. */
+/** A member that is not primary adopts another member's commit point, but only if its own oplog contains that entry. */
 export function learnCommit(ctx: StepContext, commit: OpTime): void {
   const { state } = ctx;
   if (state.role !== 'primary' && hasEntry(state, commit)) commitTo(ctx, commit.index);

@@ -30,7 +30,7 @@ function lane({ kind }: Message): number {
   }
 }
 
-/** Only one heartbeat is in flight at a time, so a newer heartbeat or reply supersedes a queued one. */
+/** A newer heartbeat supersedes a queued one, and a newer heartbeat reply a queued reply. */
 function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'heartbeat' || kind === 'heartbeat-reply');
 }

@@ -38,7 +38,7 @@ export function view(state: MemberState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** The latest writes, followed by the last document that a rollback removed. */
+/** The latest writes, followed by the last document saved in a rollback file. */
 function logOf({ log, commit, rollbackFiles }: MemberState): LogView[] {
   const writes = log.slice(-LOG_VIEW.entries).flatMap(({ index, change }): LogView[] => {
     const state = index <= commit ? 'committed' : 'uncommitted';

@@ -12,7 +12,7 @@ import { CONNECT_TIMEOUT_MS, requestImmediateCheck, selectServer } from './topol
 /** The Node.js driver's maxAdaptiveRetries: how many times a failed connection attempt is retried. */
 const ADAPTIVE_RETRIES = 2;
 
-/** Retries an operation once if allowed: a read always, a write if retryWrites is on, a reconfiguration never. */
+/** Retries a read, or a write if retryWrites is on, after its first attempt. Otherwise fails the operation. */
 export function retry(
   state: MongoDriverState,
   open: OpenOperation,
@@ -77,7 +77,7 @@ export function resend(state: MongoDriverState, open: OpenOperation, env: StepEn
   return waitForServer(state, open, env);
 }
 
-/** The driver's error when server selection times out: the first monitor error, if there is one. */
+/** The driver's error when server selection times out: that of the first server with a monitor error, if any. */
 export function selectionError({ servers, knobs }: MongoDriverState): string {
   const errors = keysOf(servers).flatMap((node) => servers[node]?.error ?? []);
   return errors[0] ?? `Server selection timed out after ${knobs.serverSelectionTimeoutMS} ms`;

@@ -1,6 +1,6 @@
 /**
- * TCP retransmission between a MongoDB driver and a member. The delay doubles with each attempt, so after a partition
- * heals, a connection can stay silent for as long again as the partition lasted (RFC 6298).
+ * TCP retransmission between a MongoDB driver and a member. After the first attempts the delay about doubles (RFC
+ * 6298), so after a partition heals, an open connection can stay silent as long again, up to RTO_MAX_MS.
  */
 
 /** An open connection's first retransmission timeout: Linux's minimum of 200 ms plus a short round trip. */

@@ -121,8 +121,8 @@ function onReply(
       return finish(state, open, { class: 'ok', result: { value: reply.members } });
     case 'error':
       if (reply.error.doubtful === true) open.doubtful = true;
-      // If the driver already knows the error's topologyVersion, it keeps its description of the server and just
-      // retries (Node.js driver, isStaleError).
+      // If the driver already knows a retryable error's topologyVersion, it keeps its description of the server and
+      // just retries (Node.js driver, isStaleError).
       if (reply.error.retryable && reply.version !== undefined && reply.version === server?.version) {
         return retry(state, open, reply.error.message, env);
       }
@@ -133,8 +133,8 @@ function onReply(
 }
 
 /**
- * Updates the set of monitored servers. The primary's host list is authoritative. While there is no primary, other
- * members can only add hosts (server discovery and monitoring, updateRSWithoutPrimary).
+ * Updates the set of monitored servers. A current primary's host list is authoritative. While there is no primary,
+ * other members can only add hosts (server discovery and monitoring, updateRSWithoutPrimary).
  */
 function updateHosts(
   state: MongoDriverState,
@@ -181,7 +181,7 @@ function onError(
 
 /**
  * A member's process died. Its connections close one by one, newest first, and the first error clears the pool.
- * Writes on the other connections are then not retried (Node.js driver, decorateCommandError).
+ * So only the newest write may be retried, and the others fail (Node.js driver, decorateCommandError).
  */
 function onServerDown(state: MongoDriverState, node: NodeId, env: StepEnvironment): DriverOutputs {
   const error = `connection 1 to ${node}:27017 closed`;
@@ -198,7 +198,7 @@ function onServerDown(state: MongoDriverState, node: NodeId, env: StepEnvironmen
   return [...outputs, ...onNetworkError(state, node, error, env)];
 }
 
-/** Marks a server unknown after a network error, and retries or fails its operations, which may have taken effect. */
+/** Marks a server unknown, and retries or fails its operations among `affected`, which may have taken effect. */
 function onNetworkError(
   state: MongoDriverState,
   node: NodeId,

@@ -8,7 +8,7 @@ import type { StepContext } from './step-context.ts';
 /** replElectionTimeoutOffsetLimitFraction: up to 15% is added at random, so that members do not all run at once. */
 const JITTER_PERCENT = 15;
 
-/** Restarts the election timeout on contact with a primary. Unelectable members have no timeout. */
+/** Restarts the election timeout, with random jitter. Does nothing on an unelectable member. */
 export function resetElectionTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (priorityOf(state.set, state.knobs, state.self) === 0) return;

@@ -19,7 +19,7 @@ const CATCH_UP_TAKEOVER_DELAY_MS = 30_000;
 
 type VoteRequest = Extract<Message, { kind: 'request-votes' }>;
 
-/** No primary has been heard from within the election timeout. */
+/** Tries to start an election: when the election timer fires, or when a one-member set starts (replica.ts). */
 export function onElectionTimer(ctx: StepContext): void {
   resetElectionTimer(ctx);
   campaign(ctx, 'it has no news of a primary');
@@ -74,7 +74,7 @@ export function onTakeoverTimer(ctx: StepContext): void {
   else if (isAheadOfCatchUp(state)) campaign(ctx, 'the primary has not caught up with it');
 }
 
-/** Starts a dry-run election if a majority of voters is reachable. A dry run does not increment the term. */
+/** An electable secondary that reaches a majority of voters starts a dry run, which does not increment the term. */
 function campaign(ctx: StepContext, because: string): void {
   const { state } = ctx;
   if (state.role !== 'secondary' || priorityOf(state.set, state.knobs, state.self) === 0) return;
@@ -107,7 +107,7 @@ export function requestVote(ctx: StepContext, voter: NodeId): void {
   });
 }
 
-/** Counts the votes, and ends the round if it is won or lost. Returns true if it is won. */
+/** Ends the round if it is decided. A win returns true, and starts the real election or makes this member primary. */
 function tally(ctx: StepContext): boolean {
   const { state } = ctx;
   if (state.campaign === null) return false;
@@ -168,7 +168,7 @@ function betterPrimary(state: MemberState, candidate: NodeId): NodeId | null {
   return priorityOf(set, knobs, primary) >= priorityOf(set, knobs, candidate) ? primary : null;
 }
 
-/** True if the primary is still catching up (its term has no entries yet) and is behind this member. */
+/** True on an electable secondary that has no entry of this term yet is ahead of the primary, if catch-up is on. */
 function isAheadOfCatchUp(state: MemberState): boolean {
   const { role, primary, set, knobs, self, term } = state;
   if (role !== 'secondary' || primary === null || knobs.catchUpTimeoutMillis === 0) return false;

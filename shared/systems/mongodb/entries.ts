@@ -11,7 +11,7 @@ export type Change = { readonly key: string; readonly after: { readonly value: S
 /** The retryable write behind an entry: its session and transaction `number`, and the result for every retry. */
 export type Statement = { readonly session: string; readonly number: number; readonly result: Written };
 
-/** The result of a write: whether it found what it was to change, and a value where the command asks for one. */
+/** A write's result. `applied` is false for a failed compare-and-set, or with nothing to delete, add or remove. */
 export type Written = { readonly applied: boolean; readonly value?: StoredValue };
 
 /** An immutable oplog entry. A null `change` makes it a no-op. */

@@ -54,7 +54,7 @@ export function ensureSyncSource(ctx: StepContext): void {
     setTimer(ctx, 'look', SOURCE_RETRY_MS);
     return;
   }
-  // Setting `moved` sends the new source a position report at the end of the step.
+  // Setting `moved` makes replica.ts call reportPositions at the end of the step, for the new source.
   state.source = source;
   ctx.moved = true;
   // Start with a new connection, since the source may have used this lane to fetch from this member.
@@ -109,8 +109,8 @@ export function closeCursors(ctx: StepContext): void {
 }
 
 /**
- * The fetch timed out. Nothing else ends this wait, so the secondaries of a partitioned primary are slow to follow
- * its successor. The fetcher reconnects once (oplogFetcherSteadyStateMaxFetcherRestarts), then tries another
+ * The fetch timed out. Failed heartbeats do not end this wait, so the secondaries of a partitioned primary are slow to
+ * follow its successor. The fetcher reconnects once (oplogFetcherSteadyStateMaxFetcherRestarts), then tries another
  * source.
  */
 export function onFetchTimer(ctx: StepContext): void {
@@ -131,7 +131,7 @@ export function onNoSource(ctx: StepContext, from: NodeId): void {
   if (from === ctx.state.source) avoidSource(ctx);
 }
 
-/** Applies a batch and fetches the next. The first batch after a rollback or initial sync makes the member readable. */
+/** Applies a batch, which ends a rollback or initial sync. Then fetches the next, or drops an unsuitable source. */
 export function onBatch(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'batch' }>): void {
   const { state } = ctx;
   const { after, entries } = message;

@@ -1,7 +1,7 @@
 // Heartbeats between replica set members. They detect failures, and spread terms, oplog positions and configurations.
 // Each member sends one to every peer, records the reply, and sends the next after an interval. `peer.unanswered` is
-// the age in ms of the outstanding heartbeat (null if there is none), and `peer.silence` the time since any news of
-// the peer. `set.place` is the term and version of this member's configuration.
+// the age in ms of the outstanding heartbeat (null if there is none), and `peer.silence` the time since its last reply
+// or reported position. `set.place` is the term and version of this member's configuration.
 
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -28,7 +28,7 @@ const TIMEOUT_MS = 10_000;
  */
 const RETRY_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
-/** Sends a heartbeat. The next is due two seconds after the reply, or sooner if the election timeout is short. */
+/** Sends a heartbeat, and restarts the peer's timer: two seconds, or less if the election timeout is short. */
 export function sendHeartbeat(ctx: StepContext, to: NodeId): void {
   const peer = peerOf(ctx.state, to);
   if (peer.unanswered === null) {
@@ -144,7 +144,7 @@ function sendHeartbeatReply(ctx: StepContext, to: NodeId, { config }: Heartbeat)
   });
 }
 
-/** True if this member knows of no entry that the primary has written in the current term. */
+/** True if `primary` is another member, whose last known optime is from before the current term. */
 function isUnseenInTerm(state: MemberState, primary: NodeId): boolean {
   return primary !== state.self && knownOpTime(state, primary).term < state.term;
 }
@@ -161,7 +161,7 @@ function sendHeartbeatNow(ctx: StepContext, node: NodeId): void {
   if (ctx.state.peers[node]?.unanswered === null) sendHeartbeat(ctx, node);
 }
 
-/** Records a heartbeat reply: the peer is up, its last optime is `at`, and it may be a sync source again. */
+/** Records a heartbeat reply: the peer is up and may be a sync source again. `at` is its last known optime. */
 function updatePeer(ctx: StepContext, from: NodeId, message: HeartbeatReply): void {
   const { state } = ctx;
   const peer = peerOf(state, from);
@@ -177,7 +177,7 @@ function updatePeer(ctx: StepContext, from: NodeId, message: HeartbeatReply): vo
   peer.silence = 0;
   peer.role = message.role;
   if (message.config !== undefined) peer.config = message.config;
-  // A position moves back only in a rollback. Otherwise a lower one is just older than a forwarded report.
+  // Accept a lower position only from a member in rollback. Otherwise it may just predate a forwarded report.
   if (message.role === 'rollback' || compareOpTimes(message.last, peer.at) > 0) {
     peer.at = message.last;
     // Only a primary acts on it. Secondaries forward positions when their downstream members report them.

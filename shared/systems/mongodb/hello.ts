@@ -26,7 +26,7 @@ export function onHelloTimer(ctx: StepContext, from: NodeId): void {
   replyToHello(ctx, from);
 }
 
-/** Notifies the waiting drivers if this step has changed the reply that they would get. */
+/** If this step has changed `topologySummary`, increments the topologyVersion and replies to the waiting drivers. */
 export function notifyTopologyChange(ctx: StepContext, before: string): void {
   const { state } = ctx;
   if (topologySummary(state) === before) return;

@@ -32,7 +32,7 @@ export function install(ctx: StepContext, set: ReplicaSet): void {
   for (const added of others.filter((other) => !state.others.includes(other)))
     state.peers[added] = createPeer();
   state.others = others;
-  // Log only a change of members or voters, and not a configuration that merely has a new term.
+  // The primary logs a change in the count of members plus voters, but not a configuration that merely has a new term.
   if (
     state.role === 'primary' &&
     before.members.length + before.voters.length !== set.members.length + set.voters.length
@@ -70,7 +70,7 @@ function becomeRemoved(ctx: StepContext): void {
   logEvent(ctx, 'members', `${state.self} is REMOVED: the configuration has no place for it`);
 }
 
-/** Joins the set. A new member starts with an initial sync; a former member resumes with the data it has. */
+/** Joins the set. With an empty oplog it starts an initial sync; otherwise it resumes with the data it has. */
 function joinSet(ctx: StepContext): void {
   const { state } = ctx;
   state.role = state.log.length === 0 ? 'startup' : 'secondary';

@@ -4,11 +4,12 @@ import type { ConfigVersion, ReplicaSet } from './config.ts';
 import type { OplogEntry, OpTime } from './entries.ts';
 
 /**
- * Messages between the members of a MongoDB replica set. Each carries its sender's term, and a higher term makes a
- * primary step down. An optime is a position in the oplog, and `last` is always that of the sender's last entry.
+ * Messages between the members of a MongoDB replica set. Each carries its sender's term, and a member's higher term
+ * makes a primary step down. An optime is a position in the oplog, and `last` is always that of the sender's last
+ * entry.
  */
 export type Message = { readonly term: number } &
-  /** `config`, here and below: the term and version of the sender's configuration. Absent for the initial one. */
+  /** `config`, here and below: the term and version of the sender's configuration. Absent if it has no `place`. */
   (
     | { readonly kind: 'heartbeat'; readonly primary: NodeId | null; readonly config?: ConfigVersion }
     | {
@@ -68,6 +69,6 @@ export type BatchMessage = {
 
 /**
  * A member's state. `startup` is initial sync (STARTUP2). `removed` is a mongod that is not in the configuration.
- * `outside` is a node beyond the limit of 50 members, which only runs a client.
+ * `outside` only runs a client: it is beyond the limit of 50 members, in a cluster without spare nodes.
  */
 export type Role = 'primary' | 'secondary' | 'rollback' | 'startup' | 'arbiter' | 'outside' | 'removed';

@@ -71,7 +71,7 @@ export function onPositions(ctx: StepContext, from: NodeId, positions: Readonly<
   }
 }
 
-/** True if nothing has been heard of a member, directly or indirectly, for an election timeout. */
+/** True if a member has gone an election timeout without a heartbeat reply or a reported position. */
 export function isStale(state: MemberState, node: NodeId): boolean {
   const peer = state.peers[node];
   return peer !== undefined && peer.silence >= state.knobs.electionTimeoutMillis;

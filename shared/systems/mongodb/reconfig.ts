@@ -20,11 +20,11 @@ import type { StepContext } from './step-context.ts';
 import type { MemberState, ProposedSet } from './types.ts';
 
 /**
- * Handles rs.add() and rs.remove(), which run replSetReconfig on the primary. It waits until a majority has the
- * current configuration and everything committed so far, installs the new configuration, and replies once a
- * majority of the new voters has installed it. This is safe since 4.4, because voters change one at a time
- * (src/mongo/db/repl, repl_set_commands.cpp and README.md, "Safe Reconfig"; Schultz et al., "Design and Analysis of
- * a Logless Dynamic Reconfiguration Protocol", 2021).
+ * Queues or rejects rs.add() and rs.remove(), which run replSetReconfig on the primary. advanceReconfig waits until a
+ * majority has the current configuration and everything committed so far, installs the new configuration, and replies
+ * once a majority of the new voters has installed it. This is safe since 4.4, because voters change one at a time
+ * (src/mongo/db/repl, repl_set_commands.cpp and README.md, "Safe Reconfig"; Schultz et al., "Design and Analysis of a
+ * Logless Dynamic Reconfiguration Protocol", 2021).
  */
 export function onReconfig(
   ctx: StepContext,

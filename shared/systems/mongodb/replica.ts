@@ -50,7 +50,7 @@ import type { MemberState, MongoDb, MongoTimer } from './types.ts';
 import { checkWaiters, onWaitTimer } from './write-concern.ts';
 import { onWrite } from './writes.ts';
 
-/** How long after its start the first member of a new set asks for votes: rs.initiate(), then rs.stepUp(). */
+/** How long after its start the first electable member of a new set asks for votes: rs.initiate(), then rs.stepUp(). */
 const INITIATE_MS = 500;
 
 /**
@@ -113,8 +113,8 @@ function step(state: MemberState, input: Input<MongoDb>, env: StepEnvironment): 
 }
 
 /**
- * Handles the consequences of the step's changes, in dependency order. `ctx.moved` means that some member's oplog
- * position has changed, and `ctx.grown` that this member's oplog or commit point has advanced.
+ * Handles the consequences of the step's changes, in dependency order. `ctx.moved` means that oplog positions must be
+ * counted or reported again, and `ctx.grown` that this member's oplog or commit point has advanced.
  */
 function advance(ctx: StepContext): void {
   const { state } = ctx;

@@ -82,7 +82,7 @@ export type Reply =
       readonly concern: ServerError | null;
       readonly operationTime: OpTime;
     }
-  /** `version`: the topologyVersion, sent when the member rejects a request because of its role. */
+  /** `version`: the topologyVersion, sent when the member refuses to start a read or write. */
   | { readonly kind: 'error'; readonly error: ServerError; readonly version?: string };
 
 /** MaxTimeMSExpired. */
@@ -95,7 +95,7 @@ export const TIME_LIMIT: ServerError = {
 export type ServerError = {
   readonly code: number;
   readonly message: string;
-  /** True if the request may succeed on another primary. Drivers retry such errors once. */
+  /** True if the request may succeed on another primary. Drivers may retry such errors once. */
   readonly retryable: boolean;
   /** Set if the request may have taken effect, or may still do so. */
   readonly doubtful?: true;

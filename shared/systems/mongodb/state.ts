@@ -8,9 +8,9 @@ import type { MongoKnobs } from './knobs.ts';
 import type { Role } from './messages.ts';
 
 /**
- * A replica set member's state at startup, restored from its disk (`durable`) if there is one. Its term is the later
- * of its last vote's and its last oplog entry's. `nodes` is every simulated node and `members` is the initial set;
- * the rest are spare nodes, which rs.add() can add later.
+ * A replica set member's state at startup, restored from its disk (`durable`) if there is one. Its term is the later of
+ * its last vote's and its last oplog entry's. The first 50 of `members` form the initial configuration (`set`). Any of
+ * the simulated `nodes` that are not in `members` are spare nodes, which rs.add() can add later.
  */
 export function init(
   { self, nodes, members, knobs, incarnation }: Config<MongoKnobs>,
@@ -18,9 +18,10 @@ export function init(
 ): MemberState {
   const first = createReplicaSet(members, knobs);
   const isFixed = members.length === nodes.length;
-  // `place` is the configuration's term and version. The initial one has it only if there are spare nodes.
+  // `place` holds the term and version that order configurations. Without spare nodes, the initial one has none.
   const set = durable?.set ?? (isFixed ? first : { ...first, place: { term: 0, version: 1 } });
-  // A node that is left out only by the limit of 50 initial members is no spare: it just runs a client.
+  // `isSpare` matters only for a node that is not in `set`. If true, its role is `removed`: an idle mongod that can be
+  // added. If false (it is past the first 50 `members`, and `set` has no `place`), it is `outside`: only a client.
   const isSpare = !members.includes(self) || set.place !== undefined;
   const isMember = set.members.includes(self);
   const others = isMember ? set.members.filter((member) => member !== self) : [];
@@ -61,7 +62,7 @@ export function init(
   };
 }
 
-/** A member that restarts without its disk begins with an initial sync. */
+/** The role at startup. A data-bearing member that restarts without its disk begins in `startup` (initial sync). */
 function firstRole(
   set: ReplicaSet,
   self: NodeId,

@@ -12,7 +12,7 @@ import type { MongoDb } from './types.ts';
 export interface StepContext extends StepContextOf<MongoDb> {
   /** Set when the oplog or the commit point has advanced, so that waiting fetches and clients are checked. */
   grown: boolean;
-  /** Set when a member's oplog position has changed, so that it is counted or reported to the sync source. */
+  /** Set when oplog positions must be counted or reported: one changed, or the sync source or configuration did. */
   moved: boolean;
 }
 

@@ -124,7 +124,7 @@ export function selectServer(
   }
 }
 
-/** If two members claim to be primary, the one with the older election ID is marked unknown. */
+/** Records the highest election ID that a primary has reported. A primary with a lower one is stale. */
 function resolveStalePrimary(
   state: MongoDriverState,
   node: NodeId,

@@ -66,11 +66,11 @@ export type Vote = { readonly term: number; readonly candidate: NodeId };
 
 /** What a member knows about another member. */
 export type Peer = {
-  /** True if its last heartbeat was answered. */
+  /** True from its heartbeat reply until a heartbeat times out or its process dies. */
   up: boolean;
   /** How long the outstanding heartbeat has gone unanswered, in ms. Null if none is outstanding. */
   unanswered: number | null;
-  /** The time since it was last heard of, directly or indirectly, in ms. Advances in heartbeat intervals. */
+  /** The ms since its last heartbeat reply or reported position, or our election. Advances in heartbeat intervals. */
   silence: number;
   /** When the outstanding heartbeat was first sent, in ms. */
   askedAt: number;
@@ -82,7 +82,7 @@ export type Peer = {
   at: OpTime;
   /** False from this member's election until a heartbeat to the peer succeeds or fails. Catch-up waits for that. */
   updated: boolean;
-  /** The term and version of its configuration. Absent for the initial one. */
+  /** The term and version of its configuration. Absent until it reports them. */
   config?: ConfigVersion;
 };
 
@@ -166,7 +166,7 @@ export type MemberState = {
   readonly avoided: Table<true>;
   /** The fetches that are waiting for new entries, by the member that sent them. */
   readonly awaiting: Table<TailingCursor>;
-  /** The position report in flight. `isOld`: positions have changed since it was sent. */
+  /** The position report in flight. `isOld`: another report has become due since it was sent. */
   report: { readonly to: NodeId; isOld: boolean } | null;
 
   /** The writes and linearizable reads that are waiting for replication. */

@@ -17,8 +17,8 @@ export type UpdateOutcome =
 
 /**
  * Evaluates an update operator on the `value` field of the document whose `_id` is the key. A missing document is
- * upserted. The error texts are those of MongoDB's update operators (src/mongo/db/update), with the command's
- * prefix.
+ * upserted, except by a delete, a $pull, or a findAndModify that expects a value. The error texts are those of
+ * MongoDB's update operators (src/mongo/db/update), with the command's prefix.
  */
 export function evaluate(
   found: Document | undefined,
@@ -87,7 +87,7 @@ function changeItems(
   }
 }
 
-/** Compare-and-set. If `expected` is null this is an insert, so a non-null value causes a duplicate key error. */
+/** Compare-and-set. A null `expected` means insert, so a stored non-null value causes a duplicate key error. */
 function findAndModify(
   found: Document | undefined,
   key: string,

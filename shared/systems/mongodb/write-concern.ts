@@ -19,7 +19,7 @@ const STEPPED_DOWN: ServerError = {
   retryable: true,
 };
 
-/** Replies once the write concern is satisfied, or after `limit` ms (0 for no limit). */
+/** Replies now if the write concern is satisfied or impossible. Otherwise it waits up to `limit` ms (0: no limit). */
 export function awaitWriteConcern(ctx: StepContext, waiter: Omit<Waiter, 'number'>, limit: number): void {
   const { state } = ctx;
   if (typeof waiter.w === 'number' && waiter.w > countWithData(state.set)) {

@@ -20,7 +20,7 @@ export function sendOnBus(ctx: StepContext, to: NodeId, body: BusBody): void {
   send(ctx, to, { kind: 'bus', head: headerOf(ctx.state), body });
 }
 
-/** Sends one message to every known node. */
+/** Sends one message to every other known node. */
 export function broadcast(ctx: StepContext, body: BusBody): void {
   const message: BusMessage = { kind: 'bus', head: headerOf(ctx.state), body };
   for (const node of ctx.state.nodes) if (node !== ctx.state.self) send(ctx, node, message);
@@ -62,8 +62,8 @@ function headerOf(state: RedisState): BusMessage['head'] {
 }
 
 /**
- * Picks the nodes to gossip about: a random tenth (at least three), plus every node in PFAIL (redis
- * cluster_legacy.c, clusterSendPing).
+ * Picks the nodes to gossip about: random ones, aiming for a tenth of the cluster but at least three, plus those in
+ * PFAIL. Nodes flagged NOADDR are left out (redis cluster_legacy.c, clusterSendPing).
  */
 function gossipOf({ state, random }: StepContext): Gossip[] {
   const { nodes, self } = state;

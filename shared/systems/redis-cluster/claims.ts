@@ -40,7 +40,7 @@ export function adoptRole(ctx: StepContext, from: NodeId, head: BusHeader): void
   const { state } = ctx;
   const sender = memberOf(state, from);
   if (sender.master === head.master || (head.master !== null && !knows(state, head.master))) return;
-  // A master has become a replica, so its slots now belong to its new master.
+  // A master has become a replica. It gives up its slots, unless its new master's epoch is lower than its own.
   if (sender.master === null && head.master !== null && sender.configEpoch <= head.claim.configEpoch) {
     moveSlots(ctx, from, head.master, head.claim.configEpoch);
   }
@@ -49,7 +49,7 @@ export function adoptRole(ctx: StepContext, from: NodeId, head: BusHeader): void
   leaveSubReplica(ctx);
 }
 
-/** Applies the sender's slot claim, and sends it an UPDATE if a newer claim is known. */
+/** If the sender's claim differs from the known one, applies it (masters only), and sends an UPDATE if it is stale. */
 export function compareClaims(ctx: StepContext, from: NodeId, { claim, master }: BusHeader): void {
   const { state } = ctx;
   // A replica advertises its master's slots. Ignore them while that master is unknown here.
@@ -78,7 +78,7 @@ export function onUpdate(ctx: StepContext, node: NodeId, claim: Claim): void {
   applyClaim(ctx, node, claim.configEpoch, rangesOfClaim(ctx, claim));
 }
 
-/** Translates a claim into this node's range numbers. A slot that only one side has split off follows its range. */
+/** Splits off the claim's `apart` slots here too, then returns its ranges, with the slots split from them only here. */
 export function rangesOfClaim(ctx: StepContext, { ranges, apart = [] }: Claim): readonly number[] {
   const { durable } = ctx.state;
   for (const slot of apart) if (splitOffSlot(durable, slot)) markDirty(ctx);
@@ -132,10 +132,10 @@ function leaveSubReplica(ctx: StepContext): void {
 }
 
 /**
- * Assigns slots to a claimer with a higher configEpoch, except those being imported here, which only redis-cli may
- * close. If this node or its master loses its last slot, this node becomes the claimer's replica (with replica
- * migration off, only if the claimer has no other slots). Otherwise it deletes the keys of the slots that it lost
- * (redis cluster_legacy.c, clusterUpdateSlotsConfigWith).
+ * Gives the claimer the claimed slots that are unowned, unclaimed or held under a lower configEpoch, except those being
+ * imported here, which redis-cli closes. If this node or its master loses its last slot, this node becomes the
+ * claimer's replica (with replica migration off, only if the claimer has no other slots). Otherwise it deletes the keys
+ * of the slots that it lost (redis cluster_legacy.c, clusterUpdateSlotsConfigWith).
  */
 function applyClaim(ctx: StepContext, claimer: NodeId, configEpoch: number, ranges: readonly number[]): void {
   const { state } = ctx;

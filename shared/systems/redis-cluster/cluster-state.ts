@@ -10,7 +10,7 @@ const REJOIN_DELAY_MIN = 500;
 const REJOIN_DELAY_MAX = 5000;
 
 /**
- * Recomputes whether the cluster is up, as this node sees it; while it is down, clients get CLUSTERDOWN. It is up if
+ * Recomputes whether the cluster is up, as this node sees it; serve.ts uses that for CLUSTERDOWN. It is up if
  * the node reaches a majority of the masters with slots (the voters) and, if full coverage is required, every slot
  * has a working owner (redis cluster_legacy.c, clusterUpdateState).
  */

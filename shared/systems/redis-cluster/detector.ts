@@ -67,7 +67,7 @@ export function watchPeers(ctx: StepContext): void {
   for (const node of failedHandshakes) removeNode(ctx, node);
 }
 
-/** Records traffic from a node. If it had refused a connection, it is running again, so reconnect now. */
+/** Records traffic from a node. It is evidently running, so a pending reconnect becomes due now. */
 export function heardFrom({ state, now }: StepContext, node: NodeId): void {
   const pendingPing = state.pings[node];
   if (pendingPing === undefined) return;
@@ -76,8 +76,8 @@ export function heardFrom({ state, now }: StepContext, node: NodeId): void {
 }
 
 /**
- * Another ID answers at a node's address. It is never pinged again, so it is not newly suspected, and no replica takes
- * over its slots unless it has failed already (clusterProcessPacket, CLUSTER_NODE_NOADDR).
+ * Another ID answers at a node's address. It is not pinged until regainAddress, so it is not newly suspected, and no
+ * replica takes over its slots unless it has failed already (clusterProcessPacket, CLUSTER_NODE_NOADDR).
  */
 export function loseAddress(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
@@ -203,11 +203,11 @@ function suspect(ctx: StepContext, node: NodeId): void {
   if (node in ctx.state.suspects || memberOf(ctx.state, node).failed) return;
   ctx.state.suspects[node] = true;
   ctx.isUnsettled = true;
-  // A sole master needs no other reports.
+  // If only one master has slots, a single report is a quorum, so check at once.
   if (votersOf(ctx.state).length === 1) failIfAgreed(ctx, node);
 }
 
-/** Turns PFAIL into FAIL once a majority of the masters has reported it recently, counting this node if it is one. */
+/** Turns PFAIL into FAIL once recent reports reach `quorumOf`. Any master counts, including this node if it is one. */
 function failIfAgreed(ctx: StepContext, node: NodeId): void {
   const { state, now } = ctx;
   if (!(node in state.suspects)) return;

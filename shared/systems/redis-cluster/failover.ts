@@ -94,8 +94,9 @@ function failedMaster(state: RedisState): NodeId | null {
 }
 
 /**
- * True if the replica's data is recent enough (cluster-replica-validity-factor). One node timeout is deducted from
- * its age, since detecting the failure takes that long.
+ * True if cluster-replica-validity-factor is 0, or if the replica heard from its master within that many node timeouts
+ * plus one ping period. An age of more than one node timeout is first reduced by one node timeout, since detecting the
+ * failure takes that long.
  */
 function isFresh({ knobs, replication }: RedisState, now: number): boolean {
   if (knobs.replicaValidityFactor === 0) return true;

@@ -26,7 +26,7 @@ export function init(config: Config<RedisKnobs>, durable: Durable | null): Redis
   return {
     self,
     nodes,
-    // `founders` (the initial members) and `migrationBarrier` are stored only if they differ from their defaults.
+    // `founders` (the initial members) is omitted if it equals `nodes`, and `migrationBarrier` if it is the default.
     ...(nodes.join() === config.members.join() ? {} : { founders: config.members }),
     knobs,
     ...(barrier === MIGRATION_BARRIER ? {} : { migrationBarrier: barrier }),

@@ -220,7 +220,7 @@ function onFailedAttempt(state: JedisDriverState, open: OpenOperation, env: Step
   ];
 }
 
-/** Starts the next attempt, first refreshing the slot cache from `source` unless that is null. */
+/** Gives up if out of time or attempts. Otherwise tries again, first refreshing the slot cache if `source` is set. */
 function retry(
   state: JedisDriverState,
   open: OpenOperation,

@@ -72,7 +72,7 @@ export function resetCluster(ctx: StepContext): string | null {
   return null;
 }
 
-/** Removes everything known about a node, and unassigns its slots. Its replication link, if any, stays. */
+/** Removes a node from this node's view, and unassigns its slots. Its replication link, if any, stays. */
 export function removeNode(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;
   const { durable } = state;

@@ -10,7 +10,7 @@ import { cancelTimer, close, reply, send, setTimer } from '../common/step-contex
 import { isMaster, logEvent, type StepContext } from './step-context.ts';
 import type { Migration, RedisShape, RestoredMessage, RestoreMessage } from './types.ts';
 
-/** The source's error when the target died or did not reply in time. */
+/** The source's error when the target died, closed the connection or did not reply in time. */
 export const IO_ERROR = 'IOERR error or timeout reading to target instance';
 
 /**
@@ -53,7 +53,7 @@ export function migrate(
   setTimer(ctx, 'migrate', command.timeout);
 }
 
-/** True if this input ends a blocking MIGRATE. All other inputs are queued. */
+/** True if this input ends a blocking MIGRATE. handleOrQueue in replica.ts queues or drops the others. */
 export function unblocksMigration({ id, target }: Migration, input: Input<RedisShape>): boolean {
   switch (input.kind) {
     case 'timer':
@@ -86,7 +86,7 @@ export function onMigrateTimer(ctx: StepContext): void {
   failMigration(ctx);
 }
 
-/** Fails MIGRATE because the target died or did not reply in time. */
+/** Fails MIGRATE because the target died, closed the connection or did not reply in time. */
 export function failMigration(ctx: StepContext): void {
   finishMigration(ctx, { kind: 'error', error: IO_ERROR });
 }

@@ -23,7 +23,7 @@ export function slotOfRange(range: number): number | null {
   return range >= SINGLE_SLOT_BASE ? range - SINGLE_SLOT_BASE : null;
 }
 
-/** A range's first slot, by which messages refer to it. */
+/** A range's first slot, by which error and log texts refer to it. */
 export function firstSlotOf(durable: Durable, range: number): number {
   return slotOfRange(range) ?? rangesOf(durable.owners.length)[range]?.first ?? 0;
 }

@@ -91,7 +91,7 @@ function addresses(nodes: readonly string[]): string {
   return nodes.map((node) => `${node}:6379`).join(',');
 }
 
-/** Collects what is known about a range. A node with keys in it that is not its sole owner counts as importing. */
+/** Inspects a range. A master with keys in it counts as importing, unless it is migrating it or is its sole owner. */
 function inspectRange({ seen, counts }: PlanInput, range: number): BrokenRange {
   const masters = mastersIn(seen);
   const index = brokenRanges(seen).indexOf(range);

@@ -30,8 +30,8 @@ export type PlanInput = {
 const KEYS_AT_A_TIME = 10;
 
 /**
- * The calls that move a range (clusterManagerMoveSlot): open it on both nodes with CLUSTER SETSLOT, move the keys,
- * and tell every master the new owner. The target is told first, so that it never redirects a client back to the
+ * The calls that move a range (clusterManagerMoveSlot): open it on both nodes with CLUSTER SETSLOT, move the keys, and
+ * tell every reachable master the new owner. The target is told first, so that it never redirects a client back to the
  * source.
  */
 export function moveRange(range: number, source: NodeId, target: NodeId, seen: NodeReports): Call[] {
@@ -47,7 +47,7 @@ export function moveRange(range: number, source: NodeId, target: NodeId, seen: N
     set(source, 'migrating', target),
     moveKeys(range, source, target),
     set(target, 'node', target),
-    // A source that has given away its last slot is already a replica.
+    // A source that has given away its last slot may already be a replica.
     { ...set(source, 'node', target), accepts: 'ERR Please use SETSLOT only with masters.' },
     ...others.map(({ node }) => set(node, 'node', target)),
   ];

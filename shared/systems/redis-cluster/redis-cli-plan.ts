@@ -57,7 +57,7 @@ function planReshard({ key, to = '', options }: Operation, seen: NodeReports): r
   return ranges.flatMap((range) => moveRange(range, source.node, to, seen));
 }
 
-/** add-node: the new node is told to MEET one member, and gossip does the rest. */
+/** add-node: the new node is told to MEET one member, and gossip spreads it. A new replica then gets REPLICATE. */
 function planAddNode({ key, options }: Operation, seen: NodeReports): readonly Call[] | string {
   const { [key]: newNode, ...cluster } = seen;
   const problems = checkCluster(cluster);
@@ -72,7 +72,7 @@ function planAddNode({ key, options }: Operation, seen: NodeReports): readonly C
   return [meet, { to: key, request: { kind: 'replicate', node: master }, repeatsOn: 'ERR Unknown node' }];
 }
 
-/** del-node: every other node forgets the node, and its replicas move to the master with the fewest. */
+/** del-node: the reachable nodes forget the node, its replicas move to the master with the fewest, and it is reset. */
 function planDeleteNode(key: NodeId, seen: NodeReports): readonly Call[] | string {
   const lines = ownLinesOf(seen);
   const line = lines.find(({ node }) => node === key);

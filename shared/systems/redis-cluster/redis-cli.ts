@@ -1,6 +1,6 @@
-// Runs a `redis-cli --cluster` command (a `tool`) as a queue of calls, one at a time, in three stages. `look` asks
-// every node for CLUSTER NODES, `count` counts the keys in broken slots (only for a fix), and `act` carries out the
-// plan from redis-cli-plan.ts. A command that ends in class `fail` changed nothing; in class `info` it may have.
+// Runs a `redis-cli --cluster` command (a `tool`) as a queue of calls, one at a time, in three stages. `look` asks the
+// nodes for CLUSTER NODES, `count` counts the keys in broken slots (only for a fix), and `act` carries out the plan
+// from redis-cli-plan.ts. A command that ends in class `fail` changed nothing; in class `info` it may have.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
@@ -73,8 +73,8 @@ export function onToolReply(
       if (reply.keys.length > 0 && call.then !== undefined) {
         const { to } = call.then;
         const migrate = { kind: 'migrate', keys: reply.keys, to, replace: false, timeout: 60_000 } as const;
-        // Put the MIGRATE ahead of this call, which is then repeated for the next batch.
-        // Ten keys at a time, until there are none (CLUSTER_MANAGER_MIGRATE_PIPELINE).
+        // Put the MIGRATE ahead of this call, which is then repeated for the next batch. Batches of KEYS_AT_A_TIME
+        // (redis-cli-moves.ts) move until no keys are left (CLUSTER_MANAGER_MIGRATE_PIPELINE).
         tool.calls.unshift({ to: call.to, request: migrate });
         return sendRequest(state, tool, env);
       }
@@ -116,7 +116,7 @@ export function onToolDisconnected(
   });
 }
 
-/** The node to contact first: the local one if it is an initial member, but preferably not the operation's target. */
+/** The node to contact first, avoiding `key`: this one, else a cached master. A spare picks an initial member. */
 function entryOf({ self, contacts, services }: JedisDriverState, { key }: Operation): NodeId {
   const masters = services.flatMap(({ master }) =>
     master === null || master === NO_ADDRESS ? [] : [master],

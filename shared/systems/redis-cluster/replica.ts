@@ -115,7 +115,7 @@ function isStaleTimer({ state }: StepContext, input: Input<RedisShape>): boolean
   return lookUp(state.replication.waits, input.timer.slice('wait-'.length)) === undefined;
 }
 
-/** A dead process only breaks its connections, including replication. Failure detection still takes its timeout. */
+/** A dead process breaks its connections, and fails a MIGRATE to it. Failure detection still takes its timeout. */
 function onDisconnected(ctx: StepContext, from: NodeId): void {
   loseConnection(ctx, from, true);
   delete ctx.state.replication.replicas[from];
@@ -128,7 +128,7 @@ function onClosed(ctx: StepContext, from: NodeId, lane: number): void {
   else if (ctx.state.migration !== undefined) failMigration(ctx);
 }
 
-/** Starts the timers. On its first start a node is part of a running cluster; after a restart it pings everyone. */
+/** Starts a member's timers. Its first start is as part of a running cluster; after a restart it pings its peers. */
 function start(ctx: StepContext): void {
   const { state, now, random } = ctx;
   const { self, nodes, durable, replication } = state;

@@ -1,6 +1,6 @@
 // Redis's asynchronous replication from a master to its replicas, and WAIT. The master sends each change (`stream`)
 // and a periodic ping (`alive`), both with its replication ID and offset. A replica reports its offset (`ack`) every
-// second, or when asked (`get-ack`). An `ack` with the wrong ID gets the whole data set in reply (`sync`).
+// second, or when asked (`get-ack`). An `ack` with the wrong ID requests the whole data set (`sync`).
 
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp } from '../../base/table.ts';

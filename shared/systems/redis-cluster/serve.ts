@@ -34,7 +34,7 @@ export function onRequest(ctx: StepContext, from: NodeId, id: number, request: R
       reply(ctx, from, id, runCommand(ctx, request));
       return;
     case 'wait':
-      // WAIT needs no slot, only a master.
+      // WAIT has no key, so it is never redirected.
       wait(ctx, from, id, request);
       return;
     case 'migrate':

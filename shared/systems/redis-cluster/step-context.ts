@@ -22,7 +22,7 @@ export function logEvent(ctx: StepContext, name: MarkName, text: string): void {
   logInEpoch(ctx, name, `${self} ${text}`, durable.currentEpoch);
 }
 
-/** Records a configuration change: it is saved to disk, and the cluster state is recomputed. */
+/** Flags a configuration change, so that the step ends by saving it and recomputing the cluster state (replica.ts). */
 export function markConfigChanged(ctx: StepContext): void {
   markDirty(ctx);
   ctx.isUnsettled = true;

@@ -30,7 +30,7 @@ export type RedisKnobs = {
   /** True if a node serves nothing while any slot has no working owner. */
   readonly requireFullCoverage: boolean;
   readonly allowReadsWhenDown: boolean;
-  /** The maximum age of a replica's data for a failover, in node timeouts, or 0 for no limit. */
+  /** Limits the age of a replica's data for a failover, in node timeouts (isFresh in failover.ts). 0: no limit. */
   readonly replicaValidityFactor: number;
   /** How many replicas a master keeps before one may migrate to an orphaned master. */
   readonly migrationBarrier: number;
@@ -82,7 +82,7 @@ export type Ping = {
   readonly isMeeting?: true;
   /** When to reconnect. Null unless the connection is known to be broken. */
   reconnectAt: number | null;
-  /** When anything last arrived from the node. Any traffic counts as a sign of life. */
+  /** When a bus message last arrived from the node, or `sentAt` if none has since. */
   heardAt: number;
 };
 
@@ -105,7 +105,7 @@ export type Replication = {
   id: string;
   /** The replication offset, counted in changes. */
   offset: number;
-  /** When this replica last heard from its master on the link. Null if it never has. */
+  /** When the master's stream last showed this replica to be up to date. Null until then, for each new master. */
   heardAt: number | null;
   /** When a replica last opened the connection to its master. */
   openedAt: number;
@@ -177,7 +177,7 @@ export type RedisState = {
   readonly offsets: Table<number>;
   readonly replication: Replication;
   election: Election | null;
-  /** The cluster state as this node sees it. While it is false, clients get CLUSTERDOWN. */
+  /** The cluster state as this node sees it. If false, commands get CLUSTERDOWN (but see allowReadsWhenDown). */
   isClusterOk: boolean;
   startedAt: number;
   /** When this node last found that it could not reach a majority of the masters. */

@@ -78,7 +78,7 @@ function join(ctx: StepContext, ring: Ring): Reply {
   return { kind: 'done' };
 }
 
-/** `net_adm:ping`. It waits for a node that is silent but not yet marked as disconnected. */
+/** `net_adm:ping`. `callNode` decides how long to wait for another node's answer. */
 function ping(ctx: StepContext, requester: Requester, node: NodeId): void {
   const { self, nodes } = ctx.state;
   if (node === self) respond(ctx, requester, { kind: 'done' });
@@ -200,7 +200,7 @@ function definiteError(error: string): Reply {
   return { kind: 'refused', class: 'fail', error };
 }
 
-/** An error with an unknown outcome: the change stays staged, and a later commit may apply it. */
+/** An error with an unknown outcome: the change may still be staged, and a later commit may apply it. */
 function indeterminateError(error: string): Reply {
   return { kind: 'refused', class: 'info', error };
 }

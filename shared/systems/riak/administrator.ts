@@ -43,9 +43,10 @@ type Output = DriverOutput<AdministratorShape>;
 const TIMEOUT_MS = 60_000;
 
 /**
- * Runs the steps of a membership change from Riak's documentation as one operation: `riak admin cluster join` on
- * the new machine or `leave` on this one, then `plan` and `commit`. It does not wait for the partition transfers
- * that follow. Planning fails until the ring has converged, and is retried for a minute.
+ * Runs the steps of a membership change from Riak's documentation as one operation: `riak admin cluster join` on the
+ * new machine, or `leave` or `force-remove` on this one, then `plan` and `commit` (for `down`, see `onDownReply`). It
+ * does not wait for the partition transfers that follow. Planning fails until the ring has converged, and is retried
+ * for a minute.
  */
 export function startChange(state: AdministratorState, operation: Operation, now: number): Output[] {
   const { self } = state;
@@ -109,7 +110,7 @@ function onDownReply(state: AdministratorState, change: Change, reply: Reply): O
   return sendRequest(state, { ...change, stage: 'commit', request: ++state.requests });
 }
 
-/** Runs a second after a request or a transient error. It plans again, or resends a `join` to a silent machine. */
+/** A second after a request or a transient error: plans again, resends an unanswered `join`, or times out. */
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
   const change = adminTaskAt(state.errands, timer);
   if (change === undefined) return [];
@@ -122,7 +123,7 @@ export function onChangeTimer(state: AdministratorState, timer: string, now: num
   return hasTimedOut(change, now) ? end(state, change, timeoutOutcome(change)) : sendRequest(state, change);
 }
 
-/** If a join request was sent more than once, the error may be due to the first attempt having succeeded. */
+/** A join refused after more than one polling interval may have been resent after its first attempt succeeded. */
 function refusalOf(
   change: Change,
   { class: kind, error }: Reply & { kind: 'refused' },
@@ -174,7 +175,7 @@ function commandOf({ kind, options = {} }: Operation): 'join' | 'leave' | 'force
   return command === 'force-remove' || command === 'down' ? command : 'leave';
 }
 
-/** True if the plan includes this change. If not, another commit applied it, or a restart of the claimant lost it. */
+/** True if the plan includes this change. It may be missing because another commit has applied it. */
 function isInPlan(operation: Operation, changes: readonly string[]): boolean {
   return changes.includes(`${commandOf(operation)} ${nameOf(operation.key)}`);
 }

@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { TARGET_N } from './ring.ts';
 
 /**
- * Reassigns the partitions of departing nodes (riak_core_gossip.erl, `remove_from_cluster`). Each goes to the node
+ * Reassigns the partitions of departing nodes (riak_core_gossip.erl, `remove_from_cluster`). Each goes to the claimer
  * that owns the fewest of its neighbours, and among those to the one with the fewest partitions.
  */
 export function reassignPartitions(
@@ -29,8 +29,8 @@ export function reassignPartitions(
 }
 
 /**
- * Evens out partition ownership (riak_core_claim.erl, `choose_claim_v2`). A node below its share takes partitions
- * from the nodes with the most, avoiding neighbours of its own. If that is impossible, real Riak restripes the
+ * Evens out partition ownership (riak_core_claim.erl, `choose_claim_v2`). A claimer below its share takes partitions
+ * from other claimers (see `nextPartitionToClaim`). If it cannot avoid neighbours of its own, real Riak restripes the
  * whole ring; here two neighbours end up on one node. Nodes other than `claimers` keep their partitions.
  */
 export function rebalancePartitions(
@@ -52,7 +52,7 @@ export function rebalancePartitions(
   return isChanged ? next : owners;
 }
 
-/** The partition that `taker` should claim next: away from its own, and from the node with the most. */
+/** Another claimer's partition with the fewest neighbours at `taker`. In a tie, the owner with the most gives it. */
 function nextPartitionToClaim(
   owners: readonly NodeId[],
   shares: ReadonlyMap<NodeId, number>,

@@ -11,8 +11,8 @@ import type { Staged } from './admin-types.ts';
 
 /**
  * Advances a ring that all members have seen (riak_core_claimant.erl, `do_claimant`). The claimant assigns handed-off
- * partitions to their new owners, schedules new transfers when none is pending, and removes exited nodes. No partition
- * moves while an uncommitted node is joining. Returns the same object if there is nothing to do.
+ * partitions to their new owners, schedules new transfers when none is pending, and removes exited nodes. While any
+ * node is joining, it only admits those that are rejoining. Returns the same object if there is nothing to do.
  */
 export function advanceRing(ring: Ring, self: NodeId): Ring {
   const next = runClaimant(ring, self);
@@ -49,7 +49,7 @@ function runClaimant(ring: Ring, self: NodeId): Ring {
   return exited.reduce((next, node) => withStatus(next, node, 'invalid'), updateOwnership(claimed));
 }
 
-/** If the claimant is no longer a valid or leaving member, the first such member by name takes over. */
+/** If the claimant is no longer a valid or leaving member, this node takes over if it is the first one by name. */
 function withClaimant(ring: Ring, self: NodeId): Ring {
   const candidates = membersWith(ring, 'valid', 'leaving');
   if (candidates.includes(ring.claimant) || candidates[0] !== self) return ring;
@@ -57,8 +57,8 @@ function withClaimant(ring: Ring, self: NodeId): Ring {
 }
 
 /**
- * Riak's `update_ring`. A completed transfer stays pending until all members have seen the new owner. A
- * force-removed node's partitions are reassigned at once, and transfers to or from a down node are dropped.
+ * Riak's `update_ring`. A completed transfer stays pending until all members have seen the new owner. A removed node's
+ * partitions are reassigned at once, and transfers to or from a down node are dropped.
  */
 function updateOwnership(ring: Ring): Ring {
   const [removed, down] = [membersWith(ring, 'invalid'), membersWith(ring, 'down')];
@@ -83,7 +83,7 @@ function updateOwnership(ring: Ring): Ring {
   return { ...ring, owners, pending, version: incremented(ring.version, ring.claimant) };
 }
 
-/** Schedules transfers: first the partitions of leaving nodes, and only then a rebalance. */
+/** Schedules transfers: the partitions of leaving or exiting nodes, and a rebalance only if they have none. */
 function transfersFor(ring: Ring): PendingTransfer[] {
   const claimers = membersWith(ring, 'valid');
   if (claimers.length === 0) return [];

@@ -24,7 +24,7 @@ export interface RiakDriverShape extends DriverTypes {
 }
 
 export type RiakDriverState = AdministratorState & {
-  /** For each key, the vector clock from this client's last read or write. */
+  /** For each key, the last non-empty vector clock that this client has received. */
   readonly contexts: Table<VectorClock>;
   /** For each key, the data type values that this client has seen. They are the context for its removals. */
   readonly shown: Table<Entry['types']>;
@@ -38,9 +38,9 @@ type Pending = { readonly operation: Operation; readonly stage: 'fetch' | 'last'
 type Output = DriverOutput<RiakDriverShape>;
 
 /**
- * An HTTP client connected to its own node. It writes with `returnbody=true` to learn the new vector clock, and
- * sends the last clock that it saw with its next write (`X-Riak-Vclock`). A write without that context creates a
- * sibling. Deletes and removals fetch first, and affect only what the client has seen, now or earlier.
+ * An HTTP client connected to its own node. It writes with `returnbody=true` to learn the new vector clock, and sends
+ * the last clock that it saw with its next write (`X-Riak-Vclock`). A write without that context can create a sibling.
+ * Deletes and removals fetch first, and affect only what the client has seen, now or earlier.
  */
 export const riakDriver: Driver<RiakDriverShape> = {
   init: ({ self }) => ({ self, contexts: {}, shown: {}, pending: {}, requests: 0 }),
@@ -138,7 +138,7 @@ function onFound(state: RiakDriverState, operation: Operation, entry: Entry): Ou
   return put(state, operation, { kind: 'change', change, seen: lookUp(shown, type) ?? null });
 }
 
-/** A delete without a type deletes whatever is under the key. */
+/** The data types that a delete affects: the one that it names, or else all of `types`. */
 function typesIn(types: Entry['types'], type: TypeName | null): Entry['types'] {
   if (type === null) return types;
   const held = lookUp(types, type);

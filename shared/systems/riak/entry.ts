@@ -116,7 +116,7 @@ export function absentRemoval({ types }: Entry, update: Update): Removal | null 
   return isRemoval(change) && !has(lookUp(types, change.type), change) ? change : null;
 }
 
-/** Applies a write replicated from its coordinator. With `last_write_wins` it replaces the local value unchecked. */
+/** Applies a write replicated from its coordinator. With `last_write_wins` its object, if any, wins unchecked. */
 export function applyReplicatedPut(rules: EntryRules, held: Entry, arrived: Entry): Entry {
   const merged = mergeEntries(rules, held, arrived);
   if (!rules.lastWriteWins || arrived.object.values.length === 0) return merged;

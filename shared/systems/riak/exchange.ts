@@ -49,7 +49,7 @@ function exchangeLocally(ctx: StepContext, mine: number, yours: number): void {
   for (const [key, entry] of there) mergeIntoVnode(ctx, mine, key, entry);
 }
 
-/** Compares one level of the other vnode's tree. Replies with the children of differing hashes, or with entries. */
+/** Compares one level of the other vnode's tree. Where hashes differ, replies with their children or with entries. */
 export function onTree(
   ctx: StepContext,
   from: NodeId,
@@ -92,8 +92,8 @@ export function onLeaves(
 }
 
 /**
- * The pairs of primaries that share a key: one on this node, and one on a node that is up. After a membership
- * change, two replicas of a key may both be on this node; those are paired too.
+ * The pairs of primaries that share a key stored here: one on this node, and one on a node that is up. After a
+ * membership change, two replicas of a key may both be on this node; those are paired too.
  */
 function exchangePairs(state: RiakState): [mine: number, yours: number][] {
   const { vnodes } = state.durable;

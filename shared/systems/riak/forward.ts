@@ -12,9 +12,10 @@ import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 
 /**
  * Finds a write's coordinator (riak_kv_put_fsm.erl): this node if it is in the key's preference list (the nodes that
- * store it), and otherwise a random node that is. If that does not acknowledge within three seconds, another is tried,
- * although the first may still apply the write. The coordinator answers `forward` with `taken` as its acknowledgement,
- * and with `outcome` when the write ends. `work.asked` lists the nodes tried so far; the last is the current one.
+ * store it) or that list is empty, and otherwise a random node that is. If that does not acknowledge within three
+ * seconds, any untried one is next, although the first may still apply the write. The coordinator answers `forward`
+ * with `taken` as its acknowledgement, and with `outcome` when the write ends. `work.asked` lists the nodes tried so
+ * far; the last is the current one.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const candidates = coordinators(ctx, put.key, []);

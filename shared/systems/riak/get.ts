@@ -11,7 +11,7 @@ import type { Requester, ContactedVnode, GetRequest, GetWork, Quorum, Reply } fr
 import { mergeIntoVnode, storedEntryAt } from './vnode.ts';
 
 /**
- * Coordinates a read (riak_kv_get_fsm.erl). It asks the key's N replicas (vnodes, listed in `places`), and replies with
+ * Coordinates a read (riak_kv_get_fsm.erl). It asks up to N replicas (vnodes, listed in `places`), and replies with
  * the merged result once r of them, including pr primaries, have answered; `told` records that reply. Read repair runs
  * when all have answered or the request times out. A "not found" counts towards r (`notfound_ok`).
  */

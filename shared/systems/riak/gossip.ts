@@ -29,7 +29,7 @@ import { fallbacks, scheduleHandoffCheck } from './vnode.ts';
 
 /**
  * Handles a gossiped ring (riak_core_gossip.erl, `reconcile`). A ring from a removed or down node is not merged; the
- * sender gets ours instead, and so learns its status. A node that learns that it was marked as down rejoins.
+ * sender usually gets ours instead, and so learns its status. A node that learns that it was marked as down rejoins.
  */
 export function onRing(ctx: StepContext, from: NodeId, arrived: Ring): void {
   const { self } = ctx.state;
@@ -80,7 +80,7 @@ function rejoin(ctx: StepContext, mine: Ring, theirs: Ring): void {
   acceptRing(ctx, recordChange(withStatus(adoptRing(mine, theirs), self, 'joining', 'rejoin'), self));
 }
 
-/** Every ten seconds: resets the rate limit, advances a converged ring, and sends the ring to a random peer. */
+/** Every ten seconds: resets the rate limit, advances the ring or exits if due, and gossips to a random peer. */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
   const { ring } = state.durable;
@@ -101,7 +101,7 @@ export function startGossip(ctx: StepContext): void {
   if (ctx.state.durable.ring) setTimer(ctx, 'gossip', 1 + randomBelow(ctx.random >>> 12, GOSSIP_INTERVAL));
 }
 
-/** Saves the ring, connects to new members, and schedules a handoff if this node has data that belongs elsewhere. */
+/** Saves the ring, updates the peers, and schedules a handoff check for outbound transfers or fallback data. */
 function storeRing(ctx: StepContext, ring: Ring): void {
   const { state } = ctx;
   const before = membersOf(state);
@@ -154,7 +154,7 @@ function exitWhenDone(ctx: StepContext): void {
   acceptRing(ctx, recordChange(withStatus(ring, state.self, 'exiting'), state.self));
 }
 
-/** Shuts the node down ("node removal completed, exiting."). Its open requests end with a closed connection. */
+/** Shuts the node down ("node removal completed, exiting."). Its clients' requests end with a closed connection. */
 function stop(ctx: StepContext): void {
   const { state } = ctx;
   state.durable.ring = null;

@@ -13,10 +13,11 @@ import { mergeIntoVnode, fallbacks, storedEntryAt, scheduleHandoffCheck } from '
 const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK_INTERVAL);
 
 /**
- * Hinted handoff (riak_core_vnode_manager.erl). A fallback vnode holds a partition's writes while its owner is down.
- * After a minute without writes, it sends them to the owner, if that is up and all members have seen the current ring.
- * This check runs every ten seconds, and `state.idle` counts the checks since each vnode's last write. The data goes in
- * `handoff` batches. The owner merges each and answers `handoff-ok` with the digests (`labels`) of what it received.
+ * Hinted handoff (riak_core_vnode_manager.erl). A fallback vnode holds a partition's writes while its owner is down. At
+ * the sixth check without a write, it sends them to the owner, if that is up, the ring has converged and the partition
+ * is not moving. This check runs every ten seconds and also drives transfers (transfer.ts). `state.idle` counts the
+ * checks since each vnode's last write. The data goes in `handoff` batches. The owner merges each and answers
+ * `handoff-ok` with the digests (`labels`) of what it received.
  */
 export function onHandoffCheck(ctx: StepContext): void {
   const { state } = ctx;
@@ -47,7 +48,7 @@ export function onHandoff(
   send(ctx, from, { kind: 'handoff-ok', partition, labels });
 }
 
-/** Handles an acknowledgement. A fallback deletes the keys not written since it sent them, and sends the next batch. */
+/** On an acknowledgement, a fallback deletes the keys unchanged since it sent them and, if any, sends more. */
 export function onHandoffOk(
   ctx: StepContext,
   from: NodeId,

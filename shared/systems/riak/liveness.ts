@@ -15,7 +15,7 @@ const NEVER_CONNECTED = -1;
 
 /**
  * Failure detection by Erlang distribution (kernel documentation, `net_ticktime`). All nodes are connected to each
- * other, and a connection that is silent for four ticks is closed, 45 to 75 seconds after its last message. A
+ * other, and a connection that is silent for four ticks is closed, 45 to 75 seconds after it really broke. A
  * process that dies closes its connections at once. Until a silent node is disconnected, requests keep waiting for
  * it. `state.down` holds the disconnected peers. The handshake `hello`, `hello-ok`, `connected` reconnects them.
  */
@@ -88,8 +88,8 @@ export function removePeer({ state }: StepContext, peer: NodeId): void {
 /**
  * Handles the connection handshake, and records that a peer is alive. Returns true if the message should be processed.
  * A connection needs a message in each direction. Unless it is the `first` between the two, a `hello` means that the
- * peer has lost the connection, so it is marked as lost here too. A message without a connection is dropped, and
- * triggers a new handshake.
+ * peer has lost the connection, so it is marked as lost here too. Any other message from a disconnected peer gives
+ * false, and triggers a new handshake.
  */
 export function admitMessage(ctx: StepContext, peer: NodeId, message: Message): boolean {
   const { state } = ctx;

@@ -19,8 +19,8 @@ export function reconcileRings(mine: Ring, arrived: Ring, self: NodeId): Ring {
 }
 
 /**
- * Replaces this node's ring with another, for a rejoin. Its own changes are dropped, except for members that only
- * it knows. Clock and member versions are advanced past them, so that nodes which saw those changes prefer the
+ * Replaces this node's ring with another, for a rejoin. Its own changes are dropped, except for members that only it
+ * knows. The clocks are joined and member versions advanced past those changes, so that nodes which saw them prefer the
  * result.
  */
 export function adoptRing(mine: Ring, theirs: Ring): Ring {
@@ -38,7 +38,7 @@ export function agreedStatus(a: Ring, b: Ring, node: NodeId): MemberStatus | und
   return laterOf(lookUp(a.members, node), lookUp(b.members, node))?.status;
 }
 
-/** Of two concurrent statuses, the one listed first wins (`merge_status`). */
+/** Of two statuses with the same member version, the one listed first wins (`merge_status`). */
 const PRECEDENCE: readonly MemberStatus[] = ['invalid', 'down', 'joining', 'valid', 'exiting', 'leaving'];
 
 /** Merges concurrent rings. One provides the owners and transfers; a transfer is done if either ring says so. */
@@ -59,8 +59,8 @@ function mergeRings(a: Ring, b: Ring): Ring {
 }
 
 /**
- * True if ring `a` provides the merged owners and transfers, because it has the later ring version. Concurrent versions
- * come from two claimants (nodes that plan transfers); then the active one wins, or else the first by name.
+ * True if ring `a` provides the merged owners and transfers, because it has the later ring version. If neither is
+ * later, their claimants (nodes that plan transfers) decide: an active one wins, or else the first by name.
  */
 function hasNewerOwnership(a: Ring, b: Ring, members: Ring['members']): boolean {
   const order = compareClocks(a.version, b.version);

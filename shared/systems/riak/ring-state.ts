@@ -5,14 +5,14 @@ import { foundingOwners } from './ring.ts';
 import { joinSeen, type Seen } from './seen.ts';
 
 /**
- * The cluster state that nodes gossip (riak_core_ring.erl, `chstate`). It is immutable: each change creates a new
- * ring and increments its vector clock, by which two rings are reconciled.
+ * The cluster state that nodes gossip (riak_core_ring.erl, `chstate`). It is immutable: each change creates a new ring,
+ * and `recordChange` increments its vector clock, by which two rings are reconciled.
  */
 export type Ring = {
   readonly clock: VectorClock;
-  /** `rvsn`: the ring version, which counts the claimants' changes to owners and transfers. */
+  /** `rvsn`: the ring version, which counts changes of claimant, and the claimants' changes to owners and transfers. */
   readonly version: VectorClock;
-  /** The one node that may change owners and transfers. */
+  /** The one node that may assign owners and schedule transfers. */
   readonly claimant: NodeId;
   /** Every node that has ever been a member. */
   readonly members: Readonly<Table<Member>>;
@@ -93,7 +93,7 @@ function listsOf(ring: Ring): Members {
   return members;
 }
 
-/** `ring_ready`: true if every active member that is not joining is known to have this ring. Changes wait for that. */
+/** `ring_ready`: true if every active member that is not joining is known to have this ring. */
 export function isReady(ring: Ring): boolean {
   const latest = changeCountOf(ring);
   return activeMembers(ring).every(

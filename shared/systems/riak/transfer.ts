@@ -72,7 +72,7 @@ function isEmpty({ durable }: RiakState, partition: number): boolean {
   return keysOf(lookUp(durable.vnodes, String(partition)) ?? {}).length === 0;
 }
 
-/** Sends the next batch of keys that the new owner lacks, or completes the transfer if there are none. */
+/** Sends the next batch of entries that are not yet acknowledged, or completes the transfer if there are none. */
 function sendNextBatch(ctx: StepContext, partition: number, transfer: Transfer): void {
   const vnodeData = lookUp(ctx.state.durable.vnodes, String(partition)) ?? {};
   const entries = keysOf(vnodeData)
@@ -88,7 +88,7 @@ function sendNextBatch(ctx: StepContext, partition: number, transfer: Transfer):
 }
 
 /**
- * Completes a transfer, after which requests are forwarded. The ring is not gossiped at once, so that several
+ * Completes a transfer, after which replica.ts passes requests on. The ring is not gossiped at once, so that several
  * partitions spread as one change (riak_core_vnode.erl, `mark_handoff_complete`).
  */
 function finish(ctx: StepContext, partition: number): void {

@@ -10,7 +10,7 @@ import type { Ring } from './ring-state.ts';
 import type { NodeBitset } from './node-bitset.ts';
 
 // The settings, state and messages of a Riak node. The key space is a ring of partitions. A vnode (virtual node) stores
-// one partition on one node: as a primary if the node owns it, or as a fallback while the owner is down.
+// one partition on one node: as its current or next primary, or as a fallback for an owner that was down.
 
 export interface RiakShape extends ProtocolTypes {
   readonly knobs: RiakKnobs;
@@ -45,11 +45,11 @@ export type RiakState = {
   /** Absent unless anti-entropy is passive. */
   readonly isPassive?: true;
   readonly durable: Durable;
-  /** The requests that this node is coordinating or has forwarded, by ID. */
+  /** The requests that this node is coordinating or has forwarded, and its open RPCs, by ID. */
   readonly work: Table<Work>;
   /** The last request ID. Each restart uses a new range, so that responses from before a crash match nothing. */
   started: number;
-  /** The disconnected peers, with the time of disconnection on this node's clock. */
+  /** The disconnected peers, with the local time of disconnection: 0 after a restart, -1 if never connected. */
   readonly down: Table<number>;
   /** The peers heard from since the last tick, by their index in `nodes`. Null before the first tick. */
   heard: NodeBitset | null;
@@ -57,13 +57,13 @@ export type RiakState = {
   readonly silent: Table<number>;
   /** For each fallback vnode (a stand-in for a down node's partition), the handoff checks since its last write. */
   readonly idle: Table<number>;
-  /** True while the handoff timer runs, which is only while there is something to hand off. */
+  /** True while the handoff timer runs. */
   handingOff: boolean;
   /** The outbound ownership transfers in progress, by partition. */
   transfers?: Table<Transfer>;
-  /** At the claimant, the node that plans membership changes: those that are waiting for a commit. */
+  /** At a current or former claimant, the node that plans membership changes: those waiting for a commit. */
   staged?: Staged;
-  /** Gossip tokens: how many more rings may be sent in this interval. */
+  /** Gossip tokens: how many more rings may be sent down the gossip tree in this interval. */
   tokens?: number;
 };
 
@@ -96,7 +96,7 @@ export type Requester =
   | { readonly kind: 'driver'; readonly node: NodeId; readonly id: number; readonly doubtful: boolean }
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
 
-/** The responses that a request needs in order to succeed. */
+/** Counts of responses: those that a request needs in order to succeed, or those that it has so far. */
 export type Quorum = {
   /** Vnodes of any kind: r, or the larger of w and dw. */
   readonly vnodes: number;
@@ -109,8 +109,8 @@ export type Quorum = {
 export type ContactedVnode = PreflistEntry & { answered: boolean };
 
 /**
- * A request in progress. `asker` gets its outcome, `places` are the vnodes that it was sent to, and `needs` says how
- * many of them must respond.
+ * A request in progress. `asker` gets its outcome. In a get or put, `places` are the vnodes that it was sent to, and
+ * `needs` says how many of them must respond.
  */
 export type Work = PutWork | GetWork | ForwardWork | CallWork;
 export type PutWork = {
@@ -171,7 +171,7 @@ export type Reply =
   | { readonly kind: 'stored'; readonly entry: Entry }
   /** An admin command succeeded. */
   | { readonly kind: 'done' }
-  /** The staged changes, such as `join n4`. */
+  /** The staged changes, such as `join riak@n4`. */
   | { readonly kind: 'planned'; readonly changes: readonly string[] }
   /** An error. The class `fail` means that the request had no effect, and `info` that its outcome is unknown. */
   | { readonly kind: 'refused'; readonly class: 'fail' | 'info'; readonly error: string };

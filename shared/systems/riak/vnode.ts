@@ -8,7 +8,7 @@ import type { StepContext } from './step-context.ts';
 import type { GetMessage, StoredEntry, Message, PutMessage, RiakState } from './types.ts';
 
 // A Riak node's storage. A vnode (virtual node) holds this node's copy of one partition of the ring. It is a primary if
-// the node owns the partition, and otherwise a fallback, whose data is later handed off to the owner (handoff.ts).
+// the node owns the partition or is about to, and otherwise a fallback, whose data goes to the owner (handoff.ts).
 
 type VnodeAnswer = Extract<Message, { kind: 'put-ok' | 'got' }>;
 
@@ -37,7 +37,7 @@ export function replicate(ctx: StepContext, partition: number, key: string, arri
   applyIncoming(ctx, partition, key, arrived, applyReplicatedPut);
 }
 
-/** Stores an entry without merging. Writing to a fallback vnode restarts its idle time. */
+/** Stores an entry without merging, and forwards it during a transfer. A fallback's idle time restarts. */
 export function storeEntry(ctx: StepContext, partition: number, key: string, held: StoredEntry): void {
   const { state } = ctx;
   const vnodeData = (state.durable.vnodes[String(partition)] ??= {});
@@ -53,8 +53,9 @@ export function storeEntry(ctx: StepContext, partition: number, key: string, hel
 }
 
 /**
- * The actor ID for a vnode's writes of a key. A vnode that has handed the key off or lost it must not reuse an old
- * ID, because other replicas remember that ID's counters (Riak 2.1's per-key actor epochs).
+ * The actor ID for a vnode's writes of a key. If `held` has none, this advances the key's stored epoch. A vnode that
+ * has handed the key off or lost it must not reuse an old ID, because other replicas remember that ID's counters (Riak
+ * 2.1's per-key actor epochs).
  */
 export function actorFor(ctx: StepContext, key: string, held: StoredEntry | null): string {
   if (held !== null && held.actor !== null) return held.actor;
@@ -114,7 +115,7 @@ function applyIncoming(
   return true;
 }
 
-/** Logs a conflict when concurrent values meet, and a merge when several siblings become one value again. */
+/** Logs a conflict when concurrent values meet and the siblings do not decrease, or a merge when they become one. */
 function logSiblingChange(ctx: StepContext, key: string, before: Entry, arrived: Entry, after: Entry): void {
   const { self, knobs } = ctx.state;
   const [countBefore, countAfter] = [before.object.values.length, after.object.values.length];

@@ -32,7 +32,7 @@ type Output = DriverOutput<AdministratorShape>;
 const POLL_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 300_000;
 
-/** The requests that change the configuration. After one of them, a failed operation may have had an effect. */
+/** The requests that change members, shards or targets. After one, a failed operation may have had an effect. */
 const EDITS = ['edit-node', 'edit-map', 'edit-targets'] as const;
 
 /**
@@ -88,7 +88,7 @@ export function onChangeReply(
   return refreshStatuses(state, change, keysOf(change.seen));
 }
 
-/** Resends the unanswered requests or, if there are none, polls the status again. */
+/** Gives up at the deadline. Before it, resends the unanswered requests or, if there are none, polls again. */
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
   const change = lookUp(state.changes ?? {}, timer.slice('change-'.length));
   if (change === undefined) return [];
@@ -137,7 +137,7 @@ function nextStep({ self }: AdministratorState, change: Change): Step {
   return nextOf(self, change, own);
 }
 
-/** The outcome if CouchDB is not running on the script's own node: success only for a leave that has taken effect. */
+/** The outcome if CouchDB is not running on the script's own node: success only for a leave after an edit or stop. */
 function stoppedHere(change: Change): Outcome {
   const hasLeft =
     change.operation.kind === 'leave' &&
@@ -183,7 +183,7 @@ function timeoutOutcome({ errands: tasks }: Change): Outcome {
   return { class: 'fail', error };
 }
 
-/** Ends the operation. A failure after the configuration has been changed is reported as `info`. */
+/** Ends the operation. A failure after a completed step of a kind in `EDITS` is reported as `info`. */
 function end(state: AdministratorState, change: Change, outcome: Outcome): Output[] {
   const { operation } = change;
   delete state.changes?.[operation.id];

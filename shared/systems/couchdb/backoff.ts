@@ -6,7 +6,7 @@ import type { Job } from './types.ts';
 
 /** replicator.ini: retries_per_request. */
 const RETRIES = 5;
-/** How long a request is retried at most: half of health_threshold (replicator.ini). */
+/** A failure this long after the first is not retried: half of health_threshold (replicator.ini). */
 const RETRY_WINDOW = 60_000;
 /** The first backoff of a request (couch_replicator_httpc.erl). */
 const RETRY_PAUSE = 250;
@@ -33,7 +33,7 @@ export function crashesInRow({ crashes, began }: Job, now: number): number {
   return now - began > HEALTH_THRESHOLD ? 0 : crashes + 1;
 }
 
-/** How long a crashed job waits: an exponential backoff, plus the time until the scheduler's next run. */
+/** How long a crashed job waits: an exponential backoff, plus random delays for the scheduler and startup. */
 export function pauseAfterCrash(crashes: number, random: number): number {
   const least = crashes === 0 ? 0 : CRASH_PAUSE * 2 ** Math.min(crashes - 1, CRASH_DOUBLINGS);
   return least + randomBelow(random, SCHEDULER_INTERVAL) + randomBelow(randomAt(random, 1), STARTUP_JITTER);

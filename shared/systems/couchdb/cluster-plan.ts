@@ -31,11 +31,11 @@ type Plan = {
 /**
  * The next step of adding a node to a cluster or removing one (docs.couchdb.org, Node Management and Shard
  * Management). A new node gets a document in `_nodes`. To move a shard:
- * 1. Put the receiving node in maintenance mode, and add it to the shard map.
+ * 1. Put the receiving node in maintenance mode (unless `maintenance` is false), and add it to the shard map.
  * 2. Wait for internal replication to fill its copy, and end maintenance mode.
  * 3. Remove the old copy from the map.
  *
- * A leaving node is removed once all its shards have been moved. A `look` step waits for the statuses of some nodes.
+ * A leaving node is removed once its shards have moved, or at once with `shards: left`. A `look` step reads statuses.
  */
 export function nextClusterStep(self: NodeId, change: Change, own: Status): Step {
   const { kind, key } = change.operation;
@@ -129,8 +129,8 @@ function moveShardAway(plan: Plan, shard: number): Step {
 }
 
 /**
- * Null if the reachable copies of these shards have the current map and have caught up, and otherwise a step that polls
- * them. An unreachable copy replicates its changes when it returns.
+ * Null if `node` is running, and the reachable, running copies of these shards have the current map and have caught up,
+ * and otherwise a step that polls them. An unreachable copy replicates its changes when it returns.
  */
 function untilInSync({ own, change, revision }: Plan, ranges: ShardMap, node: NodeId): Step | null {
   const reached = ranges.map((copies) => copies.filter((copy) => !own.lost.includes(copy)));
@@ -152,7 +152,7 @@ function editMap(plan: Plan, map: ShardMap): Step {
   return sendRequest(self, { kind: 'edit-map', over: revision, map });
 }
 
-/** True if the script has used up the map edits that a change needs, two per shard: somebody is reverting them. */
+/** True once the script has made two map edits per shard, all that a change needs. More suggest a rival change. */
 function isMapContested({ change, map }: Plan): boolean {
   return timesDone(change, 'edit-map') >= 2 * map.length;
 }

@@ -15,7 +15,7 @@ export function documentAt({ durable }: CouchState, key: string): Document {
   return lookUp(durable.documents, key)?.revisions ?? EMPTY_DOCUMENT;
 }
 
-/** Applies a client's edit. Null if the revision that it names is not a leaf here. */
+/** Applies a client's edit. Null on a conflict, for example if the revision that it names is not a leaf here. */
 export function update(ctx: StepContext, { key, parent, value, deleted }: Edit): DocumentLeaf | null {
   const edited = editTree(documentAt(ctx.state, key), parent, value, deleted);
   if (edited === null) return null;

@@ -47,8 +47,9 @@ type Output = DriverOutput<CouchDriverShape>;
 const ATTEMPTS_MAX = 5;
 
 /**
- * An HTTP client of the server on its own node. Unless a write names a revision, it first gets the document and
- * then puts over the revision that it found. A list update is retried after a conflict; a plain write reports it.
+ * An HTTP client of the server on its own node. Unless a write or delete has the option `rev`, it first gets the
+ * document and then puts over the revision that it found. A list update is retried after a definite conflict; a plain
+ * write reports it.
  */
 export const couchDriver: Driver<CouchDriverShape> = {
   init: ({ self }) => ({ self, pending: {}, requests: 0 }),
@@ -223,7 +224,7 @@ function modifyDocument(
   }
 }
 
-/** The value as a list, or null if it is something else. */
+/** The value as a list: empty for null, and null for any other value that is not a list. */
 function itemsOf(found: StoredValue): readonly Value[] | null {
   if (found === null) return [];
   return typeof found === 'object' ? found : null;

@@ -19,7 +19,7 @@ import {
 } from './errors.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** CouchDB's HTTP errors (chttpd.erl, fabric_doc_update.erl, fabric_doc_open.erl), and Node's HTTP client's. */
+/** The errors of CouchDB (chttpd.erl, fabric_doc_update.erl, fabric_doc_open.erl), its clients and admin script. */
 export const COUCHDB_ERRORS: readonly ErrorEntry[] = [
   {
     error: CONFLICT,

@@ -21,9 +21,9 @@ type Update = Extract<Work, { readonly kind: 'update' }>;
 type Open = Extract<Work, { readonly kind: 'open' }>;
 
 /**
- * Coordinates a write (fabric_doc_update.erl), sending it to all copies. The result is 201 if `w` of them store the
- * same revision, and 202 if fewer but at least one does; replication then catches up. It is 409 only if every copy
- * that replied rejected it.
+ * Coordinates a write (fabric_doc_update.erl), sending it to the reachable copies. The result is 201 (200 for a delete)
+ * if `w` of them store the same revision, and 202 if fewer but at least one does; replication then catches up. It is
+ * 409 only if every copy that replied rejected it.
  */
 export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, w: number | null): void {
   const { key } = edit;
@@ -53,7 +53,7 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
 
 type Get = Extract<Request, { readonly kind: 'get' }>;
 
-/** Coordinates a read (fabric_doc_open.erl). It asks all copies, and replies once `r` agree or none is awaited. */
+/** Coordinates a read (fabric_doc_open.erl). It replies once `r` copies agree or none is awaited. */
 export function startOpen(ctx: StepContext, requester: Requester, { key, r, branches = false }: Get): void {
   const { state } = ctx;
   if (!canOpenShards(ctx, requester)) return;
@@ -134,7 +134,7 @@ function finishIfDecided(ctx: StepContext, work: Update | Open): void {
 
 /**
  * A write's reply, or null while it is undecided. `taken` has the revision from each copy that stored it, `refused`
- * counts conflicts, and `doubtful` means that a silent copy may have stored it, so that the outcome is unknown
+ * counts conflicts, and `doubtful` means that a silent copy may have stored it, so that an error has an unknown outcome
  * (`info`).
  */
 function outcomeOfUpdate({ taken, quorum, waiting, refused, doubtful }: Update): Reply | null {
@@ -194,7 +194,7 @@ function end(ctx: StepContext, work: Work, answer: Reply): void {
   reply(ctx, work.asker.node, work.asker.id, answer);
 }
 
-/** Every request first reads the database's settings from any shard. Replies with an error if none is reachable. */
+/** True if any shard is reachable, as CouchDB first reads its settings from one. If not, replies with an error. */
 function canOpenShards(ctx: StepContext, { node, id }: Requester): boolean {
   const { state } = ctx;
   if (shardHoldersOf(state).some((holder) => isConnected(state, holder))) return true;

@@ -29,7 +29,7 @@ export function startJobs(ctx: StepContext): void {
   if (hasForeign(state)) wakeJobs(ctx);
 }
 
-/** Resumes replication after a restart: a peer after its replicators' startup delay, and a cluster node at once. */
+/** Recreates the jobs after a restart. A cluster node's run at once, a continuous peer's after a startup delay. */
 export function resumeJobs(ctx: StepContext): void {
   const { state, random } = ctx;
   if (state.knobs.mode === 'cluster' || !isContinuous(state)) return startJobs(ctx);
@@ -213,7 +213,7 @@ function sendRequest(ctx: StepContext, job: Job, message: Message): void {
   setTimer(ctx, `job-${job.target}`, CONNECTION_TIMEOUT);
 }
 
-/** Retries a failed request a few times. Then the job crashes, and a continuous one restarts after a backoff. */
+/** Retries a failed request a few times. Then the job crashes, and a continuous one restarts after a pause. */
 function onJobFailure(ctx: StepContext, job: Job, error: string): void {
   const { state, now, random } = ctx;
   job.request = 0;

@@ -6,7 +6,7 @@ import { DISTRIBUTION, REPLICATION, SETUP_TIME } from './connections.ts';
 import { shardHoldersOf, membersOf } from './membership.ts';
 import type { CouchState, Message, StepContext } from './types.ts';
 
-/** A quarter of `net_ticktime` (60 s). A connection is closed after four silent ticks. */
+/** A quarter of `net_ticktime` (60 s). A connection is closed after four whole tick intervals of silence. */
 const TICK = 15_000;
 const SILENT_TICKS = 4;
 /** mem3_distribution.erl: reconnect_interval_sec, plus up to 25% jitter. */
@@ -18,8 +18,8 @@ const CONNECT_ATTEMPT_MS = SETUP_TIME + 100;
 const CALLS_MAX = 2000;
 
 /**
- * Failure detection in a cluster, by Erlang distribution: nodes send ticks, and close a connection that is silent
- * for four of them. Until then, requests keep waiting for the peer. Only the connections that matter are simulated
+ * Failure detection in a cluster, by Erlang distribution: nodes send ticks, and close a connection that is silent for
+ * four whole intervals. Until then, requests keep waiting for the peer. Only the connections that matter are simulated
  * (see `peersOf`). `state.silent` counts the ticks since each peer's last message, and `state.lost` holds the
  * disconnected peers. The handshake `hello`, `hello-ok`, `connected` reconnects them.
  */
@@ -34,7 +34,7 @@ export function isConnected(state: CouchState, node: NodeId): boolean {
   return node === state.self || lookUp(state.lost, node) === undefined;
 }
 
-/** Sends a tick to every connected peer, and returns those that have been silent for too long. */
+/** Sends ticks to the connected peers. Those silent for too long are returned instead, their connections closed. */
 export function onTick(ctx: StepContext): NodeId[] {
   const { state } = ctx;
   setTimer(ctx, 'tick', TICK);
@@ -143,8 +143,8 @@ export function forgetFormerPeers({ state }: StepContext): void {
 }
 
 /**
- * The nodes whose connections are monitored. In an unchanged cluster, those are the connections with a shard holder at
- * either end. After a membership change all members count, because they pass the change on.
+ * The nodes whose connections are monitored. Until `durable.cluster` is stored, those are the connections with a shard
+ * holder at either end. Then all holders count, and all members, because they pass changes on.
  */
 function peersOf(state: CouchState): readonly NodeId[] {
   const [holders, members] = [shardHoldersOf(state), membersOf(state)];

@@ -15,7 +15,7 @@ export function isRunning(state: CouchState): boolean {
   return !(durable.stopped ?? members?.includes(self) === false);
 }
 
-/** True if this node serves clients: it is running and, in cluster mode, is a member with a shard map. */
+/** True if this node is running and, in cluster mode, is a member with a shard map. */
 export function isMember(state: CouchState): boolean {
   if (!isRunning(state)) return false;
   return state.knobs.mode === 'peers' || (mapOf(state) !== null && membersOf(state).includes(state.self));
@@ -54,7 +54,7 @@ export function shardHoldersOf(state: CouchState): readonly NodeId[] {
   return state.nodes.filter((node) => map.some((copies) => copies.includes(node)));
 }
 
-/** True if this node answers requests for a key: it keeps its shard, and is not in maintenance mode. */
+/** True if this node keeps the key's shard and is not in maintenance mode, or has no `durable.cluster` yet. */
 export function serves(state: CouchState, key: string): boolean {
   const { cluster } = state.durable;
   return cluster === undefined || (!cluster.maintenance && copiesAt(state, key).includes(state.self));
@@ -65,7 +65,7 @@ export function copyCountOf(state: CouchState): number {
   return state.durable.cluster === undefined ? state.knobs.n : copiesAt(state, 'foo').length;
 }
 
-/** The nodes that this one replicates to: a peer's configured targets, or the other copies in a cluster. */
+/** A peer's targets. In a cluster: the nodes sharing a shard, or all other holders once `durable.cluster` is set. */
 export function targetsOf(state: CouchState): readonly NodeId[] {
   const { self, knobs, durable } = state;
   if (knobs.mode === 'peers') {

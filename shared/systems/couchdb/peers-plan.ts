@@ -4,14 +4,15 @@ import { type Change, type AdminTask, type Step, timesDone } from './change.ts';
 import { CONFLICT, MISSING } from './errors.ts';
 import type { Status } from './types.ts';
 
-/** How many seconds the script waits for the servers' statuses. Unreachable ones keep their replication targets. */
+/** How many seconds a leave waits for the servers' statuses. Unreachable ones keep their replication targets. */
 const WAITED_MAX = 3;
 
 /**
  * The next step of adding or removing a standalone CouchDB server (a peer), by editing `_replicator` documents: one per
- * direction, at its source. A new server is paired with the administrator's and with that one's targets. A leaving
- * server first sends its data, and those that replicated to it switch to one of its targets. A step sends requests
- * (`do`), reads statuses (`look`) or finishes. `seen` has the statuses read so far: null where CouchDB is not running.
+ * direction, at its source. A new server is paired with the administrator's and that one's targets, up to `neighbours`.
+ * A leaving server first sends its data (unless `shards` is `left`), and those that replicated to it switch to one of
+ * its targets. A step sends requests (`do`), reads statuses (`look`) or finishes. `seen` has the statuses read so far:
+ * null where CouchDB is not running.
  */
 export function nextPeersStep(self: NodeId, change: Change, own: Status): Step {
   return change.operation.kind === 'join' ? join(self, change, own) : leave(change, own);
@@ -45,7 +46,7 @@ function leave(change: Change, { nodes }: Status): Step {
   const found = lookUp(seen, node);
   if (found === undefined && !skipsHandoff) return { kind: 'look', nodes: [node] };
   if (found === null) return timesDone(change, 'edit-targets') > 0 ? succeed(200) : fail(MISSING);
-  // A server without targets cannot hand off its documents. It was started, but never configured.
+  // A server without targets cannot hand off its documents.
   if (!skipsHandoff && found?.targets.length === 0) return fail(MISSING);
   if (timesDone(change, 'replicate') === 0 && !skipsHandoff) {
     return { kind: 'do', errands: [{ to: node, request: { kind: 'replicate' } }] };

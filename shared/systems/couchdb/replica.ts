@@ -42,8 +42,8 @@ import type {
 import { view } from './view.ts';
 
 /**
- * An Apache CouchDB 3 node. A document is a tree of revisions, and replication unites the trees. Contents are never
- * merged or lost: edits on both sides of a partition remain as branches, every node picks the same winner without
+ * An Apache CouchDB 3 node. A document is a tree of revisions, and replication unites the trees. It never merges
+ * their contents: edits on both sides of a partition remain as branches, every node picks the same winner without
  * coordination, and the loser stays hidden until an application asks for it.
  *
  * In `peers` mode each node is a standalone server, as in an offline-first application. In `cluster` mode the nodes
@@ -182,7 +182,7 @@ function runJobs(ctx: StepContext, targets: readonly NodeId[]): void {
   }
 }
 
-/** Handles the end of a one-shot replication's startup delay, or a request's timeout. */
+/** Handles the end of a `_replicate` request's startup delay, or another request's timeout. */
 function onWaitTimer(ctx: StepContext, id: string): void {
   const work = lookUp(ctx.state.work, id);
   if (work?.kind !== 'replicate') return onRequestTimeout(ctx, id);

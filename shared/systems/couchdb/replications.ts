@@ -20,7 +20,7 @@ export function onCaughtUp(ctx: StepContext, target: NodeId): void {
   }
 }
 
-/** Fails the requests that are waiting for an unreachable target. Documents already sent stay there. */
+/** Fails the requests that are waiting for an unreachable or removed target. Documents already sent stay there. */
 export function failReplication(ctx: StepContext, target: NodeId, error = TARGET_SILENT(target)): void {
   const { work } = ctx.state;
   for (const id of keysOf(work)) {

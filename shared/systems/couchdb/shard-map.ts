@@ -82,7 +82,7 @@ function mostLoaded(map: ShardMap, node: NodeId, wanted: number): number | null 
   return minBy(movable, (shard) => -load(shard));
 }
 
-/** Drops a range's surplus copies: first those on non-members, then those on the nodes with the most shards. */
+/** If `node` keeps the range, drops other surplus copies: first on non-members, then on the most loaded nodes. */
 function trim(map: ShardMap, copies: readonly NodeId[], node: NodeId, cluster: Cluster): readonly NodeId[] {
   if (!copies.includes(node)) return copies;
   let left = copies;

@@ -1,6 +1,6 @@
 // Replication of `_nodes` (the members) and `_dbs` (the shard map) within a CouchDB cluster, as its mem3 module does
-// it. A node pushes both in a `system` message, and repeats that until it gets `system-taken`. `state.telling` has the
-// ID of the unacknowledged push to each node, or 0 if one is only scheduled.
+// it. A node pushes both in a `system` message, and repeats that until it gets `system-taken` or loses the connection.
+// `state.telling` has the ID of the unacknowledged push to each node, or 0 if one is only scheduled.
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, merge, revisionOf, winnerOf, type Revisions } from '../../data/revision-tree.ts';
@@ -56,7 +56,7 @@ export function onSystemTaken({ state }: StepContext, from: NodeId, id: number):
   if (state.telling?.[from] === id) delete state.telling[from];
 }
 
-/** Resends the pushes that have not been acknowledged. */
+/** Sends the pushes that are scheduled or have not been acknowledged. */
 export function onSystemTimer(ctx: StepContext): void {
   const unacknowledged = keysOf(ctx.state.telling ?? {});
   ctx.state.telling = {};
@@ -102,8 +102,8 @@ export function clusterOf(ctx: StepContext): Cluster {
 }
 
 /**
- * Stores new cluster documents. A change to `_nodes` is pushed to all members, and one to the shard map only to the
- * next (mem3_sync_event_listener.erl).
+ * Stores new cluster documents. A change to `_nodes` is pushed to all connected members, and one to the shard map only
+ * to the next (mem3_sync_event_listener.erl).
  */
 function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['map']): void {
   const { state } = ctx;

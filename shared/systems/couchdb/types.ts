@@ -30,7 +30,7 @@ export type CouchRules = {
   readonly mode: 'peers' | 'cluster';
   readonly q: number;
   readonly n: number;
-  /** The number of targets that a peer replicates to. */
+  /** The most targets that a peer is given when it starts out or joins. */
   readonly neighbours: number;
   /** With `continuous`, a peer replicates every change. With `one-shot`, only on request. */
   readonly replication: 'continuous' | 'one-shot';
@@ -82,7 +82,7 @@ export type Durable = {
   readonly received: Table<number>;
   /** Whether an administrator has stopped CouchDB here. If absent, it runs on the initial members only. */
   stopped?: boolean;
-  /** The cluster's documents. Absent while they are the initial ones. */
+  /** The cluster's documents. Absent until first needed; the initial ones apply until then. */
   cluster?: Cluster;
   /** A peer's replication targets, once an administrator has changed them. */
   targets?: readonly NodeId[];
@@ -103,20 +103,20 @@ export type Job = {
   readonly target: NodeId;
   /**
    * `opening`: reading the target's checkpoint. `idle`: caught up. `comparing`: asking which revisions are missing.
-   * `sending`: writing those. `waiting`: backing off before the next attempt.
+   * `sending`: writing those. `waiting`: pausing before the next attempt. `stopped`: no attempt is scheduled.
    */
   stage: 'stopped' | 'opening' | 'idle' | 'comparing' | 'sending' | 'waiting';
   /** The update sequence up to which the target has everything. */
   through: number;
   /** The last update sequence in the current batch. */
   until: number;
-  /** The ID of the outstanding request. Replies to other IDs are ignored. */
+  /** The ID of the latest request, or 0 after a failure or `stopJob`. Replies to other IDs are ignored. */
   request: number;
-  /** The number of consecutive failed requests. */
+  /** The number of consecutive failed requests since the job last crashed. */
   failures: number;
   /** How many times in a row the job has run out of retries soon after starting. It lengthens the backoff. */
   crashes: number;
-  /** When this run of the job began. */
+  /** When the job was created or, after a peer's job has crashed, when its next run begins. */
   began: number;
   /** When the latest series of failures began. Absent once the target has replied. */
   failing?: number;
@@ -234,7 +234,7 @@ export type Status = {
   readonly maintenance: boolean;
   /** The nodes that it is disconnected from. */
   readonly lost: readonly NodeId[];
-  /** The targets with replication in progress (`internal_replication_jobs`, or `_scheduler/docs`). */
+  /** The targets with replication unfinished or yet to start (`internal_replication_jobs`, or `_scheduler/docs`). */
   readonly pending: readonly NodeId[];
   /** True if the node still has documents of a shard that it no longer keeps. */
   readonly hasForeign: boolean;
@@ -249,7 +249,7 @@ export type Reply =
   /** 200: completed. 202: started. */
   | { readonly kind: 'replicated'; readonly status: 200 | 202 }
   | { readonly kind: 'status'; readonly status: Status }
-  /** 201: put. 200: deleted, or a setting changed. */
+  /** 201: put. 200: deleted, a setting changed, or CouchDB started or stopped. */
   | { readonly kind: 'edited'; readonly status: 200 | 201 }
   /** The class `fail` means that the request had no effect, and `info` that its outcome is unknown. */
   | { readonly kind: 'error'; readonly class: 'fail' | 'info'; readonly error: string };

@@ -78,7 +78,7 @@ function* walkFrom(ring: Ring, position: number): Generator<NodeId> {
   }
 }
 
-/** The index of the first token at or after a position. */
+/** The index of the first token at or after a position, or the ring's length if there is none. */
 function firstAt(ring: Ring, position: number): number {
   let [low, high] = [0, ring.length];
   while (low < high) {

@@ -13,7 +13,7 @@ import type { StepEnvironment, Effects, Input, MarkName, Output, ProtocolTypes }
 export interface StepContextOf<P extends ProtocolTypes> extends StepEnvironment, Effects<P> {
   readonly state: P['state'];
   readonly outputs: Output<P>[];
-  /** Set by `markDirty` at any point in the step. */
+  /** Set by `markDirty` at any point in the step, and by `dispatchInput` on a start. */
   saves: boolean;
 }
 
@@ -65,7 +65,7 @@ export function markDirty<P extends ProtocolTypes>(ctx: StepContextOf<P>): void 
   ctx.saves = true;
 }
 
-/** Discards the step's outputs and aborts the process, as real ones do when their disk contradicts their peers. */
+/** Effects to return instead of the step's own: the process aborts, as when its disk contradicts its peers. */
 export function halt<P extends ProtocolTypes>({ saves }: StepContextOf<P>, reason: string): Effects<P> {
   return { saves, outputs: [{ kind: 'halt', reason }] };
 }

@@ -90,7 +90,7 @@ function increment(found: Entry | undefined, by: number): Effect {
   return done(value, { type: 'string', value });
 }
 
-/** Parses an integer, which may be stored as a string; null for anything else. */
+/** A number as it is, even a fraction, or the integer in a string of up to 15 digits; null for anything else. */
 export function integerOf(value: Value): number | null {
   if (typeof value === 'number') return value;
   return typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : null;

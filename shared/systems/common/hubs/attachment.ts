@@ -6,10 +6,10 @@ import { logEvent, send, setTimer } from '../step-context.ts';
 import { homeIndex, hubsOf, type HubKnobs } from './layout.ts';
 import type { HubContext, HubStatus, Offer } from './messages.ts';
 
-// The link from an ordinary node to its hub, the node that serves it. While the hub is silent or has no leader, the
-// node probes the hubs in turn and moves to the first that can serve it. It returns to its assigned (`home`) hub when
-// that one is back, which keeps the load even. A hub answers a `probe` with an `offer`, and the node then subscribes to
-// that hub's feed of changes (feed.ts).
+// The link from an ordinary node to its hub, the node that serves it. If the hub stays silent or leaderless, the node
+// probes the hubs in turn; `onOffer` decides whether it moves. It returns to its assigned (`home`) hub when that one is
+// back, which keeps the load even. A hub answers a `probe` with an `offer`, and the node then subscribes to that hub's
+// feed of changes (feed.ts).
 
 const TICK_MS = 1000;
 /** A hub sends something every second, so this many ticks without a message mean two to three seconds of silence. */
@@ -35,7 +35,7 @@ export type Attachment = {
   quietTicks: number;
   /** Ticks for which the hub has been reporting that it has no leader. */
   leaderlessTicks: number;
-  /** How many hubs the current search has probed, starting with the home hub. */
+  /** How many hubs the current search has probed or skipped, starting with the home hub. */
   probed: number;
 };
 

@@ -89,7 +89,7 @@ export function announceStatus({ subscribers }: Feed): void {
   for (const node of keysOf(subscribers)) (subscribers[node] as Subscriber).heartbeatAt = 0;
 }
 
-/** Sends pending changes or a due heartbeat to the subscribers among `nodes`. Equal cursors share one batch object. */
+/** Sends changes or due heartbeats to subscribers in `nodes`, dropping expired ones. Equal cursors share a batch. */
 export function publish(ctx: HubContext, feed: Feed, source: FeedSource, nodes: readonly NodeId[]): void {
   const batches = new Map<number, Batch>();
   for (const node of nodes) {

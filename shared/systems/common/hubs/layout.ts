@@ -23,7 +23,7 @@ export function hubGroups(nodes: readonly NodeId[], knobs: HubKnobs): NodeId[][]
   return groups;
 }
 
-/** The largest number of hubs that are not a majority, but at least one. */
+/** The largest number of hubs that is less than half of them, but at least one. */
 export function minorityOf(hubs: number): number {
   return Math.max(1, Math.floor((hubs - 1) / 2));
 }

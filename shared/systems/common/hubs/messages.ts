@@ -25,7 +25,7 @@ export type Batch = HubStatus & {
 
 /**
  * Asks for the changes after position `after`. `resubscribe` renews a subscription: the hub then uses `after` only if
- * the subscription has expired, because batches beyond that position may be in flight.
+ * it no longer has the subscription, because batches beyond that position may be in flight.
  */
 export type Subscribe = { readonly kind: 'subscribe' | 'resubscribe'; readonly after: number };
 

@@ -29,7 +29,7 @@ export type AvailableDriverState = {
 
 type Output = DriverOutput<AvailableDriverShape>;
 
-/** The client of a textbook AP store. It sends every request to its local node, which always responds. */
+/** The client of a textbook AP store. It sends every request to its local node, without a timeout. */
 export const availableDriver: Driver<AvailableDriverShape> = {
   init: ({ self }) => ({ self, pending: {}, requests: 0 }),
   step,

@@ -28,8 +28,8 @@ import { applyEdit, describeEdit, describeStored, type Edit } from './edit.ts';
 
 /**
  * A circuit breaker. If more than `peersMax` peers have not acknowledged, a node retries `slowdown` times less often,
- * and only with `probes` of them until one answers. Otherwise 300 partitioned nodes would resend 100,000 messages a
- * second.
+ * and only with up to `probes` of them until one answers. Otherwise 300 partitioned nodes would resend 100,000 messages
+ * a second.
  */
 const BREAKER = { peersMax: 32, probes: 4, slowdown: 3 };
 
@@ -76,7 +76,7 @@ export type AvailableState<Held extends Json> = {
   /** Absent unless clocks are hybrid. */
   readonly isHybrid?: true;
   readonly disk: AvailableDisk<Held>;
-  /** True while the retry timer is running. It runs only while some write is unacknowledged. */
+  /** True while the retry timer is running. It is started only if some write is unacknowledged. */
   retrying: boolean;
   /** While the circuit breaker is open: the peers probed last. Empty once one of them has responded. */
   probed?: readonly NodeId[];
@@ -264,7 +264,7 @@ function onReplicate<Held extends Json>(
   send(ctx, from, { kind: 'confirm', key, label: digest(arrived) });
 }
 
-/** Handles a peer's acknowledgement. It is ignored if the key has changed since. */
+/** Handles a peer's acknowledgement. If the key has changed since, it stays queued for that peer. */
 function onConfirm<Held extends Json>(
   ctx: StepContext<Held>,
   from: NodeId,

@@ -54,7 +54,7 @@ export const availableSystem: Pick<
   judge,
 };
 
-/** Any side of a partition (`members`) keeps serving. A node with a `hub` replicates only through that relay. */
+/** A partition side with any running node (`members`) serves. A node with a `hub` replicates only via that relay. */
 function judge(members: readonly SideMember[]): SideStatus {
   if (members.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };
   const text = members.every(({ view }) => view.hub !== undefined)

@@ -15,7 +15,7 @@ export type Edit =
   | { readonly kind: 'remove'; readonly item: Value }
   | { readonly kind: 'increment'; readonly by: number };
 
-/** The edit that an operation requests, or null for a read. */
+/** The edit that an operation requests, or null for any other kind, such as a read. */
 export function editOf({ kind, value = null, items }: Operation): Edit | null {
   switch (kind) {
     case 'write':
@@ -39,7 +39,7 @@ export function mustRead(edit: Edit): boolean {
   return edit.kind !== 'set' && edit.kind !== 'delete';
 }
 
-/** Computes the value to write from the current ones. Siblings are merged: sets by union, counters by maximum. */
+/** Computes the value to write. `add` and `remove` start from the siblings' union, `increment` from their maximum. */
 export function applyEdit(values: readonly StoredValue[], edit: Edit): StoredValue {
   switch (edit.kind) {
     case 'set':

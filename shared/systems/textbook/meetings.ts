@@ -13,8 +13,8 @@ import { availableStoreWithRelays } from './relays/protocol.ts';
 const describeStamp = ({ at, writer }: LwwRegister<StoredValue>): string => `${at} by ${writer}`;
 
 /**
- * Last write wins, by the wall clock as in the textbook's Python code. That code breaks ties by arrival order, which
- * would let replicas diverge, so ties are broken by writer name here.
+ * Last write wins, by default by the wall clock as in the textbook's Python code. That code breaks ties by arrival
+ * order, which would let replicas diverge, so ties are broken by writer name here.
  */
 const lastWriteWins: ConflictRules<LwwRegister<StoredValue>> = {
   name: 'textbook last write wins',

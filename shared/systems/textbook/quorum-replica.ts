@@ -118,7 +118,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: StoreReq
     return;
   }
   const version = request.version ?? { number: (stored?.version.number ?? 0) + 1, writer: '' };
-  // A write with an outdated version is acknowledged but not stored: a later write has already replaced it.
+  // A write whose version is not later than the stored one is acknowledged but not stored.
   if (stored === null || isLater(version, stored.version)) {
     data[request.key] = { value: request.value, version };
     markDirty(ctx);

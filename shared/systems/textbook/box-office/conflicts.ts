@@ -1,7 +1,7 @@
 // Merges replicated updates, and resolves seats that were sold twice. A version with an `order` is a sale. The higher
 // `generation` of a key wins, and two different sales of the same generation are a double booking. It is normally
 // settled on arrival. In the mode `ask-until-agreed` it becomes a dispute instead: each node collects the others'
-// reports, chooses again every second and publishes its choice, until no report differs.
+// reports, chooses again at the next whole second and publishes its choice, until no report differs.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -12,7 +12,7 @@ import { discard, ownerOf, publish, releaseHold, store } from './replication.ts'
 import type { Dispute, StepContext, Update, Version } from './types.ts';
 
 const REVIEW_MS = 1000;
-/** After this many attempts to agree, people are no longer asked and the earlier sale wins, so every dispute ends. */
+/** After this many attempts to agree, people are no longer asked and the earlier sale wins. */
 const ATTEMPTS_MAX = 5;
 
 export function onUpdate(ctx: StepContext, from: NodeId, { number, key, version, order }: Update): void {
@@ -53,7 +53,7 @@ export function scheduleReview(ctx: StepContext): void {
   if (keysOf(ctx.state.disk.disputes).length > 0) setTimer(ctx, 'review', REVIEW_MS - (ctx.now % REVIEW_MS));
 }
 
-/** Decides again for each seat where another node reported a different sale, and publishes the choice. */
+/** For each dispute with new reports: ends it if none conflicts, or else chooses again and publishes the choice. */
 export function reviewDisputes(ctx: StepContext): void {
   const { data, disputes } = ctx.state.disk;
   for (const seat of keysOf(disputes)) {

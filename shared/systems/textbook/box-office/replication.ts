@@ -1,5 +1,5 @@
-// The box office's replication. A node stores a key's version locally, and keeps the update in an outbox until every
-// other node has acknowledged it. An order is one customer's attempt to buy a seat, which nodes hold for it meanwhile.
+// The box office's replication. A node stores a key's version locally, and resends the update from an outbox until it
+// is acknowledged or superseded. An order is one customer's attempt to buy a seat, which nodes hold for it meanwhile.
 
 import { lookUp } from '../../../base/table.ts';
 import type { NodeId, StoredValue } from '../../../sim/operation.ts';
@@ -33,7 +33,8 @@ export function releaseHold(ctx: StepContext, seat: string, order: string): void
 }
 
 /**
- * Sends every other node a key's new `version`, the end of a seat's `order`, or both. Retries until each acknowledges.
+ * Sends every other node a key's new `version`, the end of a seat's `order`, or both. Retries until each acknowledges,
+ * or the update is superseded.
  */
 export function publish(ctx: StepContext, key: string, version: Version | null, order: string | null): void {
   const { self, nodes, disk } = ctx.state;

@@ -13,7 +13,7 @@ import type { SaleRule } from '../../decisions.ts';
 export const SALE_RULES: readonly SaleRule[] = ['majority', 'unopposed', 'unanimous'];
 /**
  * How a double booking is settled when people make the decisions. `ask-once`: each node's person chooses once.
- * `ask-until-agreed`: they choose again until all nodes agree. `automatic`: the earlier sale wins.
+ * `ask-until-agreed`: they choose again, up to a limit, until all agree. `automatic`: the earlier sale wins.
  */
 export const MERGE_MODES = ['ask-once', 'ask-until-agreed', 'automatic'] as const;
 type MergeMode = (typeof MERGE_MODES)[number];
@@ -38,7 +38,7 @@ export type Reservation = {
 export type Version = {
   /** Null for a deleted key. */
   readonly entry: Entry | null;
-  /** Counts the key's changes. Two sales with the same generation are a double booking. */
+  /** Grows with each write, but not from one sale to another. Two sales of one generation are a double booking. */
   readonly generation: number;
   readonly at: number;
   readonly by: NodeId;
@@ -66,7 +66,7 @@ export type Order = {
   readonly no: NodeId[];
   /** The seat's owner, if a response named one. */
   soldTo: StoredValue;
-  /** The generation that a sale would have. */
+  /** The highest `generation` in the answers so far. A sale gets at least this one. */
   generation: number;
   /** How many times the customer has been asked to wait for another attempt. */
   waits: number;
@@ -76,9 +76,7 @@ export type Order = {
   readonly merge: MergeMode;
 };
 
-/**
- * A key's new version, the end of an order (which releases its hold), or both. Resent until `number` is acknowledged.
- */
+/** A key's new version, the end of an order (which releases its hold), or both. An `ack` names its `number`. */
 export type Update = {
   readonly kind: 'update';
   readonly number: number;
@@ -105,7 +103,7 @@ export type Message =
 
 export type Disk = {
   readonly data: Table<Version>;
-  /** For each seat, the orders that lost a double booking of its current generation. Resent copies are ignored. */
+  /** For each seat, the sales of its current generation that lost outside a dispute. Resent copies are ignored. */
   readonly discarded: Table<string[]>;
   /** For each seat, the order that holds it. */
   readonly holds: Table<string>;

@@ -15,7 +15,7 @@ import type {
 
 type Output = DriverOutput<LeaseDriverShape>;
 
-/** The retry interval for lock requests, and the timeout without any response, in milliseconds. */
+/** The retry interval for lock and unlock requests, and the timeout without any response, in milliseconds. */
 const RETRY_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 5000;
 
@@ -27,8 +27,8 @@ export const LEASE_ERRORS = {
 
 /**
  * A client of the lock service. It renews its lease after each third of the duration, and sends its newest fencing
- * token with every read and write. It assumes that it holds the lock until it unlocks, which is the mistake that
- * fencing guards against.
+ * token, if any, with every read and write. It assumes that it holds the lock until it unlocks, which is the mistake
+ * that fencing guards against.
  */
 export const leaseDriver: Driver<LeaseDriverShape> = {
   init: ({ self, nodes, knobs, incarnation }) => ({
@@ -104,7 +104,7 @@ function onReply(state: LeaseDriverState, id: number, reply: LeaseReply): Output
   const open = keysOf(state.open)
     .map((name) => state.open[name])
     .find((candidate) => candidate?.id === id);
-  // Replies to renewals are ignored, as a paused client would not see them either.
+  // Late replies are ignored. So are replies to renewals, as a paused client would not see them either.
   if (open === undefined) return [];
   const { operation } = open;
   switch (reply.kind) {
@@ -137,7 +137,7 @@ function onReply(state: LeaseDriverState, id: number, reply: LeaseReply): Output
   }
 }
 
-/** `renew-LOCK` renews a lease. `ask-ID` resends a lock or unlock request; reads and writes are never resent. */
+/** `renew-LOCK` renews a lease. `ask-ID` times an operation out, or before that resends a lock or unlock request. */
 function onTimer(state: LeaseDriverState, timer: string): Output[] {
   const dash = timer.indexOf('-');
   const name = timer.slice(dash + 1);

@@ -73,7 +73,7 @@ function onRequest(ctx: StepContext, from: NodeId, id: number, request: LeaseReq
   if (answer !== null) reply(ctx, from, id, answer);
 }
 
-/** Returns null if this node does not have the role that the request needs. */
+/** Executes a request. Returns null if this node does not have the role that the request needs. */
 function serve(ctx: StepContext, request: LeaseRequest): LeaseReply | null {
   const { self, service, resource } = ctx.state;
   switch (request.kind) {
@@ -89,7 +89,7 @@ function serve(ctx: StepContext, request: LeaseRequest): LeaseReply | null {
   }
 }
 
-/** Grants a free or expired lock with a new token. A repeated request by its holder gets the existing lease. */
+/** Grants a free or expired lock with a new token. Its holder gets the existing lease instead, even if expired. */
 function acquire(ctx: StepContext, lock: string, holder: string): LeaseReply {
   const { now, state } = ctx;
   const { disk, knobs } = state;
@@ -119,7 +119,7 @@ function releaseOrRenew(
   return kind === 'release' ? { kind: 'released' } : { kind: 'granted', token };
 }
 
-/** Reads or writes the resource. `disk.seen` is the highest token of any write; one without a token is not fenced. */
+/** Reads or writes the resource. `disk.seen` is the highest token of an applied write. No token means no fencing. */
 function accessResource(ctx: StepContext, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
   const { disk, knobs, resource } = ctx.state;
   if (isWrite(command) && token !== null && token < disk.seen) {

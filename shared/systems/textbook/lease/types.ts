@@ -37,7 +37,7 @@ export type LeaseDisk = {
   /** The lock service's state: the lease on each lock, and the number of tokens issued. */
   readonly leases: Table<Lease>;
   tokens: number;
-  /** The resource's state: its data, the token of each key's last fenced write, and the highest token seen. */
+  /** The resource's state: its data, the token of each key's last fenced write, and the highest such token. */
   readonly data: Table<Entry>;
   readonly writers: Table<number>;
   seen: number;

@@ -75,7 +75,7 @@ type StepContext = StepContextOf<OutboxShape>;
 /**
  * A transactional outbox: a change and the events that announce it are written atomically to one store. A relay resends
  * events until they are acknowledged, even after a crash, and receivers drop duplicates by sequence number. Each event
- * takes effect exactly once on every node, in no particular order. With the setting `outbox` off, a lost message loses
+ * is applied exactly once on every node, in no particular order. With the setting `outbox` off, a lost message loses
  * the event. With `deduplicate` off, a lost acknowledgement applies it twice.
  */
 export const outboxStore: Protocol<OutboxShape> = {
@@ -124,7 +124,7 @@ function step(state: OutboxState, input: Input<OutboxShape>, env: StepEnvironmen
   return ctx;
 }
 
-/** Applies a command and stores its event in the same step, which stands for one local transaction. */
+/** Applies a command. With `outbox` on, a successful write's event is stored in the same step, as one transaction. */
 function onRequest(ctx: StepContext, from: NodeId, id: number, command: Command): void {
   const { others, disk, knobs } = ctx.state;
   const effect = applyCommand(disk, command);

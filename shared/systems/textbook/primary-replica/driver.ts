@@ -46,8 +46,8 @@ export const CLIENT_ERRORS = {
 type Output = DriverOutput<PrimaryDriverShape>;
 
 /**
- * The textbook client. It sends requests to its local node, which redirects them to the primary. A local replica serves
- * reads itself, unless they require the primary. The client follows redirects, but never retries.
+ * The textbook client. It sends requests to its local node, which may redirect them to the primary. A local replica
+ * serves reads itself, unless they require the primary. The client follows redirects, but never retries.
  */
 export const primaryDriver: Driver<PrimaryDriverShape> = {
   init: ({ self }) => ({ self, requests: 0, open: {} }),

@@ -1,7 +1,7 @@
 // Failover in primary-backup replication. A replica that misses the primary's heartbeats requests votes (`stand`) for a
-// new epoch, and promotes itself once it has enough. A lagging replica sends `catch-up` and gets a snapshot (`copy`). A
-// node's `history` is the term that its data came from, `changes` counts its applied changes, `latest` is the last
-// write ID that it applied or prepared, and `begun` is the last write ID that it assigned as primary.
+// new epoch, and promotes itself once it has enough (at once if `majority` is off). A lagging replica sends `catch-up`
+// and gets a snapshot (`copy`). A node's `history` is the term that its data came from, `changes` counts its applied
+// changes, and `latest` and `begun` are write IDs (see `Durable` in types.ts).
 
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
@@ -39,7 +39,7 @@ export function adoptTerm(ctx: StepContext, term: Term): void {
   resetFailoverTimer(ctx);
 }
 
-/** The failover timer: starts an election if the primary has been silent for too long. */
+/** The failover timer: with automatic failover, starts an election if the primary has been silent for too long. */
 export function onFailoverTimer(ctx: StepContext): void {
   const { state, now } = ctx;
   if (isPrimary(state) || state.knobs.failover === 'manual') return;
@@ -57,8 +57,9 @@ export function onFailoverTimer(ctx: StepContext): void {
 }
 
 /**
- * Votes for a candidate that is at least as up to date, unless the primary is still heard. The voter adopts the new
- * term at once and so ignores the old primary: a write that it still acknowledged would be missing on the candidate.
+ * Votes for a candidate that is at least as up to date, unless the primary is still heard or the epoch is not new. The
+ * voter adopts the new term at once and so ignores the old primary: a write that it still acknowledged would be missing
+ * on the candidate.
  */
 export function onVoteRequest(
   ctx: StepContext,

@@ -50,7 +50,7 @@ export type Durable = {
   history: Term;
   /** The number of changes applied to `data`. A replica compares it with the primary's to detect missed commits. */
   changes: number;
-  /** The ID of the last write that this node applied or prepared. It has received every write before that one. */
+  /** The highest write ID that this node has committed as primary, prepared, or taken from a snapshot's `begun`. */
   latest: number;
   /** On the primary: the last write ID that it assigned. A new primary continues from its `latest`. */
   begun: number;
@@ -74,9 +74,9 @@ export type PrimaryState = {
   readonly holders: readonly NodeId[];
   readonly knobs: PrimaryKnobs;
   readonly durable: Durable;
-  /** When this node last heard from the primary. */
+  /** When this node last heard from the primary, started, or adopted a term in `adoptTerm` (roles.ts). */
   heardAt: number;
-  /** On the primary: when it last heard from each replica. */
+  /** On the primary: when it last heard from each replica, or assumed it to be up on starting or being promoted. */
   readonly replicas: Table<number>;
   readonly pending: Table<PendingWrite>;
   /** The votes received while this node is a candidate. */

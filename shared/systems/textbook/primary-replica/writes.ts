@@ -1,6 +1,6 @@
 // The request path of primary-backup replication. The primary gives a write the next ID (`begun`) and sends `prepare`.
-// Once enough replicas have replied `prepared`, it applies the write, sends `commit` and answers the client. On a
-// timeout it sends `abort`. Reads and asynchronous writes skip the prepare phase.
+// Once enough replicas have replied `prepared`, it applies the write, replicates any change and answers the client. On
+// a timeout it sends `abort`. Reads, and writes that need no acknowledgement, skip the prepare phase.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -85,7 +85,7 @@ export function pendingIds(pending: object): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Aborts all pending writes when the primary is deposed. Clients are told that the outcome is unknown. */
+/** Aborts all pending writes when the primary is deposed. */
 export function abortAllWrites(ctx: StepContext): void {
   const { pending } = ctx.state;
   for (const id of keysOf(pending)) {

@@ -49,7 +49,7 @@ import {
 } from '../available-replica.ts';
 import { mergeRows, rowOf, type Upload } from './rows.ts';
 
-/** Many nodes may have the same data that their relay lacks, so each uploads it on only one in this many heartbeats. */
+/** Many nodes may have the same data that a relay lacks, so each uploads it on a random 1 in this many heartbeats. */
 const REPAIR_ODDS = 4;
 
 interface RelayedShape<Held extends Json> extends ProtocolTypes {
@@ -109,7 +109,7 @@ export function relayedRole<Held extends Json & object>(
       dropConfirmed(rules, disk);
       markDirty(ctx);
     } else if (batch.through === cursor && batch.digest !== undefined && batch.digest !== digest(disk.copy)) {
-      // The node has data that this relay lacks: an earlier relay crashed or was partitioned before forwarding it.
+      // The copies differ at the same position: an earlier relay may have failed before forwarding some data.
       if (randomBelow(ctx.random, REPAIR_ODDS) === 0) send(ctx, from, uploadOf(disk.copy));
     }
   }

@@ -1,6 +1,7 @@
 // The coordinator's side of two-phase commit with presumed abort. It sends `prepare` and collects the votes in `open`.
 // If all are yes, it logs the commit in `decided`, and resends it (the `tell` timer) until every participant has
-// acknowledged. Otherwise it aborts. For teaching, a transfer can name a point at which the coordinator crashes.
+// acknowledged. Otherwise it aborts. A person who decides by hand may choose either outcome. For teaching, a transfer
+// can name a point at which the coordinator crashes.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import type { NodeId } from '../../../sim/operation.ts';
@@ -54,7 +55,7 @@ export function onVoteYes(ctx: StepContext, participant: NodeId, transaction: Tr
   if (!crashesAt(ctx, open.crash, 'before-deciding')) decideOutcome(ctx, transaction, open, null);
 }
 
-/** A single no vote ends the voting. `voter` is null if a timeout or a crash counts as the no. */
+/** A single no vote ends the voting. `voter` is null if a timeout or a lost connection counts as the no. */
 export function onVoteNo(
   ctx: StepContext,
   transaction: TransactionId,
@@ -70,7 +71,7 @@ export function onVoteTimeout(ctx: StepContext, transaction: TransactionId): voi
   onVoteNo(ctx, transaction, ERRORS.voteTimeout);
 }
 
-/** A participant crashed. A yes vote already received is durable; otherwise the transaction must abort. */
+/** The connection to a participant is lost. A yes vote already received is durable; a missing one counts as no. */
 export function onParticipantLost(ctx: StepContext, participant: NodeId): void {
   const { open } = ctx.state;
   for (const transaction of keysOf(open)) {

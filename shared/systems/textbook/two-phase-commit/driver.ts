@@ -30,7 +30,7 @@ type Output = DriverOutput<TwoPhaseDriverShape>;
 
 /**
  * The client of two-phase commit. It sends a single-key command to the key's owner, and a transfer to the coordinator.
- * It never retries. Without a response, a read has failed and any other operation has an unknown outcome.
+ * It never retries. Without a response, a read or a refused request has failed, and any other has an unknown outcome.
  */
 export const twoPhaseDriver: Driver<TwoPhaseDriverShape> = {
   init: ({ self, nodes, knobs }) => ({ self, nodes, knobs, requests: 0, open: {} }),

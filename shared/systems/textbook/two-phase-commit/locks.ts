@@ -1,6 +1,6 @@
-// The account locks of two-phase commit, which prepared transactions hold until they are decided, and the queue of work
-// (client commands and prepare requests) that waits for them. A lock is not stored, but derived from the prepared
-// records, so it survives a crash.
+// The account locks of two-phase commit, which prepared transactions hold until the outcome is learnt or guessed, and
+// the queue of work (client commands and prepare requests) that waits for them. A lock is not stored, but derived from
+// the prepared records, so it survives a crash.
 
 import { keysOf, lookUp } from '../../../base/table.ts';
 import { cancelTimer, setTimer } from '../../common/step-context.ts';

@@ -1,6 +1,6 @@
 // A participant's side of two-phase commit. On `prepare` it waits for the accounts' locks, checks the balances and
-// votes. A yes vote logs a branch, its part of the transaction, which keeps the locks until `commit` or `abort`
-// arrives. Single-key commands wait for the same locks. `choose` follows the protocol, unless a person decides by hand.
+// votes. A yes vote logs a branch, its part of the transaction, which keeps the locks until the outcome is learnt or
+// guessed. Single-key commands wait for the same locks. `choose` follows the protocol, unless a person decides by hand.
 
 import { assert } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
@@ -111,7 +111,7 @@ export function onHeuristic(ctx: StepContext, transaction: TransactionId): void 
   runUnblockedWork(ctx);
 }
 
-/** Limits the time in doubt, if a heuristic decision is possible. */
+/** Schedules `onHeuristic`, if a heuristic decision is possible. */
 export function setHeuristicTimer(ctx: StepContext, transaction: TransactionId): void {
   const { heuristic, heuristicAfter } = ctx.state.knobs;
   const mayGuess = heuristic !== 'never' || ctx.choose !== undefined;

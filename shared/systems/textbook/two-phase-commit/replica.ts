@@ -35,10 +35,10 @@ import type {
 } from './types.ts';
 
 /**
- * Two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay and Obermarck 1986) over unreplicated
- * shards. Each key lives on one node, and a transfer changes two keys atomically whatever crashes. The price
- * is blocking: a prepared participant that hears no decision must wait with its accounts locked. There is no
- * fault tolerance, so an account is unavailable while its node is down.
+ * Two-phase commit with presumed abort (Gray 1978; Mohan, Lindsay and Obermarck 1986) over unreplicated shards. Each
+ * key lives on one node, and a transfer changes two keys atomically whatever crashes. The price is blocking: a prepared
+ * participant that hears no decision must wait with its accounts locked, or guess (`heuristic`) and risk atomicity.
+ * There is no fault tolerance, so an account is unavailable while its node is down.
  */
 export const twoPhaseCommit: Protocol<TwoPhaseShape> = {
   name: 'two-phase-commit',

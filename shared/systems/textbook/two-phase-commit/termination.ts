@@ -53,7 +53,7 @@ export function onDecisionResponse(
   }
 }
 
-/** What this participant knows. If it has not voted, it records that it will never vote yes, so the asker can abort. */
+/** What this participant knows. With no record, it durably promises never to vote yes, so the asker can abort. */
 function knowledgeOfPeer(ctx: StepContext, transaction: TransactionId): KnownOutcome {
   const { durable } = ctx.state;
   const outcome = lookUp(durable.outcomes, transaction);

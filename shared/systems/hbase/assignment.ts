@@ -9,9 +9,9 @@ import { sendMessage } from './step-context.ts';
 import type { StepContext } from './types.ts';
 
 /**
- * The active master's reconciliation step, run whenever its view of the cluster changes. A write-ahead log without a
- * live server belongs to a dead one. The master recovers that log (recovery.ts), reopens its regions on live servers
- * with the recovered content, and finally deletes the log.
+ * The active master's reconciliation step, run on its timer and as its view of the cluster changes. A write-ahead log
+ * without a live server belongs to a dead one. The master recovers that log (recovery.ts), reopens its regions on live
+ * servers with the recovered content, and finally deletes the log.
  */
 export function reconcileAssignments(ctx: StepContext, master: Master): void {
   const { servers, logs, regions } = master;
@@ -33,7 +33,7 @@ function startRecovery(ctx: StepContext, master: Master, server: string): void {
   callZooKeeper(ctx, { kind: 'get', path: `logs/${server}`, watch: false }, { kind: 'read-log', server });
 }
 
-/** Opens a region that has no live server: empty if it never had one, and otherwise once its log is recovered. */
+/** Opens a region that was never assigned (empty), whose server died (after recovery), or whose move target died. */
 function assign(ctx: StepContext, master: Master, servers: readonly string[], region: string): void {
   const owner = lookUp(master.regions, region)?.server ?? null;
   const opening = lookUp(master.openings, region);

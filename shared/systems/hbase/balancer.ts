@@ -92,7 +92,7 @@ export function retryMoves(ctx: StepContext, master: Master): void {
   }
 }
 
-/** A live server has closed a region. Opens it on the move's target, or else on the least loaded server. */
+/** A server has closed a region. If it is the owner, opens it on the move's target or the least loaded server. */
 export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 'region-closed' }): void {
   const { master } = ctx.state;
   if (master?.active !== true || master.servers === null || master.servers.length === 0) return;
@@ -101,7 +101,7 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
   if (owner === null) return;
   const opening = lookUp(master.openings, region);
   if (opening !== undefined) {
-    // A former master's delayed close hit the server where the region was being opened, so open it there again.
+    // If a former master's delayed close hit the server where the region is being opened, open it there again.
     const isUndone = opening.target === server && !opening.opened && sequence >= opening.sequence;
     if (isUndone)
       openRegion(ctx, master, server, region, { from: opening.from, rows, sequence: sequence + 1 });
@@ -115,11 +115,11 @@ export function onRegionClosed(ctx: StepContext, message: MoveMessage & { kind: 
   const wanted = lookUp(master.moves ?? {}, region)?.target ?? '';
   const isAvailable = master.servers.includes(wanted) && !isUnloading(master, wanted);
   const target = isAvailable ? wanted : leastLoaded(ctx, master, master.servers);
-  // Each opening takes a new sequence number, so that it supersedes what a server remembers of an earlier one.
+  // A move takes a new sequence number, so that it supersedes what a server remembers of an earlier opening.
   openRegion(ctx, master, target, region, { from: server, rows, sequence: sequence + 1 });
 }
 
-/** Tells the region's former server that it can drop the region. */
+/** Tells the region's former server that the region has moved. */
 export function reportMoved(ctx: StepContext, region: string, from: string): void {
   sendMessage(ctx, nodeOf(from), { kind: 'region-moved', region, server: from });
 }

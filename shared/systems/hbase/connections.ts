@@ -30,7 +30,7 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
           return rpcLane;
       }
     },
-    // A retry replaces its predecessor if that is still queued.
+    // A master's retry, or a message that ZooKeeper calls a repeat, replaces its predecessor if that is still queued.
     repeats: (message, earlier) =>
       message.kind === 'ensemble' && earlier.kind === 'ensemble'
         ? inner?.repeats?.(message.message, earlier.message) === true
@@ -44,7 +44,7 @@ export function connectionsOf({ streams: inner }: Ensemble, ensembleKnobs: objec
   };
 }
 
-/** The WAL pipeline's lane. If it closes, that data node counts as lost. */
+/** The WAL pipeline's lane. If it closes, dispatch.ts treats that data node as lost. */
 export function logLaneOf({ streams }: Ensemble): number {
   return (streams?.lanes ?? 0) + 1;
 }

@@ -27,7 +27,7 @@ export function onLogRequest(
   }
 }
 
-/** Joins a new pipeline, and receives the whole log. Each change of pipeline has a higher `generation`. */
+/** Stores the whole log for a new pipeline, unless the replica here is sealed or already has that `generation`. */
 function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-open' }): void {
   const { logs } = ctx.state;
   const { log, generation, entries } = message;

@@ -27,10 +27,7 @@ import {
 import { onLogRemoved, onUnregistered, startServer, stopServer } from './server-process.ts';
 import type { HBase, HBaseMessage, HBaseRequest, ZooKeeperCall, StepContext } from './types.ts';
 
-/**
- * Routes each input to one of the node's processes: the ZooKeeper server, the data node, the region server or the
- * master.
- */
+/** Routes inputs to the node's processes: the ZooKeeper server and client, data node, region server and master. */
 export const handlers: Handlers<HBase, StepContext> = {
   start(ctx) {
     stepEnsemble(ctx, { kind: 'start' });

@@ -14,7 +14,7 @@ import type { HBaseRequest } from './types.ts';
 const PAUSE = 100;
 const BACKOFF = [1, 2, 3, 5, 10, 20, 40, 100, 100, 100, 100, 200, 200];
 
-/** hbase.rpc.timeout and, for a server not reached before, hbase.ipc.client.socket.timeout.connect. In ms. */
+/** hbase.rpc.timeout and, for a node not in `reached`, hbase.ipc.client.socket.timeout.connect. In ms. */
 const RPC_TIMEOUT = 60_000;
 const CONNECT_TIMEOUT = 10_000;
 
@@ -38,7 +38,7 @@ export type Step = {
   readonly outputs: Output[];
 };
 
-/** Sends an operation to its row's server, which is looked up first if necessary. */
+/** Records a read, write or admin command as open, and makes its first attempt. */
 export function startOperation(step: Step, operation: Operation): void {
   const open: OpenOperation = {
     operation,
@@ -109,8 +109,8 @@ function request(step: Step, open: OpenOperation, to: NodeId, body: HBaseRequest
 }
 
 /**
- * Forgets the region's location, which may be stale, and retries after a growing backoff. An ssh command whose
- * outcome is unknown is not retried.
+ * Forgets the region's location, which may be stale, and retries after a growing backoff, up to `ATTEMPTS_MAX`
+ * attempts. An ssh command whose outcome is unknown is not retried.
  */
 export function failAttempt(step: Step, open: OpenOperation, isIndeterminate: boolean): void {
   const { state, outputs } = step;

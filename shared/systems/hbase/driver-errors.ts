@@ -17,7 +17,7 @@ export const TOOL_ERRORS = {
   unreachable: (node: string) => `ssh: connect to host ${node} port 22: Connection timed out`,
 } as const;
 
-/** The error that an admin tool prints when it cannot start or stop the region server on `node`. */
+/** The error that an admin tool prints when it cannot start or unload the region server on `node`. */
 export function toolError(why: (HBaseReply & { kind: 'refused' })['why'], node: string): string {
   switch (why) {
     case 'running':

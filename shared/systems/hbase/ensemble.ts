@@ -57,12 +57,12 @@ export function stepEnsemble(ctx: StepContext, input: Input<EnsembleShape>): voi
   }
 }
 
-/** Connects to ZooKeeper if a region server or master runs here. */
+/** Connects to ZooKeeper, unless the node is idle. */
 export function connect(ctx: StepContext): void {
   if (!isIdle(ctx.state)) withClient(ctx, openHandle);
 }
 
-/** True if neither a region server nor a master runs here. */
+/** True if this node has no master, and its region server is stopped or has been told to stop. */
 export function isIdle({ ordered, master }: HBaseState): boolean {
   return ordered === 'stopped' && master === null;
 }

@@ -2,7 +2,7 @@ import type { Table } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { Rows, WalEntry } from './rows.ts';
 
-/** A master's view of the cluster, and its work in progress. It is used only while the master is active. */
+/** A master's view of the cluster, and its work in progress. It is reset when the master becomes active. */
 export type Master = {
   active: boolean;
   /** True once the region servers have had time to register. No region gets its first assignment before that. */

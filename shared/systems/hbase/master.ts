@@ -31,7 +31,7 @@ export function createMaster(): Master {
   };
 }
 
-/** Runs for master once the session is connected: the first to create the master znode becomes active. */
+/** Runs for master: the first to create the master znode becomes active. An active master reloads its view instead. */
 export function runForMaster(ctx: StepContext): void {
   const { self, master } = ctx.state;
   if (master === null) return;

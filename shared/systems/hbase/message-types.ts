@@ -2,7 +2,7 @@ import type { Rows, WalEntry } from './rows.ts';
 
 /** Messages between the master and region servers, for moving regions between live servers. */
 export type MoveMessage =
-  /** A newly started region server reports that it has no regions. */
+  /** A region server that an administrator started reports that it has no regions. */
   | { readonly kind: 'report'; readonly server: string }
   | { readonly kind: 'close-region'; readonly region: string; readonly server: string }
   /** The region is closed and flushed. Its content is included for the next server. */

@@ -25,7 +25,7 @@ export function openRegion(
   sendMessage(ctx, nodeOf(target), { kind: 'open-region', region, server: target, version, rows, sequence });
 }
 
-/** The server with the fewest regions, avoiding those being unloaded if possible. Ties go by node order. */
+/** The server with the fewest assigned or incoming regions, if possible not one being unloaded. Ties: node order. */
 export function leastLoaded({ state }: StepContext, master: Master, servers: readonly string[]): string {
   const staying = servers.filter((server) => !isUnloading(master, server));
   const load = (server: string): number =>

@@ -1,6 +1,7 @@
 // How the master recovers a dead region server's write-ahead log. It reads the log's znode to find the data nodes that
 // store it, its pipeline (phase `look`), marks the znode closed (`fence`), and seals and fetches the replicas (`read`).
-// assignment.ts then reopens the regions (`replay`). Fencing stops a server that is in fact still alive.
+// assignment.ts then reopens the regions (`replay`). Closing and sealing, which stop a server that is in fact still
+// alive, happen here only with `fenceBeforeReplay`.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';

@@ -11,7 +11,7 @@ import type { Region, RegionServer, StepContext } from './types.ts';
 /** hbase.regionserver.msginterval: how often a region server reports. */
 const REPORT_INTERVAL_MS = 3000;
 
-/** Closes a region at the master's request. It serves no clients here from now on. */
+/** Closes a region at the master's request. It serves no clients here unless it is opened again. */
 export function onCloseRegion(
   ctx: StepContext,
   { region: name, server }: MoveMessage & { kind: 'close-region' },
@@ -61,7 +61,7 @@ export function onRegionAnnounced(
   if (server === state.server.id && region?.open === true) delete region.unannounced;
 }
 
-/** Marks a region as moved away. Its record stays, to tell a stale open request from a new one. */
+/** Marks a closed region as moved away. Its record stays, to tell a stale open request from a new one. */
 export function onRegionMoved(
   ctx: StepContext,
   { region: name, server }: MoveMessage & { kind: 'region-moved' },

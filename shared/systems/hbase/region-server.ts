@@ -37,7 +37,7 @@ export function createServer(
   return { id, phase, wal: createWal(), regions: {}, calls: [] };
 }
 
-/** Runs when the ZooKeeper session connects. A starting server creates its ephemeral znode, and then its log's. */
+/** With ZooKeeper connected: a starting server creates its ephemeral znode; others repeat an interrupted request. */
 export function register(ctx: StepContext): void {
   const { server, self } = ctx.state;
   resetAbortTimer(ctx);
@@ -58,7 +58,7 @@ export function register(ctx: StepContext): void {
   callZooKeeper(ctx, ephemeral(`servers/${server.id}`, self), { kind: 'register' });
 }
 
-/** The server's znode exists: create its log's znode next. */
+/** ZooKeeper has answered the request for the server's znode: create its log's znode next. */
 export function onRegistered(ctx: StepContext): void {
   const { nodes, self, server } = ctx.state;
   if (server.phase === 'stopping' || server.phase === 'stopped') return;
@@ -83,7 +83,7 @@ export function onPipelineAnswer(ctx: StepContext, version: number | null): void
   else onPipelineChanged(ctx, version);
 }
 
-/** Restarts the self-abort timeout, on any contact with ZooKeeper. */
+/** Restarts the self-abort timeout after contact with ZooKeeper. */
 export function resetAbortTimer(ctx: StepContext): void {
   setTimer(ctx, 'self-abort', ctx.state.knobs.selfAbortAfter);
   cancelTimer(ctx, 'give-up');
@@ -91,7 +91,8 @@ export function resetAbortTimer(ctx: StepContext): void {
 
 /**
  * Aborts the region server, as HBase does when its regions may have been reassigned. Pending mutations end with an
- * unknown outcome. A new server then starts, with a new session.
+ * unknown outcome. The ZooKeeper session is discarded, so this node's master becomes a standby. A new server then
+ * starts, unless this one was told to stop.
  */
 export function abort(ctx: StepContext, reason: string): void {
   const { state } = ctx;
@@ -197,7 +198,7 @@ export function onAck(ctx: StepContext, from: NodeId, message: LogMessage & { ki
   reportClosed(ctx);
 }
 
-/** A data node rejected a write. If the log is sealed, a master is recovering it and this server must abort. */
+/** A data node rejected a write. If a master has sealed the log, this server aborts; otherwise it replaces the node. */
 export function onRefused(
   ctx: StepContext,
   from: NodeId,

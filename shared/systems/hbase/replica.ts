@@ -29,10 +29,10 @@ const IDS_PER_INCARNATION = 1_000_000;
 const ENSEMBLE_KNOBS = { tickTime: 2000, initLimit: 10, syncLimit: 5, readOnlyMode: false };
 
 /**
- * An HBase node. Each region is served by exactly one region server, which first writes every change to a
- * write-ahead log (WAL) in HDFS. ZooKeeper sessions determine which servers are alive. When one is declared dead,
- * its log is fenced and then replayed elsewhere. No acknowledged write is lost, but its regions are unavailable
- * meanwhile.
+ * An HBase node. Each region is assigned to one region server, which first writes every change to a write-ahead log
+ * (WAL) in HDFS. ZooKeeper sessions determine which servers are alive. When one is declared dead, its log is replayed
+ * elsewhere, and its regions are unavailable meanwhile. With `fenceBeforeReplay`, the log is fenced first, so no
+ * acknowledged write is lost.
  */
 export function createHBase(ensemble: Ensemble): Protocol<HBase> {
   return {

@@ -57,7 +57,7 @@ export type Ensemble = Protocol<EnsembleShape>;
 /** A data node's replica of a write-ahead log. A sealed one rejects further writes. */
 export type WalReplica = { generation: number; sealed: boolean; readonly entries: WalEntry[] };
 
-/** What survives a crash: the ZooKeeper server's disk, and the data node's WAL replicas. */
+/** What survives a crash: the ZooKeeper server's disk, the data node's WAL replicas, and the desired state. */
 export type HBaseDurable = {
   readonly ensemble: unknown;
   readonly logs: Table<WalReplica>;
@@ -215,7 +215,7 @@ export type HBaseReply =
         | 'ConnectException'
         /** This node is not the active master, or has not loaded the list of servers yet. */
         | 'PleaseHoldException'
-        /** The server has been given regions since it was unloaded. */
+        /** The server cannot stop, because it holds regions. */
         | 'ServerNotEmpty';
     }
   /** An admin command succeeded. */

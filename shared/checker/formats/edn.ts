@@ -23,9 +23,9 @@ export type ParsedValue = { readonly line: number; readonly value: Json };
 
 /**
  * Reads EDN (github.com/edn-format/edn) as Jepsen and Knossos write histories: a sequence of values, or one
- * vector or list of them. A keyword becomes a string with its colon (without it as a map key), a set becomes
- * a sorted array, tags are dropped, and a number that a double cannot hold exactly becomes a string. Throws
- * HistoryError.
+ * vector or list of them. A keyword becomes a string with its colon (without it as a map key), `ABSENT` becomes null, a
+ * set becomes a sorted array, tags are dropped, and a number that would lose digits in a double becomes a string.
+ * Throws HistoryError.
  *
  * The edn-data package (1.2.2) is no substitute: it rounds large integers and returns null for a truncated
  * file.

@@ -23,7 +23,7 @@ type Timed = { readonly event: HistoryEvent; readonly time: bigint | null };
 
 /** Field names that suggest a time, such as `ts` or `timestamp`. */
 const OTHER_TIME_FIELD = /^(?:t|ts|date|clock)$|time(?:[-_]?(?:stamp|[nmu]?s|nanos?|millis))?$/i;
-/** About 11 days. If the first time is larger, it is taken for a date, and all times are shown relative to it. */
+/** About 11 days. A first time further from 0 is taken for a date, and all times are shown relative to it. */
 const UPTIME_MAX = 10n ** 15n * UNITS_PER_NANOSECOND;
 
 /** Orders events by `index` (if chosen and all have one), else by `time`, else as in the file. Throws HistoryError. */

@@ -59,7 +59,7 @@ export function linesOf(
 }
 
 type Pair = { readonly call: HistoryEvent; readonly end: HistoryEvent | null };
-/** The conventions that a file follows, inferred from all its calls. */
+/** The conventions that a file follows. All but `failures` are inferred from its calls. */
 type View = {
   /** Values are `[key value]` pairs. */
   readonly isKeyed: boolean;
@@ -98,7 +98,7 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
   return events.flatMap((call) => (call.type === 'invoke' ? [{ call, end: ends.get(call) ?? null }] : []));
 }
 
-/** Elle allows returns without calls. Each gets the earliest possible call: just after its process's last return. */
+/** Elle allows returns without calls. Adds a call for each to `times`, just after its process's last return. */
 function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEvent, number>): Pair[] {
   const returned = new Map<string, number>();
   const start = ends.reduce((time, end) => Math.min(time, times.get(end) ?? 0), 0);
@@ -115,7 +115,7 @@ function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEven
 /** In milliseconds. */
 const NANOSECOND = 1e-6;
 
-/** True if all values are `[key value]` pairs, as in jepsen.independent. Throws HistoryError for an evident mixture. */
+/** True if non-txn values are all `[key value]` (jepsen.independent) and a call `provesKeys`. Throws for a mixture. */
 function isKeyed(calls: readonly HistoryEvent[]): boolean {
   const isTuple = ({ f, fields: { value } }: HistoryEvent) =>
     isPair(value) && (f !== 'cas' || isPair(value[1]));
@@ -254,7 +254,7 @@ function word(value: Json | undefined): string {
   return value.startsWith(':') ? value.slice(1) : value;
 }
 
-/** An `add` is an increment if reads of its key return numbers. Otherwise it adds to a set. */
+/** An `add` is an increment if any read of its key returns a number. Otherwise it adds to a set. */
 function countersNamed(lines: readonly NumberedLine[]): NumberedLine[] {
   const counters = new Set(
     lines.flatMap(({ line }) =>

@@ -25,7 +25,7 @@ export function readJson(text: string): Item[] {
   return items;
 }
 
-/** False for the first line of a multi-line object. */
+/** A guess: a line that is one character, or ends in an opening bracket or a comma, starts a multi-line object. */
 function isCompleteLine(line: string): boolean {
   const trimmed = line.trimEnd();
   return trimmed.length > 1 && !/[{[,]$/.test(trimmed);

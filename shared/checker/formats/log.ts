@@ -14,7 +14,7 @@ import { checkItemCount } from './limits.ts';
  * separated by tabs, or by spaces in a copy from a terminal.
  */
 const EVENT = /^\s*:?([\w-]+)\s+:(invoke|ok|fail|info)\s+(?::(\S+)|nil\b)/;
-/** A line that starts like an event is never skipped as other output: a verdict without it could be wrong. */
+/** A line that starts like a numbered process's event is never skipped: a verdict without it could be wrong. */
 const EVENT_START = /^\d+(?:\t| +:)/;
 /** In jepsen.log and on the console, an event follows the name of the logger. */
 const LOGGER = /\bjepsen\.(?:util|print)(?: -|:)?\s+/;
@@ -78,7 +78,7 @@ function messageOf(line: string): Message {
   return { text: text.slice(logger.index + logger[0].length), isLogged: true, time };
 }
 
-/** The value and the error of an event. In a failure, a keyword in the place of the value is the error. */
+/** The value and the error of an event. In a `fail` or `info` with no error, a keyword value is also the error. */
 function contentOf(rest: string, type: string, at: number): { readonly value: Json; readonly error: Json } {
   const [value, error] = rest.startsWith('\t') ? splitAtTab(rest.slice(1)) : splitAtSpace(rest.trim(), type);
   // A call has no error, so this is a column of times.
@@ -97,7 +97,7 @@ function splitAtTab(text: string): [value: string, error: string] {
   return tab < 0 ? [text.trim(), ''] : [text.slice(0, tab).trim(), text.slice(tab).trim()];
 }
 
-/** Without tabs, further words belong to the value unless the operation failed or they look like Jepsen's errors. */
+/** Without tabs, further words are the error in a `fail` or `info`, or in an `ok` if they look like Jepsen's errors. */
 function splitAtSpace(text: string, type: string): [value: string, error: string] {
   const first = firstValue(text);
   if (first instanceof HistoryError) return [text, ''];
@@ -105,7 +105,7 @@ function splitAtSpace(text: string, type: string): [value: string, error: string
   return isError ? [text.slice(0, text.length - first.rest.length).trim(), first.rest] : [text, ''];
 }
 
-/** One EDN value, or else a string that was printed without quotes. */
+/** One EDN value, or else a string that was printed without quotes. Throws for a malformed string or collection. */
 function valueIn(text: string, at: number): Json {
   if (text === '') return null;
   const first = firstValue(text);

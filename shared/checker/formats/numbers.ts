@@ -1,6 +1,6 @@
 import { endOfString } from './strings.ts';
 
-/** More digits than a number can hold (2^53 has 16), or an exponent that may be out of range. */
+/** A pre-filter for text that may hold a long number (2^53 has 16 digits) or a huge exponent. `isExact` decides. */
 const LONG = /[\d.]{16}|\d[eE][+-]?\d{3}/;
 
 /**
@@ -26,12 +26,12 @@ export function quoteLongNumbers(json: string): string {
   return result + json.slice(copied);
 }
 
-/** The string that represents a number that a double cannot hold exactly. */
+/** The string that represents a number that would lose digits in a double. */
 export function longNumber(digits: string): string {
   return `${digits}N`;
 }
 
-/** True for a string made by `longNumber`. */
+/** True for a string of the form that `longNumber` makes. */
 export function isLongNumber(text: unknown): boolean {
   return typeof text === 'string' && /^-?\d[\d.eE+-]*N$/.test(text);
 }

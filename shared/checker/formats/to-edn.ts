@@ -9,8 +9,8 @@ import { eventsOf, type ExportedEvent } from './processes.ts';
  * `["x" 1]` tuples as in `jepsen.independent`. Fields that Jepsen lacks are added as extra keys, so `check`
  * reaches the same verdict on the export as on the original.
  *
- * Knossos's registers (knossos.model) treat a read of nil as a read with an unknown result. An absent value
- * is therefore exported as `:absent`, and an initial write of `:absent` is added.
+ * Knossos's registers (knossos.model) treat a read of nil as a read with an unknown result. For a register that some
+ * read found empty, null is therefore exported as `:absent`, and an initial write of `:absent` is added.
  */
 export function toEdn(lines: readonly HistoryLine[]): string {
   const registers = registersFoundEmpty(lines);

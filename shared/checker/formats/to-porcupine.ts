@@ -2,14 +2,14 @@ import { canonical, type Json } from '../../base/json.ts';
 import { canonicalText, type HistoryLine, type Label } from '../history.ts';
 import { eventsOf } from './processes.ts';
 
-/** A history in Porcupine's format. `left` lists the keys that were omitted because it has no model for them. */
+/** A history in Porcupine's format. `left` lists the keys omitted for an unsupported or unjudged operation. */
 export type PorcupineExport = { readonly text: string; readonly left: readonly Label[] };
 
 /**
  * Exports a history as Porcupine's key-value tests read it (porcupine_test.go): calls and returns without
  * times. Their model has `get`, `put` and `append` on strings, and an absent key holds the empty string. They
  * skip lines whose value is not a quoted string, and have no failed operations. So values are encoded as
- * distinct strings, and failed operations and keys with other operations are omitted.
+ * distinct strings, and failed operations, unanswered reads and the keys in `left` are omitted.
  */
 export function toPorcupine(lines: readonly HistoryLine[]): PorcupineExport {
   const byKey = new Map<string, HistoryLine[]>();

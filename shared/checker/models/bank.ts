@@ -20,7 +20,7 @@ type Accounts = Table<Account>;
 /**
  * The sequential specification of a bank, against which the checker replays candidate orders. `open` sets balances,
  * `transfer` moves an amount if the funds are there, and `read` returns some or all balances. A transfer that returned
- * false found insufficient funds. Each step returns the next state, or null if the recorded result is impossible.
+ * false found insufficient funds. `apply` returns the next state, or null if the recorded result is impossible.
  * If the history has an `open`, all other accounts start empty. Otherwise the initial balances are unknown, and a state
  * holds what the results so far imply about them: paying 3 and then reading 7 shows that the account began with 10.
  */

@@ -52,7 +52,7 @@ export class Numbering {
   }
 }
 
-/** Numbers the equivalence classes: operations with the same kind, argument and result are interchangeable. */
+/** Numbers the classes of interchangeable operations: same kind, argument and result and, for a lock, same client. */
 export function classesOf(operations: readonly Operation[]): Int32Array {
   const numbering = new Numbering();
   return Int32Array.from(operations, ({ kind, value, out, client }) => {

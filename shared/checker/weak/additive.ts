@@ -20,7 +20,7 @@ import type { AdditiveHistory } from './tallies.ts';
  * that its replica had applied, but not which ones, so the model holds if some choice of updates satisfies it.
  *
  * The result may be `undecided` if an account's updates differ in amount, or if several accounts constrain one choice.
- * Causal and sequential consistency are violated if a session guarantee is, and undecided otherwise.
+ * Causal and sequential consistency are violated if a session guarantee is, and otherwise undecided or untested.
  */
 export function additiveContradiction(tally: AdditiveHistory, model: WeakModel, bound: number): WeakResult {
   switch (model) {

@@ -149,7 +149,7 @@ class CausalPast {
     const start = number * this.#width;
     for (let session = 0; session < this.#width; session++) {
       let count = this.#clocks[start + session] as number;
-      // The reader's clock counts the reader itself, which is not part of its own past.
+      // The reader's clock counts the reader itself, which must be left out here.
       if (session === this.#session[number]) count--;
       if (count <= 0) continue;
       const found = this.#writes[session]?.get(reader.key);

@@ -21,7 +21,7 @@ import { isText } from '../models/index.ts';
  */
 export type Collections = {
   readonly kind: 'known';
-  /** All operations that took effect, in call order. */
+  /** The looks, and the unambiguous puts that took effect, in call order. */
   readonly operations: readonly Operation[];
   /** For each look, the puts whose items it returned, in the order returned. */
   readonly shown: ReadonlyMap<Operation, readonly Operation[]>;
@@ -168,7 +168,7 @@ class ItemIndex {
     return `${item} was removed from key ${key} or added more than once, so reads cannot be matched to writes`;
   }
 
-  /** The puts of the items that a look returned. Null if it returned an item that was never put, or one twice. */
+  /** The puts of the unambiguous items that a look returned. Null if one was never put, or was returned twice. */
   shownTo({ kind, value, out }: Operation): Operation[] | null {
     const items = (kind === 'read' ? itemsOf(out) : out === true ? [canonicalText(value)] : []).filter(
       (item) => !this.#ambiguous.has(item),

@@ -10,7 +10,7 @@ export type WeakModel =
   'sequential' | 'causal-convergence' | 'causal' | Guarantee | 'bounded-staleness' | 'eventual';
 
 /**
- * The result of a weak check. `contradiction` holds the operations that violate the model, or null if there are none.
+ * The result of a weak check. `contradiction` is the operations that violate the model, null if none, or 'undecided'.
  * `isTested` is false if nothing in the history could have violated the model.
  */
 export type WeakResult = { readonly isTested: boolean; readonly contradiction: Contradiction | 'undecided' };

@@ -8,8 +8,8 @@ import { openingsOf } from './tallies.ts';
 
 /**
  * Checks sequential consistency for any data type (Lamport 1979): one total order, regardless of real time, must
- * respect each client's program order and explain every result. Opening a bank or setting a counter is placed first if
- * it returned before the object's other operations began. Returns null if the step budget or the memory runs out.
+ * respect each client's program order and explain every result. A bank's openings or a counter's writes go first if all
+ * returned before its other operations began. Returns null if the step budget or the memory runs out.
  */
 export function hasSequentialOrder(histories: readonly History[], steps: number): boolean | null {
   return canComplete(new Interleaving(histories), steps);

@@ -20,7 +20,7 @@ import { isWrite, UNWRITTEN, type Sources } from '../sources.ts';
  */
 export type Relations = {
   readonly kind: 'known';
-  /** All operations that took effect, in call order. `numbers` gives each one's index. */
+  /** The operations that took effect and `relationsOf` kept, in call order. `numbers` gives each one's index. */
   readonly operations: readonly Operation[];
   readonly numbers: ReadonlyMap<Operation, number>;
   /** The write that each reader saw, or null for the initial value. */

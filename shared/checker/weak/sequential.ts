@@ -13,7 +13,7 @@ const MAX_OPERATIONS = 8000;
  * Checks sequential consistency of registers (Lamport 1979): one total order, regardless of real time, must
  * respect each client's program order, with every read returning the latest write. The problem is NP-hard.
  * This first derives the constraints that every such order must meet; a cycle among them is a violation.
- * Otherwise it searches for an order, and returns `undecided` if the step budget runs out.
+ * Otherwise it searches for an order, and returns `undecided` past MAX_OPERATIONS or if the search gives up.
  */
 export function sequentialContradiction(relations: Relations, steps: number): Contradiction | 'undecided' {
   const causal = causalContradiction(relations, true);
@@ -29,8 +29,8 @@ export function sequentialContradiction(relations: Relations, steps: number): Co
 }
 
 /**
- * Applies two rules until nothing changes, for a read r of write w and another write v of the same key: if v
- * precedes r then v precedes w, and if w precedes v then r precedes v. Returns a cycle if one arises.
+ * Adds edges to `graph` by two rules until nothing changes, for a read r of write w and another write v of the same
+ * key: if v precedes r then v precedes w, and if w precedes v then r precedes v. Returns a cycle if one arises.
  */
 function saturate(
   { operations, numbers, sources }: Relations,

@@ -22,7 +22,7 @@ export type Guarantee = (typeof GUARANTEES)[number];
  * - monotonic writes: its writes are in program order, and every session reads them in that order;
  * - writes follow reads: a version that it read precedes its later writes, and every session reads them so.
  *
- * The guarantee is violated exactly when the constraints form a cycle. `isTested` is false if there are none.
+ * The guarantee is violated exactly when the constraints form a cycle. `isTested`: its own rule applied somewhere.
  */
 export function sessionContradiction(
   { sources, sessions }: Relations,
@@ -131,7 +131,7 @@ class ConstraintGraph {
     for (const newer of written.slice(own + 1)) this.#constrain(newer, version, [newer, reader]);
   }
 
-  /** Adds an auxiliary node that follows a write and the previous auxiliary node. */
+  /** Adds an auxiliary node after `write` (a read, under two guarantees) and the previous auxiliary node. */
   #addAuxiliaryNode(point: number | undefined, write: Operation): number {
     const next = this.#operationAt.push(null) - 1;
     this.#edges.push({ from: this.#node(write), to: next, by: [write] });

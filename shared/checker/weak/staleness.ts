@@ -29,7 +29,7 @@ export function stalenessContradiction({ operations, sources }: Relations, bound
 /**
  * Checks convergence. Reads that begin more than `quiet` milliseconds after their key's last write returned
  * (or was called, if it never returned) must all return the same value, and not one that was definitely
- * overwritten. `isTested` is false if there is no such read.
+ * overwritten. `isTested` is false if no written key has such a read.
  */
 export function eventualContradiction(
   { operations, sources }: Relations,

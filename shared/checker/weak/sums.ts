@@ -13,7 +13,7 @@ export class Sums {
   readonly #lowest: number;
   readonly #highest: number;
 
-  /** Starts with only the empty sum, 0. Sums outside `lowest` to `highest` are never queried. */
+  /** Starts with only the empty sum, 0. `has` is false for sums outside `lowest` to `highest`. */
   constructor(lowest: number, highest: number, bits: Uint32Array | null = null) {
     this.#lowest = lowest;
     this.#highest = highest;
@@ -21,7 +21,7 @@ export class Sums {
     if (bits === null) this.#bits[-lowest >>> 5] = 1 << (-lowest & 31);
   }
 
-  /** True if the range is small enough to enumerate. */
+  /** True if the bounds are integers and the range is small enough to enumerate. */
   static fit(lowest: number, highest: number): boolean {
     return Number.isSafeInteger(lowest) && Number.isSafeInteger(highest) && highest - lowest < MAX_SUM_RANGE;
   }

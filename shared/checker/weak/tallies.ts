@@ -100,7 +100,7 @@ function changeOfCount({ kind, value }: Operation): Change | null {
   return new Map([[COUNTER_ACCOUNT, kind === 'take' ? -(value as number) : (value as number)]]);
 }
 
-/** An update returns the new count, so the count before it was `out - by`. A take also shows that enough was there. */
+/** If an update returns the new count, the count before it was `out - by`. A take also shows that enough was there. */
 function observationsOfCount({ kind, value, out }: Operation): Observation[] {
   const is = (amount: number): Observation => ({ account: COUNTER_ACCOUNT, kind: 'is', amount });
   if (kind === 'read') return [is(numberOf(out ?? 0))];

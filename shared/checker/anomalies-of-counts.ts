@@ -56,7 +56,7 @@ function lostUpdates(part: readonly Operation[], ending: FinalReplicaState): Ano
 }
 
 /**
- * Pairs of updates that returned the same count, on a counter that moves in one direction only. The first
+ * Pairs of updates that returned the same count, on a one-way counter (`directionOf`). The first
  * update to return a count is paired with each later one.
  */
 export function sameCounts(part: readonly Operation[]): [first: Operation, other: Operation][] {
@@ -145,7 +145,7 @@ function initialCount(part: readonly Operation[]): number {
   return part.reduce((sum, { kind, value }) => (kind === 'write' ? sum + (value as number) : sum), 0);
 }
 
-/** 1 if the count only grows, -1 if it only shrinks. 0 if it does both or is set after the start. */
+/** 1 if there are only positive increments, -1 if only positive takes. 0 otherwise, or if set after the start. */
 function directionOf(part: readonly Operation[]): number {
   const changes = part.filter(isChange);
   const [first] = part;

@@ -1,5 +1,5 @@
-// Finds named anomalies, such as stale reads and lost updates. This file covers registers, and
-// anomalies-of-*.ts the other data types. `part` is always the operations on one key.
+// Finds named anomalies, such as stale reads and lost updates. This file covers registers and diverged replicas, and
+// anomalies-of-*.ts the rest. Transactions have none. `part` is always the operations on one key.
 
 import type { Json } from '../base/json.ts';
 import type { Anomaly, AnomalyKind, FinalReplicaState } from './anomaly.ts';
@@ -124,7 +124,7 @@ function lostWrites(
   });
 }
 
-/** Finds two successful compare-and-sets that replaced the same value, which had been written only once. */
+/** Finds two successful compare-and-sets that replaced the same value, which was written at most once. */
 function lostUpdates(part: readonly Operation[]): Anomaly[] {
   const replaced = new Map<string, Operation>();
   const writeCounts = new Map<string, number>();

@@ -73,7 +73,7 @@ export function checkParts(
   return { ...worst, reason, operations, keys };
 }
 
-/** Added to the reason when a violation depends on a reply that Maelstrom's own checker ignores. */
+/** Added to the reason when the witness includes a reply that Maelstrom's own checker ignores. */
 const STRICTER_THAN_MAELSTROM: Readonly<Record<NonNullable<HistoryLine['inferredFrom']>, string>> = {
   'key-does-not-exist':
     'key-does-not-exist says that the key was absent, whereas Maelstrom ignores failed operations and may pass this history',

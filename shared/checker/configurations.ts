@@ -13,7 +13,7 @@ const NONE = -1;
  * words, stored in one flat array with a hash index. Rows are compared in full, so hash collisions are harmless.
  *
  * A row is a prefix followed by a bitset, possibly empty, of the unknown-outcome operations used so far. Having used
- * fewer leaves more choices, so a row counts as visited if a stored row has the same prefix and a subset of its bitset.
+ * fewer leaves more choices, so a row counts as visited if a recent row has the same prefix and a subset of its bitset.
  */
 export class Configurations {
   /** The length of the trailing bitset, in words. */
@@ -32,7 +32,7 @@ export class Configurations {
     return this.#end >= MAX_WORDS;
   }
 
-  /** Adds a row, and returns whether it was new. */
+  /** Adds a row unless it counts as visited, and returns whether it was added. */
   add(row: Int32Array, length: number): boolean {
     const table = this.#table;
     const mask = table.length - 1;
@@ -58,7 +58,7 @@ export class Configurations {
     return true;
   }
 
-  /** True if the bitset of the row at `latest`, or of an older row with that prefix, is a subset of `row`'s. */
+  /** True if one of up to MAX_COMPARISONS rows, from `latest` backwards, has a subset of `row`'s bitset. */
   #isDominated(latest: number, row: Int32Array, length: number): boolean {
     const words = this.#words;
     const first = length - this.#bitsetWords;

@@ -10,8 +10,8 @@ type Description = { readonly sentence: string; readonly operations: readonly Op
 
 /**
  * Describes a witness (a few operations that show a violation) in one sentence with clients and times. Given the run's
- * partitions, it says whether the clients were on opposite sides. Every operation is mentioned, except the write that a
- * stale read's value came from. The operations' times must be in milliseconds.
+ * partitions, it says whether the clients were on opposite sides. The sentence may leave out supporting operations,
+ * such as the write that a stale read's value came from. The operations' times must be in milliseconds.
  */
 export function describeWitness(
   model: Model,
@@ -103,7 +103,7 @@ function sameCount(model: Model, witness: readonly Operation[]): Description | n
   };
 }
 
-/** Describes two results that conflict: lists of which neither is a prefix, or a list or count that regressed. */
+/** Describes a witness with exactly two list or number results, which differ. It assumes that they conflict. */
 function regression(model: Model, witness: readonly Operation[]): Description | null {
   const operations = witness.filter(
     ({ kind, out }) => kind !== 'transact' && (typeof out === 'number' || Array.isArray(out)),

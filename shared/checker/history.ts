@@ -13,8 +13,8 @@ export type Label = string | number | null;
 export type HistoryLine = {
   readonly client: Label;
   readonly op: string;
-  /** The operation's argument. `out` is its result, and `call` and `ret` are the times of its request and response. */
   readonly key: Label;
+  /** The operation's argument. `out` is its result, and `call` and `ret` are the times of its request and response. */
   readonly value: Json;
   readonly out: Json;
   readonly call: number;
@@ -104,7 +104,7 @@ export function hasReturned({ ret }: Operation): boolean {
   return ret !== Infinity;
 }
 
-/** True if the operation leaves every state unchanged: a read, or an update that was rejected. */
+/** True if the operation leaves every state unchanged: a read, a rejected update or a no-op compare-and-set. */
 export function isReadOnly({ kind, value, out }: Operation): boolean {
   if (kind === 'read' || kind === 'contains') return true;
   if (kind === 'transact') return (value as readonly Json[]).every(isReadStep);

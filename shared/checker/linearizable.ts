@@ -26,7 +26,7 @@ export type LinearizabilityResult =
   | { readonly verdict: 'ok' | 'vacuous' | 'unknown'; readonly reason: string }
   | { readonly verdict: 'violated'; readonly reason: string; readonly violation: Violation };
 
-/** The history of one object that is not linearizable. `suspects` is a subset that is enough to show this. */
+/** The history of one object that is not linearizable. `suspects` is where shrinking starts (witness.ts). */
 export type Violation = {
   readonly model: Model;
   readonly key: string;
@@ -66,7 +66,7 @@ export function checkLinearizable(
   return searchInTurns(pending, steps);
 }
 
-/** Checks one object. Returns null if the step budget runs out. */
+/** Checks one object. Returns null if the step budget or the memory runs out. */
 export function isLinearizable(
   model: Model,
   operations: readonly Operation[],
@@ -77,7 +77,7 @@ export function isLinearizable(
   return check.isDone ? true : null;
 }
 
-/** The violation in one object's history. Null if it is linearizable or the step budget runs out. */
+/** The violation in one object's history. Null if it is linearizable or the search gives up. */
 export function violationOf(model: Model, operations: readonly Operation[], steps: number): Violation | null {
   return checkObject(model, operations, steps).violation;
 }
@@ -98,7 +98,7 @@ export function partition(model: Model, operations: readonly Operation[]): Opera
   });
 }
 
-/** True if any operation's result depends on the state. */
+/** True if any completed operation's result depends on the state. */
 function isTested(operations: readonly Operation[]): boolean {
   return operations.some(
     (operation) =>
@@ -133,7 +133,7 @@ function violated(violation: Violation): LinearizabilityResult {
   return { verdict: 'violated', reason: `no valid order exists for key ${violation.key}`, violation };
 }
 
-/** Checks one object: with a polynomial algorithm if one applies, otherwise by search. */
+/** Checks one object: with a polynomial algorithm or the store's own order (hint.ts), failing that by search. */
 class KeyCheck {
   readonly key: string;
   readonly #model: Model;
@@ -203,7 +203,7 @@ class KeyCheck {
     return verdict.kind === 'violated';
   }
 
-  /** Looks for a single account or key that is not linearizable by itself. */
+  /** Looks for a single account or key that is not linearizable by itself, and records it as the violation. */
   #decideParts(parts: readonly SingleKey[]): boolean {
     for (const { model, operations } of parts) {
       const violation = violationOf(model, operations, PART_STEPS);

@@ -1,14 +1,14 @@
 import { canonicalText, type Operation } from './history.ts';
 
 /**
- * The verdict on one key so far. `undecided`: an operation was neither a read nor a write, or a read could not be
- * matched with one retained write, so only the full check (linearizable.ts) can decide.
+ * The verdict on one key so far. `undecided`: only the full check (linearizable.ts) can decide, as when an operation is
+ * neither a read nor a write, a read cannot be matched with one retained write, or a guessed match leads to a conflict.
  */
 export type LiveVerdict =
   | { readonly kind: 'ok' | 'undecided' }
   | { readonly kind: 'violated'; readonly operations: readonly Operation[] };
 
-/** The maximum number of writes kept per key. A read of an older value is left to the full check. */
+/** The maximum number of writes, and of pending reads, kept per key. Reads of older values go to the full check. */
 const MAX_WRITES = 1024;
 
 /** A write (null: the initial value) and its reads. Of these, `ended` returned first and `began` was called last. */
@@ -36,9 +36,9 @@ export class LiveKey {
   readonly #initial: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
   /** The zones of each value, by its canonical form. */
   readonly #zones = new Map<string, Zone[]>([[canonicalText(null), [this.#initial]]]);
-  /** The zone of every write, in call order. */
+  /** The zone of every retained write, in call order. */
   #written: Zone[] = [];
-  /** The zones in which an operation has returned, sorted by first return. New ones are appended. */
+  /** The zones in which an operation has returned, sorted by first return. */
   #byFirstReturn: Zone[] = [];
   /** The completed write that was called last. Any write that returned before that call is overwritten. */
   #latest: Operation | null = null;

@@ -3,7 +3,7 @@
 import type { Json } from '../base/json.ts';
 import type { Label } from './history.ts';
 
-/** Strings that look like a number, a boolean or null when printed without quotes. */
+/** Strings that may look like a number, a boolean or null when printed without quotes. */
 const LOOKS_LIKE_NON_STRING = /^(?:-?\d.*|true|false|nothing)$/;
 
 /** True if two of the values would print the same without quotes, such as 1 and "1", or null and "nothing". */

@@ -9,7 +9,7 @@ export type HistoryPart = {
   readonly plural: readonly Operation[];
 };
 
-/** Builds one part. Without a model, it is inferred from the operation names. Throws HistoryError. */
+/** Builds one part. Without a model, it is inferred from the operations. Throws HistoryError. */
 export function partOf(lines: readonly NumberedLine[], model: Model | null = null): HistoryPart {
   const judged = lines.filter(isJudged);
   const resolved = model ?? inferModel(judged);

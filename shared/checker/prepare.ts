@@ -93,7 +93,7 @@ function kindOf({ at, line }: NumberedLine): OperationKind {
   return kind;
 }
 
-/** Infers the model from the operations' names. Throws HistoryError for an unknown one. */
+/** Infers the model from the operations' names, results and keys. Throws HistoryError for an unknown name. */
 export function inferModel(lines: readonly NumberedLine[]): Model {
   return modelOf(lines.map((numbered) => ({ numbered, kind: kindOf(numbered) })));
 }

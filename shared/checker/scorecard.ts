@@ -45,7 +45,7 @@ export type ScoredRun = {
 
 /** Statistics for the operations of a set of nodes. Each operation is counted under one outcome. */
 export type Tally = Readonly<Record<ServiceOutcome, number>> & {
-  /** The share that succeeded in time, from 0 to 1, of all that are not pending (`open`) or `down`. Null if none. */
+  /** The share counted as `ok`, from 0 to 1, of all that are not pending (`open`) or `down`. Null if none. */
   readonly availability: number | null;
   /** Latency of successful operations (nearest rank), in virtual milliseconds. Null if none succeeded. */
   readonly median: number | null;
@@ -105,7 +105,7 @@ export type ServiceTargets = {
 /** Whether a service target was met. `unknown`: a checker could not decide. */
 export type TargetResult = 'kept' | 'broken' | 'not tested' | 'unknown';
 
-/** Whether the availability target was met. Without any operations it is not tested. */
+/** Whether the availability target was met. It is not tested if no operation counts for availability. */
 export function availabilityResult({ availability }: Tally, promised: number): TargetResult {
   if (availability === null) return 'not tested';
   return availability >= promised ? 'kept' : 'broken';
@@ -170,7 +170,7 @@ function sidesOf(
   });
 }
 
-/** Names a side after its groups, with a count for each group that is only partly on it. */
+/** Names a side after its groups, with a count for any only partly on it. A lone node or groupless side: its nodes. */
 function nameOf({ nodes, groups: sideGroups }: ScoredSide, groups: ScoredRun['groups']): string {
   if (nodes.length === 1 || sideGroups.length === 0) return nodes.join(' + ');
   const parts = sideGroups.map((name) => {

@@ -14,7 +14,7 @@ import { classesOf, REFUSED, type SequentialModel } from './models/machine.ts';
  * - R1: An eligible read whose result fits the state is placed at once, as is an update that affects no other result.
  * - R2: Operations with an unknown outcome are optional. The search succeeds once all others are placed.
  * - R3: Of several equivalent eligible operations, only the one that returned first is tried.
- * - R4: A write with an unknown outcome is never followed directly by an overwrite.
+ * - R4: A write with an unknown outcome is never followed directly by one of the model's `overwrites`.
  * - R5: A state in which a remaining result has become impossible is pruned (`Lookahead`).
  * - R6: A configuration already reached with a subset of its unknown-outcome operations is pruned (`Configurations`).
  */

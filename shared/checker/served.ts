@@ -20,7 +20,7 @@ export type ServedRequest = {
   readonly isPatient: boolean;
 };
 
-/** How an operation counts for availability. `ok`: it succeeded in time. `fail` and `info` are as in `class`. */
+/** How an operation counts. `ok`: it succeeded in time, or despite an outage. `fail` and `info` are as in `class`. */
 export type ServiceOutcome =
   | 'ok'
   | 'fail'

@@ -8,7 +8,7 @@ export type Sources = ReadonlyMap<Operation, Operation | null>;
 
 /**
  * `ambiguous`: a value was written more than once, and the timing does not show which write was read.
- * `nobody`: the value read was never written, or every write of it had been overwritten, as `evidence` shows.
+ * `nobody`: no write can have supplied the value read. `evidence` has any that came too late or were overwritten.
  */
 export type SourcesResult =
   | { readonly kind: 'known'; readonly sources: Sources }

@@ -10,8 +10,8 @@ export type TextVerdict =
 /**
  * Checks an appendable list or string in O(n log n), provided that appended items are unique and every read splits into
  * items unambiguously. A read then reveals the order of its items, so a write, the appends after it and the reads
- * between them form a block: they must be contiguous in any linearization (zones.ts). An append that was never read is
- * a block by itself.
+ * between them form a block: they must be contiguous in any linearization (zones.ts). A completed update that was never
+ * read is a block by itself.
  */
 export function decideText(operations: readonly Operation[]): TextVerdict {
   if (operations.some(({ kind }) => kind === 'cas')) return { kind: 'undecided' };
@@ -213,7 +213,7 @@ class ItemIndex {
     return (this.#writers.get(text)?.length ?? 0) > 1;
   }
 
-  /** The item that occurs in `text` at `position`, or null if none does. */
+  /** The item that occurs in `text` at `position`: null if none does, 'ambiguous' if several do. */
   at(text: string, position: number): Item | 'ambiguous' | null {
     let found: Item | null = null;
     for (const length of this.#lengths) {

@@ -34,7 +34,7 @@ export type Accesses = { readonly owner: number; readonly accesses: readonly Acc
 /** `liar` is the index of a transaction in which a read contradicts its own earlier read or write. */
 export type InternalAnomaly = { readonly liar: number };
 
-/** Analyses the accesses to one key. Returns null if they are too ambiguous for this algorithm. */
+/** Analyses the accesses to one key. Returns null if they are too ambiguous, or if two reads of a list conflict. */
 export function analyseKey(all: readonly Accesses[]): KeyAnalysis | InternalAnomaly | null {
   const kinds = new Set(all.flatMap(({ accesses }) => accesses.map(({ kind }) => kind)));
   const isList =

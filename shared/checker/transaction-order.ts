@@ -8,7 +8,7 @@ import {
   type KeyPart,
 } from './transaction-keys.ts';
 
-/** The result of ordering transactions. `evidence` is a subset that has no valid order by itself. */
+/** The result of ordering transactions. `evidence` is a dependency cycle, or one self-contradicting transaction. */
 export type TransactionVerdict =
   | { readonly kind: 'ok' | 'undecided' }
   | { readonly kind: 'violated'; readonly evidence: readonly Operation[] };
@@ -17,7 +17,8 @@ export type TransactionVerdict =
  * Builds a serial order that respects real time, greedily. A transaction can go next if its reads match the current
  * state and it overwrites nothing that an unplaced transaction has to read. A list reveals the order of its appends, so
  * each blocked transaction depends on a specific other one, and a dependency cycle proves that no order exists (Adya
- * 1999; Kingsbury and Alvaro 2020). Registers reveal less, and may leave the verdict undecided.
+ * 1999; Kingsbury and Alvaro 2020). Without such a cycle, a dead end is undecided, as with registers, which reveal
+ * less.
  */
 export function orderTransactions(all: readonly Operation[]): TransactionVerdict {
   const operations = withoutUnseen(all);
@@ -67,7 +68,7 @@ class SerialOrder {
     this.#placed = new Uint8Array(operations.length);
   }
 
-  /** Repeatedly places the unblocked transaction that returned first, until all are placed or all are blocked. */
+  /** Repeatedly places the eligible, unblocked transaction that returned first, until there is none. */
   fill(): TransactionVerdict {
     /** The transactions that real time allows next: no unplaced transaction returned before their call. */
     let eligible: number[] = [];

@@ -8,16 +8,16 @@ import { valueSeenBy, valueWritten } from './models/register.ts';
 import { isWrite } from './sources.ts';
 
 /**
- * A minimal set of operations that is not linearizable: relaxing any one of them makes it linearizable. A
+ * A set of operations that is not linearizable. If `isMinimal`, relaxing any one of them makes it linearizable. A
  * relaxed read is omitted. A relaxed update may have happened at any time, or never.
  */
 export type Witness = {
   readonly operations: readonly Operation[];
-  /** The sole writer of each value that these operations read. It helps the explanation; its timing is irrelevant. */
+  /** For a register: further writes, each the sole writer of a value that was read here. Their timing is irrelevant. */
   readonly context: readonly Operation[];
-  /** When the violation occurred. Every earlier prefix of the history is linearizable. */
+  /** When the violation occurred. If `isMinimal`, every earlier prefix of the object's history is linearizable. */
   readonly brokenAt: number;
-  /** False if the step budget ran out while shrinking. */
+  /** False if a check gave up while finding `brokenAt` or while shrinking. */
   readonly isMinimal: boolean;
 };
 
@@ -97,7 +97,7 @@ function violationTime(
   return times[low] ?? last;
 }
 
-/** The history as known at `time`. Updates still pending then have an unknown outcome. */
+/** The history as known at `time`. Pending reads are dropped, and pending updates have an unknown outcome. */
 export function upTo(operations: readonly Operation[], time: number): Operation[] {
   return operations.flatMap((operation) => {
     if (operation.call > time) return [];

@@ -12,7 +12,7 @@ import type { StepEnvironment, Input, Output, ProtocolTypes } from './protocol.t
 /** The replica timer that closes an open decision. No protocol has a timer of this name. */
 const DECISION_TIMER = '#decision';
 
-/** With more inputs than this waiting, a node follows the rule until it has caught up. */
+/** With more inputs than this waiting when a decision closes, a node follows the rule until it has caught up. */
 const QUEUE_MAX = 200;
 
 /** The decisions that a node is waiting for, in order. They close together. None while the node is paused. */
@@ -49,9 +49,9 @@ export function recordChoice(node: NodeState, choice: string): void {
 }
 
 /**
- * One input to a replica whose decisions are made by hand. The protocol runs on a copy of its state. If it reaches an
- * unanswered decision, the copy and its outputs are discarded and later inputs queue up. When the decision closes, the
- * step runs again with the chosen option, or the rule's.
+ * One input to a replica whose decisions are made by hand. A step that `mayDecide` runs on a copy of the state. If it
+ * reaches an unanswered decision, the copy and its outputs are discarded and later inputs queue up. When the decision
+ * closes, the step runs again with the chosen option, or the rule's.
  */
 export class ByHandStep {
   readonly #definition: NodeDefinition;

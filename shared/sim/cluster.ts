@@ -20,9 +20,10 @@ const INSTANT_EVENTS = 100_000;
 const INSTANT_EVENTS_PER_LINK = 20;
 
 /**
- * The nodes of a simulation and their event handling. `World` passes each due event to `run`, which turns it into an
- * input for a node. The node's outputs come back through the `NodeHost` and become future events. A node has a server
- * (its replica) and a client (its driver); `hasClient` means that the client runs while the server is paused or down.
+ * The nodes of a simulation and their event handling. `World` passes each due event to `run`, which turns it into a
+ * node's input or a retransmission. The node's outputs come back through the `NodeHost` and become future events. A
+ * node has a server (its replica) and a client (its driver); `hasClient` means that the client runs while the server is
+ * paused or down.
  */
 export class Cluster {
   readonly setup: Setup;
@@ -95,7 +96,7 @@ export class Cluster {
     }
   }
 
-  /** Delivers an input to a node, or queues it while the node is paused. */
+  /** Delivers an input to a node, or queues it while the process that it is for is paused. */
   deliver(slot: Slot, input: NodeInput): void {
     const { paused, hasClient } = slot.node;
     if (paused && !(hasClient === true && isForClient(input))) slot.backlog.push(input);
@@ -164,7 +165,7 @@ export class Cluster {
     this.ledger.load(state.ledger);
   }
 
-  /** Ends a pause and delivers the backlog to the processes that are still running. */
+  /** Applies a resume or crash, then delivers any backlog: all operations, and what a running process can take. */
   #wake(slot: Slot, end: NodeInput): void {
     const changed = new Set<string>();
     this.#changedTimers = changed;
@@ -192,7 +193,7 @@ export class Cluster {
     if (++this.#instantEvents > max) failInvariant(`more than ${max} events in the instant ${at}`);
   }
 
-  /** Hands a due message to its receiver, unless the link is cut, the receiver is down or its backlog is full. */
+  /** Hands a due message to its receiver, unless the transport holds or loses it, or the receiver is down or full. */
   #arrive(delivery: Delivery): void {
     if (!this.transport.arrives(delivery, this.now)) return;
     const slot = this.#slotAt(delivery.to);
@@ -264,9 +265,9 @@ export class Cluster {
   }
 
   /**
-   * The order in which a resumed server processes its backlog, as measured on a paused etcd leader: peers' messages,
-   * then requests that peers forwarded, then its own clients' requests. So it learns that it was deposed, and forwards
-   * the requests.
+   * The order in which a resumed server processes its backlog, as measured on a paused etcd leader: peers' messages
+   * (and here timers), then requests that peers forwarded, then clients' requests. So it learns that it was deposed,
+   * and forwards the requests.
    */
   #priorityOf(input: NodeInput): 0 | 1 | 2 {
     if (input.kind === 'operation') return 2;

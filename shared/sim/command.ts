@@ -34,11 +34,11 @@ export type Flap = v.InferOutput<typeof Flap>;
 
 const Offset = v.pipe(v.number(), v.safeInteger(), v.minValue(-86_400_000), v.maxValue(86_400_000));
 
-/** Pauses or crashes only the server process, like SIGSTOP or SIGKILL. Clients on its machine keep running. */
+/** Pauses or crashes only the server process, like SIGSTOP or SIGKILL. Its client may keep running. */
 export const StoppedPart = v.literal('server');
 export type StoppedPart = v.InferOutput<typeof StoppedPart>;
 
-/** Every command that a cluster accepts. The setup and these commands, with their virtual times, determine a run. */
+/** Every command except `emit` (emit.ts). The setup and the commands, with their virtual times, determine a run. */
 export const ClusterCommand = v.variant('kind', [
   /** Submits an operation through a node's client. */
   v.strictObject({ kind: v.literal('operate'), node: Name, operation: Request }),
@@ -77,7 +77,7 @@ export const ClusterCommand = v.variant('kind', [
     kind: v.literal('heal'),
     between: v.nullable(v.strictObject({ from: Side, to: Side, oneWay: v.boolean() })),
   }),
-  /** Removes one network fault and leaves later ones in place. */
+  /** Removes one network fault and leaves the others in place. */
   v.strictObject({ kind: v.literal('undo'), fault: v.pipe(v.number(), v.safeInteger(), v.minValue(1)) }),
   /** Cuts a node off from all others, in both directions. `leader` means the leader when the command is applied. */
   v.strictObject({ kind: v.literal('isolate'), node: Name }),

@@ -33,8 +33,9 @@ export type DriverOutput<D extends DriverTypes> =
   | { readonly kind: 'cancel-timer'; readonly timer: D['timer'] };
 
 /**
- * A system's client library, simulated at a student's node. It decides which replica to contact, how long to wait, what
- * to retry and which error to report. It loses its state when its node crashes.
+ * A system's client library, which every simulated node runs beside its replica. It decides which replica to contact,
+ * how long to wait, what to retry and which error to report. It loses its state in a crash, unless it outlives its
+ * server.
  */
 export interface Driver<D extends DriverTypes = DriverTypes> {
   init(config: Config<D['knobs']>): D['state'];

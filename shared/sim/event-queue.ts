@@ -2,7 +2,7 @@ import { BucketQueue } from '../base/bucket-queue.ts';
 import { unreachable } from '../base/assert.ts';
 import type { MessageBody, TimerOwner } from './node.ts';
 
-/** A message arrives at time `at`. `number` counts its sender's messages. Nodes are indexes, to keep events small. */
+/** A message due at `at`. A positive `number` counts its sender's messages. Nodes are indexes, for small events. */
 export type Delivery = {
   readonly kind: 'deliver';
   readonly at: number;

@@ -43,7 +43,7 @@ export type Cut = {
   | { readonly kind: 'sever'; readonly pairs: readonly (readonly [from: NodeId, to: NodeId])[] }
 );
 
-/** A network fault, active until it is undone or healed. IDs start at 1. */
+/** A network fault, active until it is undone, healed (a cut) or replaced (link quality). IDs start at 1. */
 export type Fault =
   | Cut
   | { readonly id: number; readonly kind: 'link'; readonly links: Links; readonly quality: Partial<Quality> };

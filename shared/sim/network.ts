@@ -11,7 +11,7 @@ import {
 } from './faults.ts';
 import type { NodeId } from './operation.ts';
 
-/** The network as plain data. `busy`: the last arrival time on each link that has messages in flight. */
+/** The network as plain data. `busy`: the last arrival time on each ordered link with messages in flight. */
 export type NetworkState = FaultsState & {
   readonly busy: readonly (readonly [link: number, until: number])[];
 };
@@ -161,7 +161,7 @@ export class Network {
     return randomAt(mix(this.#seedOf(from * this.#size + to) ^ attempt), 4 * number) % 1_000_000 < loss;
   }
 
-  /** The arrival time of a message that is successfully retransmitted now. */
+  /** The arrival time of a message retransmitted now. An ordered channel records it, so that none overtakes it. */
   arrival(from: number, to: number, number: number, now: number): number {
     const link = from * this.#size + to;
     return this.#arrival(link, this.quality(from, to), randomAt(this.#seedOf(link), 4 * number + 1), now);

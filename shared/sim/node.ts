@@ -46,7 +46,7 @@ export type NodeState = {
   clockOffset: number;
   /** The clock's drift in parts per million, and the true time at which it started. Absent without drift. */
   drift?: { readonly perMillion: number; readonly since: number };
-  /** The number of inputs processed, which indexes the node's random draws. */
+  /** The number of inputs processed, from which `drawsOf` derives the index of the node's random draws. */
   inputs: number;
   /** How many of those inputs were a person's choices; absent if none. */
   choices?: number;
@@ -110,7 +110,7 @@ export type NodeInput =
   | { readonly kind: 'skew'; readonly offset: number; readonly drift?: number }
   | { readonly kind: 'jump'; readonly by: number };
 
-/** Handles a node's outputs. The cluster executes them; a mirror in a student's browser only records them. */
+/** Handles a node's outputs. The cluster executes them; a mirror in a student's browser at most records them. */
 export interface NodeHost {
   /** `number` counts the node's messages from 1. */
   send(node: NodeState, to: NodeId, number: number, body: MessageBody): void;

@@ -85,7 +85,7 @@ export function isWrite({ kind }: { readonly kind: OperationKind }): boolean {
 
 type Field = 'value' | 'expected' | 'to';
 
-/** Each operation's required (`must`) and optional (`may`) fields, besides its key. */
+/** Each operation's required (`must`) and optional (`may`) fields among `value`, `expected` and `to`. */
 export const OPERATION_FIELDS: Readonly<
   Record<OperationKind, { readonly must: readonly Field[]; readonly may: readonly Field[] }>
 > = {
@@ -147,8 +147,8 @@ export function operationId(node: NodeId, count: number): string {
 
 /**
  * How an operation ended, in Jepsen's classes: `ok` certainly happened, `fail` certainly did not,
- * `info` is unknown: it may have happened, may still happen, or never will. `error` is the literal text
- * that the real client reports.
+ * `info` is unknown: it may have happened, may still happen, or never will. `error` is the literal text that the
+ * system's client reports.
  */
 export type Outcome =
   | { readonly class: 'ok'; readonly result: Result }

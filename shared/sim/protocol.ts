@@ -29,11 +29,11 @@ export interface Config<Knobs> {
   /** The initial members, in the same order. The other nodes are spares. */
   readonly members: readonly NodeId[];
   readonly knobs: Knobs;
-  /** How many times this node has been started, from 1. IDs that include it are not reused after a crash. */
+  /** How many times this node has been started so far. IDs that include it are not reused after a crash. */
   readonly incarnation: number;
 }
 
-/** What a replica can receive. Each input causes one call of `Protocol.step`. */
+/** What a replica can receive. Each input is passed to `Protocol.step`. */
 export type Input<P extends ProtocolTypes> =
   /** First boot or a restart. Only durable state has survived. */
   | { readonly kind: 'start' }
@@ -58,7 +58,7 @@ export type Output<P extends ProtocolTypes> =
   | { readonly kind: 'mark'; readonly mark: Mark }
   /** Sends a line to the node's program, which runs outside the engine. Null means that its timer is due. */
   | { readonly kind: 'pipe'; readonly line: string | null }
-  /** Closes a connection: its queued messages are lost and the peer is notified. The next message reconnects. */
+  /** Closes a connection: its queue is lost and, unless `oneWay`, the peer is notified. Sending reconnects. */
   | { readonly kind: 'close'; readonly to: NodeId; readonly lane: number }
   /** The process aborts, as real ones do when their disk contradicts their peers. This counts as a crash. */
   | { readonly kind: 'halt'; readonly reason: string };
@@ -251,17 +251,17 @@ export type LaneRule = {
  */
 export type ConnectionBeat = { readonly first?: number; readonly every: number };
 
-/** The TCP connections between each pair of replicas. Messages sent during a partition arrive after it heals. */
+/** The TCP connections between each pair of replicas. A partition queues their messages for retransmission. */
 export interface StreamsOf<P extends ProtocolTypes> {
-  /** The number of connections. Each is bidirectional and opens and closes independently. */
+  /** The number of connections. Each opens and closes independently, and is bidirectional unless `oneWay`. */
   readonly lanes: number;
-  /** The maximum queue length per connection. Default: 100. A protocol that cannot tolerate gaps needs room for all. */
+  /** The maximum queue length per direction. Default: 100. A protocol that cannot tolerate gaps needs room for all. */
   readonly waitingMax?: number;
   /** The connection that carries a message, from 0; null for a connectionless message, which a partition drops. */
   lane(message: P['message'], knobs: P['knobs']): number | null;
-  /** Whether a message supersedes the previous one, and so replaces it if both are queued. */
+  /** Whether a message supersedes the previous one, and so replaces it in a queue (except at its head). */
   repeats?(message: P['message'], earlier: P['message']): boolean;
-  /** The age in milliseconds at which the receiver discards a message. Absent: messages never expire. */
+  /** The age in milliseconds at which a queued message is discarded. Absent: messages never expire. */
   lifetime?(message: P['message'], knobs: P['knobs']): number;
   /**
    * The interval in milliseconds at which a restarted replica and its unreachable peers dial each other. Absent: the
@@ -270,7 +270,7 @@ export interface StreamsOf<P extends ProtocolTypes> {
   redialEvery?(lane: number): number | undefined;
   /** Absent: connections have no keepalives. */
   beat?(lane: number): ConnectionBeat | undefined;
-  /** Absent: a connection lasts until a replica closes it, which closes both directions. */
+  /** Absent: a connection lasts until a replica closes it or dies, which closes both directions. */
   rule?(lane: number): LaneRule | undefined;
   /**
    * Whether a message forwards a client's request. A resumed replica processes these after its peers' other messages.
@@ -291,8 +291,8 @@ export interface Protocol<P extends ProtocolTypes = ProtocolTypes> {
   /** Absent if all messages are connectionless, so that a partition drops them. */
   readonly streams?: StreamsOf<P>;
   /**
-   * The hubs, in a cluster where only they talk to all nodes. Only hubs have `streams` to each other, and
-   * only they notice when another node dies. If absent or empty, every node is a hub.
+   * The hubs, in a cluster where only they talk to all nodes. Only connections between hubs have keepalives and redial,
+   * and two other nodes do not notice each other's death. If absent or empty, every node is a hub.
    */
   hubs?(nodes: readonly NodeId[], knobs: P['knobs']): readonly NodeId[];
   /** The timer that the `timeout` command fires, in systems where a user can trigger an election. */

@@ -14,7 +14,7 @@ export function packMirror(definition: NodeDefinition, { node, ...rest }: Mirror
   return { ...rest, id: node.id, node: difference(createNode(definition, node.id), node) };
 }
 
-/** Throws RangeError if the mirror was packed with another node definition. */
+/** Throws RangeError if the delta does not fit. A different node definition is not always detected. */
 export function unpackMirror(definition: NodeDefinition, { id, node, ...rest }: SeatMirror): MirrorState {
   return { ...rest, node: patch(createNode(definition, id), node) as NodeState };
 }

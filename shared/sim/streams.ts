@@ -7,14 +7,14 @@ import type { Delivery } from './event-queue.ts';
 const FIRST_RTO_MS = 210;
 /** The first retransmission timeout while connecting: Linux's initial value (RFC 6298). */
 const CONNECT_RTO_MS = 1000;
-/** The maximum retransmission timeout (Linux's TCP_RTO_MAX). */
+/** The default maximum retransmission timeout (Linux's TCP_RTO_MAX). */
 const RTO_MAX_MS = 120_000;
 /** The default maximum queue length of a stream. Further messages are lost, as with a full send buffer. */
 const WAITING_MAX = 100;
 
 /** The retransmission schedule of a stream. */
 export type Backoff = {
-  /** When the first unacknowledged message was sent. */
+  /** When the stall starts: usually when the first unacknowledged message was sent. */
   readonly since: number;
   /** The time of the next retransmission. */
   retryAt: number;
@@ -34,7 +34,7 @@ export type StalledStream = Backoff & {
   readonly from: number;
   readonly to: number;
   readonly lane: number;
-  /** True if the peer has closed the connection. This end finds out when it retransmits. */
+  /** True if the connection is gone and this end has yet to find out, or is waiting to redial after a restart. */
   isDead: boolean;
   /** The queued messages, ordered by number. */
   readonly waiting: Delivery[];
@@ -77,7 +77,7 @@ export class Streams {
     return this.#stalled.get(this.#key(from, to, lane));
   }
 
-  /** Stalls a stream because a message sent at `since` is unacknowledged. Later messages queue behind it. */
+  /** Stalls a stream from `since` on. A closed stream starts connecting (`isNew`), and no longer counts as closed. */
   stall(from: number, to: number, lane: number, since: number, now: number): StalledStream {
     const key = this.#key(from, to, lane);
     const isNew = this.#closed.delete(key);
@@ -108,7 +108,7 @@ export class Streams {
     return null;
   }
 
-  /** Exponential backoff after a failed attempt: waits as long again as it has so far, but not beyond `latest`. */
+  /** After a failed attempt, waits `every`, or else as long again as so far (up to a cap), but not beyond `latest`. */
   postpone(stalled: Backoff, now: number, latest: number): void {
     stalled.attempts++;
     // Attempts to connect come 1, 3, 7 … seconds after the start, so each gap is the time so far plus the first
@@ -129,7 +129,7 @@ export class Streams {
     return true;
   }
 
-  /** Whether a node has closed its connection to another and not reopened it. */
+  /** Whether a stream is closed and has not started to reconnect. */
   isClosed(from: number, to: number, lane: number): boolean {
     return this.#closed.has(this.#key(from, to, lane));
   }

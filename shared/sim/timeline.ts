@@ -13,7 +13,7 @@ import type { Mark } from './protocol.ts';
 export type LossCause = 'cut' | 'loss' | 'down' | 'overflow' | 'closed' | 'expired';
 export const LOSS_CAUSES: readonly LossCause[] = ['cut', 'loss', 'down', 'overflow', 'closed', 'expired'];
 
-/** A message in flight. `number` counts the sender's messages, and `at` is the arrival time. */
+/** A message in flight. A positive `number` counts the sender's messages. `at` is the arrival time, if it has one. */
 export type InFlightMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -45,7 +45,7 @@ export type TimelineEvent =
       readonly flight: InFlightMessage;
       readonly cause: LossCause;
     }
-  /** A message is queued at its sender, because of a partition or packet loss. */
+  /** A message is queued at its sender, because its stream is stalled. */
   | { readonly kind: 'waits'; readonly at: number; readonly flight: InFlightMessage }
   /** A queued message was retransmitted, and arrives at `flight.at`. */
   | { readonly kind: 'resent'; readonly at: number; readonly flight: InFlightMessage }

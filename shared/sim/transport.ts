@@ -12,12 +12,19 @@ import type { InFlightMessage, LossCause, TimelineEvent, QueuedMessages } from '
 export type TransportState = StreamsState & { readonly idle: IdleStreamsState };
 
 /**
- * Carries messages between nodes, which are identified by index. Replicas use TCP connections, so a partition delays
- * their messages, which are lost only if the connection closes, its queue overflows or they expire. Client requests and
- * datagrams are not retransmitted, so a partition drops them.
- * A lane is one of the connections between two nodes, and a stream is one direction of it. A stream stalls when a
- * message goes unacknowledged: later ones queue behind it, and `retry` retransmits with backoff. A stalled stream
- * `isNew` while it is still connecting, and `isDead` if the peer has closed it and this end has yet to find out.
+ * Carries messages between nodes, which are identified by index. Replicas use TCP connections, so a partition queues
+ * their messages. A queued message is lost if its connection closes, the queue is full, it expires or a newer one
+ * supersedes it. Client traffic, datagrams and notices of a reset or close are sent once, so a partition drops them.
+ *
+ * A lane is one of the connections between two nodes, and a stream is one direction of it. A stream is:
+ * - open at first, and then needs no record.
+ * - stalled once a message goes unacknowledged: later ones queue behind it, and `retry` retransmits with backoff. If
+ *   only a keepalive (beat) was lost, the stream is idle, and `#idle` tracks it in bulk with others.
+ * - closed after `close` or a timeout. Its next message reconnects: at once, or through a stall that `isNew`.
+ * - dead (a stall that `isDead`) if its connection is gone and the sender has yet to find out, or is waiting to redial,
+ *   that is, to reconnect after a restart. When a retry gets through, the queue is lost and the sender is notified.
+ *
+ * A hub is a node that talks to all others, as every node does unless the protocol names its `hubs`.
  */
 export class Transport {
   readonly #setup: Setup;
@@ -39,13 +46,14 @@ export class Transport {
     this.#rules = new ConnectionRules(setup);
   }
 
-  /** Whether two nodes ever exchange messages. */
+  /** Whether two nodes may exchange messages, which requires that one of them is a hub. */
   areInTouch(one: number, other: number): boolean {
     return one !== other && (this.#rules.isHub(one) || this.#rules.isHub(other));
   }
 
-  /** Schedules a message's arrival, queues it or loses it. `number` counts the sender's messages. */
+  /** Schedules a message's arrival, queues it or loses it. `number` counts the sender's messages (notices aside). */
   send(from: number, to: number, number: number, body: MessageBody, now: number): void {
+    // Fast path: no stream on this link is stalled, closed (`flow` tests both) or idle, and neither direction is cut.
     const isUnobstructed =
       this.#streams.flow(from, to) &&
       this.#network.isOpen(from, to) &&
@@ -92,7 +100,7 @@ export class Transport {
     return false;
   }
 
-  /** Retransmits the first queued message. If it gets through, the rest follow. */
+  /** Retries a stalled stream. Success sends the queue, or loses it if the stream is dead. Failure may time it out. */
   retry({ at, from, to, lane }: Retry): void {
     const stalled = this.#streams.find(from, to, lane);
     // The event is obsolete if the stream has since recovered, closed or been rescheduled.
@@ -127,7 +135,7 @@ export class Transport {
     }
   }
 
-  /** Retransmits the keepalives of the idle streams that are due. Those that get through have recovered. */
+  /** Retransmits the keepalives of the idle streams that are due. Each recovers, times out or backs off. */
   retryIdle(now: number): void {
     for (const stall of this.#idle.dueAt(now)) {
       const latest = this.#rules.timeoutAt(stall);
@@ -146,8 +154,8 @@ export class Transport {
   }
 
   /**
-   * Applies a change to the links. If it cuts a link between two `up` nodes, each connection's next keepalive
-   * is lost, so retransmissions start then at the latest.
+   * Applies a change to the links. If it cuts a link between two `up` hubs, each connection's next keepalive is lost,
+   * so retransmissions start then at the latest. Without keepalives (`hasBeat`), only a message starts a stall.
    */
   changeLinks(change: () => void, up: readonly number[], now: number): void {
     const hubs = this.#rules.hasBeat ? up.filter((node) => this.#rules.isHub(node)) : [];
@@ -160,9 +168,7 @@ export class Transport {
     }
   }
 
-  /**
-   * A replica closes a connection. Its queued messages are lost, and the peer is notified as soon as it is reachable.
-   */
+  /** A replica closes a connection and loses its queued messages. Unless the lane is one-way, both ends close. */
   close(node: number, peer: number, lane: number, now: number): void {
     const own = this.#find(node, peer, lane);
     if (own !== undefined) this.#drop(own, now);
@@ -170,19 +176,22 @@ export class Transport {
     if (!this.#rules.isOneWay(lane)) this.#closeAtPeer(node, peer, lane, now);
   }
 
-  /** Closes the connections of a process that has died. */
+  /** A hub's process has died: its queued messages are lost, and unreachable hubs' streams to it become dead. */
   ended(node: number, now: number): void {
     if (this.#rules.lanes === 0 || !this.#rules.isHub(node)) return;
     for (const stalled of this.#streams.stalled) if (stalled.from === node) this.#drop(stalled, now);
     for (let peer = 0; peer < this.#setup.nodes.length; peer++) {
       this.#idle.removeLink(this.#network.link(node, peer));
-      // Over a healthy link, the operating system resets the connection immediately.
+      // Over a healthy link, any reset comes from `#resetAll` in cluster.ts.
       if (peer === node || !this.#rules.isHub(peer) || this.#network.isConnected(node, peer, now)) continue;
       for (let lane = 0; lane < this.#rules.lanes; lane++) this.#closeAtPeer(node, peer, lane, now);
     }
   }
 
-  /** A restarted process connects to its peers, which ends their connections to its previous incarnation. */
+  /**
+   * A process has started. Over working links, the stalls that this makes obsolete end, and their senders are told that
+   * the connection closed. Between hubs that cannot reach each other, both sides start to redial.
+   */
   started(node: number, now: number): void {
     for (const stalled of this.#streams.stalled) {
       const { from, to, lane, isDead } = stalled;
@@ -256,7 +265,7 @@ export class Transport {
     return stalled;
   }
 
-  /** Replaces a link's streams with ones that carry nothing until a dial gets through. */
+  /** Marks a link's streams dead on the lanes that redial. Each then retries at its lane's fixed interval. */
   #redial(from: number, to: number, now: number): void {
     for (let lane = 0; lane < this.#rules.lanes; lane++) {
       const every = this.#rules.redialEvery(lane);
@@ -280,7 +289,7 @@ export class Transport {
     );
   }
 
-  /** Records that a message was sent. `at`: its arrival time, unless it is lost. */
+  /** Records that a message was sent. `at`: its arrival time, or `now` if it is about to be queued or lost. */
   #recordSent(
     from: number,
     to: number,
@@ -297,7 +306,8 @@ export class Transport {
 
   /**
    * Whether a message can be sent now rather than queued. If only acknowledgements are being lost, messages get through
-   * until the first retransmission; after that the sender queues them.
+   * until the first retransmission; after that the sender queues them. Not a pure test: it may start that stall, reopen
+   * a closed stream, or give an idle stream its own record.
    */
   #canSendNow(from: number, to: number, lane: number, now: number): boolean {
     const stalled = this.#find(from, to, lane);
@@ -343,8 +353,8 @@ export class Transport {
   }
 
   /**
-   * A new connection is bidirectional: the peer's messages that await a connection are sent, and those queued on the
-   * old connection are lost.
+   * `from` has connected to `to`. Unless the lane is one-way, the reverse stream uses the new connection too: a closed
+   * one reopens, a dead one loses its queue and `to` is notified, and one that is connecting retries now.
    */
   #opened(from: number, to: number, lane: number, now: number): void {
     if (this.#rules.isOneWay(lane)) return;
@@ -359,7 +369,10 @@ export class Transport {
     }
   }
 
-  /** Notifies the peer that a connection has closed: immediately, or once the link allows. */
+  /**
+   * `node`'s end of a connection has closed. If the link works and the peer's stream is not stalled, the peer is
+   * notified now. Otherwise that stream becomes dead, and the peer finds out later, as in `retry`.
+   */
   #closeAtPeer(node: number, peer: number, lane: number, now: number): void {
     const theirs = this.#find(peer, node, lane);
     // Two reconnecting ends would abort each other's attempts forever, and an end that has closed already knows.

@@ -141,7 +141,7 @@ export class World {
     return this.setup.protocol.view(this.#cluster.slot(id).node.replica, onlyKey);
   }
 
-  /** The replica as a restart would recover it from the node's disk. */
+  /** The replica as a restart would recover it from disk. Only for a node that is down. */
   diskView(id: NodeId, onlyKey?: string): ReplicaView {
     const { durable, incarnation } = this.node(id);
     const { protocol } = this.setup;
@@ -220,7 +220,7 @@ export class World {
     assert(refusal === null, `a refused command is applied: ${refusal ?? ''}`);
     const cluster = this.#cluster;
     if (command.kind === 'emit') {
-      // No `command` event is reported, because no person acted. Observers see only the resulting messages.
+      // No `command` event is reported, because no person acted. Observers see only the effects.
       cluster.input(cluster.slot(command.node), { kind: 'emit', output: command.output });
       return;
     }
@@ -288,7 +288,7 @@ export class World {
     return { ...this.#cluster.save(), wholeSince: this.#wholeSince };
   }
 
-  /** Equal exactly when two worlds have the same state. */
+  /** A hash of the whole state, for comparing two worlds. */
   digest(): string {
     return digest(this.state);
   }

@@ -1,16 +1,16 @@
 /**
  * Timeouts and limits, in virtual milliseconds. The paper gives only two times: membership gossip once a
  * second (DeCandia et al. 2007 §4.8) and a 99.9th percentile of 300 ms (§2.2). The others are ours, chosen so
- * that a user gets a response within about two seconds whatever has failed.
+ * that a coordinator responds within about two seconds whatever has failed.
  */
 
-/** How long to wait for a peer before marking it down and trying the next. */
+/** How long a read or write waits for a peer before marking it down and trying the next. */
 export const PEER_TIMEOUT_MS = 300;
 
 /** How long a finished write waits for nodes that timed out. If an owner answers, the hint kept for it is dropped. */
 export const LATE_ACK_WAIT_MS = 1000;
 
-/** The maximum rounds of replacing silent nodes, and the maximum coordinators tried. Either takes up to 1.5 s. */
+/** The maximum rounds of contacting replicas, and the maximum coordinators tried. Either takes up to 1.5 s. */
 export const ROUNDS_MAX = 5;
 
 /** How long a forwarding node waits for the outcome after a coordinator has accepted the write. */
@@ -22,7 +22,7 @@ export const TICK_MS = 1000;
 /** The maximum number of peers probed per tick. Further ones are probed in rotation. */
 export const PROBES_PER_TICK = 8;
 
-/** The maximum number of hints sent to one owner per tick, so that a recovering node is not flooded. */
+/** The maximum number of hints sent to one owner at a time, so that a recovering node is not flooded. */
 export const HINTS_PER_TICK = 16;
 
 /** The interval between Merkle tree comparisons with a random other owner. */

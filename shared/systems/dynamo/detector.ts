@@ -7,8 +7,8 @@ import type { QuorumState } from './types.ts';
 
 /**
  * Failure detection is local (DeCandia et al. 2007 §4.8.3): a node marks a peer down if the peer does not
- * respond to it, whatever other nodes observe. Only a response clears the mark. Other messages do not,
- * because a link may work in just one direction.
+ * respond to it, whatever other nodes observe. A response clears the mark, as does the peer's departure
+ * (membership.ts). Other messages do not, because a link may work in just one direction.
  */
 export function isDown(state: QuorumState, peer: NodeId): boolean {
   return lookUp(state.down, peer) !== undefined;
@@ -30,7 +30,7 @@ export function markUp(state: QuorumState, peer: NodeId): boolean {
   return true;
 }
 
-/** Expects a response from a peer. Without one, the peer is marked down at the second tick from now. */
+/** Expects a response from a peer. Without one, the peer is marked down by the second tick from now. */
 export function expectAnswer(ctx: StepContext, peer: NodeId): void {
   ctx.state.unanswered[peer] ??= 0;
   scheduleTick(ctx);

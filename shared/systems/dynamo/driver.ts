@@ -29,7 +29,7 @@ export type DynamoDriverState = {
   requests: number;
 };
 
-/** An operation in progress. `written` is the value of its put, and null during the preceding get. */
+/** An operation in progress. `written` is the value of its put, and null if there is none (yet), or for a delete. */
 type Pending = {
   readonly operation: Operation;
   readonly written: StoredValue | null;
@@ -167,7 +167,7 @@ function sendRequest(state: DynamoDriverState, pending: Pending, request: Reques
   return [{ kind: 'request', to: state.self, id, request }];
 }
 
-/** Returns all siblings. If there is at most one, it is also returned as `value` (null for none). */
+/** Returns the siblings' distinct values. If there is at most one, it is also returned as `value` (null for none). */
 function readResult(versions: KeyVersions): { values: StoredValue[]; value?: StoredValue; version?: string } {
   const values = distinctValues(versions);
   const version = versions.length === 0 ? {} : { version: describeVersions(versions) };

@@ -47,7 +47,7 @@ export function onOutcome(ctx: StepContext, from: NodeId, work: ForwardWork, rep
   endWork(ctx, work);
 }
 
-/** Tries another coordinator. If the last one had accepted the write, or none is left, the outcome is unknown. */
+/** Tries another coordinator. If the last had accepted the write, or none may be tried, the outcome is unknown. */
 export function onForwardTimeout(ctx: StepContext, work: ForwardWork): void {
   const silent = work.asked.at(-1);
   if (silent !== undefined && !work.taken) suspect(ctx, silent);

@@ -10,10 +10,10 @@ import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, KeyVersions, GetWork, ReplicaSlot } from './types.ts';
 
 /**
- * Coordinates a read (DeCandia et al. 2007 §4.5). It queries the key's N replicas (`places`) and, after R responses,
- * returns all causally unrelated versions. It then waits briefly for the rest, and repairs stale replicas (§5). Any
- * node can coordinate a read; only a write needs one of the first N, which creates the new version (§6.4). `asker`
- * receives the outcome, and `told` records that it has been sent.
+ * Coordinates a read (DeCandia et al. 2007 §4.5). It queries up to N replicas (`places`) and, after R responses,
+ * returns all causally unrelated versions, or the newest with last-write-wins. It then waits briefly for the rest, and
+ * repairs stale owners (§5). Any node can coordinate a read; only a write needs one of the first N, which creates the
+ * new version (§6.4). `asker` receives the outcome, and `told` records that it has been sent.
  */
 export function startGet(ctx: StepContext, requester: Requester, key: string): void {
   const { state } = ctx;
@@ -46,7 +46,7 @@ export function onGetResponse(ctx: StepContext, from: NodeId, work: GetWork, ver
   checkQuorum(ctx, work);
 }
 
-/** Marks the nodes that did not respond as down and, if the read still lacks a quorum, queries stand-ins for them. */
+/** Marks silent nodes as down. If the read still lacks a quorum and rounds remain, queries any stand-ins for them. */
 export function onGetTimeout(ctx: StepContext, work: GetWork): void {
   for (const place of work.places) {
     if (place.state !== 'waiting') continue;

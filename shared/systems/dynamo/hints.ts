@@ -9,9 +9,8 @@ import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
 /**
- * A replica's periodic work: it probes the peers marked down, and delivers hints (writes that it stored for an owner
- * that was down) to healthy owners (hinted handoff, DeCandia et al. 2007 §4.6). The timer runs only while there is
- * work.
+ * A replica's periodic work: it probes the peers marked down, and delivers hints (writes that it keeps for other nodes)
+ * to healthy owners (hinted handoff, DeCandia et al. 2007 §4.6). The timer runs only while there is work.
  */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
@@ -40,7 +39,7 @@ export function handOff(ctx: StepContext, owner: NodeId): void {
   }
 }
 
-/** The owner stores a hint, and acknowledges it with a fingerprint (`label`) of the versions received. */
+/** The owner merges a hint into its data, and acknowledges it with a fingerprint (`label`) of the versions received. */
 export function onHandOff(ctx: StepContext, from: NodeId, key: string, versions: KeyVersions): void {
   if (storeVersions(ctx, key, versions, null)) {
     logEvent(ctx, 'handoff', `${ctx.state.self} gets ${key} back from ${from}`);

@@ -29,8 +29,8 @@ export function isMember(state: QuorumState): boolean {
 
 /**
  * Handles an administrator's command to add or remove a node (DeCandia et al. 2007 §4.8.1). Membership
- * changes are explicit, because an outage rarely means a permanent departure. This node only persists the
- * change with its time. Gossip spreads it, and keys move as their holders learn of it.
+ * changes are explicit, because an outage rarely means a permanent departure. This node persists the change with its
+ * time, and applies it. Gossip spreads it, and keys move as their holders learn of it.
  */
 export function changeMembers(ctx: StepContext, node: NodeId, joins: boolean): Reply {
   const { state } = ctx;
@@ -47,7 +47,7 @@ export function changeMembers(ctx: StepContext, node: NodeId, joins: boolean): R
   return { kind: 'changed' };
 }
 
-/** Once a second, from the first membership change on, reconciles the changes with a random peer. */
+/** Once a second, from the first membership change on, hands over unowned keys and gossips with a random peer. */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
   const { changes } = state.durable;

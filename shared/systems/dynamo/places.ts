@@ -7,7 +7,7 @@ import type { ReplicaSlot, QuorumState } from './types.ts';
 /**
  * The nodes that take part in an operation (DeCandia et al. 2007 §4.5, §4.6): one place for each of the key's
  * N owners. With a sloppy quorum, the next healthy node on the ring stands in for an owner that is down, so
- * the operation uses the first N healthy nodes. With a strict quorum, that owner is omitted.
+ * the operation uses the first N healthy nodes. With a strict quorum, or no node left, that owner is omitted.
  */
 export function placesOf(state: QuorumState, key: string): ReplicaSlot[] {
   const owners = ownersOf(state, key);
@@ -20,8 +20,8 @@ export function placesOf(state: QuorumState, key: string): ReplicaSlot[] {
 }
 
 /**
- * Appends a new stand-in for each owner whose nodes have all timed out, and returns the new places. The old
- * ones stay in the list, because their nodes may still respond.
+ * Appends a new stand-in, if there is one, for each owner whose nodes have all timed out, and returns the new places.
+ * The old ones stay in the list, because their nodes may still respond.
  */
 export function addStandIns(state: QuorumState, key: string, places: ReplicaSlot[]): ReplicaSlot[] {
   const owners = ownersOf(state, key);

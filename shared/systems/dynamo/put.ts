@@ -11,7 +11,7 @@ import { endWork, nextId, respond, type StepContext } from './step-context.ts';
 import type { Requester, KeyVersion, ReplicaSlot, PutRequest, PutWork } from './types.ts';
 
 /**
- * Coordinates a write (DeCandia et al. 2007 §4.5): creates the version, sends it to the key's N replicas (`places`),
+ * Coordinates a write (DeCandia et al. 2007 §4.5): creates the version, sends it to up to N replicas (`places`),
  * and reports success once W have stored it. There is no rollback, so a write that misses W stays where it arrived and
  * may be read later. `asker` receives the outcome, and `told` records that it has been sent.
  */
@@ -47,7 +47,7 @@ export function onPutOk(ctx: StepContext, from: NodeId, work: PutWork): void {
   checkQuorum(ctx, work);
 }
 
-/** Marks the nodes that did not respond as down, and sends the write to the next healthy ones as stand-ins. */
+/** Marks the nodes that did not respond as down, and, while rounds remain, sends the write to any stand-ins. */
 export function onPutTimeout(ctx: StepContext, work: PutWork): void {
   // With no response awaited, this timeout ends the extra wait for late acknowledgements.
   if (!isWaiting(work.places)) {
@@ -131,7 +131,7 @@ function checkQuorum(ctx: StepContext, work: PutWork): void {
     work.told = true;
     respond(ctx, work.asker, { kind: 'refused', class: 'info', error });
   }
-  // An owner that timed out may still acknowledge, which makes its hints unnecessary.
+  // A node that timed out may still acknowledge. If it is an owner, that makes its hints unnecessary.
   if (work.places.some(({ state }) => state === 'silent')) setTimer(ctx, `wait-${work.id}`, LATE_ACK_WAIT_MS);
   else endWork(ctx, work);
 }

@@ -22,7 +22,7 @@ import { view } from './view.ts';
  * A leaderless ring with N replicas per key, read and write quorums R and W, and version vectors, after DeCandia et
  * al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007.
  *
- * With a sloppy quorum, a write succeeds if any W nodes are reachable, so both sides of a partition can stay available
+ * With a sloppy quorum, any W reachable nodes can accept a write, so both sides of a partition can stay available
  * and diverge. Version vectors detect the concurrent versions, and the reading client must merge them.
  */
 export const dynamoProtocol: Protocol<QuorumShape> = {
@@ -70,7 +70,7 @@ function emptyDisk({ self, incarnation }: Config<QuorumKnobs>): Durable {
   return { writer, counters: {}, data: {}, hints: {} };
 }
 
-/** While a connection is stalled, a queued gossip (`changes`) or Merkle tree message is replaced by the next one. */
+/** A gossip (`changes`) or Merkle tree message supersedes one of the same kind that is queued just before it. */
 function repeats({ kind }: Message, earlier: Message): boolean {
   return kind === earlier.kind && (kind === 'changes' || kind === 'tree');
 }

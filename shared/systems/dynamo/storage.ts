@@ -48,7 +48,7 @@ export function localVersions(state: QuorumState, key: string): KeyVersions {
   return versions;
 }
 
-/** Deletes a delivered hint, unless its versions have changed since `label`, their fingerprint, was computed. */
+/** Deletes a hint, unless its versions have changed since `label`, their fingerprint, was computed. */
 export function dropHint(ctx: StepContext, owner: NodeId, key: string, label: string): boolean {
   const { hints } = ctx.state.durable;
   const table = lookUp(hints, owner);

@@ -54,14 +54,14 @@ export type QuorumState = {
   /** True while the gossip timer is running, which it does once there is a membership change. */
   gossiping?: boolean;
   readonly knobs: QuorumRules;
-  /** Set if hinted handoff is off, so that stand-ins keep their hints forever. */
+  /** Set if hinted handoff is off, so that hints are never delivered. */
   readonly keepsHints?: true;
   /** How many times this node has been started. */
   readonly incarnation: number;
   readonly durable: Durable;
   /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
-  /** How many requests it has begun since then. The count and `incarnation` form a request's ID. */
+  /** How many requests it has begun since its last start. The count and `incarnation` form a request's ID. */
   started: number;
   /** The peers that this node has marked down, and when, by its own clock. */
   readonly down: Table<number>;
@@ -82,7 +82,7 @@ export type Durable = {
   readonly counters: Table<number>;
   /** The versions of the keys that this node owns. */
   readonly data: Table<KeyVersions>;
-  /** Writes stored for owners that were down, by owner and key. §4.6 of the paper keeps them in a separate database. */
+  /** Writes kept for owners that were down or are new, by owner and key. The paper (§4.6) uses a separate database. */
   readonly hints: Table<Table<KeyVersions>>;
   /** Absent until this node learns of a membership change. */
   changes?: Table<MembershipChange>;
@@ -95,8 +95,8 @@ export type Requester =
   | { readonly kind: 'node'; readonly node: NodeId; readonly id: string };
 
 /**
- * One of a request's N replicas: its intended `owner`, and the `node` actually contacted, which is the owner or a
- * stand-in. `silent` means that the node timed out.
+ * A replica that a request has contacted: the intended `owner`, and the actual `node`, which is the owner
+ * or a stand-in. `silent` means that the node timed out.
  */
 export type ReplicaSlot = {
   readonly owner: NodeId;

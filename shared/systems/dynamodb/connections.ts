@@ -15,7 +15,7 @@ export const RESPONSE_TIMEOUT_MS = 1000;
 
 /**
  * Amazon does not document its connections, so we assume what HTTP clients usually do: after a timeout, a node closes
- * the connection and opens a new one. A request therefore cannot take effect long after it was sent.
+ * the connection and opens a new one. A partition therefore cannot delay a request for long.
  */
 export const streams: StreamsOf<DynamoDbShape> = { lanes: 3, lane: laneOf, repeats };
 

@@ -16,7 +16,7 @@ export interface DynamoDbDriverShape extends DriverTypes {
 
 export type DynamoDbDriverState = {
   readonly self: NodeId;
-  /** Pending operations, by the request ID of their latest attempt. */
+  /** Pending operations, by the request ID of their current attempt or backoff. */
   readonly pending: Table<Pending>;
   /** The last request ID used. A backoff also takes one, to name its timer. */
   requests: number;
@@ -45,8 +45,8 @@ export const INTERNAL_ERROR = 'InternalServerError: DynamoDB could not process y
 export const UNAVAILABLE = 'ServiceUnavailable: DynamoDB is currently unavailable.';
 
 /**
- * An AWS SDK client whose endpoint is its local request router. It retries server errors (500, 503) even if
- * the earlier attempt may have taken effect. A non-idempotent update (ADD) can then apply twice, and a
+ * An AWS SDK client whose endpoint is its local request router. It retries server errors (500, 503) and connection
+ * errors even if the earlier attempt may have taken effect. A non-idempotent update (ADD) can then apply twice, and a
  * condition can fail because of the client's own earlier attempt.
  */
 export const dynamoDbDriver: Driver<DynamoDbDriverShape> = {

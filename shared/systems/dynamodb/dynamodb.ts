@@ -132,7 +132,7 @@ export const dynamodb: RunnableSystem = {
     serviceOf(partitionOf(key, Number(knobs['partitions'])), members, nodes, knobs),
 };
 
-/** The replicas of the key's partition, with the preferred leader first. A global table lists them by Region. */
+/** The replicas of the key's partition, group by group, each with its preferred leader first. */
 function placement(key: string, nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] {
   const groups = groupsOf({ nodes, knobs: layoutOf(knobs) });
   const partition = `p${partitionOf(key, Number(knobs['partitions']))}`;

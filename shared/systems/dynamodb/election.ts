@@ -17,7 +17,7 @@ import { replicateAll } from './regions.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
- * A follower's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2):
+ * A non-leader's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2):
  * 1. After `patience` ticks without a heartbeat (`silent`), a replica sends `may-i`, and the others reply `go-ahead` if
  *    they hear no leader either. This pre-vote keeps one replica's bad link from deposing a healthy leader.
  * 2. Once a majority has `agreed`, it sends `prepare` with a higher ballot, and each `promise` returns accepted items.
@@ -90,7 +90,7 @@ function prepare(ctx: StepContext, group: Group): void {
   if (majorityOf(group) === 1) becomeLeader(ctx, group);
 }
 
-/** Any item that a member of the majority accepted may have been chosen, so the new leader proposes them all again. */
+/** Each key's latest item among the majority's promises may have been chosen, so the new leader proposes it again. */
 function becomeLeader(ctx: StepContext, group: Group): void {
   const { state } = ctx;
   const disk = diskOf(state, group);

@@ -10,8 +10,8 @@ import type { ErrorEntry } from '../system.ts';
 
 /**
  * The errors as SDKs show them, with the code and the service's message (developer guide, Programming.Errors). `fail`
- * means that the operation had no effect, and `info` that it may have. An error is listed with both classes if it can
- * follow an earlier attempt whose outcome is unknown.
+ * means that the operation had no effect, and `info` that it may have. The 400 and 503 errors are listed with both
+ * classes, because they can follow an earlier attempt whose outcome is unknown.
  */
 export const DYNAMODB_ERRORS: readonly ErrorEntry[] = [
   { error: CONDITION_FAILED, when: '400: the item does not meet the condition.', class: 'fail' },

@@ -67,7 +67,7 @@ export function sendToOthers(ctx: StepContext, group: Group, message: Message): 
   for (const member of group.members) if (member !== ctx.state.self) send(ctx, member, message);
 }
 
-/** Adopts a higher ballot, and steps down if this node was leading. */
+/** If the ballot is higher than the promised one, adopts it and becomes a follower. */
 export function adoptBallot(ctx: StepContext, group: Group, ballot: number): void {
   const disk = diskOf(ctx.state, group);
   if (ballot <= disk.ballot) return;

@@ -28,7 +28,7 @@ export function sendHeartbeat(ctx: StepContext, group: Group): void {
 
 /**
  * Steps down if the lease has expired; `confirmed` is the last tick whose heartbeat a majority acknowledged. Otherwise
- * sends a heartbeat, and resends the items that each member has not acknowledged (`missing`).
+ * sends a heartbeat, and resends a batch of the items that each member has not acknowledged (`missing`).
  */
 export function tickLeader(ctx: StepContext, group: Group): void {
   if (group.tick > FIRST_LEASE_TICKS && group.tick > group.confirmed + ctx.state.knobs.leaseHeartbeats) {
@@ -145,9 +145,9 @@ export function onAccepted(
   commit(ctx, group);
 }
 
-/** How many ticks a new leader has to get its first heartbeat acknowledged. */
+/** A new leader has at least this many ticks to get its first heartbeat acknowledged. */
 const FIRST_LEASE_TICKS = 3;
-/** The maximum number of items in one message. */
+/** The maximum number of items in one resent `accept`. */
 const BATCH_SIZE = 50;
 
 function renewLease(group: Group): void {

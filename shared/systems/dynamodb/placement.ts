@@ -1,4 +1,4 @@
-// Maps keys to partitions, and partitions to replication groups, named `p1 r0` for partition 1 in Region 0.
+// Maps keys to partitions, and partitions to replication groups: `p1 r0` is partition 1 in Region 0, `p1` in all.
 
 import { streamSeed } from '../../base/random.ts';
 import { lookUp } from '../../base/table.ts';

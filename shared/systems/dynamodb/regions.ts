@@ -34,7 +34,7 @@ export function replicateAll(ctx: StepContext, group: Group): void {
   }
 }
 
-/** Sends the unacknowledged items that are due, to a different member each tick, since any may be the leader there. */
+/** Sends each Region a batch of the unacknowledged items that are due, to its members in turn, since any may lead. */
 export function retryReplication(ctx: StepContext, group: Group): void {
   const { items } = diskOf(ctx.state, group);
   const isDue = (at: number): boolean => ctx.now - at >= (ctx.state.regionLag ?? 0);
@@ -56,7 +56,7 @@ export function retryReplication(ctx: StepContext, group: Group): void {
   }
 }
 
-/** A leader proposes another Region's write if it wins over the local item. Other replicas ignore it. */
+/** A leader with a lease proposes another Region's write if it wins, or else acknowledges it. Others ignore it. */
 export function onReplicate(ctx: StepContext, from: NodeId, group: Group, key: string, item: Item): void {
   if (!hasLease(ctx, group)) return;
   const { self } = ctx.state;

@@ -13,8 +13,8 @@ const ROUNDS_MAX = 10;
 /**
  * The request router (Elhemali et al. 2022, figure 4), which runs on every node. It sends a request to the leader of
  * the item's partition, or an eventually consistent read to the nearest replica. In each round it tries the replicas in
- * turn (`ask`) until one answers. If all reply `not-leader`, it pauses and starts another round. `node` and `request`
- * are the client's node and request ID.
+ * turn (`ask`) until one answers. If all reply `not-leader`, it pauses and starts another round, up to `ROUNDS_MAX`.
+ * `node` and `request` are the client's node and request ID.
  */
 export function route(ctx: StepContext, node: NodeId, request: number, body: Request): void {
   const { state } = ctx;
@@ -75,7 +75,7 @@ export function onNodeDied(ctx: StepContext, node: NodeId): void {
   }
 }
 
-/** Retries a read on another replica. A write is not retried, because it may have taken effect. */
+/** Retries a read on another replica. The router does not retry a write, because it may have taken effect. */
 function onNoResponse(ctx: StepContext, id: number, routed: RoutedRequest): void {
   const { leaders } = ctx.state;
   routed.silence = true;
@@ -94,7 +94,7 @@ function startRound(ctx: StepContext, id: number, routed: RoutedRequest): void {
   tryNext(ctx, id, routed);
 }
 
-/** Asks the next replica. After the last, it pauses for another round, unless one failed to respond (`silence`). */
+/** Asks the next replica. After the last, it pauses for another round, or gives up after `silence` or `ROUNDS_MAX`. */
 function tryNext(ctx: StepContext, id: number, routed: RoutedRequest): void {
   const { state } = ctx;
   const [target, ...others] = routed.untried;

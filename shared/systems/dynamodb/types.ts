@@ -49,7 +49,7 @@ export type DynamoDbState = {
   readonly groups: Table<Group>;
   /** The requests that this node's router is handling, by ID. */
   readonly routed: Table<RoutedRequest>;
-  /** The router's cache of each group's leader. */
+  /** Each group's last known leader, for routing requests and replicating to other Regions. */
   readonly leaders: Table<NodeId>;
   /** The last ID given to a routed request. Each restart uses a new range, so that old answers match nothing. */
   numbers: number;
@@ -84,7 +84,7 @@ export type Group = {
   readonly members: readonly NodeId[];
   /** `asking`: it hears no leader, and is asking whether the others do (a pre-vote) before it becomes a candidate. */
   role: 'follower' | 'asking' | 'candidate' | 'leader';
-  /** The ticks since a leader was last heard, and the count at which this replica starts an election. */
+  /** The ticks since a leader was heard or the timeout was reset, and the count at which an election starts. */
   silent: number;
   patience: number;
   /** The replicas that have granted its current pre-vote or prepare request. */
@@ -167,7 +167,7 @@ export type Reply =
   | { readonly kind: 'wrong-type' }
   /** No replica could serve the request, so it definitely had no effect. */
   | { readonly kind: 'unavailable' }
-  /** A write timed out, and may have taken effect. */
+  /** A write timed out or its connection was reset. It may have taken effect. */
   | { readonly kind: 'internal-error' };
 
 /**

@@ -39,7 +39,7 @@ export type Violation = {
   readonly certificate: Certificate | null;
 };
 
-/** The default step budget, shared by all keys. It takes a few seconds. */
+/** The default step budget that all keys' main searches share. It takes a few seconds. */
 export const DEFAULT_STEPS = 6_000_000;
 
 /** The step budget for one account or one transaction key, before all are checked together. */

@@ -8,7 +8,7 @@ export type Sources = ReadonlyMap<Operation, Operation | null>;
 
 /**
  * `ambiguous`: a value was written more than once, and the timing does not show which write was read.
- * `nobody`: no write can have supplied the value read. `evidence` has any that came too late or were overwritten.
+ * `nobody`: no write can have supplied the value read. `evidence` has the writes that show this.
  */
 export type SourcesResult =
   | { readonly kind: 'known'; readonly sources: Sources }
@@ -25,7 +25,7 @@ export type SourcesResult =
 export const UNWRITTEN = canonicalText(null);
 
 /**
- * Matches every read and successful compare-and-set with the one write that it can have seen. If several
+ * Matches every read and successful compare-and-set with the write of the value that it saw. If several
  * writes have that value, it rules out those that began after the read ended or were definitely overwritten
  * before it began.
  */
@@ -67,7 +67,7 @@ export function findSources(operations: readonly Operation[]): SourcesResult {
 /** Proves that an operation with an unknown outcome took effect, by a chain of readers up to one that returned. */
 export function proofOf(operation: Operation, sources: Sources): Operation[] {
   if (hasReturned(operation)) return [];
-  // Readers are inserted before their sources, so the first reader does not depend on this operation.
+  // An operation without an outcome is inserted only after its first reader, so the recursion ends.
   const reader = [...sources].find(([, source]) => source === operation)?.[0];
   return reader === undefined ? [] : [reader, ...proofOf(reader, sources)];
 }

@@ -109,13 +109,13 @@ function handleOrQueue(ctx: StepContext, input: Input<RedisShape>): void {
   if (ctx.state.migration === undefined) for (const queued of migration.backlog) handleOrQueue(ctx, queued);
 }
 
-/** True for a WAIT timer whose client is no longer waiting. */
+/** True for a timer other than `cron` and `replication` that names no waiting WAIT client. */
 function isStaleTimer({ state }: StepContext, input: Input<RedisShape>): boolean {
   if (input.kind !== 'timer' || input.timer === 'cron' || input.timer === 'replication') return false;
   return lookUp(state.replication.waits, input.timer.slice('wait-'.length)) === undefined;
 }
 
-/** A dead process breaks its connections, and fails a MIGRATE to it. Failure detection still takes its timeout. */
+/** A dead process breaks its connections. During a MIGRATE, only its target's disconnection gets here, and fails it. */
 function onDisconnected(ctx: StepContext, from: NodeId): void {
   loseConnection(ctx, from, true);
   delete ctx.state.replication.replicas[from];
@@ -213,7 +213,7 @@ function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): voi
   else if (message.kind === 'bus' && message.body.kind === 'ping') sendOnBus(ctx, from, { kind: 'new-id' });
 }
 
-/** An unknown or forgotten node gets a pong for its ping, and is otherwise ignored. */
+/** Between two nodes that are not members of one cluster, a ping gets its pong, and all else is ignored. */
 function onUnknownNode(ctx: StepContext, from: NodeId, { body }: BusMessage): void {
   if (body.kind === 'ping') sendOnBus(ctx, from, { kind: 'pong', ...gossipSection(ctx) });
 }

@@ -92,7 +92,7 @@ export function onLeaves(
 }
 
 /**
- * The pairs of primaries that share a key stored here: one on this node, and one on a node that is up. After a
+ * Pairs each vnode that this node owns with the other primaries of its keys, on nodes that are up. After a
  * membership change, two replicas of a key may both be on this node; those are paired too.
  */
 function exchangePairs(state: RiakState): [mine: number, yours: number][] {

@@ -88,8 +88,8 @@ export function removePeer({ state }: StepContext, peer: NodeId): void {
 /**
  * Handles the connection handshake, and records that a peer is alive. Returns true if the message should be processed.
  * A connection needs a message in each direction. Unless it is the `first` between the two, a `hello` means that the
- * peer has lost the connection, so it is marked as lost here too. Any other message from a disconnected peer gives
- * false, and triggers a new handshake.
+ * peer has lost the connection, so it is marked as lost here too. Outside the handshake, a message from a disconnected
+ * peer gives false, and triggers a new one.
  */
 export function admitMessage(ctx: StepContext, peer: NodeId, message: Message): boolean {
   const { state } = ctx;

@@ -56,7 +56,7 @@ export function commit(ctx: StepContext, role: Leading): void {
   answerSyncs(ctx, role);
 }
 
-/** Reports a newly committed configuration. A leader that is not in it steps down, and the others elect a new one. */
+/** Reports a newly committed configuration. A leader without a vote in it steps down, and the others elect a new one. */
 export function onReconfigured(ctx: StepContext): void {
   const { state } = ctx;
   const { voters } = currentVoters(state);

@@ -1,4 +1,4 @@
-// The view of a primary or replica, and one-line descriptions of its state and messages.
+// The view of a primary or replica, and one-line descriptions of its state, messages, requests and replies.
 
 import { unreachable } from '../../../base/assert.ts';
 import { canonical } from '../../../base/json.ts';

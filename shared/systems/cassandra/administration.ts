@@ -25,13 +25,13 @@ export function onToolRequest(ctx: StepContext, tool: AdminCaller, request: Admi
   else if ([movement, removal, ...lastResorts].some((task) => isSame(task?.tool))) {
     replyToAdmin(ctx, tool, { kind: 'moving' });
   } else if (request.again) {
-    // A poll for an unknown command: this node has restarted meanwhile, which broke the tool's connection.
+    // A poll for an unknown command: this node has restarted, or a later command's result has replaced it in `moved`.
     replyToAdmin(ctx, tool, { kind: 'move-failed', class: 'info', error: BROKEN_PIPE });
   } else startCommand(ctx, tool, request);
 }
 
 /**
- * Aborts this node's admin commands once it learns that it has been removed from the ring while still running
+ * Aborts this node's admin commands if its own status is REMOVING or LEFT, as when it is removed while still running
  * (service/StorageService.java, handleStateRemoving). A movement in the stage `contact` or `farewell` continues.
  */
 export function stopIfRemoved(ctx: StepContext): void {

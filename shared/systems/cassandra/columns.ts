@@ -59,7 +59,7 @@ export function read(cells: Cells, column: string | null): StoredValue {
   return valueOf(cells, VALUE);
 }
 
-/** The cells that `read` selects, with the row's tombstone. */
+/** The cells that `read` may look at for this `column`, with the row's tombstone. */
 export function selectCells(cells: Cells, column: string | null): Cells {
   const selected: Table<Cell> = { ...cells };
   for (const name of keysOf(cells)) {

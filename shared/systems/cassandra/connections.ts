@@ -49,8 +49,8 @@ function lane({ kind }: Message): number {
 }
 
 /**
- * How long a message stays valid. A replica drops a request that has timed out at its coordinator
- * (`internode_timeout`, net/InboundMessageHandler.java). Real Cassandra needs synchronised clocks for this.
+ * How long a message may be queued before sim/transport.ts drops it. A real replica drops a request that has timed out
+ * at its coordinator (`internode_timeout`, net/InboundMessageHandler.java). It needs synchronised clocks for this.
  */
 function lifetime({ kind }: Message, { writeTimeout, counterTimeout, readTimeout }: CassandraKnobs): number {
   switch (kind) {
@@ -69,7 +69,7 @@ function lifetime({ kind }: Message, { writeTimeout, counterTimeout, readTimeout
   }
 }
 
-/** True if `message` supersedes a queued one. Gossip rounds and stream retries carry the complete state. */
+/** True if `message` supersedes a queued one. A `syn`, an echo or a stream retry is complete in itself. */
 function repeats(message: Message, earlier: Message): boolean {
   if (message.kind !== earlier.kind) return false;
   if (message.kind === 'stream-ask' || message.kind === 'stream-rows') {

@@ -1,4 +1,4 @@
-/** The consistency levels (db/ConsistencyLevel.java). With one data centre, LOCAL_ and EACH_ make no difference. */
+/** The consistency levels (db/ConsistencyLevel.java). With one data centre, LOCAL_ and EACH_ change no quorum size. */
 export const CONSISTENCY_LEVELS = [
   'ANY',
   'ONE',

@@ -32,7 +32,7 @@ export function startIncrement(
   const { key, by, consistency } = request;
   const required = blockFor(consistency, state.knobs.replicationFactor);
   const up = replicasOf(state, key).filter((node) => isAlive(state, node));
-  // This node is first in the list if it is a replica, so it then leads the increment itself.
+  // `replicasOf` puts this node first if it is a replica, so it then leads the increment itself.
   const leader = up[0];
   if (leader === undefined || up.length < required) {
     respond(ctx, requester, { kind: 'unavailable', consistency, required, alive: up.length });

@@ -18,8 +18,8 @@ import type { CassandraState } from './types.ts';
 import { onMutated } from './write.ts';
 
 /**
- * Handles a message from another node or from this one: a request to this replica, or a response to something that this
- * node coordinates. messages.ts describes each kind.
+ * Handles a message from another node or from this one: gossip, a request to this replica, or a response to one of
+ * this node's own requests. messages.ts describes each kind.
  */
 export function onMessage(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
@@ -114,7 +114,7 @@ export function drainLocalQueue(ctx: StepContext): void {
 }
 
 /**
- * A node that is neither a member nor joining ignores messages, with two exceptions. It gossips during its own
+ * Unless it is NORMAL, JOINING or LEAVING, a node ignores messages, with two exceptions. It gossips during its own
  * bootstrap or decommission. And it accepts hint acknowledgements; a real node hands over its hints before leaving.
  */
 function acceptsMessage(state: CassandraState, { kind }: Message): boolean {
@@ -125,7 +125,7 @@ function acceptsMessage(state: CassandraState, { kind }: Message): boolean {
 type AnswerKind =
   'mutated' | 'incremented' | 'data' | 'digest' | 'promise' | 'proposed' | 'tree' | 'stream' | 'pushed';
 
-/** Routes a response to its request. It is ignored if that has finished, or began before a restart. */
+/** Routes a response to its request. It is ignored if that has finished, or began before a restart (`nextId`). */
 function onAnswer(ctx: StepContext, from: NodeId, message: Message & { kind: AnswerKind }): void {
   const work = lookUp(ctx.state.work, message.id);
   if (work === undefined) return;

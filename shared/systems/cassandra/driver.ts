@@ -31,7 +31,7 @@ export type CassandraDriverState = {
   readonly self: NodeId;
   /** The default consistency level. */
   readonly consistency: Consistency;
-  /** Operations in progress, by request ID. */
+  /** Operations in progress other than joins and leaves, by request ID. */
   readonly pending: Table<Operation>;
   /** The last request ID issued. */
   requests: number;
@@ -42,7 +42,7 @@ export type CassandraDriverState = {
 type Output = DriverOutput<CassandraDriverShape>;
 
 /**
- * The Java driver with a single contact point: the student's own node, which coordinates every request. It never
+ * The Java driver with a single contact point: the student's own node, which coordinates every statement. It never
  * retries a statement: under the default policy, a write timeout is left to the application.
  *
  * It also plays the administrator's tool for `join` and `leave`. Such a command is kept in `errands`, and its
@@ -195,7 +195,7 @@ function writeRequest(operation: Operation, level: Consistency, change: Change):
   };
 }
 
-/** `IF EXISTS`, `IF NOT EXISTS` or `IF column = value`. An absent column equals null. */
+/** `IF EXISTS`, `IF NOT EXISTS` or `IF column = value`. An absent column equals null (columns.ts). */
 function conditionOf(operation: Operation): Condition | null {
   const column = textOf(optionOf(operation, 'column'));
   if (operation.kind === 'cas') return { kind: 'equals', column, value: operation.expected ?? null };

@@ -2,7 +2,7 @@ import { MOVEMENT_ERRORS, REMOVAL_ERRORS } from './movement-errors.ts';
 import { NO_REPLIES } from './errors.ts';
 import type { ErrorEntry } from '../system.ts';
 
-/** The errors of the DataStax Java driver, and the server's own where the driver passes them through. */
+/** The errors of the DataStax Java driver, the server's own that it passes through, and those of admin commands. */
 export const CASSANDRA_ERRORS: readonly ErrorEntry[] = [
   {
     error: 'Not enough replica available for query at consistency QUORUM (2 required but only 1 alive)',

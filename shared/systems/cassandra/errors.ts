@@ -6,15 +6,16 @@ export type Failure = Exclude<
   { kind: 'row' | 'written' | 'conditional' | 'repaired' | 'moving' | 'moved' }
 >;
 
-/** The error when the driver's only contact point is down. */
+/** The error when the driver's only contact point is down or not serving. */
 export const NO_HOST = 'All host(s) tried for query failed (no host was tried)';
 
 /** The error for a repair in which a node does not reply (ActiveRepairService.java). */
 export const NO_REPLIES = 'Did not get replies from all endpoints.';
 
 /**
- * The error texts of the DataStax Java driver 3 (exceptions/*.java). A transaction with an unknown outcome uses the
- * server's text as cqlsh shows it, which says how many replicas accepted (CasWriteUnknownResultException.java).
+ * A failure's own `error` if it has one, or else the text of the DataStax Java driver 3 (exceptions/*.java). But a
+ * transaction with an unknown outcome uses the server's text as cqlsh shows it, which says how many replicas accepted
+ * (CasWriteUnknownResultException.java).
  */
 export function errorOf(failure: Failure): string {
   switch (failure.kind) {

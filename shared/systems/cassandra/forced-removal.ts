@@ -27,7 +27,7 @@ export function forceRemovals(ctx: StepContext, tool: AdminCaller): void {
     ['LEAVING', 'REMOVING'].includes(statusOf(state, node) ?? '') || node === removal?.node;
   const leaving = state.nodes.filter((node) => node !== self && isLeaving(node));
   for (const node of leaving) dropFromRing(ctx, node);
-  // A removal that is already streaming needs no help: it ends when its timer finds the node LEFT.
+  // A removal that is already streaming needs no help: `advanceRemoval` in removal.ts ends it once the node is LEFT.
   if (removal?.stage === 'announce') {
     endRemoval(ctx, removal, failure(REMOVAL_ERRORS.changed(removal.node), 'info'));
   }
@@ -56,7 +56,7 @@ export function onForcedRemovalTimer(ctx: StepContext): void {
   if (state.lastResorts !== undefined) schedulePoll(ctx, 'last-resort');
 }
 
-/** Ends the running commands with `reply`, because this node has itself been removed. */
+/** Ends the running commands with `reply`, because this node is itself REMOVING or LEFT. */
 export function endForcedRemovals(ctx: StepContext, reply: Reply): void {
   for (const { tool } of ctx.state.lastResorts ?? []) finishCommand(ctx, tool, reply);
   delete ctx.state.lastResorts;

@@ -18,8 +18,8 @@ import type { CassandraState } from './types.ts';
 /**
  * One gossip round (gms/Gossiper.java). Every second a node increments its heartbeat and exchanges all known
  * heartbeats with one live peer, and sometimes also with a down peer and a seed. Heartbeats spread indirectly, so a
- * peer can stay up without a direct link. It is marked down when its φ exceeds the threshold or it has restarted, and
- * up again when it answers an echo or rejoins (`learnStatuses`). Each node decides this alone.
+ * peer can stay up without a direct link. This file marks it down when its φ exceeds the threshold or it has restarted.
+ * It is up again when it answers an echo or rejoins (`learnStatuses`). Each node decides this alone.
  */
 export function onGossip(ctx: StepContext): void {
   const { state } = ctx;
@@ -51,7 +51,8 @@ export function gossipToSeeds(ctx: StepContext): void {
 /**
  * Handles one step of an exchange: `syn` lists the sender's heartbeats, `ack` returns newer ones (`news`) and asks for
  * those that it lacks (`wanted`), and `ack2` supplies them. Nodes are identified by their index in the node list.
- * All three may carry statuses, which can abort this node's commands or start a restoration. Echoes also arrive here.
+ * All three may carry statuses, which can abort this node's commands or start a restoration. An `ack` also ends a
+ * bootstrap's `contact` stage. Echoes arrive here too.
  */
 export function onGossipMessage(ctx: StepContext, from: NodeId, message: GossipMessage): void {
   if (message.kind !== 'echo' && message.kind !== 'echo-ok' && message.statuses !== undefined) {

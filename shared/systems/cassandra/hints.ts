@@ -32,7 +32,7 @@ export function storeHint(ctx: StepContext, owner: NodeId, key: string, cells: C
   return true;
 }
 
-/** Every ten seconds, hints are sent to the replicas that are up (hints/HintsDispatchTrigger.java). */
+/** Every ten seconds while there are hints, sends them to replicas that are up (hints/HintsDispatchTrigger.java). */
 export function onHintsTimer(ctx: StepContext): void {
   ctx.state.dispatching = false;
   dispatchHints(ctx);

@@ -3,8 +3,8 @@
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * A node's STATUS in gossip. A spare machine has none. A node is JOINING or LEAVING while rows are streamed to or
- * from it. A REMOVING node is presumed dead, and the other nodes re-replicate its rows.
+ * A node's STATUS in gossip. A spare machine has none. A node is JOINING or LEAVING before and while it streams
+ * rows, and stays so if streaming fails. A REMOVING node is presumed dead, and the other nodes re-replicate its rows.
  */
 export type Status = 'NORMAL' | 'JOINING' | 'LEAVING' | 'REMOVING' | 'LEFT';
 
@@ -12,7 +12,7 @@ export type Status = 'NORMAL' | 'JOINING' | 'LEAVING' | 'REMOVING' | 'LEFT';
 export type StatusEntry = {
   readonly status: Status;
   readonly version: number;
-  /** The node that coordinates its removal. */
+  /** The node that declared it REMOVING or LEFT, in a removal or a forced one. */
   readonly by?: NodeId;
 };
 

@@ -18,7 +18,7 @@ export type Ballot = { readonly at: number; readonly node: NodeId };
 /** A Paxos proposal. Its cells are empty for a read, or if the condition failed. */
 export type Proposal = { readonly ballot: Ballot; readonly cells: Cells };
 
-/** A replica's state for one key: the highest ballot promised, and the latest proposals accepted and committed. */
+/** A replica's state for one key: its highest promise, its last accepted proposal until committed, its last commit. */
 export type PaxosState = {
   readonly promised: Ballot;
   readonly accepted: Proposal | null;

@@ -19,8 +19,8 @@ import type { Reply } from './requests.ts';
 
 /**
  * Starts a bootstrap or decommission (service/StorageService.java). The node gossips its new status, waits for that
- * to spread, and then streams rows. Meanwhile writes go to the owners in both the old and the new ring. A node that
- * has left may bootstrap again as a new one.
+ * to spread, and then streams rows. Meanwhile write.ts sends writes to the owners in both the old and the new ring. A
+ * node that has left may bootstrap again as a new one.
  */
 export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' | 'leave'): void {
   const { state, now } = ctx;
@@ -46,7 +46,7 @@ export function startMovement(ctx: StepContext, tool: AdminCaller, kind: 'join' 
   }
 }
 
-/** A peer has answered the first gossip, so this node knows the cluster. It announces JOINING, if it may join. */
+/** A peer has answered gossip. In the stage `contact`, this node now knows the cluster: it becomes JOINING or fails. */
 export function onContact(ctx: StepContext): void {
   const { state, now } = ctx;
   const { movement } = state;

@@ -9,7 +9,7 @@ import { apply } from './storage.ts';
 import type { CassandraState } from './types.ts';
 import type { Ballot, PaxosState, Proposal } from './messages.ts';
 
-/** A replica's Paxos state for a key (service/paxos/PaxosState.java). Changes reach the disk before any reply. */
+/** A replica's Paxos state for a key (service/paxos/PaxosState.java). It is on disk before any reply (`savePaxos`). */
 export function paxosOf({ durable }: CassandraState, key: string): PaxosState {
   return lookUp(durable.paxos, key) ?? { promised: NO_BALLOT, accepted: null, committed: null };
 }

@@ -9,8 +9,8 @@ import type { ReadWork } from './work.ts';
 
 /**
  * Blocking read repair (service/reads/repair/BlockingReadRepair.java): sends the merged value to the replicas whose
- * rows differ from it. The client gets it once enough are up to date for the level (`onRepaired`), so that successive
- * quorum reads are monotonic. At level ONE there is nothing to compare.
+ * responses differ from it in the columns read, if any. The client then gets it once enough are up to date for the
+ * level (`onRepaired`), so that successive quorum reads are monotonic. At level ONE, read.ts has nothing to compare.
  */
 export function startReadRepair(ctx: StepContext, work: ReadWork, result: Cells): void {
   const digest = digestOf(cellsToRepair(work, result));

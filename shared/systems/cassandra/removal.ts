@@ -1,8 +1,8 @@
 // `nodetool removenode` takes a dead node off the ring. A node can play two roles in it:
 // - The coordinator (`state.removal`) waits RING_DELAY in case the node restarts (stage `announce`), gossips it as
 //   REMOVING, waits for its new owners (stage `stream`), and finally gossips it as LEFT.
-// - A new owner (`state.restorations`) sees REMOVING in gossip, fetches the ranges that it gains, and sends `restored`
-//   to the coordinator, which the status names in `by`.
+// - Every NORMAL node (`state.restorations`) sees REMOVING in gossip, fetches any ranges that it gains, and sends
+//   `restored` to the coordinator, which the status names in `by`.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -82,7 +82,7 @@ export function onRowsOfRemoved(ctx: StepContext, from: NodeId, id: string): voi
   }
 }
 
-/** A new owner reports that it has finished streaming for the removal that this node coordinates. */
+/** A node has nothing left to fetch for a removal. Completes this node's removal if no other new owner is awaited. */
 export function onRestored(ctx: StepContext, from: NodeId, node: NodeId): void {
   const { removal } = ctx.state;
   if (removal?.node !== node || removal.stage !== 'stream') return;
@@ -128,7 +128,7 @@ function advanceRemoval(ctx: StepContext, removal: Removal): void {
     return;
   }
   if (statusOf(state, node) !== 'REMOVING') {
-    // Someone else has changed the status. If the node is now LEFT, the removal has still succeeded (`moved`).
+    // The status has changed meanwhile. If the node is now LEFT, the removal has still succeeded (`moved`).
     const isGone = statusOf(state, node) === 'LEFT';
     endRemoval(ctx, removal, isGone ? { kind: 'moved' } : failure(REMOVAL_ERRORS.changed(node), 'info'));
     return;

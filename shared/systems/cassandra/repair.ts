@@ -116,7 +116,7 @@ function fetch(ctx: StepContext, work: RepairWork): void {
   }
 }
 
-/** Pushes differing rows to every neighbour that shares them: they may be new even to one that matched this node. */
+/** Pushes the rows of differing leaves to all neighbours that share them: they may be new even to one that matched. */
 function push(ctx: StepContext, work: RepairWork): void {
   const { state } = ctx;
   work.stage = 'pushes';

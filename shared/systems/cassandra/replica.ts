@@ -114,7 +114,7 @@ function onStart(ctx: StepContext): void {
   const { state, now } = ctx;
   recoverMovement(ctx);
   if (!isActive(state)) {
-    // The other nodes may not have heard that this one has left.
+    // The other nodes may not have heard that this one has left or is being removed.
     if (lookUp(state.durable.statuses ?? {}, state.self) !== undefined) gossipToSeeds(ctx);
     return;
   }
@@ -130,7 +130,7 @@ function onStart(ctx: StepContext): void {
 
 function onRequest(ctx: StepContext, from: NodeId, id: number, request: Request): void {
   const requester = { kind: 'driver', id } as const;
-  // Only admin commands have the field `again`. Unlike statements, they also reach a node that is not serving.
+  // Only ring changes have the field `again`. Unlike other requests, they also run on a node that is not serving.
   if ('again' in request) onToolRequest(ctx, { node: from, id }, request);
   else if (isServing(ctx.state)) onStatement(ctx, requester, request);
   else respond(ctx, requester, { kind: 'not-serving' });

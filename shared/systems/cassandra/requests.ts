@@ -1,10 +1,10 @@
-// What the driver sends to its coordinator, and the replies. A null `column` means that none was named.
+// What the driver sends to a node, and the replies. A null `column` means that none was named.
 
 import type { StoredValue, Value } from '../../sim/operation.ts';
 import type { Consistency } from './consistency.ts';
 import type { AdminRequest } from './membership.ts';
 
-/** The change that a statement makes to a row. The coordinator or the Paxos ballot adds the timestamp later. */
+/** The change that a statement makes to a row. write.ts or transaction.ts gives it its timestamp. */
 export type Change =
   | { readonly kind: 'assign'; readonly column: string | null; readonly value: Value }
   | { readonly kind: 'delete' }

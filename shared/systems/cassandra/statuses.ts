@@ -69,7 +69,7 @@ export function learnStatuses(ctx: StepContext, statuses: Statuses): void {
     if (!isLater(incoming, known)) continue;
     const isNew = !peersOf(state).includes(node);
     setStatus(ctx, node, incoming);
-    // A new peer starts as up, with fresh failure detector statistics.
+    // A node that was not a peer starts as up, with fresh failure detector statistics.
     if (!isNew || node === state.self) continue;
     delete state.down[node];
     firstArrival(state.arrivals, state.nodes.indexOf(node), state.round);

@@ -65,7 +65,7 @@ export function compact(ctx: StepContext): void {
   scheduleCompaction(ctx);
 }
 
-/** Schedules a compaction for when the oldest tombstone expires, unless one is already scheduled. */
+/** Schedules a compaction for the oldest tombstone's expiry, at least a second ahead, unless one is scheduled. */
 export function scheduleCompaction(ctx: StepContext): void {
   const { state } = ctx;
   if (state.compacting) return;

@@ -135,7 +135,7 @@ export function onTransactionTimer(ctx: StepContext, work: TransactionWork): voi
     prepare(ctx, work);
     return;
   }
-  // A proposal that is not safe to retry waits for all live replicas, so its timeout reports that number.
+  // Short of a quorum, a proposal that is not safe to retry waits for all live replicas, so its timeout reports those.
   const required =
     work.stage === 'propose' && !isSafeToRetry(work) ? work.replicas.length : quorumFor(ctx, work);
   failWithTimeout(ctx, work, required, keysOf(work.answers).length);

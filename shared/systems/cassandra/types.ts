@@ -33,7 +33,7 @@ export type CassandraKnobs = {
   readonly consistency: Consistency;
   /** The failure detector's suspicion level (φ) above which a silent node is marked down. */
   readonly phiConvictThreshold: number;
-  /** How long a node may be down before hints are no longer stored for it. */
+  /** How long a node may be down before hints are no longer stored for it. 0 disables hints. */
   readonly maxHintWindow: number;
   readonly readRepair: 'BLOCKING' | 'NONE';
   /** How long each stage of a read waits before trying other replicas, or 0 for never. */
@@ -60,7 +60,7 @@ export type CassandraState = {
   movement?: Movement;
   /** The `nodetool removenode` that this node is coordinating. */
   removal?: Removal;
-  /** Re-replications in progress, by removed node. */
+  /** Re-replications, by removed node. A finished one is kept while that node is REMOVING. */
   restorations?: Table<Restoration>;
   /** The `nodetool removenode force` and `assassinate` commands in progress. */
   lastResorts?: readonly ForcedRemoval[];
@@ -84,7 +84,7 @@ export type CassandraState = {
   readonly incarnation: number;
   /** The counter behind request and streaming session IDs: how many have been issued since this process started. */
   started: number;
-  /** The last write or ballot timestamp issued, in µs. The next is higher even if the clock goes back. */
+  /** This process's last `nextTimestamp` or ballot timestamp, in µs. The next is higher even if the clock goes back. */
   timestamp: number;
   /** True while the timer for sending hints is set, which it is only after hints have been stored. */
   dispatching: boolean;

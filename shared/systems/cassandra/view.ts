@@ -8,7 +8,7 @@ import { rowOf } from './storage.ts';
 import { pendingReplicasOf, replicasOf, ringOf } from './step-context.ts';
 import type { CassandraState } from './types.ts';
 
-/** A node as screens show it: its rows as data, and its hints, tombstones and down peers as facts. */
+/** A node as screens show it: live rows as data; hints, down peers, deleted and foreign rows and status as facts. */
 export function view(state: CassandraState, onlyKey?: string): ReplicaView {
   const { rows, hints } = state.durable;
   const data: Table<DataView> = {};
@@ -37,7 +37,7 @@ export function view(state: CassandraState, onlyKey?: string): ReplicaView {
   if (foreign.length > 0) facts.push(['left until nodetool cleanup', foreign.join(', ')]);
   const plain = { term: null, leader: null, data, facts, hints: hintsOf(state) };
   const { statuses } = state.durable;
-  // Membership is shown only if the cluster has spare machines or its ring has changed.
+  // Membership is shown only if the cluster has spare machines or a node's status has changed.
   if (statuses === undefined && state.members === undefined) return { role: 'replica', ...plain };
   const status = statusOf(state, state.self);
   if (status !== null && status !== 'NORMAL') facts.push(['status', status]);
@@ -60,7 +60,7 @@ function hintsOf({ durable: { hints } }: CassandraState): HintView[] {
   });
 }
 
-/** True for a row that this node no longer owns. It stays on disk, but is not shown as data. */
+/** True if this node is serving, but is no replica of the key, nor a pending one. The row is not shown as data. */
 function isForeign(state: CassandraState, key: string): boolean {
   if (state.ring === undefined || !isServing(state)) return false;
   return ![...replicasOf(state, key), ...pendingReplicasOf(state, key)].includes(state.self);

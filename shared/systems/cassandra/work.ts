@@ -1,5 +1,5 @@
 // The state that a coordinator keeps for each request in progress. `required` is the number of responses that the
-// consistency level needs. For a write, `requiredFor` in write.ts adds the pending replicas.
+// consistency level needs. For a write, `requiredFor` in write.ts adds the pending replicas, except at ANY.
 
 import type { Table } from '../../base/table.ts';
 import type { Cells } from '../../data/cells.ts';
@@ -92,12 +92,12 @@ export type TransactionWork = {
   /** `commit` waits for the commit of an earlier, unfinished proposal. `pause` is the backoff after contention. */
   stage: 'prepare' | 'read' | 'propose' | 'commit' | 'pause';
   ballot: Ballot;
-  /** The highest ballot timestamp seen. The next ballot must exceed it. */
+  /** The highest timestamp of a rival ballot that a `promise` has reported. The next ballot must exceed it. */
   highest: number;
   /** The current proposal. `finishing` is true if it completes an earlier, unfinished one. */
   proposal: Proposal | null;
   finishing: boolean;
-  /** The row that the condition was checked against. `applies` is true if it held. */
+  /** The row that was read. `applies` is true if there is a write and its condition held. */
   found: Cells;
   applies: boolean;
   answers: Table<Answer>;

@@ -47,7 +47,7 @@ export function startPlainWrite(
 
 /**
  * Coordinates a write (service/StorageProxy.java). It goes to every live replica, with hints for down ones if
- * `storeHint` allows, and succeeds once the level's number of replicas has acknowledged it. If too few are up, it fails
+ * `storeHint` allows, and succeeds once enough have acknowledged it (`requiredFor`). If too few are up, it fails
  * before anything is sent, except at ANY, where a hint is enough. A write that times out is not undone.
  */
 export function startWrite(ctx: StepContext, requester: Requester, write: Write): void {

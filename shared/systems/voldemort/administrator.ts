@@ -17,8 +17,9 @@ import type { Reply } from './types.ts';
 /**
  * Starts a join, a leave or `clear-rebalance`, automating the manual steps in Voldemort's documentation. A new server
  * is first added to cluster.xml without partitions, `voldemort-rebalance` moves partitions in batches, and a leaving
- * node is removed last. Every server must respond. A change that fails halfway may need `clear-rebalance` as a manual
- * repair (client/rebalance/RebalanceController.java; client/protocol/admin/AdminClient.java, rebalanceStateChange).
+ * node is removed last. Most steps need every server to respond (`mustAllAnswer`). A change that fails halfway may need
+ * `clear-rebalance` as a manual repair (client/rebalance/RebalanceController.java;
+ * client/protocol/admin/AdminClient.java, rebalanceStateChange).
  */
 export function startJob(ctx: ClientContext, operation: Operation): void {
   const job = createJob(operation, ctx.state.nodes);

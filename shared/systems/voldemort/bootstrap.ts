@@ -5,8 +5,9 @@ import type { Task } from './task.ts';
 
 /**
  * Asks the next server not yet `tried` for cluster.xml, the list of servers and their partitions. Returns null, or a
- * failure if none is left. A client does this only at startup and when a server reports that its metadata is invalid
- * (client/DefaultStoreClient.java; client/AbstractStoreClientFactory.java).
+ * failure if none is left. A real client does this only at startup and when a server reports that its metadata is
+ * invalid (client/DefaultStoreClient.java; client/AbstractStoreClientFactory.java). Here driver.ts calls it on such a
+ * report, and for an operation that starts while the client `isNew`.
  */
 export function bootstrap(ctx: ClientContext, task: Task, tried: readonly NodeId[] = []): StageResult | null {
   const node = ctx.state.nodes.find((one) => !tried.includes(one));

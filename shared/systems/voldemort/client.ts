@@ -38,7 +38,7 @@ export type ClientState = {
   readonly nodes: readonly NodeId[];
   /** The initial members, if some nodes are spares. */
   readonly members?: readonly NodeId[];
-  /** The cluster.xml from the last bootstrap; absent for the initial one. Clients are not notified of changes. */
+  /** The cluster.xml from the last bootstrap, if there has been one. Clients are not notified of changes. */
   cluster?: Cluster;
   /** True after a restart in a run with spare nodes, until the client has fetched cluster.xml. */
   isNew?: boolean;
@@ -60,7 +60,7 @@ export type ClientState = {
 
 /** An outstanding request to `node`. `purpose` says what it is for, and `task` and `job` are operation IDs. */
 export type Call = { readonly node: NodeId } &
-  /** `refreshes` is the task's count when the request was sent. Replies from before a metadata refresh are ignored. */
+  /** `refreshes` is the task's count when the request was sent. driver.ts ignores replies from before a refresh. */
   (
     | { readonly purpose: 'task'; readonly task: string; readonly refreshes?: number }
     /** A request for cluster.xml. `tried` lists the nodes that did not supply it. */

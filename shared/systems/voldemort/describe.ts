@@ -94,7 +94,7 @@ export function describeReply(reply: Reply): string {
 
 /**
  * Formats the data as `x=tea (n1:1) | milk (n2:1)`, followed by the slops (writes kept for owners that missed them),
- * the servers that it has yet to fetch partitions from, and any changed cluster.xml.
+ * the servers that it has yet to fetch partitions from, and its own partitions if cluster.xml has changed.
  */
 export function describeState({ durable, self }: VoldemortState): string {
   const parts = keysOf(durable.data).map(

@@ -7,12 +7,12 @@ export type Detector = { readonly servers: Table<ServerStats> };
 export type ServerStats = {
   /** The start of the current counting interval, in milliseconds. */
   since: number;
-  /** The number of requests that ended in this interval, and how many of them got a reply. */
+  /** The number of requests recorded in this interval, and how many succeeded. client.ts records no probes or jobs. */
   total: number;
   successes: number;
   /** The number of failed connection attempts in this interval. */
   refused: number;
-  /** Whether a connection is open. That decides which timeout applies, and whether a failure counts as `refused`. */
+  /** False from a failure until the next success. Decides which timeout applies, and whether a failure is `refused`. */
   connected: boolean;
   available: boolean;
 };
@@ -26,7 +26,7 @@ export function isAvailable({ servers }: Detector, node: NodeId): boolean {
   return lookUp(servers, node)?.available ?? true;
 }
 
-/** The timeout for a request, which is shorter if a connection must be opened first. */
+/** The timeout for a request: CONNECTION_TIMEOUT if the last one failed, as a connection must then be opened first. */
 export function timeoutFor({ servers }: Detector, node: NodeId, socketTimeout: number): number {
   return (lookUp(servers, node)?.connected ?? true) ? socketTimeout : CONNECTION_TIMEOUT;
 }

@@ -118,7 +118,7 @@ function startOperation(ctx: ClientContext, task: Task): StageResult | null {
   return startGet(ctx, task);
 }
 
-/** Passes a reply, or null for a failure, to its slop, job or task. A stage ignores those predating a refresh. */
+/** Passes a reply, or null for a failure, to its job or task, except a stage's from before a refresh. Retries slops. */
 function onCallEnded(ctx: ClientContext, call: Call | undefined, reply: Reply | null): void {
   if (call?.purpose === 'slop' && reply === null) onSlopFailed(ctx, call);
   if (call?.purpose === 'job') onJobAnswer(ctx, call.job, call.node, reply);
@@ -172,7 +172,7 @@ function onStageEnded(ctx: ClientContext, task: Task, ended: StageResult): Stage
         task.attempts++;
         return startGet(ctx, task);
       }
-      // An owner that timed out earlier may still have applied the write.
+      // An owner may have applied the write without answering, or before a metadata refresh.
       finish(ctx, task, { class: mayBeWritten(task) ? 'info' : 'fail', error: ended.error });
       return null;
     case 'outdated':
@@ -234,7 +234,7 @@ function onVersionsRead(ctx: ClientContext, task: Task, found: readonly Versione
   }
 }
 
-/** `putIfNotObsolete`: the client compares the values, and the first owner rejects the write if the version changed. */
+/** `putIfNotObsolete`: the client compares the values. The first owner to answer rejects only an obsolete version. */
 function compareAndSet(
   ctx: ClientContext,
   task: Task,

@@ -35,7 +35,7 @@ export function formerCluster(found: Job['found']): Cluster | undefined {
   const support = (layout: Cluster): number =>
     servers.filter(({ cluster }) => isSameLayout(cluster, layout)).length;
   const stealer = servers.find(({ isRebalancing }) => isRebalancing);
-  // Such a server has moved on from its `source`, while another server is back on that layout.
+  // A server that missed the rollback has moved on from its `source`, while another server is back on that layout.
   const missedRollback = servers.find(
     ({ source, cluster }) => source !== null && !isSameLayout(source, cluster) && support(source) > 0,
   );

@@ -15,7 +15,7 @@ export function handOff(ctx: ClientContext, task: Task, owners: readonly NodeId[
   for (const owner of owners) sendSlop(ctx, { owner, key: operation.key, write, tried: [] });
 }
 
-/** The node chosen for a slop did not respond, so the next is tried. */
+/** The node chosen for a slop failed to store it, so the next is tried, if one is left. */
 export function onSlopFailed(
   ctx: ClientContext,
   { owner, key, write, tried, node }: Call & { purpose: 'slop' },

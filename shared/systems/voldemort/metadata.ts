@@ -52,7 +52,7 @@ export function refuseKey(state: VoldemortState, { key }: KeyRequest): Reply | n
   return { kind: 'invalid-metadata', error };
 }
 
-/** The reply from a machine that is not a cluster member. */
+/** The reply to a key or slop request at a machine that is not a cluster member. */
 export const NOT_RUNNING: Reply = { kind: 'unreachable', error: 'Connection refused' };
 
 /** Sets cluster.xml, and optionally clears the rebalancing state (`vadmin meta set`, `meta clear-rebalance`). */

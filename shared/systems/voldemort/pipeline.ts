@@ -22,8 +22,8 @@ export type StageResult =
   | { readonly kind: 'failed'; readonly class: 'fail' | 'info'; readonly error: string };
 
 /**
- * Starts a get, with the client as coordinator (store/routed/PipelineRoutedStore.java). It queries the
- * preferred number of owners in parallel, then further owners one at a time while too few have responded.
+ * Starts a get, with the client as coordinator (store/routed/PipelineRoutedStore.java). It queries the preferred or the
+ * required number of owners, whichever is higher, in parallel, then others one at a time while too few have responded.
  */
 export function startGet(ctx: ClientContext, task: Task): StageResult | null {
   const { requiredReads, preferredReads } = ctx.state.knobs;
@@ -80,7 +80,7 @@ export function restartStage(ctx: ClientContext, task: Task): StageResult | null
   return startGet(ctx, task);
 }
 
-/** One invalid-metadata reply ends the stage, whatever other owners did (store/routed/action/AbstractAction.java). */
+/** An invalid-metadata reply ends an unsettled stage, whatever others did (store/routed/action/AbstractAction.java). */
 function onInvalidMetadata(task: Task): StageResult {
   const { stage, master, failed } = task;
   // Another owner may have applied the write, so a later failure must be reported as an unknown outcome.
@@ -178,7 +178,7 @@ function onWriteResponse(
  */
 function checkWriteQuorum(ctx: ClientContext, task: Task): StageResult | null {
   const { requiredWrites, preferredWrites, routingTimeout } = ctx.state.knobs;
-  // Wait for the preferred number of writes, but not for more owners than can still succeed.
+  // Beyond the required number of writes, wait for the preferred number, but not for more than can still succeed.
   const wanted = Math.min(Math.max(requiredWrites, preferredWrites), task.nodes.length - task.failed.length);
   const isLate = ctx.now - task.started >= routingTimeout;
   if (task.waiting.length > 0 && !isLate && (task.successes < requiredWrites || task.successes < wanted))

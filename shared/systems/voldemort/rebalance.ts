@@ -40,7 +40,7 @@ export function onFetch(ctx: StepContext, from: NodeId, partitions: readonly num
   send(ctx, from, { kind: 'fetched', partitions, entries });
 }
 
-/** Merges fetched keys with what clients have written meanwhile. Obsolete versions are ignored. */
+/** Merges fetched keys with what clients have written meanwhile, ignoring obsolete versions, and ends the task. */
 export function onFetched(
   ctx: StepContext,
   donor: NodeId,
@@ -73,7 +73,7 @@ export function onFetchFailed(ctx: StepContext, donor: NodeId): void {
   cancelTimer(ctx, `steal-${donor}`);
 }
 
-/** Deletes the keys that this server does not own according to its cluster.xml (`vadmin repair-job`). */
+/** If this node is a member with a changed cluster.xml, deletes the keys that it does not own (`vadmin repair-job`). */
 export function runRepairJob(ctx: StepContext): void {
   const { state } = ctx;
   const { data, cluster } = state.durable;

@@ -13,7 +13,7 @@ import type { KeyRequest, ProxiedRequest, StepContext, Versioned } from './types
 
 /**
  * Serves a client's request for a key. A rebalancing server that lacks the key first copies it from its former owner
- * (the donor), before a get or a put. Deletes are only local (store/rebalancing/RedirectingStore.java).
+ * (`donorOf`), if any, before a get or a put. Deletes are only local (store/rebalancing/RedirectingStore.java).
  */
 export function onKeyRequest(ctx: StepContext, from: NodeId, id: number, request: KeyRequest): void {
   const { state } = ctx;

@@ -27,7 +27,7 @@ import { view } from './view.ts';
  * A Voldemort server. It stores concurrent versions of each key, and rejects obsolete ones. It knows nothing
  * of quorums: the client coordinates (driver.ts), so availability in a partition depends on the *client's*
  * side. Its only background job is pushing slops, the writes that it stores for other nodes. It learns of
- * other servers only through the cluster.xml that an administrator gives it.
+ * other servers only through its cluster.xml: the initial one, or one that an administrator gives it.
  */
 export const voldemort: Protocol<VoldemortShape> = {
   name: 'voldemort',

@@ -7,7 +7,7 @@ import { clusterOf, isMember } from './metadata.ts';
 import { put, remove } from './storage.ts';
 import type { Slop, StepContext } from './types.ts';
 
-/** Stores a slop: a write that `owner` missed, which is kept here until it can be delivered (a hint, in Dynamo). */
+/** Stores a slop (a hint, in Dynamo), unless it is a duplicate: a write that `owner` missed, for later delivery. */
 export function storeSlop(ctx: StepContext, owner: NodeId, key: string, write: Slop['write']): void {
   const { self, durable } = ctx.state;
   const slops = lookUp(durable.slops, owner) ?? [];
@@ -20,8 +20,8 @@ export function storeSlop(ctx: StepContext, owner: NodeId, key: string, write: S
 
 /**
  * The slop pusher, which by default runs every five minutes. It sends each owner all its slops over a new
- * connection, and they are deleted once acknowledged. Slops for a node that has left are dropped, and a node
- * that has left pushes nothing (server/scheduler/slop/StreamingSlopPusherJob.java).
+ * connection, and they are deleted once acknowledged. Slops for a node that is not in this one's cluster.xml are
+ * dropped, and a non-member pushes nothing (server/scheduler/slop/StreamingSlopPusherJob.java).
  */
 export function onSlopTimer(ctx: StepContext): void {
   const { state } = ctx;

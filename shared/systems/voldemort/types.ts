@@ -28,7 +28,7 @@ export type VoldemortKnobs = {
   readonly n: number;
   readonly requiredReads: number;
   readonly requiredWrites: number;
-  /** How many owners to query or wait for, if available. 0 means the required number. */
+  /** How many owners to query or wait for, if available. The required number applies if it is higher. */
   readonly preferredReads: number;
   readonly preferredWrites: number;
   /** How the client resolves concurrent versions. */
@@ -36,7 +36,7 @@ export type VoldemortKnobs = {
   /** Whether other nodes store the writes that an owner missed (slops), and how often they try to deliver them. */
   readonly hintedHandoff: boolean;
   readonly slopInterval: number;
-  /** How long the client waits for an owner's reply. */
+  /** How long the client waits for an owner's reply, unless it must reconnect first (`timeoutFor` in detector.ts). */
   readonly routingTimeout: number;
 };
 

@@ -167,7 +167,7 @@ type Data = ReplicaView['data'];
 /** A cache of merged tables, keyed by the first table and then by the second. */
 const mergedTables = new WeakMap<Data, WeakMap<Data, Data>>();
 
-/** Merges the stores' data. Nodes attached to hubs share immutable tables, so for them the result is cached too. */
+/** Merges the stores' data. If every view names a hub, the tables are shared and immutable, so the result is cached. */
 function mergeData(views: readonly ReplicaView[]): Data {
   const tables = views.map(({ data }) => data);
   if (views.some(({ hub }) => hub === undefined)) return Object.assign({}, ...tables) as Data;

@@ -42,7 +42,7 @@ interface ClientShape extends DriverTypes {
 /**
  * The client of a student's program, using the JSON protocol of Maelstrom (Jepsen's workbench). It sends each request
  * once, to its own node. The outcome is `fail` only for an error that rules out any effect. After a timeout, a
- * malformed reply or any other error it is `info` (unknown).
+ * malformed reply or any other error it is `info` (unknown). But a lin-kv read of a missing key is `ok`, with null.
  */
 export const client: Driver<ClientShape> = {
   init: ({ self, knobs }) => ({ self, service: knobs.service, pending: {}, requests: 0 }),

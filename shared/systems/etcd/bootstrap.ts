@@ -7,7 +7,7 @@ import type { StepContext } from './step-context.ts';
 const BOOTSTRAP_TIMEOUT = 1000;
 
 /**
- * A founding member that restarts on an empty disk first asks its peers whether it has run before, and exits if it has
+ * A founding member that restarts on an empty disk first asks its peers whether it has run before, and exits if told so
  * (etcdserver, isMemberBootstrapped): it may have forgotten votes and entries. It takes no part in Raft meanwhile.
  */
 export function startBootstrap(ctx: StepContext): void {

@@ -40,7 +40,7 @@ export function view(state: RaftState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** The latest writes and deletes in the log, oldest first, each marked as committed or not. */
+/** The last few puts (even if their condition fails) and deletes in the log's tail, oldest first. */
 function logOf({ log, commit }: RaftState): LogView[] {
   const writes: LogView[] = [];
   const end = Math.max(0, log.length - LOG_VIEW.entries);

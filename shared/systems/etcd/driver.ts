@@ -29,7 +29,7 @@ type Output = DriverOutput<EtcdDriver>;
  * write ends as `info` (outcome unknown). Each operation has its own connection, like a run of `etcdctl`. Cart (set)
  * updates use etcd's usual recipe: a read, then a transaction conditional on the revision read.
  *
- * The simulator calls `step` for each operation, reply and timer. An operation stays in `state.open` until it
+ * The simulator calls `step` for each input, e.g. an operation or a reply. An operation stays in `state.open` until it
  * finishes; `asked` is its latest request, and `harmless` says that this request cannot have changed the store.
  */
 export const etcdDriver: Driver<EtcdDriver> = {

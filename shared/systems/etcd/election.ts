@@ -57,7 +57,7 @@ export function becomeFollower(ctx: StepContext, term: number, leader: NodeId | 
   if (before !== 'follower') logEvent(ctx, 'role', `${state.self} ${change}: ${because}`);
 }
 
-/** Answers a vote or pre-vote request whose term is at least this node's. */
+/** Answers a vote or pre-vote request whose term is at least this node's (`checkTerm` in receive.ts). */
 export function onVoteRequest(ctx: StepContext, from: NodeId, message: VoteMessage): void {
   const { state } = ctx;
   const isPreVote = message.kind === 'pre-vote';
@@ -122,7 +122,7 @@ function decideClaim(ctx: StepContext, occasion: 'majority' | 'timeout'): boolea
   return option === 'lead';
 }
 
-/** Starts a pre-vote or an election. A pre-candidate neither increments its term nor records a vote. */
+/** Starts a pre-vote or an election. A pre-candidate changes neither its `term` nor its `vote`. */
 function campaign(ctx: StepContext, role: 'pre-candidate' | 'candidate', isTransfer = false): void {
   const { state } = ctx;
   const isPreVote = role === 'pre-candidate';
@@ -170,7 +170,7 @@ function tally(ctx: StepContext): boolean {
     else if (state.quorum === 1 || decideClaim(ctx, 'majority')) becomeLeader(ctx);
     return true;
   }
-  // The campaign is lost only once a majority has become impossible.
+  // Refusals end the campaign only once they have made a majority impossible.
   if (refused > countVoters(state) - state.quorum)
     becomeFollower(ctx, state.term, null, 'a majority is against it');
   return false;
@@ -178,8 +178,8 @@ function tally(ctx: StepContext): boolean {
 
 /**
  * A new leader appends an empty (no-op) entry. Only when that commits does it know which older entries are committed,
- * and only then may it serve reads, unless it is the sole voter (Ongaro 2014 §6.4). With `skipsNoOp`, both wait for the
- * next write.
+ * and only then may it confirm linearizable reads, unless it is the sole voter (read-index.ts; Ongaro 2014 §6.4). With
+ * `skipsNoOp`, both wait for its first proposal.
  */
 function becomeLeader(ctx: StepContext): void {
   const { state } = ctx;

@@ -3,7 +3,7 @@ import type { ErrorEntry } from '../system.ts';
 
 /**
  * The errors of etcd's client and `etcdctl`, verbatim (etcdserver/errors, raft.go, clientv3), each with its cause. The
- * class `fail` means that the operation had no effect, and `info` that its outcome is unknown.
+ * class `fail` means that the operation had no effect, and `info` that a write's outcome is unknown.
  */
 export const ETCD_ERRORS: readonly ErrorEntry[] = [
   {

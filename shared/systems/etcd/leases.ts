@@ -43,7 +43,7 @@ export function forgetExpiry(state: RaftState): void {
   if (state.leaseExpiry !== undefined) delete state.leaseExpiry;
 }
 
-/** A client's keep-alive is forwarded to the leader and bypasses the log. Without a leader it gets no reply. */
+/** A client's keep-alive is handled by the leader and bypasses the log. Without a leader it gets no reply. */
 export function onKeepAlive(ctx: StepContext, to: NodeId, request: number, lease: string): void {
   const { state } = ctx;
   if (state.role === 'leader')
@@ -51,7 +51,7 @@ export function onKeepAlive(ctx: StepContext, to: NodeId, request: number, lease
   else if (state.leader !== null) send(ctx, state.leader, { kind: 'renew', lease, to, request });
 }
 
-/** Handles a keep-alive that another member forwarded. */
+/** Handles a keep-alive that another member forwarded, or drops it if this node is not the leader. */
 export function onRenew(
   ctx: StepContext,
   from: NodeId,

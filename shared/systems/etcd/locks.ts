@@ -13,7 +13,7 @@ type Outputs = DriverOutput<EtcdDriver>[];
 /** concurrency.NewSession's default, 60 seconds. */
 export const LOCK_TTL_MS = 60_000;
 
-/** The lease with which this client believes it holds the lock, judging expiry by its own clock. Null if none. */
+/** The lease with which this client believes it holds the lock, or null. It may have expired at the leader. */
 export function heldSession(state: EtcdDriverState, lock: string): string | null {
   const sessions = state.sessions ?? {};
   return keysOf(sessions).find((lease) => sessions[lease]?.lock === lock && sessions[lease]?.held) ?? null;
@@ -29,7 +29,7 @@ export function openSession(state: EtcdDriverState, lease: string, lock: string)
   return { kind: 'lease-grant', lease, ttl: ttlOf(state) };
 }
 
-/** Starts the timers of a granted lease: its local expiry, and a keep-alive every third of the TTL. */
+/** Starts the timers of a granted lease: its local expiry, and the first keep-alive, after a third of the TTL. */
 export function keepAlive(state: EtcdDriverState, lease: string): Outputs {
   const ttl = ttlOf(state);
   return [
@@ -40,7 +40,7 @@ export function keepAlive(state: EtcdDriverState, lease: string): Outputs {
 
 /**
  * The next request of a lock acquisition: join the queue, wait to be first, then check that the lease has not expired
- * meanwhile. Null if the session or its lease is gone. A `lock` reply also sets the session's token.
+ * meanwhile. Null if the session or its lease is gone, or for other replies. A `lock` reply also sets the token.
  */
 export function nextLockRequest(state: EtcdDriverState, lease: string, reply: Reply): Request | null {
   const session = lookUp(state.sessions ?? {}, lease);

@@ -11,8 +11,8 @@ import type { Membership, RaftState } from './types.ts';
 import { countVoters, votersOf } from './voters.ts';
 
 /**
- * The error from a node where etcd is not listening: a spare, or a removed member that has stopped. Clients there
- * keep reconnecting until their deadline (options.go, defaultWaitForReady).
+ * The error from a node where etcd is not listening, such as a spare or a removed member. Clients there keep
+ * reconnecting until their deadline (driver-attempts.ts; options.go, defaultWaitForReady).
  */
 export const CONNECTION_REFUSED =
   'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ' +

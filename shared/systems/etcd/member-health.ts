@@ -18,9 +18,10 @@ const NOT_STARTED = 'etcdserver: re-configuration failed due to not enough start
 const NOT_IN_SYNC = 'etcdserver: can only promote a learner member which is in sync with leader';
 
 /**
- * Decides whether the leader accepts a membership change. Apart from `member-publish`, only one may be pending: etcd
- * replaces a second with an empty entry (etcd-io/raft raft.go, pendingConfIndex), so its client never gets a reply. The
- * same applies before the leader's first commit of its term (Ongaro, "bug in single-server membership changes", 2015).
+ * Decides whether the leader accepts a membership change. Apart from `member-publish`, only one may be pending. A
+ * second that passes `checkChange` is ignored, and its client gets no reply (etcd replaces it with an empty entry:
+ * etcd-io/raft raft.go, pendingConfIndex). So is one before the leader's first commit of its term (Ongaro, "bug in
+ * single-server membership changes", 2015).
  */
 export function admitChange(
   ctx: StepContext,
@@ -68,9 +69,9 @@ function checkRemoval(ctx: StepContext, node: NodeId): string | null {
   const voters = votersOf(state);
   const others = voters.filter((voter) => voter !== node);
   if (countStarted(state, others) < majorityOf(others.length)) return NOT_STARTED;
-  // Removing a member that is down cannot cost the current quorum.
+  // Removing a disconnected member cannot cost the current quorum.
   if (node !== state.self && !isConnectedSince(ctx, node, ctx.now)) return null;
-  // The healthy voters that remain must be a majority of the smaller cluster.
+  // The healthy voters, less one for the removed member, must be a majority of the smaller cluster.
   const left = countConnected(ctx, voters) - 1;
   return left < 1 + Math.floor((voters.length - 1) / 2) ? UNHEALTHY : null;
 }

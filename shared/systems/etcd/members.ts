@@ -1,7 +1,7 @@
 // What an etcd node does when it is added to the cluster or removed from it. An added member announces that it has
 // started (`publish`). A removed one stops when it applies its removal (a leader, a little later), or when a peer
-// answers it with `gone`. If it has been added again since, it replies `back`. Both messages carry the log index of the
-// change that they report.
+// answers it with `gone`. If it has been added again since, it replies `back`. `gone` carries the log index of the
+// removal, and `back` that of its sender's configuration.
 
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -79,7 +79,7 @@ export function rejectIfRemoved(ctx: StepContext, from: NodeId, { kind }: RaftMe
   return true;
 }
 
-/** A peer has applied this node's removal. If this node has been added again since, it replies to say so. */
+/** A peer has applied this node's removal. This node stops, or replies `back` if its configuration is as recent. */
 export function onGone(ctx: StepContext, from: NodeId, index: number): void {
   const { state } = ctx;
   const membership = (state.membership ??= createMembership());
@@ -103,7 +103,7 @@ export function onBack({ state }: StepContext, from: NodeId, index: number): voi
   if (membership !== undefined && removal !== undefined && removal < index) delete membership.removed[from];
 }
 
-/** Stops this member and fails its pending writes, watches and reads. The disk is left as it is. */
+/** Steps down, and fails pending writes, watches and reads. The node keeps its disk and runs on as a spare. */
 function stop(ctx: StepContext): void {
   const { state } = ctx;
   const stopped = { kind: 'error', code: 'unavailable', error: 'etcdserver: server stopped' } as const;

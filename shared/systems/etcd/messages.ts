@@ -32,8 +32,8 @@ export type Request =
   | { readonly kind: 'watch-lock'; readonly key: string; readonly lease: string };
 
 /**
- * A request with its client's deadline `until`, by the clock of the client's node. No member starts a request after its
- * deadline (gRPC's grpc-timeout and stream reset). With `requireLeader` (clientv3.WithRequireLeader), a member that
+ * A request with its client's deadline `until`. A member does not start it once its own clock has reached that time
+ * (server.ts; gRPC's grpc-timeout and stream reset). With `requireLeader` (clientv3.WithRequireLeader), a member that
  * knows of no leader rejects it, unless it has committed nothing yet.
  */
 export type TimedRequest = Request & { readonly until?: number; readonly requireLeader?: true };
@@ -63,10 +63,10 @@ export type Reply =
   /** `created`: the revision at which the session joined the queue, or null if its lease is gone. */
   | { readonly kind: 'lock'; readonly revision: number; readonly created: number | null }
   | { readonly kind: 'kept-alive'; readonly lease: string; readonly found: boolean }
-  /** The watch is established, and reports every change from revision `from` on. */
+  /** The watch is established, and starts at revision `from`. */
   | { readonly kind: 'watching'; readonly from: number }
   | { readonly kind: 'watched'; readonly events: readonly WatchEvent[] }
-  /** The reply to `watch-lock`: the session is now first in the lock's queue. */
+  /** The reply to `watch-lock`: no other session is ahead in the lock's queue. */
   | { readonly kind: 'first' }
   | { readonly kind: 'status'; readonly leader: NodeId | null }
   | { readonly kind: 'moved'; readonly leader: NodeId }
@@ -74,7 +74,7 @@ export type Reply =
   | { readonly kind: 'members'; readonly nodes: readonly NodeId[] }
   | {
       readonly kind: 'error';
-      /** A gRPC status code, or `refused` for a refused connection. */
+      /** A gRPC status code, or `refused` for a connection. `failed-precondition` stands for any final rejection. */
       readonly code: 'unavailable' | 'deadline-exceeded' | 'failed-precondition' | 'refused';
       readonly error: string;
     };

@@ -18,7 +18,7 @@ export function onReadIndex(ctx: StepContext, member: NodeId, id: number): void 
   if (context > 0) broadcastHeartbeat(ctx, context);
 }
 
-/** Queues a read. Returns the context to broadcast in a heartbeat, or 0 if no heartbeat is needed now. */
+/** Queues a read or confirms it at once. Returns the context to broadcast in a heartbeat, or 0 if none is needed. */
 function enqueue(ctx: StepContext, member: NodeId, id: number): number {
   const { state } = ctx;
   // A sole voter cannot have been replaced, so it needs no confirmation.
@@ -31,7 +31,7 @@ function enqueue(ctx: StepContext, member: NodeId, id: number): number {
     state.earlyReads.push({ member, id });
     return 0;
   }
-  // Lease read: voters elect no other leader soon after hearing from this one (raft.go, ReadOnlyLeaseBased).
+  // Lease read: assumes that voters elect nobody else soon after hearing this leader (raft.go, ReadOnlyLeaseBased).
   if (state.leaseReads) {
     confirm(ctx, { member, id, index: state.commit, context: 0 });
     return 0;

@@ -20,7 +20,7 @@ export function startRead(ctx: StepContext, waiter: ReadWaiter): void {
   if (ctx.state.readRound === null) startRound(ctx);
 }
 
-/** Requests the read index again, in case a message was lost or the leader changed. */
+/** Requests the round's read index again if it has none, in case a message was lost or the leader changed. */
 export function retryRead(ctx: StepContext): void {
   const { state } = ctx;
   if (state.readRound === null || state.readRound.index !== null) return;
@@ -101,7 +101,7 @@ function endRound(ctx: StepContext, round: ReadRound, answer: (waiter: ReadWaite
   if (ctx.state.nextReads.length > 0) startRound(ctx);
 }
 
-/** Handles another member's read-index request if this node is the leader, and otherwise forwards it. */
+/** A leader handles a forwarded read-index request. Other nodes forward it, or drop it if they know no leader. */
 export function onForwardedRead(ctx: StepContext, member: NodeId, id: number): void {
   const { state } = ctx;
   if (state.role === 'leader') onReadIndex(ctx, member, id);

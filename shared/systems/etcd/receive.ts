@@ -57,8 +57,8 @@ function checkTerm(ctx: StepContext, from: NodeId, message: TermMessage): boolea
   }
   if (term === state.term) return true;
   if (kind === 'append' || kind === 'heartbeat') {
-    // Nodes that have a leader ignore this node's vote requests, so only this reply can tell the leader about the newer
-    // term. Without it, a node that incremented its term while partitioned could never rejoin.
+    // With CheckQuorum or PreVote, this node's campaigns may never raise the leader's term, so this reply does it.
+    // Without it, a node that incremented its term while partitioned could never rejoin.
     if (state.checkQuorum || state.preVote)
       send(ctx, from, { kind: 'append-reply', term: state.term, index: 0 });
   } else if (kind === 'pre-vote') {
@@ -107,8 +107,8 @@ function dispatch(ctx: StepContext, from: NodeId, message: TermMessage): void {
 }
 
 /**
- * Accepts the sender as leader. Returns false if this node is the leader too: a lost disk can produce two in one
- * term, and in etcd they ignore each other.
+ * Accepts the sender as leader. Returns false if this node is the leader too: a lost disk or a student's wrong decision
+ * can produce two in one term, and in etcd they ignore each other.
  */
 function acceptLeader(ctx: StepContext, from: NodeId): boolean {
   const { state } = ctx;

@@ -24,10 +24,10 @@ import type { Entry, RaftMessage } from './messages.ts';
 
 /**
  * Raft (Ongaro 2014) as etcd runs it, with etcd's server around it: PreVote, CheckQuorum with the voters' lease,
- * ReadIndex, and a key-value store with revisions. Every decision needs a majority, so at most one side of a
- * partition makes progress, and every acknowledged write is in the log of every later leader.
+ * ReadIndex, and a key-value store with revisions. Unless a disk is lost or a student overrules Raft, at most one side
+ * of a partition commits writes, as that takes a majority, and every later leader has every acknowledged write.
  *
- * The simulator calls `init` whenever a member starts, and `step` for each message, timer and client request. A step
+ * The simulator calls `init` whenever a member starts, and `step` for each input, e.g. a message or timer. A step
  * runs the input's handler, then lets the server apply what has been committed and answer its clients.
  */
 export const raft: Protocol<Raft> = {
@@ -146,7 +146,7 @@ const handlers: Handlers<Raft, StepContext> = {
   closed: (ctx, from) => loseConnection(ctx.state, from),
 };
 
-/** True if this input can lead to a decision that students may make by hand: granting a vote or claiming leadership. */
+/** False if this input cannot lead to a decision that students may make: granting a vote or claiming leadership. */
 function mayDecide({ role, elapsed, timeout }: RaftState, input: Input<Raft>): boolean {
   if (input.kind === 'timer')
     return role === 'candidate' && (input.timer === 'election' || elapsed + 1 >= timeout);
@@ -223,7 +223,7 @@ function tick(ctx: StepContext): void {
   }
 }
 
-/** A leader that has not heard from a majority for an election timeout steps down: it may have been replaced. */
+/** Clears the `active` flags. Steps down unless a majority had replied: this leader may have been replaced. */
 function checkQuorum(ctx: StepContext): void {
   const { state } = ctx;
   let active = 1;

@@ -40,12 +40,12 @@ export function broadcastAppend(ctx: StepContext): void {
   }
 }
 
-/** The follower's side: appends if its log matches at `prevIndex`, or rejects with a hint. Skips a stale append. */
+/** The follower's side: appends if its log matches at `prevIndex`, or rejects with a hint, unless it is stale. */
 export function onAppend(ctx: StepContext, from: NodeId, message: AppendMessage): void {
   const { state } = ctx;
   const { prevIndex, prevTerm, entries } = message;
   if (prevIndex < state.commit) {
-    // A stale append. The logs already match up to the commit index.
+    // An append that starts below the commit index counts as stale. The logs already match up to that index.
     send(ctx, from, { kind: 'append-reply', term: state.term, index: state.commit });
     return;
   }
@@ -84,7 +84,7 @@ export function onAppendReply(ctx: StepContext, from: NodeId, peer: Peer, index:
 }
 
 /**
- * Sends TimeoutNow to the target of a leadership transfer if its log is complete; any earlier, it would lose the
+ * Sends TimeoutNow to the target of a leadership transfer if its log is complete; any earlier, it could lose the
  * election. Returns true if sent.
  */
 export function sendTimeoutNow(ctx: StepContext, transferee: NodeId): boolean {
@@ -94,7 +94,7 @@ export function sendTimeoutNow(ctx: StepContext, transferee: NodeId): boolean {
   return true;
 }
 
-/** Backs up to where the logs may match. This takes at most one probe per term in the leader's log. */
+/** Backs up to where the logs may match, unless the rejection is stale. It takes at most one probe per term. */
 export function onAppendReject(
   ctx: StepContext,
   from: NodeId,
@@ -116,7 +116,7 @@ export function onAppendReject(
   sendAppend(ctx, from, peer, true);
 }
 
-/** A heartbeat reply unpauses the follower and triggers the retransmission of lost appends. */
+/** A heartbeat reply unpauses the follower, triggers the retransmission of lost appends, and may confirm reads. */
 export function onHeartbeatReply(ctx: StepContext, from: NodeId, peer: Peer, context: number): void {
   peer.active = true;
   peer.paused = false;

@@ -30,7 +30,7 @@ import type {
   TimedRequest,
 } from './messages.ts';
 
-/** gRPC reports Unavailable, but the request is never proposed (v3rpc/interceptor.go), so it has no effect. */
+/** Real etcd reports Unavailable. The request is never proposed (v3rpc/interceptor.go), so here it fails outright. */
 const NO_LEADER: Reply = {
   kind: 'error',
   code: 'failed-precondition',
@@ -118,7 +118,7 @@ function onChange(ctx: StepContext, from: NodeId, id: number, request: Command, 
 
 /**
  * Handles a forwarded proposal. Simulated links may duplicate messages, unlike TCP, and a duplicate would be
- * applied twice, so duplicate and out-of-order proposals are dropped.
+ * applied twice, so duplicate and out-of-order proposals are dropped, as are those of non-members.
  */
 export function onPropose(
   ctx: StepContext,
@@ -131,7 +131,7 @@ export function onPropose(
   propose(ctx, from, message.proposal);
 }
 
-/** Fails a request that timed out. A proposal that never entered Raft is withdrawn, so it has no effect. */
+/** Fails a request that timed out. A proposal still waiting here for a leader is withdrawn, so it has no effect. */
 export function onRequestTimeout(ctx: StepContext, count: number): void {
   const { state } = ctx;
   const id = proposalId(state, count);
@@ -148,7 +148,7 @@ export function onRequestTimeout(ctx: StepContext, count: number): void {
   }
 }
 
-/** Runs at the end of every step: the server processes Raft's progress, as etcd does with Raft's Ready. */
+/** Ends each step in replica.ts: the server processes Raft's progress, as etcd does with Raft's Ready. */
 export function advanceServer(ctx: StepContext): void {
   const { state } = ctx;
   if (state.leader !== state.seenLeader) onLeaderChange(ctx);

@@ -38,7 +38,7 @@ export function noteContact(ctx: StepContext, from: NodeId): void {
   peer.heardAt = ctx.now;
 }
 
-/** True if a follower has not been connected to its leader, or a leader to a majority, ever since `start`. */
+/** True if a connection to the known leader, or at the leader to a majority, has not lasted since `start`. */
 function hasLostConnection(ctx: StepContext, start: number): boolean {
   const { state } = ctx;
   if (state.leader === null) return false;

@@ -43,9 +43,9 @@ export function abortTransfer(ctx: StepContext): void {
 }
 
 /**
- * Starts a leadership transfer (Ongaro 2014 §3.10; raft.go, MsgTransferLeader). The leader stops accepting
- * proposals, brings the target's log up to date, and tells it to campaign at once. The target must still win an
- * ordinary election, so this is safe.
+ * Starts a leadership transfer (Ongaro 2014 §3.10; raft.go, MsgTransferLeader), or cancels it if the target is this
+ * node. The leader stops accepting proposals (propose.ts), brings the target's log up to date, and tells it to campaign
+ * at once. The target must still win an election, so this is safe.
  */
 function startTransfer(ctx: StepContext, node: NodeId): void {
   const { state } = ctx;

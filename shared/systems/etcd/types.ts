@@ -5,7 +5,7 @@ import type { Entry, Proposal, RaftMessage, Reply, Request, TimedRequest } from 
 
 // The state of one etcd member. It has two layers: the Raft node, which elects a leader and replicates the log, and the
 // server around it, which applies committed entries to the key-value store and answers clients. "Ongaro 2014" is the
-// Raft dissertation. Wherever a client is waiting, `to` is its node and `request` the ID that the reply must carry.
+// Raft dissertation. In a record with `to` and `request`, they are a waiting client's node and its request's ID.
 
 /** The types with which the simulator runs this protocol. `knobs` are its settings; `durable` survives a crash. */
 export type Raft = {
@@ -21,7 +21,7 @@ export type Raft = {
 export type RaftKnobs = {
   /** The heartbeat interval in ms, which is also one tick of Raft's logical clock. */
   readonly heartbeatMs: number;
-  /** The election timeout in ms. Each node picks a random timeout from one to just under two times this. */
+  /** The election timeout in ms, rounded down to ticks. Each node picks one to just under two times that at random. */
   readonly electionMs: number;
   /** Check that an election can be won before incrementing the term (Ongaro 2014 §9.6). */
   readonly preVote: boolean;
@@ -31,7 +31,7 @@ export type RaftKnobs = {
   readonly readMode: 'read-index' | 'lease';
   /** A new leader appends an empty entry, so that it can commit without waiting for a write (Ongaro 2014 §6.4). */
   readonly electionNoOp: boolean;
-  /** How many members, counted from the end of the list, are learners. */
+  /** How many initial members, counted from the end of the list, are learners. */
   readonly learners: number;
   /** Reject membership changes that could lose the quorum. */
   readonly strictReconfigCheck: boolean;
@@ -77,15 +77,15 @@ export type Peer = {
   next: number;
   /** `probe`: one append at a time until the logs match. `replicate`: appends are pipelined. */
   mode: 'probe' | 'replicate';
-  /** No appends are sent while this is set. A heartbeat reply, or an append reply that is not stale, clears it. */
+  /** Blocks appends. Cleared by a heartbeat reply, a non-stale append reply or rejection, or a transfer to the peer. */
   paused: boolean;
   /** True if the peer has replied since the last quorum check. */
   active: boolean;
   /** The highest `readContext` (see RaftState) that the peer has echoed in a heartbeat reply in this term. */
   readAck: number;
-  /** When the peer's last message arrived, in ms. Reset to now on starting or becoming leader; negative if lost. */
+  /** When the peer's last message arrived, in ms. Reset on starting or becoming leader; negative if lost or new. */
   heardAt: number;
-  /** When the connection came up, in ms. Over five seconds of silence count as a break (rafthttp's read timeout). */
+  /** When the connection came up, in ms. Over 5 s of unexpected silence is a break (rafthttp's read timeout). */
   connectedSince: number;
   /** The sequence number of the last proposal accepted from the peer, to drop duplicates. */
   serial: number;
@@ -125,7 +125,7 @@ export type RaftState = {
   readonly laxReconfig?: true;
   /** Set while a member that lost its disk asks its peers whether it has run before. It takes no part in Raft. */
   isBootstrapping?: true;
-  /** Set after a restart, until the `member-publish` proposal with this ID is applied. Client `requests` wait. */
+  /** Set on a restart, unless `skipsNoOp`, until the `member-publish` with this ID is applied. `requests` wait. */
   startup?: { proposal: string; requests: HeldRequest[] };
   /** Counts this node's starts, from 1. It keeps IDs unique across restarts. */
   readonly incarnation: number;
@@ -152,7 +152,7 @@ export type RaftState = {
 
   role: Role;
   leader: NodeId | null;
-  /** Ticks since the election timer was reset. At the leader, ticks since the last quorum check or transfer start. */
+  /** Ticks since the election timer was reset. A leader resets it every `electionTicks`, and when a transfer starts. */
   elapsed: number;
   /** The randomized election timeout, in ticks. */
   timeout: number;
@@ -174,9 +174,9 @@ export type RaftState = {
 
   /** The key-value store. This field and those below belong to etcd's server, not to Raft. */
   readonly store: Store;
-  /** The leader as the server layer knows it. Differs from `leader` only within a step. */
+  /** The leader as the server layer knows it. `advanceServer` (server.ts) copies it from `leader`. */
   seenLeader: NodeId | null;
-  /** When this node last became leader, by its own clock; null if it never did. */
+  /** When this node last became leader, by its own clock; null if it has not since it started. */
   electedAt: number | null;
   /** The counter behind proposal IDs. */
   proposals: number;
@@ -191,7 +191,7 @@ export type RaftState = {
   /** Reads are batched: `readRound` is the batch in progress, and `nextReads` have arrived since it began. */
   nextReads: ReadWaiter[];
   readRound: ReadRound | null;
-  /** When the leader next proposes to revoke each lease, by its clock. Absent until it times a lease. */
+  /** When the leader next proposes to revoke each lease, by its clock. Deleted when the leader changes. */
   leaseExpiry?: Table<number>;
   /** The watches at this member. Absent if there are none. */
   watchers?: Watcher[];

@@ -26,7 +26,7 @@ export function watchKey(
   add(ctx, { kind: 'key', to, request, key, from });
 }
 
-/** Replies once the session with this lease is first in the lock's queue. */
+/** Replies once no other session is ahead of this lease in the lock's queue, even if the lease itself is gone. */
 export function watchLock(ctx: StepContext, to: NodeId, request: number, lock: string, lease: string): void {
   add(ctx, { kind: 'lock', to, request, lock, lease });
 }

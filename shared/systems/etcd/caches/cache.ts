@@ -93,8 +93,8 @@ const handlers: Handlers<CacheShape, Context> = {
 
 /**
  * A client that keeps a copy of the store by watching all keys at one member (its "hub"), as a Kubernetes API server
- * does. It has no log and no vote. It answers serializable reads itself, and forwards other requests, or refuses them
- * while its member is not answering.
+ * does. It has no log and no vote. It answers serializable reads itself. It refuses other requests while its member is
+ * not answering, and otherwise forwards them unless their deadline has passed.
  */
 export const cache: NodeRole<CacheShape> = {
   init: (config, durable) => ({
@@ -170,12 +170,12 @@ function onRequest(ctx: Context, id: number, { until, ...request }: TimedRequest
 
 function onAnswer(ctx: Context, { id, reply: answer }: Answer): void {
   const { state } = ctx;
-  // A watch is confirmed first and answered later.
+  // `watching` only confirms a watch, whose events come later.
   if (answer.kind !== 'watching') state.forwarded = state.forwarded.filter((request) => request.id !== id);
   reply(ctx, state.attachment.self, id, answer);
 }
 
-/** Fails the requests forwarded over a lost connection. The client retries reads; a write's outcome is unknown. */
+/** Fails the open requests to a lost or silent member. The client retries reads; a write's outcome is unknown. */
 function interruptRequests(ctx: Context, member: NodeId): void {
   const { state } = ctx;
   for (const request of state.forwarded) {

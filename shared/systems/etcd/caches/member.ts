@@ -39,7 +39,7 @@ interface MemberShape extends ProtocolTypes {
 type MemberState = {
   readonly raft: RaftState;
   readonly feed: Feed;
-  /** The ID of each cache's latest request. A link may duplicate a request, which must not be applied twice. */
+  /** Each cache's highest request ID. Requests up to it are dropped, so that a duplicate is not applied twice. */
   readonly lastRequests: Table<number>;
 };
 

@@ -38,7 +38,7 @@ export function sync(ctx: StepContext, to: NodeId | null, connection: string, xi
   answerSyncs(ctx, role);
 }
 
-/** Commits in order whatever a quorum has acknowledged. */
+/** If the leader is serving, commits in order whatever a quorum has acknowledged, and answers the syncs now due. */
 export function commit(ctx: StepContext, role: Leading): void {
   const { state } = ctx;
   if (role.phase !== 'serve') return;

@@ -1,5 +1,5 @@
-// ZooKeeper's quorums and dynamic reconfiguration: which servers vote. `state.configurations` lists the voter sets in
-// the log, and `state.inForce` is the latest known to be committed. Each is identified by its transaction ID (zxid).
+// ZooKeeper's quorums and dynamic reconfiguration: which servers vote. `state.configurations` lists the initial and
+// logged voter sets, and `state.inForce` is the latest known to be committed. Each has its transaction's ID (zxid).
 
 import type { NodeId } from '../../sim/operation.ts';
 import type { ErrorCode } from './api.ts';

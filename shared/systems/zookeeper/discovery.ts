@@ -94,8 +94,8 @@ function synchronise(ctx: StepContext, role: Leading, from: NodeId, learner: Lea
 
 /**
  * A learner has accepted the epoch. `currentEpoch` is null if it had done so before, and then it does not count towards
- * the quorum. While it awaits that quorum, the leader gives up if a voter that counts has a newer history. A latecomer
- * is synchronized at once.
+ * the quorum. While it awaits that quorum, the leader gives up if a learner that counts and may lead has a newer
+ * history. A latecomer is synchronized at once.
  */
 export function onAckEpoch(
   ctx: StepContext,

@@ -45,7 +45,7 @@ export type ZooKeeperDriverState = {
   locks: Table<string>;
 };
 
-/** The requests that write. If their reply is lost, the outcome is unknown. */
+/** The requests that write. If their reply is lost, the outcome is unknown, except in a lock acquisition. */
 const WRITE_KINDS: readonly ClientRequest['kind'][] = ['set', 'create', 'delete', 'reconfig'];
 
 /** The most servers that a connect string names. */
@@ -78,7 +78,7 @@ function init({ self, nodes, knobs }: Config<ZooKeeperDriverKnobs>): ZooKeeperDr
   };
 }
 
-/** The local server, followed by the next ones in the node list. */
+/** The local server, followed by the next ones in the node list, up to `SERVERS_MAX` in all. */
 function connectString(self: NodeId, nodes: readonly NodeId[]): NodeId[] {
   const index = nodes.indexOf(self);
   return [...nodes.slice(index), ...nodes.slice(0, index)].slice(0, SERVERS_MAX);
@@ -195,7 +195,7 @@ function onConnectionLoss(step: Step, open: OpenOperation): void {
   finish(step, open, { class: open.hasChanged ? 'info' : 'fail', error });
 }
 
-/** A watch has fired: the operations waiting for it check again. */
+/** A watch has fired: waiting watches of that path, and waiting locks on a key above it, check again. */
 function onChanged(step: Step, path: string): void {
   for (const open of waitingOperations(step)) {
     const { kind, key } = open.operation;

@@ -58,7 +58,7 @@ function initialVote(state: ZabState): Vote {
   return { leader: self, sid: nodes.indexOf(self) + 1, zxid: lastZxid(state), epoch: currentEpoch };
 }
 
-/** No notification has arrived for a while: resend the vote, and double the wait. */
+/** No voter has been heard from for a while: resend the vote, and double the wait, up to `WAIT_MAX`. */
 export function onNotifyTimer(ctx: StepContext): void {
   const { role } = ctx.state;
   if (role.kind !== 'looking') return;
@@ -73,7 +73,7 @@ export function onAnnounceTimer(ctx: StepContext): void {
   if (role.kind === 'looking') notifyAll(ctx, role);
 }
 
-/** Ends the election if no better vote has arrived since a quorum agreed. Returns the leader, or null. */
+/** Ends the election if no better vote or later round has come since a quorum agreed. Returns the leader, or null. */
 export function onFinalizeTimer(ctx: StepContext): NodeId | null {
   const { role } = ctx.state;
   if (role.kind !== 'looking' || !role.finalizing) return null;
@@ -97,7 +97,7 @@ export function onNotification(ctx: StepContext, from: NodeId, message: Notifica
     return null;
   }
   if (!isVoter(state, from)) {
-    // A non-voter's vote is ignored, but it gets a reply if it is looking for a leader.
+    // A non-voter's vote is ignored, but it may get a reply if it is looking for a leader.
     if (message.state === 'looking') answerLooking(ctx, role, from, message);
     return null;
   }
@@ -146,7 +146,7 @@ function checkQuorum(ctx: StepContext, role: Looking): void {
   setTimer(ctx, 'finalize', WAIT_MIN);
 }
 
-/** Handles a vote from a server that has a leader. This server joins if a quorum agrees and the leader confirms. */
+/** Handles a vote from a server that has a leader. If `hasEstablishedLeader`, this ends the election. */
 function onSettledVote(ctx: StepContext, role: Looking, from: NodeId, message: Notification): NodeId | null {
   const { state } = ctx;
   const { vote, round } = message;

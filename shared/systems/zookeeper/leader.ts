@@ -51,7 +51,7 @@ export function onInitTimer(ctx: StepContext): void {
   ctx.quit = `Waiting for a quorum of followers, only synced with sids: [ ${syncedWith(ctx, role)} ]`;
 }
 
-/** Runs every half tick and pings the learners. On each full tick, it also checks its quorum and expires sessions. */
+/** Pings the learners every half tick. A full tick first drops silent ones, checks the quorum and expires sessions. */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;
   const { role } = state;
@@ -93,7 +93,7 @@ export function onLearnerGone(ctx: StepContext, from: NodeId, why: string): void
   if (role.kind === 'leading') removeLearner(ctx, role, from, why);
 }
 
-/** Closes all learner connections, so that the followers learn at once that this server no longer leads. */
+/** Cancels the leader's timers and closes its learner connections, so that reachable learners notice at once. */
 export function closeLearners(ctx: StepContext, role: Leading): void {
   cancelTimer(ctx, 'tick');
   cancelTimer(ctx, 'init');

@@ -39,7 +39,7 @@ type Caller = {
 
 /** In place of TCP's retransmission, an unanswered request causes pings: two at this interval, which then doubles. */
 const RETRANSMIT_PING_MS = 840;
-/** An unanswered connection attempt is repeated after this delay, as TCP's first SYN is. */
+/** An unanswered connection attempt is repeated after this delay, like TCP's SYN, except to the first server. */
 export const CONNECT_RETRY_MS = 1000;
 
 /** How long a server may be silent: ClientCnxn's connectTimeout, and its readTimeout once connected. */

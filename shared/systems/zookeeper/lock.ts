@@ -13,7 +13,7 @@ export function firstLockRequest({ key, id, value }: Operation): ClientRequest {
   return { kind: 'create', path: ownPrefix(key, id), value: value ?? id, ephemeral: true, sequential: true };
 }
 
-/** The next step of an acquisition: create our znode, list the contenders, watch the predecessor, and list again. */
+/** The next step: create our znode, list the contenders, watch the predecessor, list again. Sets `path`, `token`. */
 export function onLockAnswer(open: OpenOperation, answer: Answer): NextStep {
   const { key } = open.operation;
   switch (answer.kind) {
@@ -48,7 +48,7 @@ function onContenders(open: OpenOperation, names: readonly string[]): NextStep {
   const queue = [...names].sort((a, b) => sequenceNumberOf(a) - sequenceNumberOf(b));
   const position = queue.findIndex((name) => `${key}/${name}`.startsWith(ownPrefix(key, id)));
   const own = queue[position];
-  // Our znode is missing, so the create request was lost: send it again.
+  // Our znode is missing, e.g. because the create request was lost: send it again.
   if (own === undefined) return { kind: 'ask', request: firstLockRequest(open.operation) };
   open.path = `${key}/${own}`;
   // The reply to the create was lost, so fetch the znode to learn its token.

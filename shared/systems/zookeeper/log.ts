@@ -28,7 +28,7 @@ export function append(ctx: StepContext, transaction: Transaction): void {
   markDirty(ctx);
 }
 
-/** Records a logged configuration, whose quorum is now required too (QuorumPeer.setLastSeenQuorumVerifier). */
+/** Records a logged configuration, whose quorum `isQuorum` then requires too (QuorumPeer.setLastSeenQuorumVerifier). */
 export function noteConfiguration(state: ZabState, { zxid, change }: Transaction): void {
   if (change.kind !== 'reconfig') return;
   const before = state.configurations ?? [{ zxid: 0, voters: state.nodes }];

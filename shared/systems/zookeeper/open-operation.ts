@@ -11,7 +11,7 @@ export type OpenOperation = {
   xid: number;
   /** True once it has submitted a write. A connection loss then makes the outcome unknown, except for a lock. */
   hasChanged: boolean;
-  /** For a watch: the zxid of the key's last change (0 if absent), or null until that is known. */
+  /** For a watch: the zxid of the key's last change when it was first read (0 if absent), or null until then. */
   seen: number | null;
   /** For a lock: the path of its znode, once known. `token` is that znode's creation zxid. */
   path: string | null;

@@ -145,7 +145,7 @@ function create(path: string, value: StoredValue, ephemeral: boolean): NextStep 
   return { kind: 'ask', request: { kind: 'create', path, value, ephemeral, sequential: false } };
 }
 
-/** Writes conditionally on what was read. Fails with BadVersion, NoNode or NodeExists if that has changed. */
+/** Writes if the znode is still at the version read, or still absent. Otherwise: BadVersion, NoNode or NodeExists. */
 function store(path: string, value: StoredValue, found: Znode | null): NextStep {
   if (found === null) return create(path, value, false);
   return { kind: 'ask', request: { kind: 'set', path, value, version: found.version } };

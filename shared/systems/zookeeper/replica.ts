@@ -35,7 +35,7 @@ import type { Vote, Zab, ZabDurable, ZabKnobs, ZabMessage, ZabState, ZabTimer } 
  * around it. The server with the most recent history is elected, and orders all writes. Every write needs a quorum,
  * but reads come from each server's own memory, and so may be stale.
  *
- * The simulator calls `init` whenever a server starts, and `step` for each message, timer and client request. This
+ * The simulator calls `init` whenever a server starts, and `step` for each input, e.g. a message or timer. This
  * file routes them, and moves the server between its roles: looking (an election), following and leading.
  */
 export const zab: Protocol<Zab> = {

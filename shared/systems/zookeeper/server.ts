@@ -182,7 +182,7 @@ function isRead(request: ClientRequest | (ClientBody & { kind: 'connect' })): re
   return request.kind === 'get' || request.kind === 'exists' || request.kind === 'children';
 }
 
-/** Reads from this server's memory alone, so the result may be stale. Also sets the requested watch. */
+/** Reads from this server's memory alone, so the result may be stale. Sets the requested watch, except on NoNode. */
 function read({ tree }: ZabState, client: ClientConnection, { kind, path, watch }: Read): Answer {
   if (kind === 'children') {
     if (watch) client.watches.push({ kind: 'children', path });

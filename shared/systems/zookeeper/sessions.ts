@@ -3,7 +3,8 @@ import type { Leading, ZabState } from './types.ts';
 
 /**
  * Records activity in a client's session. Only the leader expires sessions (SessionTrackerImpl): it moves the session's
- * expiry to the first tick after its timeout. A follower notes the session, and reports it in its next ping reply.
+ * expiry to the first tick after its timeout, counted from the last full tick. A follower notes the session, and
+ * reports it in its next ping reply.
  */
 export function touchSession(state: ZabState, session: string): void {
   const { role } = state;

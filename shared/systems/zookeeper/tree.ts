@@ -16,7 +16,7 @@ export type Tree = {
   readonly sessions: Table<number>;
 };
 
-/** The change that a transaction makes. `session` is the requesting session, and a `version` of -1 matches any. */
+/** The change that a transaction makes. `session` requested it, or is opened or closed. A `version` of -1 is any. */
 export type Change =
   | { readonly kind: 'create-session'; readonly session: string; readonly timeout: number }
   | { readonly kind: 'close-session'; readonly session: string }

@@ -157,7 +157,7 @@ export type Looking = {
   readonly settled: Table<ReceivedVote>;
   /** How long to wait for a notification before resending this node's vote, in ms. Doubles up to a limit. */
   patience: number;
-  /** True while a quorum agrees, during the final wait for a better vote. */
+  /** True during the final wait for a better vote, which begins once a quorum agrees. */
   finalizing: boolean;
   /** True once it has begun to serve reads without a leader. */
   readOnly: boolean;
@@ -222,7 +222,7 @@ export type Learner = {
   counts: boolean;
   /** Its last zxid when it accepted the epoch. */
   zxid: number;
-  /** The highest zxid that it has acknowledged as on disk. */
+  /** The highest zxid that it has acknowledged. The history is acknowledged with the epoch's first zxid, counter 0. */
   acknowledged: number;
   /** The tick after which it is dropped. Once it is synced, each of its messages postpones this. */
   deadline: number;

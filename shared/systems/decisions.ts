@@ -42,7 +42,7 @@ type Decisions = {
     facts: Votes & {
       readonly seat: string;
       readonly customer: Value;
-      /** The seat's owner, if this node or a responding node knows of one. */
+      /** Another customer who owns the seat, if this node or a responding node knows of one. */
       readonly soldTo: StoredValue;
       /** How often this customer has been asked to wait. */
       readonly waits: number;

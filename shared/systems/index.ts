@@ -24,7 +24,7 @@ import type { RunnableSystem } from './system.ts';
 import { twoPhaseCommitSystem } from './textbook/two-phase-commit/two-phase-commit.ts';
 import { voldemort } from './voldemort/voldemort.ts';
 
-/** Every system a class can choose, in the order in which they are offered. */
+/** The systems that a class can choose, in the order offered. Those of stores/ and program/ are not listed here. */
 export const SYSTEMS: readonly RunnableSystem[] = [
   etcd,
   zooKeeper,

@@ -63,6 +63,7 @@ function refuseValue(domain: OptionDomain, value: OptionValue): string | null {
       if (domain.choices.some((choice) => choice === value)) return null;
       return `: ${shown} is not one of ${domain.choices.join(', ')}`;
     case 'integer':
+      // Any number here is whole: the schema of `Value` (sim/operation.ts) admits no others.
       if (typeof value === 'number' && value >= domain.min && value <= domain.max) return null;
       return `: ${shown} is not a whole number from ${domain.min} to ${domain.max} (${domain.unit})`;
     case 'value':

@@ -9,7 +9,7 @@ import type { OperationOption } from './options.ts';
 // The interface through which the rest of the product sees a simulated database (`System`), and the validation of its
 // settings, which the code calls knobs. A "side" is a group of nodes that can reach each other during a partition.
 
-/** A system setting that a teacher can change, with the real system's default and its source. */
+/** A system setting that a teacher can change, with its default (usually the real system's) and a source. */
 export type Knob = {
   readonly name: string;
   /** One sentence that explains its effect. */
@@ -98,9 +98,9 @@ export interface System {
   judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus;
   /** For systems with per-key or per-shard availability: what clients among `members` can do with this key. */
   judgeKey?(key: string, members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): KeyService;
-  /** The nodes that store a key, in the order they are contacted when all are up. Null if it has no fixed nodes. */
+  /** The nodes that store a key, in the system's placement order. Null if it has no fixed nodes. */
   placement?(key: string, nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[] | null;
-  /** The voting nodes, in systems where not every node votes. */
+  /** The voting nodes, in systems where not every node votes. etcd's list includes its learners. */
   voters?(nodes: readonly NodeId[], knobs: Knobs): readonly NodeId[];
   /** The system's own sites, such as Regions; fewer than two if it has none. */
   sites?(nodes: readonly NodeId[], knobs: Knobs): readonly (readonly NodeId[])[];
@@ -133,7 +133,7 @@ export function latestVoters(members: readonly SideMember[], initial: readonly N
   return latest?.voters ?? initial;
 }
 
-/** Invalid settings. The message names the field and the valid values. */
+/** Invalid settings. The message names the field and says what is wrong. */
 export class KnobError extends Error {
   override readonly name = 'KnobError';
 }

@@ -11,10 +11,10 @@ import { clearSource } from './sync-source.ts';
 const NOOP_MS = 10_000;
 
 /**
- * Primary catch-up: before it accepts writes, a new primary fetches any entries that other members have and it lacks.
- * This is not needed for safety, since no majority has them, but it reduces rollbacks. checkCatchUp waits until a
- * heartbeat to every member has succeeded or failed, so an unreachable member, such as the old primary, costs up to ten
- * seconds (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
+ * Primary catch-up: before it accepts writes, a new primary fetches any entries that other members have and it lacks
+ * (fetch.ts). This is not needed for safety, since no majority has them, but it reduces rollbacks. checkCatchUp waits
+ * until a heartbeat to every member has succeeded or failed, so an unreachable member, such as the old primary, costs
+ * up to ten seconds (TopologyCoordinator::latestKnownOpTimeSinceHeartbeatRestart).
  */
 export function startCatchUp(ctx: StepContext): void {
   const { state } = ctx;
@@ -23,7 +23,7 @@ export function startCatchUp(ctx: StepContext): void {
   for (const other of state.others) {
     const peer = state.peers[other];
     if (peer === undefined) continue;
-    // Restart the peer's liveness timeout. `updated` becomes true when the heartbeat succeeds or fails.
+    // Restart the peer's liveness timeout. heartbeat.ts sets `updated` again when the heartbeat succeeds or fails.
     peer.silence = 0;
     peer.updated = false;
     sendHeartbeat(ctx, other);

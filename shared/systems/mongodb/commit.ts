@@ -17,7 +17,7 @@ export function advanceCommitPoint(ctx: StepContext): void {
     .filter((voter) => !state.set.arbiters.includes(voter))
     .map((voter) => knownOpTime(state, voter))
     .sort((a, b) => compareOpTimes(b, a));
-  // The positions are sorted newest first, so this is the newest one that a majority has reached.
+  // The positions are sorted newest first, so this is the newest one that `writeMajority` of them have reached.
   const reached = opTimes[state.set.writeMajority - 1];
   if (reached === undefined || reached.term !== state.term || reached.index <= state.commit) return;
   const from = state.commit + 1;

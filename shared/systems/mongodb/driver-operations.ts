@@ -99,7 +99,7 @@ function retransmitDelay({ silence, opens }: OpenOperation): number {
   return opens ? Math.min(pause, CONNECT_TIMEOUT_MS - silence) : pause;
 }
 
-/** Finishes with an error. A read has definitely failed; a write only if no attempt can have taken effect. */
+/** Finishes with an error. A read has definitely failed; any other command only if no attempt can have taken effect. */
 export function fail(state: MongoDriverState, open: OpenOperation, error: string): DriverOutputs {
   const isIndeterminate = open.doubtful && open.command.kind !== 'find';
   return finish(state, open, { class: isIndeterminate ? 'info' : 'fail', error });

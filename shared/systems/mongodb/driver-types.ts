@@ -19,7 +19,7 @@ export type DriverOutputs = DriverOutput<MongoDriver>[];
 export type MongoDriverKnobs = {
   /** How long an operation may wait for a suitable server, in ms. */
   readonly serverSelectionTimeoutMS: number;
-  /** Retry a write once after a retryable error. */
+  /** Retry a write once after a retryable error or a network error. */
   readonly retryWrites: boolean;
   readonly arbiters: number;
 };
@@ -46,7 +46,7 @@ export type MongoDriverState = {
 /** A member as its monitor last saw it. */
 export type Server = {
   type: ServerType | 'unknown';
-  /** The topologyVersion (a counter of state changes) of its last reply. If null, `hello` is answered at once. */
+  /** Its last topologyVersion (a counter of state changes). Null to start afresh: `hello` is then answered at once. */
   version: string | null;
   /** The request ID of the outstanding `hello`, or 0. */
   request: number;

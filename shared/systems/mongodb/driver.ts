@@ -38,9 +38,9 @@ import { describeReply, describeRequest } from './words.ts';
 
 /**
  * MongoDB's Node.js driver. It monitors every member, sends writes to the primary, routes reads by their read
- * preference, and retries once after a failover. A retried write carries the same transaction number, so it is
- * applied only once (mongodb/specifications: server discovery and monitoring, server selection, retryable writes
- * and reads).
+ * preference, and may retry once after a retryable or network error. A retried write carries the same transaction
+ * number, so it is applied only once (mongodb/specifications: server discovery and monitoring, server selection,
+ * retryable writes and reads).
  */
 export const mongoDriver: Driver<MongoDriver> = {
   outlivesServer: true,

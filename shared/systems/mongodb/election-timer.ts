@@ -1,4 +1,4 @@
-// A MongoDB secondary's election timeout. If the timer expires, the member stands for election (election.ts).
+// A MongoDB secondary's election timeout. If the timer expires, the member tries to start an election (election.ts).
 
 import { randomBelow } from '../../base/random.ts';
 import { priorityOf } from './config.ts';

@@ -50,7 +50,7 @@ export function onVote(ctx: StepContext, from: NodeId, message: Extract<Message,
 
 /**
  * Schedules an election against the current primary. If this member has the higher priority, that is one election
- * timeout from now. Otherwise it is in 30 s, if the primary is still catching up and is behind this member
+ * timeout from now. Otherwise it is in 30 s, if this member is ahead of the primary and has no entry of this term
  * (TopologyCoordinator::_updatePrimaryFromHBDataV1).
  */
 export function considerTakeover(ctx: StepContext): void {
@@ -63,7 +63,7 @@ export function considerTakeover(ctx: StepContext): void {
   setTimer(ctx, 'takeover', outranks ? state.knobs.electionTimeoutMillis : CATCH_UP_TAKEOVER_DELAY_MS);
 }
 
-/** Starts the scheduled takeover if its reason still holds, unless another member is known to be ahead. */
+/** Starts the scheduled takeover if either reason for one holds now, unless another member is known to be ahead. */
 export function onTakeoverTimer(ctx: StepContext): void {
   const { state } = ctx;
   if (!state.takeover) return;
@@ -78,7 +78,7 @@ export function onTakeoverTimer(ctx: StepContext): void {
 function campaign(ctx: StepContext, because: string): void {
   const { state } = ctx;
   if (state.role !== 'secondary' || priorityOf(state.set, state.knobs, state.self) === 0) return;
-  // Abandon the previous round, which lasts one election timeout at most (vote_requester.cpp).
+  // Abandon the previous round. In MongoDB a round lasts one election timeout at most (vote_requester.cpp).
   state.campaign = null;
   const reachable = state.set.voters.filter(
     (voter) => voter === state.self || state.peers[voter]?.up === true,
@@ -159,7 +159,7 @@ function voteRefusal(
 }
 
 /**
- * A healthy primary whose priority is at least the candidate's. An arbiter then refuses its vote, so that two
+ * A healthy primary other than the candidate, with at least its priority. An arbiter then refuses its vote, so that two
  * members that cannot reach each other do not keep deposing each other.
  */
 function betterPrimary(state: MemberState, candidate: NodeId): NodeId | null {

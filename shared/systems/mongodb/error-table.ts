@@ -3,7 +3,8 @@ import type { ErrorEntry } from '../system.ts';
 
 /**
  * The errors of MongoDB's server and its Node.js driver, verbatim, each with its cause. Class `fail` means that the
- * operation definitely had no effect, and `info` that it may have taken effect.
+ * operation definitely had no effect, and `info` that it may have taken effect. The class listed is the usual one:
+ * `fail` in driver-operations.ts decides it for each operation.
  */
 export const MONGODB_ERRORS: readonly ErrorEntry[] = [
   {

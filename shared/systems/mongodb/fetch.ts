@@ -70,7 +70,7 @@ export function onFetchClosed(ctx: StepContext, from: NodeId): void {
   if (state.source === from) fetch(ctx, from);
 }
 
-/** Serves a fetch. If there is nothing new, it is held for up to half an election timeout (a long poll). */
+/** Serves or refuses a fetch. One with nothing new is held for up to half an election timeout (a long poll). */
 export function onFetch(ctx: StepContext, from: NodeId, message: FetchMessage): void {
   const { state } = ctx;
   const { after, commit } = message;
@@ -135,7 +135,7 @@ export function onNoSource(ctx: StepContext, from: NodeId): void {
 export function onBatch(ctx: StepContext, from: NodeId, message: Extract<Message, { kind: 'batch' }>): void {
   const { state } = ctx;
   const { after, entries } = message;
-  // Ignore the reply to a fetch from before a change of sync source or a rollback.
+  // Ignore a batch that is not from the sync source, or that does not start at the end of this member's oplog.
   if (from !== state.source || compareOpTimes(after, lastOpTime(state)) !== 0) return;
   for (const entry of entries) storeEntry(ctx, entry);
   if (entries.length > 0) ctx.moved = true;

@@ -1,7 +1,7 @@
 // Heartbeats between replica set members. They detect failures, and spread terms, oplog positions and configurations.
 // Each member sends one to every peer, records the reply, and sends the next after an interval. `peer.unanswered` is
 // the age in ms of the outstanding heartbeat (null if there is none), and `peer.silence` the time since its last reply
-// or reported position. `set.place` is the term and version of this member's configuration.
+// or reported position, or our election. `set.place` is the term and version of this member's configuration.
 
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -22,9 +22,9 @@ type HeartbeatReply = Extract<Message, { kind: 'heartbeat-reply' }>;
 const INTERVAL_MS = 2000;
 const TIMEOUT_MS = 10_000;
 /**
- * When to try a new connection to a member that is down, in ms since the unanswered heartbeat. Real members have
- * several connection attempts pending, and reconnect within about a second of a heal (test/measured/mongodb). The
- * longest gap leaves time for a reply over a slow link.
+ * When to try a new connection to a member that is down, in ms since the unanswered heartbeat. Each attempt waits for
+ * the next heartbeat timer. Real members have several connection attempts pending, and reconnect within about a second
+ * of a heal (test/measured/mongodb). The longest gap leaves time for a reply over a slow link.
  */
 const RETRY_AT_MS = [1000, 2000, 3000, 4000, 8000];
 
@@ -85,16 +85,16 @@ export function onHeartbeat(ctx: StepContext, from: NodeId, message: Heartbeat):
   if (message.config !== undefined) peerOf(state, from).config = message.config;
   // The sender has a newer configuration, which the reply to our heartbeat will carry.
   if (isNewer(message.config, state)) sendHeartbeat(ctx, from);
-  // The sender is reachable again: ask for its state now.
+  // The sender is not marked as up, yet it has reached us: ask for its state now.
   if (!peerOf(state, from).up) sendHeartbeatNow(ctx, from);
-  // Likewise ask a primary that is new to us, or whose first write we have not seen: it may have entries to fetch.
+  // Likewise ask a primary that is new to us, or not known to have written in this term: it may have entries to fetch.
   if (primary !== null && (primary !== state.primary || isUnseenInTerm(state, primary)))
     sendHeartbeatNow(ctx, primary);
 }
 
 /**
- * Handles a heartbeat or reply from a node outside this member's configuration. One of the two has an outdated
- * configuration. Returns the other's configuration if the message carries it.
+ * Handles a message from a node that is not a peer, because it or this member is outside this member's configuration.
+ * Only heartbeats and their replies count. Returns the other's configuration if the message carries it.
  */
 export function onNonMemberMessage(ctx: StepContext, from: NodeId, message: Message): ReplicaSet | null {
   const { state } = ctx;
@@ -180,7 +180,7 @@ function updatePeer(ctx: StepContext, from: NodeId, message: HeartbeatReply): vo
   // Accept a lower position only from a member in rollback. Otherwise it may just predate a forwarded report.
   if (message.role === 'rollback' || compareOpTimes(message.last, peer.at) > 0) {
     peer.at = message.last;
-    // Only a primary acts on it. Secondaries forward positions when their downstream members report them.
+    // Only a primary sets `moved`. Secondaries forward positions when their downstream members report them.
     if (state.role === 'primary') ctx.moved = true;
   }
   delete state.avoided[from];

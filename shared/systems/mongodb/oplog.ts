@@ -87,7 +87,7 @@ export function termEndsOf(state: MemberState): OpTime[] {
   return runs;
 }
 
-/** The index of the last entry that both oplogs contain. Searches each of the other's terms (`runs`) backwards. */
+/** The index of the last shared entry in the other oplog's terms (`runs`), or 0. Searches each term backwards. */
 export function findCommonPoint(state: MemberState, runs: readonly OpTime[]): number {
   let start = 0;
   let common = 0;

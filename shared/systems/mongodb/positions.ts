@@ -56,7 +56,7 @@ export function onReportTimer(ctx: StepContext): void {
   reportPositions(ctx);
 }
 
-/** Records each member's reported position (`peer.at`). `ctx.moved` has it counted or forwarded after this step. */
+/** Counts each reported peer as heard from, and records a newer position. replica.ts then acts on `ctx.moved`. */
 export function onPositions(ctx: StepContext, from: NodeId, positions: Readonly<Table<OpTime>>): void {
   const { state } = ctx;
   send(ctx, from, { kind: 'positions-reply' });

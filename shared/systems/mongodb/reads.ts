@@ -35,8 +35,9 @@ const NOT_CAUSAL: ServerError = {
 
 /**
  * Handles a client's read. `local` and `available` return this member's latest data, which may be rolled back.
- * `majority` returns only committed data. `linearizable` also commits a no-op, to prove that this member is still
- * the primary. A read in a causally consistent session waits until this member has reached `afterClusterTime`.
+ * `majority` returns only committed data. `linearizable` returns the latest data once a no-op has committed, which
+ * proves that this member is still the primary. A read in a causally consistent session waits until this member has
+ * reached `afterClusterTime`.
  */
 export function onFind(ctx: StepContext, from: NodeId, id: number, request: FindRequest): void {
   const { state } = ctx;

@@ -40,7 +40,7 @@ export function onReconfig(
   else reply(ctx, from, id, { kind: 'error', error: { ...error, retryable: false } });
 }
 
-/** Runs after every step. Once the configuration is committed, acknowledges it and installs the next, if any. */
+/** Ends each step (replica.ts). A writable primary acknowledges a committed configuration and tries the next. */
 export function advanceReconfig(ctx: StepContext): void {
   const { state } = ctx;
   const { set } = state;

@@ -30,7 +30,7 @@ export type MemberChange =
   | { readonly kind: 'add'; readonly node: NodeId; readonly votes: 0 | 1 }
   | { readonly kind: 'remove'; readonly node: NodeId };
 
-/** The requests of a driver: `hello` monitors a member, `find` reads, and `reconfig` changes the membership. */
+/** The requests of a driver: `find` and `write`, `hello` to monitor a member, and `reconfig` to change the members. */
 export type Request =
   | { readonly kind: 'reconfig'; readonly change: MemberChange }
   /** `known`: the topologyVersion that the driver last saw from this member. Null asks for an immediate reply. */

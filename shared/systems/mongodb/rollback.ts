@@ -1,6 +1,6 @@
-// MongoDB's rollback. A member, typically a former primary, learns from its sync source that their oplogs diverge
-// after index `common`. It drops its later entries and rebuilds its data. It stays in the ROLLBACK state, unreadable,
-// until it has chosen a source again and fetched a batch.
+// MongoDB's rollback. A member, typically a former primary, learns from its sync source that their oplogs diverge after
+// index `common`. It drops its later entries and rebuilds its data. It stays in the ROLLBACK state, unreadable, until
+// it has chosen a source again and fetched a batch (onBatch in fetch.ts).
 
 import { keysOf, type Table } from '../../base/table.ts';
 import type { NodeId, StoredValue } from '../../sim/operation.ts';
@@ -20,8 +20,8 @@ export class Unrecoverable extends Error {
 }
 
 /**
- * Rolls back to the common point with the sync source. No majority has the entries after it, even if they were
- * acknowledged. The affected documents are saved to a rollback file for an administrator.
+ * Rolls back to the common point with the sync source. The entries after it are past this member's commit point, though
+ * they may have been acknowledged. The affected documents are saved to a rollback file for an administrator.
  */
 export function onDiverged(ctx: StepContext, from: NodeId, common: number): void {
   const { state } = ctx;

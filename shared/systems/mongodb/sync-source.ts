@@ -64,7 +64,7 @@ function isEligible(state: MemberState, node: NodeId): boolean {
   if (peer?.up !== true || Object.hasOwn(state.avoided, node)) return false;
   if (peer.role !== 'primary' && peer.role !== 'secondary') return false;
   const { voters } = state.set;
-  // A voter never syncs from a non-voter.
+  // A voter never chooses a non-voter.
   if (voters.includes(state.self) && !voters.includes(node)) return false;
   // Positive if the peer's last known oplog position (`at`) is ahead of this member's.
   const lead = compareOpTimes(peer.at, lastOpTime(state));

@@ -75,8 +75,8 @@ export function onHello(
 ): boolean {
   const server = state.servers[node];
   if (server === undefined || server.request !== id) return false;
-  // Only a `hello` without a version is answered at once, and so measures the round trip. The clock may have been set
-  // back in between.
+  // Only a `hello` without a version is sure to be answered at once, and so measures the round trip. The clock may have
+  // been set back in between.
   if (server.version === null) server.roundTrip = Math.max(0, now - server.askedAt);
   server.type = hello.type;
   server.error = null;

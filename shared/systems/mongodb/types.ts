@@ -39,7 +39,7 @@ export type MongoTimer =
 /** A document's value, and the oplog position of its last change. */
 export type Document = { readonly value: StoredValue; readonly at: OpTime };
 
-/** The result of applying the oplog: the documents, and each session's last write, by transaction `number`. */
+/** The result of applying the oplog: the documents, and each session's last logged write and its `number`. */
 export type Data = {
   readonly documents: Table<Document>;
   readonly sessions: Table<{ readonly number: number; readonly result: Written }>;
@@ -89,7 +89,7 @@ export type Peer = {
 /** One round of voting: first a dry run, which binds no voter, then the real election. */
 export type Campaign = { readonly dryRun: boolean; readonly term: number; readonly votes: Table<boolean> };
 
-/** A secondary's tailing cursor on this member's oplog, waiting for new entries or a new commit point. */
+/** Another member's tailing cursor on this member's oplog, waiting for new entries or a new commit point. */
 export type TailingCursor = { readonly after: OpTime; readonly commit: number };
 
 /**

@@ -15,9 +15,9 @@ type WriteRequest = Extract<Request, { kind: 'write' }>;
 const NOT_PRIMARY: ServerError = { code: 10107, message: 'not primary', retryable: true };
 
 /**
- * Handles a client's write. The primary applies it at once and then waits for the write concern; w: 1 only skips
- * that wait. A retry of a write that was already applied gets the stored result, once the write concern is
- * satisfied for the whole current oplog (ReplClientInfo::setLastOpToSystemLastOpTime).
+ * Handles a client's write. The primary applies it at once and then waits for the write concern; w: 1 only skips that
+ * wait. A retry of a write that changed a document gets the stored result, once the write concern is satisfied for the
+ * whole current oplog (ReplClientInfo::setLastOpToSystemLastOpTime).
  */
 export function onWrite(ctx: StepContext, from: NodeId, id: number, request: WriteRequest): void {
   const { state } = ctx;
@@ -38,7 +38,7 @@ export function onWrite(ctx: StepContext, from: NodeId, id: number, request: Wri
   }
   const outcome = evaluate(lookUp(state.data.documents, request.key), request);
   switch (outcome.kind) {
-    // An error or a no-op may depend on uncommitted data, so both wait for the write concern on the latest entry.
+    // `error` and `unchanged` may depend on uncommitted data, so both wait for the write concern on the latest entry.
     case 'error': {
       const { w, wtimeout } = request.concern;
       awaitWriteConcern(ctx, { to: from, id, at: lastOpTime(state), w, answer: outcome }, wtimeout);

@@ -1,5 +1,5 @@
 // Builds and sends the messages of the cluster bus, over which Redis Cluster nodes exchange pings, gossip and votes.
-// Every message has a header that describes its sender. Pings and pongs also carry gossip about a few other nodes.
+// Every message has a header that describes its sender. PING, PONG and MEET also carry gossip about other nodes.
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, type Table } from '../../base/table.ts';
@@ -26,7 +26,7 @@ export function broadcast(ctx: StepContext, body: BusBody): void {
   for (const node of ctx.state.nodes) if (node !== ctx.state.self) send(ctx, node, message);
 }
 
-/** The gossip of a ping or pong, and the nodes blacklisted by CLUSTER FORGET, each with its remaining time in ms. */
+/** The gossip of a PING, PONG or MEET, and the nodes blacklisted by CLUSTER FORGET, with their remaining ms. */
 export function gossipSection(ctx: StepContext): { gossip: Gossip[]; forgotten?: Table<number> } {
   const { forgotten } = ctx.state;
   const gossip = gossipOf(ctx);

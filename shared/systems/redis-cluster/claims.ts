@@ -21,7 +21,7 @@ import {
 } from './step-context.ts';
 import type { Claim, BusHeader, RedisState } from './types.ts';
 
-/** Adopts the sender's currentEpoch and configEpoch if they are higher than the known ones. */
+/** Adopts the header's epochs if they are higher. For a replica, the configEpoch recorded is that of its master. */
 export function adoptEpochs(ctx: StepContext, from: NodeId, head: BusHeader): void {
   const { durable } = ctx.state;
   if (head.currentEpoch > durable.currentEpoch) {
@@ -35,7 +35,7 @@ export function adoptEpochs(ctx: StepContext, from: NodeId, head: BusHeader): vo
   }
 }
 
-/** Records whether the sender is a master, or which master it replicates. */
+/** Records a change of the sender's master, unless that is unknown here. May move slots and change our master. */
 export function adoptRole(ctx: StepContext, from: NodeId, head: BusHeader): void {
   const { state } = ctx;
   const sender = memberOf(state, from);
@@ -67,7 +67,7 @@ export function compareClaims(ctx: StepContext, from: NodeId, { claim, master }:
   }
 }
 
-/** Handles an UPDATE message: `node` owns slots under a newer configEpoch than this node knows. */
+/** Applies an UPDATE message about another known node, if its configEpoch is newer than the one known here. */
 export function onUpdate(ctx: StepContext, node: NodeId, claim: Claim): void {
   if (node === ctx.state.self || !knows(ctx.state, node)) return;
   const member = memberOf(ctx.state, node);
@@ -121,7 +121,7 @@ function moveSlots(ctx: StepContext, from: NodeId, to: NodeId, configEpoch: numb
   for (const range of ranges) setOwner(state.durable, range, to);
 }
 
-/** Replicas are not chained: if this node's master has become a replica, follow that one's master. */
+/** Avoids chained replicas: if this node's master now replicates a third node, follow that node instead. */
 function leaveSubReplica(ctx: StepContext): void {
   const { state } = ctx;
   const { master } = memberOf(state, state.self);

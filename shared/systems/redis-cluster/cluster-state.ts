@@ -3,7 +3,7 @@ import { ownersIn } from './owners.ts';
 import { isMaster, logEvent, memberOf, quorumOf, votersOf, type StepContext } from './step-context.ts';
 import type { RedisState } from './types.ts';
 
-/** How long a restarted master waits before serving, in ms (CLUSTER_WRITABLE_DELAY). */
+/** How long a restarted or newly joined master waits before serving, in ms (CLUSTER_WRITABLE_DELAY). */
 const WRITABLE_DELAY = 2000;
 /** Bounds on how long a master waits after being in a minority, in ms (CLUSTER_MIN_REJOIN_DELAY and its MAX). */
 const REJOIN_DELAY_MIN = 500;
@@ -46,7 +46,7 @@ export function reachableVoters(state: RedisState): NodeId[] {
   );
 }
 
-/** Only FAIL leaves a slot uncovered. PFAIL does not take the cluster down while a majority is reachable. */
+/** A slot is uncovered if it has no owner or its owner is in FAIL. An owner in PFAIL still covers it. */
 function isWorkingOwner(state: RedisState): (owner: NodeId | null) => boolean {
   return (owner) => owner !== null && !memberOf(state, owner).failed;
 }

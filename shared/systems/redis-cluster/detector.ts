@@ -1,7 +1,7 @@
 // Redis Cluster's failure detection. A node flags a peer as PFAIL (`state.suspects`) when its ping is unanswered and
-// the peer has been silent for the node timeout. Suspicions spread by gossip, and those of masters are kept as
-// failure reports (`state.reports`). Once a majority of the masters agrees, the node flags the peer as FAIL
-// (`failed`) and broadcasts that, which allows a failover. `state.pings` holds the unanswered pings.
+// the peer has been silent for the node timeout. Suspicions spread by gossip, and those of masters are kept as failure
+// reports (`state.reports`). Once enough masters agree (failIfAgreed), the node flags the peer as FAIL (`failed`) and
+// broadcasts that, which allows a failover. `state.pings` holds the unanswered pings.
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
@@ -28,7 +28,7 @@ import type { Gossip, Ping, RedisState } from './types.ts';
 
 /** A random node is pinged once in this many cron ticks. */
 const RANDOM_PING_TICKS = 10;
-/** How many nodes are sampled for the random ping. The one with the oldest pong is pinged. */
+/** How many nodes are sampled for the random ping. The eligible one with the oldest pong is pinged. */
 const RANDOM_PING_DRAWS = 5;
 /**
  * The delay before reconnecting to a node that refused the connection, in ms. Redis retries ten times a second,
@@ -40,7 +40,7 @@ const REPORT_TIMEOUTS = 2;
 /** How far in the future a gossiped pong time may be, to allow for clock skew, in ms. */
 const CLOCK_TOLERANCE = 500;
 
-/** Sends the pings that are due, and flags unresponsive nodes as PFAIL (redis cluster_legacy.c, clusterCron). */
+/** Pings, reconnects, flags silent nodes as PFAIL and drops failed handshakes (redis cluster_legacy.c, clusterCron). */
 export function watchPeers(ctx: StepContext): void {
   const { state, now } = ctx;
   if (++state.ticks % RANDOM_PING_TICKS === 0) pingRandomNode(ctx);
@@ -140,14 +140,14 @@ export function onPong(ctx: StepContext, node: NodeId): void {
   logEvent(ctx, 'trust', `finds that ${node} has not failed after all`);
 }
 
-/** Processes gossip about other nodes. Only masters' failure reports count, but anyone's newer pong time does. */
+/** Processes gossip about other nodes. Only masters' failure reports count, but anyone's newer pong time may. */
 export function onGossip(ctx: StepContext, from: NodeId, gossip: readonly Gossip[]): void {
   const { state, now } = ctx;
   const fromMaster = isMaster(state, from);
   for (const { node, isFailing, pongReceived } of gossip) {
     if (node === state.self) continue;
     if (!knows(state, node)) {
-      // A gossiped node is trusted at once: only an administrator can introduce one (clusterProcessGossipSection).
+      // Unless blacklisted, it is trusted: only an administrator can introduce a node (clusterProcessGossipSection).
       if (!isForgotten(ctx, node)) {
         addNode(ctx, node);
         startPing(ctx, node);

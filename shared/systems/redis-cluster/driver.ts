@@ -10,8 +10,8 @@ import { startTool, onToolDisconnected, onToolReply, onToolTimer, ownsRequest } 
 /**
  * Jedis 5's cluster client (ClusterCommandExecutor), seeded with the student's own node. It sends each command to the
  * master of the key's slot (or a replica, for a READONLY read), and refreshes its slot cache after a MOVED or two
- * consecutive connection failures. It retries any command whose connection broke, even one that may have run, so an
- * increment can count twice.
+ * consecutive connection failures. Within its limits it retries any command but WAIT whose connection broke, even one
+ * that may have run, so an increment can count twice.
  *
  * Admin operations run as `redis-cli --cluster` on the same node.
  */

@@ -10,8 +10,9 @@ import { REFUSALS } from './serve.ts';
 import type { ErrorEntry } from '../system.ts';
 
 /**
- * The errors of Redis, Jedis and redis-cli's cluster manager, verbatim. `…` stands for names and numbers. Unless
- * `when` says otherwise, class `fail` means that the operation had no effect, and `info` that it may have had one.
+ * The errors of Redis, Jedis and redis-cli's cluster manager, verbatim. `…` stands for names and numbers. Unless `when`
+ * says otherwise, class `fail` means that the operation had no effect, and `info` that it may have had one. For a
+ * client's command the class is the usual one: `isDoubtful` in jedis-client.ts can change it.
  */
 export const REDIS_ERRORS: readonly ErrorEntry[] = [
   {

@@ -61,8 +61,8 @@ function attempt(state: JedisDriverState, open: OpenOperation, env: StepEnvironm
 }
 
 /**
- * The master of the key's slot or, with READONLY, one of its replicas, preferably the local node. If the slot cache
- * has no entry, the local node.
+ * The master of the key's slot or, with READONLY, one of its replicas if it has any, preferably the local node. If the
+ * slot cache has no entry, the local node.
  */
 function chooseNode(state: JedisDriverState, key: string, readonly: boolean, random: number): NodeId {
   const splitSlot = lookUp(state.apart ?? {}, String(slotOf(key)));
@@ -239,7 +239,7 @@ function retry(
   return askNextSource(state, open, env);
 }
 
-/** Requests the slot map from the next candidate node (JedisClusterInfoCache.renewClusterSlots). */
+/** Asks the next node for the slot map (JedisClusterInfoCache.renewClusterSlots), or with none left tries again. */
 function askNextSource(state: JedisDriverState, open: OpenOperation, env: StepEnvironment): JedisOutput[] {
   if (env.now > open.deadline) return giveUp(state, open, JEDIS_ERRORS.deadline);
   const source = open.sources.shift();

@@ -35,10 +35,10 @@ export type JedisDriverState = {
 export type OpenOperation = {
   readonly operation: Operation;
   readonly command: Command;
-  /** The time after which no attempt is started, by the node's clock. */
+  /** The time after which `retry` and `askNextSource` (jedis-client.ts) give up, by the node's clock. */
   readonly deadline: number;
   attemptsLeft: number;
-  /** Connection failures in a row. */
+  /** Connection failures since the last redirection or backoff. */
   failures: number;
   /** The node that the last MOVED or ASK reply pointed to, if the next attempt should go there. */
   redirect: NodeId | null;

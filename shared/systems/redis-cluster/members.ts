@@ -113,7 +113,7 @@ export function forgetNode(ctx: StepContext, node: NodeId): string | null {
   return null;
 }
 
-/** Applies a gossiped blacklist, so that CLUSTER FORGET need not be sent to every node. */
+/** Applies a gossiped blacklist, except to this node and its master, so CLUSTER FORGET need not reach every node. */
 export function applyBlacklist(ctx: StepContext, forgotten: Readonly<Table<number>>): void {
   const { state } = ctx;
   for (const node of keysOf(forgotten)) {

@@ -14,9 +14,9 @@ import type { Migration, RedisShape, RestoredMessage, RestoreMessage } from './t
 export const IO_ERROR = 'IOERR error or timeout reading to target instance';
 
 /**
- * MIGRATE, which moves keys to another node during resharding. The source sends them in a `restore` message, the
- * target stores them and replies `restored`, and only then does the source delete them. Redis is single-threaded, so
- * the whole source blocks until the reply, and queues other inputs in `backlog` (redis cluster.c, migrateCommand).
+ * MIGRATE, which moves keys to another node during resharding. The source sends them in a `restore` message, the target
+ * stores them and replies `restored`, and only then does the source delete them. Redis is single-threaded, so the whole
+ * source blocks until the reply, and replica.ts queues other inputs in `backlog` (redis cluster.c, migrateCommand).
  */
 export function migrate(
   ctx: StepContext,

@@ -1,4 +1,4 @@
-// The consistency check that `redis-cli --cluster` runs before it changes a cluster. It compares the CLUSTER NODES
+// The consistency check that `redis-cli --cluster` runs before reshard and add-node. It compares the CLUSTER NODES
 // replies of all reachable nodes (`seen`). Slots are tracked in numbered ranges (owners.ts). A slot is open if it is
 // being migrated or imported, and uncovered if no reachable node claims it.
 
@@ -99,6 +99,7 @@ function openSlotWarnings(node: string, seen: NodeReports): string[] {
   });
 }
 
+/** Only adds up the claimed slots, so a slot that two nodes claim can hide an uncovered one. */
 function isCovered(seen: NodeReports): boolean {
   const spans = ownLinesOf(seen).flatMap(({ slots }) => slots.split(' ').filter((span) => span !== ''));
   const count = spans.map((span) => {

@@ -75,7 +75,7 @@ function fixOpen(known: PlanInput, range: number): readonly Call[] | string {
       ...others.map((node) => assign(range, node, owner)),
     ];
   }
-  // One source, with no target or several: this can be fixed only if no keys would be left behind.
+  // One source: fixable with no target if it is the owner or has no keys, and with several if none of them has keys.
   if (migrating.length === 1 && source !== undefined) {
     if (importing.length === 0 && (source === owner || keys(source) === 0)) {
       return [...calls, stable(range, source)];
@@ -111,7 +111,7 @@ function inspectRange({ seen, counts }: PlanInput, range: number): BrokenRange {
   return { range, keys, masters, owners, owner, migrating, importing };
 }
 
-/** Unless exactly one master claims the range or has keys in it, makes the one with the most keys its owner. */
+/** Unless `owners` has exactly one node, gives `owner` the range and has the rest import it. Updates `broken` too. */
 function settleOwner(broken: BrokenRange): Call[] {
   const { range, owner, owners } = broken;
   if (owners.length === 1) return [];
@@ -173,7 +173,7 @@ function nodeWithMostKeys(nodes: readonly NodeId[], keys: (node: NodeId) => numb
   return nodes.reduce((best, node) => (keys(node) > keys(best) ? node : best), nodes[0] ?? '');
 }
 
-/** Makes a node claim the range under a new epoch: DELSLOTS, ADDSLOTS and BUMPEPOCH. */
+/** Makes a node claim the range under the highest epoch: DELSLOTS, ADDSLOTS and BUMPEPOCH. */
 function take(range: number, node: NodeId): Call {
   return { to: node, request: { kind: 'take', range } };
 }

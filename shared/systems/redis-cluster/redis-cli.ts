@@ -129,7 +129,7 @@ function clusterNodesCall(node: NodeId): Call {
   return { to: node, request: { kind: 'nodes' } };
 }
 
-/** Records a CLUSTER NODES reply. The first one lists the other nodes to query, except those that have failed. */
+/** Records a CLUSTER NODES reply. The first decides whom else to query: nodes not `failed`, and a joining one. */
 function onClusterNodes(
   state: JedisDriverState,
   tool: ToolState,

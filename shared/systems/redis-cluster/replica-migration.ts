@@ -34,7 +34,7 @@ export function considerMigration(ctx: StepContext): void {
   if (most < 2 || mine.length < most) return;
   const orphans = state.nodes.filter((node) => isOrphaned(ctx, node, working.get(node) ?? []));
   noteOrphans(ctx, orphans);
-  // Its master must keep at least `barrier` replicas that are not suspected of failing.
+  // The cluster must be up, and the master must keep at least `barrier` replicas that are not suspected of failing.
   if (!state.isClusterOk || mine.filter((node) => !(node in state.suspects)).length <= barrier) return;
   const target = orphans[0];
   const candidates = [...working.values()].filter(({ length }) => length === most).flat();
@@ -69,7 +69,7 @@ function hadReplicas(ctx: StepContext, node: NodeId): boolean {
   );
 }
 
-/** Keeps `state.orphans` up to date: the time since which each of these masters has been orphaned. */
+/** Sets `state.orphans` to these masters, each with the time at which this node first found it orphaned. */
 function noteOrphans({ state, now }: StepContext, orphans: readonly NodeId[]): void {
   const since = state.orphans ?? {};
   for (const node of keysOf(since)) if (!orphans.includes(node)) delete since[node];

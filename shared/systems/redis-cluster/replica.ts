@@ -54,8 +54,8 @@ import { view } from './view.ts';
  * which acknowledges a write before replicating it. A majority of the masters decides that a node has failed and
  * which replica takes over. The claim with the highest config epoch owns a slot.
  *
- * A partitioned master keeps acknowledging writes until it notices, and they are all lost when it rejoins as a
- * replica. The design trades both consistency and availability for latency.
+ * A partitioned master keeps acknowledging writes until it notices, and they are lost if it rejoins as a replica. The
+ * design trades both consistency and availability for latency.
  */
 export const redis: Protocol<RedisShape> = {
   name: 'redis',
@@ -94,7 +94,7 @@ function step(state: RedisState, input: Input<RedisShape>, env: StepEnvironment)
   return ctx;
 }
 
-/** Handles an input, or queues it while MIGRATE blocks the node. The queue is processed as soon as MIGRATE ends. */
+/** Handles an input, or queues it until a blocking MIGRATE ends. Retransmissions and stale timers are not queued. */
 function handleOrQueue(ctx: StepContext, input: Input<RedisShape>): void {
   const { migration } = ctx.state;
   if (migration === undefined) {
@@ -115,7 +115,7 @@ function isStaleTimer({ state }: StepContext, input: Input<RedisShape>): boolean
   return lookUp(state.replication.waits, input.timer.slice('wait-'.length)) === undefined;
 }
 
-/** A dead process breaks its connections. During a MIGRATE, only its target's disconnection gets here, and fails it. */
+/** A dead process breaks its connections. During a MIGRATE, handleOrQueue passes only the target's, which fails it. */
 function onDisconnected(ctx: StepContext, from: NodeId): void {
   loseConnection(ctx, from, true);
   delete ctx.state.replication.replicas[from];
@@ -139,7 +139,7 @@ function start(ctx: StepContext): void {
   const half = Math.max(1, Math.floor(state.knobs.nodeTimeout / 2));
   const others = nodes.filter((node) => node !== self);
   nodes.forEach((node, index) => {
-    // Stagger the last pong times, as in a running cluster, so that the pings are not all due at once.
+    // On the first start, stagger the last pong times, as in a running cluster, so that pings are not all due at once.
     setPong(state, node, isFirst ? now - randomBelow(randomAt(random, index + 2), half) : now);
   });
   if (!durable.isMember) {
@@ -213,7 +213,7 @@ function answerUnderNewId(ctx: StepContext, from: NodeId, message: Message): voi
   else if (message.kind === 'bus' && message.body.kind === 'ping') sendOnBus(ctx, from, { kind: 'new-id' });
 }
 
-/** Between two nodes that are not members of one cluster, a ping gets its pong, and all else is ignored. */
+/** A bus message from an unknown node, or to a non-member: only a ping is answered. onMessage handles MEET first. */
 function onUnknownNode(ctx: StepContext, from: NodeId, { body }: BusMessage): void {
   if (body.kind === 'ping') sendOnBus(ctx, from, { kind: 'pong', ...gossipSection(ctx) });
 }

@@ -17,7 +17,7 @@ import type { LinkMessage, RedisState, Replication } from './types.ts';
 export const REPLICA_PING = 10_000;
 /** Either end closes a replication link that has been silent for this long, in ms (repl-timeout). */
 const REPL_TIMEOUT_MS = 60_000;
-/** A master waits for more replicas before a full synchronization: repl-diskless-sync-delay. */
+/** How long a restarted master delays full synchronizations, to wait for more replicas (repl-diskless-sync-delay). */
 const SYNC_DELAY = 5000;
 
 /** The error for a client in WAIT whose master becomes a replica (redis blocked.c). */
@@ -43,7 +43,7 @@ export function newReplication(id: string, replicas: readonly NodeId[], now: num
   };
 }
 
-/** Runs once a second. A replica acknowledges its offset; a master drops silent replicas and sends due pings. */
+/** Runs once a second. Both ends close silent links. A replica acknowledges its offset; a master sends due pings. */
 export function onReplicationTimer(ctx: StepContext): void {
   const { state, now } = ctx;
   const { replication } = state;
@@ -74,7 +74,7 @@ export function applyAndReplicate(ctx: StepContext, key: string, entry: Entry | 
     send(ctx, node, { kind: 'stream', id, offset, key, entry });
 }
 
-/** Handles a message on a replication link. Messages from a former master are ignored. */
+/** Handles a message on a replication link. Only a master accepts `ack`; the rest must come from our master. */
 export function onLinkMessage(ctx: StepContext, from: NodeId, message: LinkMessage): void {
   const { state } = ctx;
   const { master } = memberOf(state, state.self);
@@ -225,7 +225,7 @@ function checkContinuity(ctx: StepContext, id: string, offset: number): boolean 
   return false;
 }
 
-/** A full resynchronization: the master's data replaces this node's, including any acknowledged writes. */
+/** Unless this node already has that offset of the stream, the master's data replaces its own, acknowledged or not. */
 function onSync(ctx: StepContext, from: NodeId, { id, offset, data }: LinkMessage & { kind: 'sync' }): void {
   const { state } = ctx;
   const { replication } = state;

@@ -69,7 +69,7 @@ export type ServiceMap = {
 export type NodeLine = {
   readonly node: NodeId;
   readonly master: NodeId | null;
-  /** Flagged `fail` or `noaddr`. redis-cli does not contact such a node. */
+  /** Flagged `fail` or `noaddr`. redis-cli skips a node so flagged by its first contact, unless it is joining. */
   readonly failed: boolean;
   readonly ranges: readonly number[];
   readonly slots: string;

@@ -65,8 +65,8 @@ export function setSlot(ctx: StepContext, request: SetSlot): string | null {
 }
 
 /**
- * Runs when a master restarts with keys in slots that it does not own. It claims the unassigned slots, and marks
- * the others as importing so that a fix finds them (verifyClusterConfigWithData).
+ * Runs when a master restarts, and looks for keys in slots that it does not own. It claims the unassigned ones, and
+ * marks the others as importing so that a fix finds them (verifyClusterConfigWithData).
  */
 export function verifyConfigWithData(ctx: StepContext): void {
   const { durable, self } = ctx.state;
@@ -140,7 +140,7 @@ function assign(ctx: StepContext, { range, node }: SetSlot): string | null {
   return null;
 }
 
-/** Takes a new highest config epoch, unless it already has the highest (clusterBumpConfigEpochWithoutConsensus). */
+/** Takes a new config epoch, unless its own is `greatest` and not 0 (clusterBumpConfigEpochWithoutConsensus). */
 function bumpEpoch(ctx: StepContext): void {
   const { state } = ctx;
   const { durable } = state;

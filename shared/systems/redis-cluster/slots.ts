@@ -24,7 +24,7 @@ export function rangesOf(masters: number): SlotRange[] {
   return Array.from({ length: masters }, (_, index) => ({ first: end(index), last: end(index + 1) - 1 }));
 }
 
-/** The number of the range that a key's slot is in. */
+/** The number of the initial range that a key's slot is in. */
 export function rangeOf(key: string, masters: number): number {
   const slot = slotOf(key);
   return rangesOf(masters).findIndex(({ first, last }) => first <= slot && slot <= last);

@@ -66,7 +66,7 @@ export function rangesOwnedBy(state: RedisState, node: NodeId): number[] {
   return rangesOwnedIn(state.durable, node);
 }
 
-/** The masters with slots, which form the quorum for failovers and failure reports. */
+/** The masters with slots. They vote in failovers, and their number also sets the quorum for failure reports. */
 export function votersOf(state: RedisState): NodeId[] {
   const owners = new Set(ownersIn(state.durable));
   return [...owners].filter((owner): owner is NodeId => owner !== null && isMaster(state, owner));

@@ -27,7 +27,7 @@ export type RedisKnobs = {
   /** A master rejects writes unless this many replicas were heard from within `minReplicasMaxLag` seconds. */
   readonly minReplicasToWrite: number;
   readonly minReplicasMaxLag: number;
-  /** True if a node serves nothing while any slot has no working owner. */
+  /** True if the cluster counts as down while any slot has no working owner. */
   readonly requireFullCoverage: boolean;
   readonly allowReadsWhenDown: boolean;
   /** Limits the age of a replica's data for a failover, in node timeouts (isFresh in failover.ts). 0: no limit. */
@@ -66,7 +66,7 @@ export type Durable = {
   readonly members: Table<Member>;
   /** The owner of each initial range of hash slots (one range per initial master), as far as this node knows. */
   readonly owners: (NodeId | null)[];
-  /** The owners of the slots that were moved on their own, and so split off from their range, by slot. */
+  /** The owners of the slots that were split off from their range, usually to be moved on their own, by slot. */
   apart?: Table<NodeId | null>;
   /** The target of each migrating range, by range number. `importing` has the source of each importing one. */
   migrating?: Table<NodeId>;
@@ -109,7 +109,7 @@ export type Replication = {
   heardAt: number | null;
   /** When a replica last opened the connection to its master. */
   openedAt: number;
-  /** True if this node was a master, and so may have writes that its new master lacks. */
+  /** True from a demotion until the next `sync`, if this node may have writes that its new master lacks. */
   wasMaster: boolean;
   /** On a master: the connected replicas. */
   readonly replicas: Table<Replica>;
@@ -125,7 +125,7 @@ export type Replication = {
 export type Election = {
   /** When the replica requests votes. The election's timeout counts from then. */
   startAt: number;
-  /** How many of the master's other replicas have more data. Each one delays `startAt`. */
+  /** The highest count so far of the master's other replicas with more data. Each one delays `startAt`. */
   rank: number;
   /** Null until votes have been requested. */
   epoch: number | null;
@@ -160,20 +160,20 @@ export type RedisState = {
   /** When the last snapshot was taken or loaded, and how many changes it lacks. */
   savedAt: number;
   unsavedChanges: number;
-  /** The time of each node's last pong, received directly or through gossip, in the order of `nodes`. */
+  /** The time of each node's last pong, direct or gossiped, in the order of `nodes`. Seeded at start or in addNode. */
   readonly pongs: number[];
   readonly pings: Table<Ping>;
   /** When each bus connection was last reopened. Absent if it predates the run. */
   readonly connectedAt: Table<number>;
   /** The nodes in PFAIL: this node cannot reach them, but no majority has confirmed that. */
   readonly suspects: Table<true>;
-  /** When each node was flagged FAIL. */
+  /** When each node was flagged FAIL, or when this node restarted with the flag on its disk. */
   readonly failures: Table<number>;
   /** Failure reports, by node: which masters reported it, and when. */
   readonly reports: Table<Table<number>>;
   /** By failed master: when this node last voted for a replica of it. */
   readonly votes: Table<number>;
-  /** The replication offset of each node. Absent for 0. */
+  /** The replication offset in each node's last bus message. Absent for 0. */
   readonly offsets: Table<number>;
   readonly replication: Replication;
   election: Election | null;
@@ -191,7 +191,7 @@ export type RedisState = {
   forgotten?: Table<number>;
   /** Ranges that their owner has stopped claiming, with that owner. Any other claim wins them. */
   unclaimed?: Table<NodeId>;
-  /** Since when each orphaned master has had no working replica. */
+  /** When this node first found each master to be orphaned, that is, without a working replica. */
   orphans?: Table<number>;
 };
 

@@ -2,13 +2,13 @@ import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { NodeId, Operation } from '../../sim/operation.ts';
 
 /**
- * A long-running admin command, run over SSH on the node `to`, that makes a node join or leave. The client polls until
- * it learns the outcome, and times out as TCP would if the node does not answer.
+ * A long-running admin command, run over SSH on the node `to`, that changes the membership. The client
+ * (cassandra/driver.ts, riak/administrator.ts) polls for the outcome, and times out as TCP would if `to` stays silent.
  */
 export type AdminTask = {
   readonly operation: Operation;
   readonly to: NodeId;
-  /** The request ID, which is the same for every poll. */
+  /** The ID of the current request. Resending the request keeps it. */
   readonly request: number;
   /** When the node last answered or, until it has, when the task began. */
   heardAt: number;

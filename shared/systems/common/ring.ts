@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 /**
  * Consistent hashing (DeCandia et al. 2007 §4.2, §4.3): nodes and keys map to a ring of 2^32 positions. A key's
  * preference list is the first N distinct nodes clockwise from it. Each node has several tokens (virtual nodes), so
- * that keys are spread more evenly and a joining node takes a few from each of the others.
+ * that keys are spread more evenly and a joining node takes some from several others.
  */
 export function placement(key: string, nodes: readonly NodeId[], n: number): NodeId[] {
   return firstOf(walk(key, nodes), n);

@@ -16,7 +16,7 @@ const TICK_MS = 1000;
 const SILENT_TICKS = 3;
 /** etcd ends the watches of a member that has had no leader for three election timeouts. An election takes less. */
 const LEADERLESS_TICKS = 3;
-/** Every this many ticks, the node renews its subscription, and probes its home hub if it is attached to another. */
+/** While its hub answers, the node renews its subscription every this many ticks, and may probe for a better hub. */
 const RENEWAL_TICKS = 2;
 /** How long a probed hub has to answer before the next is probed too. A later answer still counts. */
 const PROBE_MS = 100;
@@ -31,7 +31,7 @@ export type Attachment = {
   leader?: NodeId | null;
   /** Counts ticks, to time the renewals of the subscription. */
   ticks: number;
-  /** Ticks since the hub was last heard, up to `SILENT_TICKS`. */
+  /** Ticks since the hub was last heard, up to `SILENT_TICKS`. `loseHub` sets it to that limit at once. */
   quietTicks: number;
   /** Ticks for which the hub has been reporting that it has no leader. */
   leaderlessTicks: number;
@@ -103,7 +103,7 @@ export function onOffer(
   send(ctx, from, { kind: 'subscribe', after: cursorAt(from) });
 }
 
-/** Marks the current hub as failed, and starts to search for another. */
+/** If the current hub still counts as answering, marks it as silent and starts to search for another. */
 export function loseHub(ctx: HubContext, attachment: Attachment): void {
   if (!isAnswering(attachment)) return;
   attachment.quietTicks = SILENT_TICKS;

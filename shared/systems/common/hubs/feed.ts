@@ -19,7 +19,7 @@ export const HEARTBEAT_TICKS = 5;
 const EXPIRY_TICKS = 25;
 
 type Subscriber = {
-  /** The position up to which changes have been sent. */
+  /** The position after which its next batch starts. */
   cursor: number;
   /** The tick at which its next heartbeat is due, unless it gets changes first. */
   heartbeatAt: number;
@@ -46,7 +46,7 @@ export function startFeed(ctx: HubContext): void {
   setTimer(ctx, FEED_TIMER, 1 + randomBelow(ctx.random >>> 4, BATCH_MS));
 }
 
-/** Handles a probe or subscription. A new subscriber waits for the next tick, so that equal cursors share a batch. */
+/** Answers a probe or updates a subscription. Changes wait for `publish`, so that equal cursors share a batch. */
 export function onFeedMessage(
   ctx: HubContext,
   feed: Feed,

@@ -29,8 +29,8 @@ export function minorityOf(hubs: number): number {
 }
 
 /**
- * The index of the home hub of node number `index`, in a cluster of `nodes` nodes. Neighbours share a hub, and so
- * mostly hold equal copies, which a checkpoint stores only once.
+ * The index of the home hub of node number `index`, itself no hub, in a cluster of `nodes` nodes. Neighbours share a
+ * hub, and so mostly hold equal copies, which a checkpoint stores only once.
  */
 export function homeIndex(index: number, nodes: number, knobs: HubKnobs): number {
   const [hubs, inMinority] = [Number(knobs.hubs), Number(knobs.minorityNodes ?? 0)];

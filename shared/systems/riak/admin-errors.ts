@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/operation.ts';
 
 /**
- * The errors that `riak-admin cluster` prints, verbatim (riak_kv_console.erl, riak_core_console.erl). `RPC to`
+ * The errors that `riak-admin` prints, verbatim (riak_kv_console.erl, riak_core_console.erl). `RPC to`
  * comes from basho/node_package's `nodetool`, and the text for a stopped node from its `env.sh` (before version 3:
  * `Node is not running!`). Two-line texts are joined.
  */

@@ -11,7 +11,7 @@ export type AdminRequest =
   | { readonly kind: 'ping'; readonly node: NodeId }
   | { readonly kind: 'down'; readonly node: NodeId };
 
-/** An RPC between nodes. Any node answers `ping` and `ring`; the others are for the claimant. */
+/** An RPC between nodes. `ping` and `ring` may go to any node; the others are for the claimant. */
 export type Call = { readonly kind: 'ping' } | { readonly kind: 'ring' } | ClaimantCall;
 export type ClaimantCall =
   | { readonly kind: 'leave' | 'remove'; readonly node: NodeId }

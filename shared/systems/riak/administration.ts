@@ -22,7 +22,7 @@ import type { Requester, CallWork, Message, Reply } from './types.ts';
 
 // The server side of `riak admin cluster`. A membership change has three steps: it is staged (`join`, `leave` or
 // `force-remove`), `plan` computes the resulting ring, and `commit` applies that ring if it is still the same. One
-// node, the claimant, plans and commits; the others pass such commands to it as a `call`, and get `called` in reply.
+// node, the claimant, runs all of these but `join`; the others pass them to it as a `call`, and get `called` in reply.
 
 /** Runs an administrator's command at this node: `riak admin cluster` or `riak admin down`. */
 export function onAdminRequest(ctx: StepContext, requester: Requester, request: AdminRequest): void {

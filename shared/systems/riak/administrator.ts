@@ -39,7 +39,7 @@ type Change = AdminTask & {
 
 type Output = DriverOutput<AdministratorShape>;
 
-/** How long an administrator retries the plan while the ring has not converged. */
+/** How long an administrator keeps retrying after the transient errors listed in `retry`. */
 const TIMEOUT_MS = 60_000;
 
 /**
@@ -110,7 +110,7 @@ function onDownReply(state: AdministratorState, change: Change, reply: Reply): O
   return sendRequest(state, { ...change, stage: 'commit', request: ++state.requests });
 }
 
-/** A second after a request or a transient error: plans again, resends an unanswered `join`, or times out. */
+/** Plans again after a transient error, or resends an unanswered remote `join`. Either may time out instead. */
 export function onChangeTimer(state: AdministratorState, timer: string, now: number): Output[] {
   const change = adminTaskAt(state.errands, timer);
   if (change === undefined) return [];

@@ -10,16 +10,17 @@ import type { Staged } from './admin-types.ts';
 // its rules, as pure functions of the ring. The member status `invalid` means removed.
 
 /**
- * Advances a ring that all members have seen (riak_core_claimant.erl, `do_claimant`). The claimant assigns handed-off
- * partitions to their new owners, schedules new transfers when none is pending, and removes exited nodes. While any
- * node is joining, it only admits those that are rejoining. Returns the same object if there is nothing to do.
+ * Advances a ring that gossip.ts has found converged (riak_core_claimant.erl, `do_claimant`). This node may first take
+ * over as claimant. The claimant assigns handed-off partitions to their new owners, schedules new transfers when none
+ * is pending, and removes other nodes that have exited. While any node is joining, it only admits those that are
+ * rejoining. Returns the same object if there is nothing to do.
  */
 export function advanceRing(ring: Ring, self: NodeId): Ring {
   const next = runClaimant(ring, self);
   return next === ring ? ring : recordChange(next, self);
 }
 
-/** The ring that results from the staged changes (`compute_next_ring`). Every joining node becomes valid. */
+/** The ring that results from the staged changes (`compute_next_ring`). Joining nodes that stay become valid. */
 export function plannedRing(
   ring: Ring,
   self: NodeId,
@@ -57,8 +58,8 @@ function withClaimant(ring: Ring, self: NodeId): Ring {
 }
 
 /**
- * Riak's `update_ring`. A completed transfer stays pending until all members have seen the new owner. A removed node's
- * partitions are reassigned at once, and transfers to or from a down node are dropped.
+ * Riak's `update_ring`. A completed transfer stays pending until the call after the one that sets its new owner. A
+ * removed node's partitions are reassigned at once, and transfers to or from a removed or down node are dropped.
  */
 function updateOwnership(ring: Ring): Ring {
   const [removed, down] = [membersWith(ring, 'invalid'), membersWith(ring, 'down')];

@@ -15,13 +15,13 @@ export const REQUEST_TIMEOUT = 60_000;
 /** How long a node that forwards a write waits for the coordinator's acknowledgement (riak_kv_put_fsm). */
 export const COORDINATOR_TIMEOUT = 3000;
 
-/** How often fallback vnodes (stand-ins for a down node) try to hand off (riak_core vnode_management_timer). */
+/** How often a node with data to hand off checks whether it can (riak_core vnode_management_timer). */
 export const HANDOFF_CHECK_INTERVAL = 10_000;
 
-/** How long a fallback vnode must have been idle before it hands off (riak_core vnode_inactivity_timeout). */
+/** Roughly how long a fallback vnode waits after a write to hand off (riak_core vnode_inactivity_timeout). */
 export const HANDOFF_IDLE = 60_000;
 
-/** How many keys go into one handoff message. */
+/** The most keys in one handoff message. */
 export const HANDOFF_BATCH = 32;
 
 /** How often active anti-entropy begins an exchange (riak_kv anti_entropy_tick). */
@@ -42,5 +42,5 @@ export const GOSSIP_LIMIT = 45;
 /** How many pending transfers are considered at each check (riak_core forced_ownership_handoff). */
 export const FORCED_TRANSFERS = 8;
 
-/** How many partitions a node hands off concurrently (riak_core handoff_concurrency, `transfer_limit`). */
+/** How many ownership transfers a node sends concurrently (riak_core handoff_concurrency, `transfer_limit`). */
 export const TRANSFER_LIMIT = 2;

@@ -12,7 +12,7 @@ export function typeOf({ kind, options = {} }: OperationRequest): TypeName | nul
   return kind === 'increment' ? 'counter' : null;
 }
 
-/** The data type operation for a request, or null if the type does not support it. */
+/** The data type operation for a request, or null if the type does not support its kind or value. */
 export function changeOf(type: TypeName, { kind, value = null }: OperationRequest): Change | null {
   switch (type) {
     case 'register':
@@ -28,7 +28,7 @@ export function changeOf(type: TypeName, { kind, value = null }: OperationReques
   }
 }
 
-/** True if the client must read the key first: a removal, or disabling a flag, affects only what it has seen. */
+/** True if the client must read the key first, to get the context for a removal or for disabling a flag. */
 export function needsFetch(change: Change): boolean {
   if (change.type === 'flag') return !change.on;
   return (change.type === 'set' || change.type === 'map') && change.action === 'remove';

@@ -39,8 +39,9 @@ type Output = DriverOutput<RiakDriverShape>;
 
 /**
  * An HTTP client connected to its own node. It writes with `returnbody=true` to learn the new vector clock, and sends
- * the last clock that it saw with its next write (`X-Riak-Vclock`). A write without that context can create a sibling.
- * Deletes and removals fetch first, and affect only what the client has seen, now or earlier.
+ * the last clock that it saw with its next plain write (`X-Riak-Vclock`). A write without that context can create a
+ * sibling. Deletes and removals fetch first, and send what the client has seen, now or earlier, as their context (see
+ * `applyUpdate` in entry.ts).
  */
 export const riakDriver: Driver<RiakDriverShape> = {
   init: ({ self }) => ({ self, contexts: {}, shown: {}, pending: {}, requests: 0 }),

@@ -52,7 +52,7 @@ export type EntryRules = {
 /** A client's write. */
 export type Update =
   | { readonly kind: 'store'; readonly value: StoredValue }
-  /** Deletes what the client has seen: the object by its vector clock, and the data types by `seen`. */
+  /** Deletes the object, given a context, and clears each data type in `seen` after merging it with the local copy. */
   | { readonly kind: 'clear'; readonly seen: Readonly<Table<DataType>> }
   /** `seen`: the value that the client fetched earlier, as the context for a removal. */
   | { readonly kind: 'change'; readonly change: Change; readonly seen: DataType | null };
@@ -78,7 +78,7 @@ export function applyUpdate(
         const known = withSeen(lookUp(held.types, name), lookUp(update.seen, name) ?? null);
         if (known !== undefined) types[name] = clearValue(known, actor, at);
       }
-      // Without a context, the client has seen no plain object to delete, so no tombstone is written.
+      // Without a context, the client has seen no plain object or deletes only a data type: no tombstone is written.
       if (keysOf(context).length === 0) return { ...held, types };
       return { object: store({ value: null, deleted: true, at }), types };
     }
@@ -128,7 +128,7 @@ export function concurrentValues(rules: EntryRules, a: Entry, b: Entry): number 
   return siblingRules(rules).merge(a.object, b.object).values.length;
 }
 
-/** A digest of an entry, for comparing replicas. */
+/** A digest of an entry, for comparing replicas. Freezes the entry. */
 export function digestOf(entry: Entry): string {
   return digest(freeze(entry));
 }

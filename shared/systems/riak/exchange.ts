@@ -92,8 +92,8 @@ export function onLeaves(
 }
 
 /**
- * Pairs each vnode that this node owns with the other primaries of its keys, on nodes that are up. After a
- * membership change, two replicas of a key may both be on this node; those are paired too.
+ * Pairs each vnode that this node owns with the other primaries of its keys, on nodes that are up. Two primaries that
+ * are both on this node are paired only once the membership has changed.
  */
 function exchangePairs(state: RiakState): [mine: number, yours: number][] {
   const { vnodes } = state.durable;

@@ -63,7 +63,7 @@ function recordResponse(work: GetWork, place: ContactedVnode, entry: Entry | nul
   work.found[String(place.partition)] = entry;
 }
 
-/** On the last response, read repair runs before any reply, so that local repairs are on disk before it is sent. */
+/** Replies once the quorum is met. The last response also runs read repair and ends the request. */
 function advanceGet(ctx: StepContext, work: GetWork): void {
   const have = countAnswers(work.places);
   const isComplete = have.vnodes === work.places.length;

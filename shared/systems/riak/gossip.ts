@@ -24,7 +24,7 @@ import { fallbacks, scheduleHandoffCheck } from './vnode.ts';
 // Ring gossip: how a Riak node spreads and applies membership changes. The ring (ring-state.ts) lists the members,
 // their statuses and the owner of each partition. The status `invalid` means removed, and `down` that an administrator
 // has marked the node as down. A node merges each ring that it receives (`onRing`), and passes the result on if it has
-// changed (`acceptRing`). Once all members have seen a ring (`isReady`), one node, the claimant, takes the next step of
+// changed (`acceptRing`). Once a ring has converged (`isReady`), one node, the claimant, takes the next step of
 // the change (`advanceRing`). A timer (`onGossip`) makes up for lost messages.
 
 /**
@@ -65,7 +65,7 @@ export function acceptRing(ctx: StepContext, ring: Ring): void {
     next === ring ? [] : activeMembers(ring).filter((node) => statusOf(next, node) === 'invalid');
   storeRing(ctx, next);
   gossipToChildren(ctx, next);
-  // Gossip does not reach removed nodes, so those that the claimant has just removed are told directly.
+  // Gossip does not reach removed nodes, so those that `advanceRing` has just removed are told directly.
   for (const node of removed) send(ctx, node, { kind: 'ring', ring: next });
   exitWhenDone(ctx);
 }
@@ -138,8 +138,8 @@ function gossipToChildren(ctx: StepContext, ring: Ring): void {
 }
 
 /**
- * A leaving node with no partitions and no data left marks itself as exiting. The claimant removes it once the ring
- * has converged (riak_core_ring_handler.erl, `ensure_vnodes_started`).
+ * In a converged ring, a leaving node with no partitions, transfers or fallback data marks itself as exiting. The
+ * claimant removes it once that has converged too (riak_core_ring_handler.erl, `ensure_vnodes_started`).
  */
 function exitWhenDone(ctx: StepContext): void {
   const { state } = ctx;

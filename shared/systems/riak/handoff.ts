@@ -13,11 +13,11 @@ import { mergeIntoVnode, fallbacks, storedEntryAt, scheduleHandoffCheck } from '
 const CHECKS_TO_WAIT = Math.floor(HANDOFF_IDLE / HANDOFF_CHECK_INTERVAL);
 
 /**
- * Hinted handoff (riak_core_vnode_manager.erl). A fallback vnode holds a partition's writes while its owner is down. At
- * the sixth check without a write, it sends them to the owner, if that is up, the ring has converged and the partition
- * is not moving. This check runs every ten seconds and also drives transfers (transfer.ts). `state.idle` counts the
- * checks since each vnode's last write. The data goes in `handoff` batches. The owner merges each and answers
- * `handoff-ok` with the digests (`labels`) of what it received.
+ * Hinted handoff (riak_core_vnode_manager.erl). A fallback vnode holds a partition's writes while its owner is down.
+ * From the sixth check without a write, it sends them to the owner, if that is up, the ring has converged and the
+ * partition is not moving. The check also drives transfers (transfer.ts), and repeats every ten seconds while either
+ * has work left. `state.idle` counts the checks since each vnode's last write. The data goes in `handoff` batches. The
+ * owner merges each and answers `handoff-ok` with the digests (`labels`) of what it received.
  */
 export function onHandoffCheck(ctx: StepContext): void {
   const { state } = ctx;
@@ -48,7 +48,7 @@ export function onHandoff(
   send(ctx, from, { kind: 'handoff-ok', partition, labels });
 }
 
-/** On an acknowledgement, a fallback deletes the keys unchanged since it sent them and, if any, sends more. */
+/** Continues a transfer. Otherwise a fallback deletes the acknowledged keys that are unchanged; if any, sends more. */
 export function onHandoffOk(
   ctx: StepContext,
   from: NodeId,

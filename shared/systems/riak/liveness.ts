@@ -10,7 +10,7 @@ import { withBit, hasBit } from './node-bitset.ts';
 import type { StepContext } from './step-context.ts';
 import type { Message, RiakState } from './types.ts';
 
-/** The `down` time of a peer that has never been connected. */
+/** The `down` time of a peer that has not been connected since `addPeer`. */
 const NEVER_CONNECTED = -1;
 
 /**
@@ -68,7 +68,7 @@ export function markDisconnected(ctx: StepContext, peer: NodeId): void {
   endCallsTo(ctx, peer);
 }
 
-/** Connects to a new member. */
+/** Starts the handshake with a new member, which counts as down until that completes. */
 export function addPeer(ctx: StepContext, peer: NodeId): void {
   ctx.state.down[peer] = NEVER_CONNECTED;
   sendHello(ctx, peer);
@@ -87,7 +87,7 @@ export function removePeer({ state }: StepContext, peer: NodeId): void {
 
 /**
  * Handles the connection handshake, and records that a peer is alive. Returns true if the message should be processed.
- * A connection needs a message in each direction. Unless it is the `first` between the two, a `hello` means that the
+ * A connection needs a message in each direction. Unless it is marked `first`, a `hello` means that the
  * peer has lost the connection, so it is marked as lost here too. Outside the handshake, a message from a disconnected
  * peer gives false, and triggers a new one.
  */

@@ -85,7 +85,7 @@ function checkAvailability(places: readonly ContactedVnode[], needs: Quorum): Re
   return places.length < least ? insufficientVnodes(places.length, least) : null;
 }
 
-/** Replicates to this node's other vnodes first, so that a single disk write precedes all messages. */
+/** Applies the write to this node's other vnodes, which count as answered, and then sends it to the remote ones. */
 function replicateToOthers(ctx: StepContext, { id, key, entry, places }: PutWork): void {
   const { self } = ctx.state;
   for (const place of places) {

@@ -16,7 +16,7 @@ export function readResult(operation: Operation, entry: Entry): Result {
   return withValues(type === null ? visibleValues(entry) : ofType, entry);
 }
 
-/** A write's HTTP result with `returnbody`: 200, or 300 with siblings. A delete returns 204 No Content. */
+/** A write's HTTP result with `returnbody`: 200, 300 with siblings, or 404 if a tombstone won. A delete gives 204. */
 export function writeResult(operation: Operation, entry: Entry): Result {
   if (operation.kind === 'delete') return { status: 204 };
   const type = typeOf(operation);

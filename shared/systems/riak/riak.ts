@@ -117,7 +117,7 @@ function quorum(name: string, kinds: OperationOption['kinds'], text: string): Op
   return { kind: 'choice', name, kinds, text, choices: QUORUMS, default: null };
 }
 
-/** Fallback vnodes let any side, even a single node, serve every key once it has detected the missing nodes. */
+/** With fallback vnodes, any running side, even one node, counts as serving once it has detected the missing nodes. */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[]): SideStatus {
   const running = members.filter(isRunning);
   if (running.length === 0) return { state: 'down', leader: null, text: 'No node is running here.' };

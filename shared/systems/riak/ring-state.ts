@@ -29,7 +29,7 @@ export type MemberStatus = 'joining' | 'valid' | 'leaving' | 'exiting' | 'down' 
 
 export type Member = {
   readonly status: MemberStatus;
-  /** Incremented on each status change. */
+  /** Incremented on each status change. `adoptRing` (reconcile.ts) may also raise it. */
   readonly version: number;
   /**
    * Why the status changed. `rejoin`: a down node is returning, and is admitted without a plan (`$autojoin`).
@@ -78,7 +78,7 @@ export function allMembers(ring: Ring): readonly NodeId[] {
   return listsOf(ring).all;
 }
 
-/** The members that gossip, and that ring convergence waits for. */
+/** The members that are neither removed nor marked as down. */
 export function activeMembers(ring: Ring): readonly NodeId[] {
   return listsOf(ring).active;
 }

@@ -14,8 +14,9 @@ export type PreflistEntry = {
 /**
  * A key's preference list. The ring has a power of two of equal partitions, each owned by a node (riak_core; Riak
  * KV documentation, "Clusters"), and a key's primaries are the N partitions after its hash. If an owner is down,
- * the next live node around the ring runs a fallback vnode for it. The same node may appear several times, and a
- * lone node serves all N (riak_core_apl.erl). So W=3 does not mean three machines.
+ * the live owner of the next unused partition after those N runs a fallback vnode for it. The same node may
+ * appear several times: a lone node serves all N if it owns that many partitions (riak_core_apl.erl). So W=3 does not
+ * mean three machines.
  */
 export function preferenceList(
   key: string,

@@ -28,7 +28,7 @@ export function onTransferCheck(ctx: StepContext): void {
   const outbound = ring.pending
     .slice(0, FORCED_TRANSFERS)
     .filter(({ from, done }) => from === state.self && !done);
-  // Complete the empty partitions first, so that the disk write precedes all messages.
+  // Empty partitions have nothing to send, and do not wait for `TRANSFER_LIMIT`.
   for (const { partition, to } of outbound) {
     if (isEmpty(state, partition) && isUp(state, to)) finish(ctx, partition);
   }

@@ -49,7 +49,7 @@ export type RiakState = {
   readonly work: Table<Work>;
   /** The last request ID. Each restart uses a new range, so that responses from before a crash match nothing. */
   started: number;
-  /** The disconnected peers, with the local time of disconnection: 0 after a restart, -1 if never connected. */
+  /** The disconnected peers, with the local time of disconnection: 0 after a restart, -1 for a new member. */
   readonly down: Table<number>;
   /** The peers heard from since the last tick, by their index in `nodes`. Null before the first tick. */
   heard: NodeBitset | null;
@@ -218,7 +218,7 @@ export type Message =
     }
   /** Erlang's keep-alive. */
   | { readonly kind: 'tick' }
-  /** Starts the handshake `hello`, `hello-ok`, `connected`. With `first`, the two have never been connected. */
+  /** Starts the handshake `hello`, `hello-ok`, `connected`. `first`: the receiver is a new peer to the sender. */
   | { readonly kind: 'hello'; readonly first?: true }
   | { readonly kind: 'hello-ok' }
   | { readonly kind: 'connected' }
@@ -228,8 +228,8 @@ export type Message =
   | { readonly kind: 'call'; readonly id: string; readonly call: Call }
   | { readonly kind: 'called'; readonly id: string; readonly reply: Reply | { kind: 'ring'; ring: Ring } }
   /**
-   * Active anti-entropy: one level of the hash tree over the keys of the sender's (`mine`) and receiver's (`yours`)
-   * partitions.
+   * Active anti-entropy: one level of the hash tree over the keys shared by the sender's (`mine`) and the receiver's
+   * (`yours`) partitions.
    */
   | {
       readonly kind: 'tree';

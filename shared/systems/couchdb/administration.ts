@@ -124,7 +124,7 @@ function start(ctx: StepContext): Reply {
 
 /**
  * Stops CouchDB. An unforced stop is refused while this node keeps shards or unreplicated data; if it succeeds, it
- * deletes a cluster node's files. A peer always keeps its files.
+ * deletes a cluster node's files. A peer always keeps its documents, but loses its targets.
  */
 function stop(ctx: StepContext, force: boolean): Reply {
   const { state } = ctx;

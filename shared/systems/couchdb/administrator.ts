@@ -54,7 +54,7 @@ export function startChange(state: AdministratorState, operation: Operation, now
   return refreshStatuses(state, change, []);
 }
 
-/** Handles the reply to one of the script's requests. Returns undefined if the request was not one of them. */
+/** Handles the reply to one of the script's requests. Returns undefined if no change is waiting for it. */
 export function onChangeReply(
   state: AdministratorState,
   id: number,

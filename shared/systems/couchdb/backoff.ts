@@ -1,12 +1,12 @@
 // The delays of CouchDB's replicator, in milliseconds. A failed request is retried a few times with growing pauses.
-// When the retries are used up, the job has crashed, and the scheduler restarts it after a longer backoff.
+// When the retries are used up, the job has crashed. jobs.ts restarts a peer's continuous job after a longer backoff.
 
 import { randomBelow, randomAt } from '../../base/random.ts';
 import type { Job } from './types.ts';
 
 /** replicator.ini: retries_per_request. */
 const RETRIES = 5;
-/** A failure this long after the first is not retried: half of health_threshold (replicator.ini). */
+/** A failure more than this long after the first is not retried: half of health_threshold (replicator.ini). */
 const RETRY_WINDOW = 60_000;
 /** The first backoff of a request (couch_replicator_httpc.erl). */
 const RETRY_PAUSE = 250;

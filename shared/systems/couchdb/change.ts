@@ -8,7 +8,7 @@ import type { Request, Status } from './types.ts';
 /** The state of the administrator's script while it adds or removes a node. */
 export type Change = {
   readonly operation: Operation;
-  /** The script's deadline, by this node's clock. Each completed step extends it. */
+  /** The script's deadline, by this node's clock. Each completed `do` step extends it. */
   until: number;
   /** Unanswered admin tasks, either actions or status checks. At most one per node. */
   errands: readonly AdminTask[];
@@ -20,7 +20,7 @@ export type Change = {
   waited: number;
   /** The node that the script has put in maintenance mode and not yet taken out. */
   silenced: NodeId | null;
-  /** The number of completed steps, by request kind. */
+  /** The number of completed `do` steps, by request kind. */
   readonly done: Table<number>;
 };
 

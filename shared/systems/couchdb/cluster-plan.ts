@@ -164,8 +164,9 @@ function abandonChange(plan: Plan): Step {
 }
 
 /**
- * Puts a node in maintenance mode, first releasing the previous one. If another administrator has removed that
- * node's new copy, nobody else would release it, and a shard with all its copies in maintenance mode is unreadable.
+ * Puts a node in maintenance mode, first releasing the previous one unless it has stopped. If another administrator has
+ * removed that node's new copy, nobody else would release it, and a shard with all its copies in maintenance mode is
+ * unreadable.
  */
 function startMaintenance(plan: Plan, node: NodeId): Step {
   const { silenced, seen } = plan.change;

@@ -16,7 +16,7 @@ import type { Edit, Message, StepContext } from './types.ts';
  */
 export function dispatch(ctx: StepContext, from: NodeId, message: Message): void {
   const { state } = ctx;
-  // A node that is not a member accepts only `system`, from which it may learn that it has joined.
+  // With a stored `cluster` that lacks this node or a shard map, only `system` is accepted, which may supply them.
   if (state.durable.cluster !== undefined && message.kind !== 'system' && !isMember(state)) return;
   switch (message.kind) {
     case 'open-job':
@@ -68,7 +68,7 @@ export function dispatch(ctx: StepContext, from: NodeId, message: Message): void
   }
 }
 
-/** Applies a coordinator's edit to this copy. `updates` has each coordinator's last ID, for ignoring duplicates. */
+/** Applies an edit if this node serves its key. IDs up to the coordinator's last (`updates`) count as duplicates. */
 function onUpdate(ctx: StepContext, from: NodeId, id: number, edit: Edit): void {
   const { state } = ctx;
   if (id <= (lookUp(state.updates, from) ?? 0)) return;

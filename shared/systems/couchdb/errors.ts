@@ -4,7 +4,7 @@ export const MISSING = '404 {"error":"not_found","reason":"missing"}';
 export const DELETED = '404 {"error":"not_found","reason":"deleted"}';
 /** A read reached no quorum within `request_timeout` (fabric_doc_open.erl: `{error, timeout}`). */
 export const READ_TIMED_OUT = '500 {"error":"error","reason":"timeout"}';
-/** No copy of the document answered a write, or a read (fabric_doc_update.erl, fabric_doc_open.erl). */
+/** No copy stored or rejected a write, or none served a read (fabric_doc_update.erl, fabric_doc_open.erl). */
 export const NOBODY_WROTE = '500 {"error":"error","reason":"internal_server_error"}';
 export const NOBODY_READ = '500 {"error":"error","reason":"read_failure"}';
 /** No copy of any shard can be reached (fabric_util.erl, `get_shard`). */
@@ -28,7 +28,7 @@ export const INTERRUPTED = 'socket hang up';
 /** The administrator's script timed out on a machine: curl's error, and ssh's when starting CouchDB. */
 export const TIMED_OUT = 'connect ETIMEDOUT';
 export const SSH_TIMED_OUT = (node: string) => `ssh: connect to host ${node} port 22: Connection timed out`;
-/** Not CouchDB's text: the script timed out waiting for `_node/{node}/_system` to show no pending replication. */
+/** Not CouchDB's text: the script timed out with every request answered, as when `_node/{node}/_system` stays busy. */
 export const NOT_IN_SYNC = 'internal_replication_jobs is not 0';
 /** Not CouchDB's text: the script refuses to remove the only copy of a shard. */
 export const LAST_COPY = 'no other node could keep the shards';

@@ -23,7 +23,7 @@ type Open = Extract<Work, { readonly kind: 'open' }>;
 /**
  * Coordinates a write (fabric_doc_update.erl), sending it to the reachable copies. The result is 201 (200 for a delete)
  * if `w` of them store the same revision, and 202 if fewer but at least one does; replication then catches up. It is
- * 409 only if every copy that replied rejected it.
+ * 409 only if no copy is known to have stored it and at least one reported a conflict.
  */
 export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, w: number | null): void {
   const { key } = edit;
@@ -53,7 +53,7 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
 
 type Get = Extract<Request, { readonly kind: 'get' }>;
 
-/** Coordinates a read (fabric_doc_open.erl). It replies once `r` copies agree or none is awaited. */
+/** Coordinates a read (fabric_doc_open.erl). It is decided once `r` copies share a winner or none is awaited. */
 export function startOpen(ctx: StepContext, requester: Requester, { key, r, branches = false }: Get): void {
   const { state } = ctx;
   if (!canOpenShards(ctx, requester)) return;

@@ -20,7 +20,7 @@ import type { CouchState, DocumentLeaf, Job, Message, StepContext } from './type
 // 2. `compare` lists the changes after sequence `through`, up to `until`. The target answers with those `missing`.
 // 3. `documents` sends these with their histories. Once they are `taken`, step 2 repeats until the job has caught up.
 
-/** Starts a job for each target. A node without data runs no jobs. */
+/** Creates a job for each target, and opens it unless it is one-shot. A node without data gets no jobs. */
 export function startJobs(ctx: StepContext): void {
   const { state } = ctx;
   if (state.durable.sequence === 0) return;
@@ -84,7 +84,7 @@ export function runJob(ctx: StepContext, job: Job): void {
   else if (job.stage === 'idle') sendNextBatch(ctx, job);
 }
 
-/** The connection to the target is gone. A cluster node stops the job until it is back, and a peer retries. */
+/** The target is lost. Unless the job is stopped or waiting, a cluster node stops it and a peer counts a failure. */
 export function onTargetLost(ctx: StepContext, target: NodeId): void {
   const job = lookUp(ctx.state.jobs, target);
   if (job === undefined || job.stage === 'stopped' || job.stage === 'waiting') return;

@@ -4,15 +4,15 @@ import { type Change, type AdminTask, type Step, timesDone } from './change.ts';
 import { CONFLICT, MISSING } from './errors.ts';
 import type { Status } from './types.ts';
 
-/** How many seconds a leave waits for the servers' statuses. Unreachable ones keep their replication targets. */
+/** How many seconds a leave waits in its poll of all servers. Unreachable ones keep their replication targets. */
 const WAITED_MAX = 3;
 
 /**
  * The next step of adding or removing a standalone CouchDB server (a peer), by editing `_replicator` documents: one per
  * direction, at its source. A new server is paired with the administrator's and that one's targets, up to `neighbours`.
  * A leaving server first sends its data (unless `shards` is `left`), and those that replicated to it switch to one of
- * its targets. A step sends requests (`do`), reads statuses (`look`) or finishes. `seen` has the statuses read so far:
- * null where CouchDB is not running.
+ * its targets if possible. A step sends requests (`do`), reads statuses (`look`) or finishes. `seen` has the statuses
+ * read so far: null where CouchDB is not running.
  */
 export function nextPeersStep(self: NodeId, change: Change, own: Status): Step {
   return change.operation.kind === 'join' ? join(self, change, own) : leave(change, own);

@@ -47,7 +47,7 @@ import { view } from './view.ts';
  * coordination, and the loser stays hidden until an application asks for it.
  *
  * In `peers` mode each node is a standalone server, as in an offline-first application. In `cluster` mode the nodes
- * share one sharded database, and a write that reaches too few copies is still accepted.
+ * share one sharded database, and a write is accepted even if only one copy stores it.
  */
 export const couchDb: Protocol<CouchShape> = {
   name: 'couchdb',
@@ -161,7 +161,7 @@ function putLocally(ctx: StepContext, requester: Requester, edit: Edit): void {
   wakeJobs(ctx);
 }
 
-/** Runs `_replicate` to all of a peer's targets or, in a cluster, `_sync_shards`, which replies at once. */
+/** Runs the existing jobs: a peer's after a delay (`_replicate`), a cluster node's at once (`_sync_shards`). */
 function replicate(ctx: StepContext, requester: Requester): void {
   const { state } = ctx;
   const waiting = keysOf(state.jobs);

@@ -7,7 +7,7 @@ import { reply } from '../common/step-context.ts';
 import { TARGET_SILENT } from './errors.ts';
 import type { StepContext } from './types.ts';
 
-/** A target has caught up. Replies to the requests that were waiting only for it. */
+/** A target has caught up. Replies to the requests that are waiting for no other. */
 export function onCaughtUp(ctx: StepContext, target: NodeId): void {
   const { work } = ctx.state;
   for (const id of keysOf(work)) {

@@ -72,7 +72,7 @@ function countOf(map: ShardMap, node: NodeId): number {
   return map.filter((copies) => copies.includes(node)).length;
 }
 
-/** Of the ranges that `node` does not keep, the one with a copy on the most loaded node. */
+/** Of the ranges with at least `wanted` copies and none on `node`, the one with a copy on the most loaded node. */
 function mostLoaded(map: ShardMap, node: NodeId, wanted: number): number | null {
   const load = (shard: number) => Math.max(...(map[shard] ?? []).map((copy) => countOf(map, copy)));
   const movable = [...map.keys()].filter((shard) => {

@@ -31,8 +31,8 @@ export function holders({ nodes, knobs }: Layout): NodeId[] {
 }
 
 /**
- * A peer's replication targets: up to `neighbours` nodes, first at distances 1, 2, 4 … in both directions, then the
- * next in order. A change then spreads in few hops, with few connections per server.
+ * A peer's replication targets: up to `neighbours` nodes, chosen first at distances 1, 2, 4 … in both directions, then
+ * the next in order. A change then spreads in few hops, with few connections per server.
  */
 export function neighboursOf(self: NodeId, nodes: readonly NodeId[], neighbours: number): NodeId[] {
   const here = nodes.indexOf(self);

@@ -1,6 +1,7 @@
 // Replication of `_nodes` (the members) and `_dbs` (the shard map) within a CouchDB cluster, as its mem3 module does
-// it. A node pushes both in a `system` message, and repeats that until it gets `system-taken` or loses the connection.
-// `state.telling` has the ID of the unacknowledged push to each node, or 0 if one is only scheduled.
+// it. A node pushes both in a `system` message, and repeats that until it gets `system-taken`, the connection is lost
+// or the receiver is no longer a member. `state.telling` has the ID of the unacknowledged push to each node, or 0 if
+// one is only scheduled.
 
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { edit, merge, revisionOf, winnerOf, type Revisions } from '../../data/revision-tree.ts';
@@ -127,7 +128,7 @@ function changeCluster(ctx: StepContext, nodes: Cluster['nodes'], map: Cluster['
   else notifyNext(ctx);
 }
 
-/** Logs the nodes that have joined or left, and connects to the new ones. */
+/** Logs the nodes that have joined or left, and starts a handshake with the new ones that are disconnected. */
 function onMembersChanged(ctx: StepContext, before: readonly NodeId[]): void {
   const { state } = ctx;
   const after = membersOf(state);

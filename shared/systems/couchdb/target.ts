@@ -12,7 +12,7 @@ type JobRequest = Extract<Message, { readonly kind: 'open-job' | 'compare' | 'do
 /**
  * The target side of CouchDB's replication; jobs.ts is the source side. The source reads its checkpoint here
  * (`open-job`), asks which revisions are missing (`compare`, CouchDB's `_revs_diff`), sends those (`documents`,
- * `_bulk_docs`), and later records its progress (`checkpoint`). New revisions are replicated onwards.
+ * `_bulk_docs`), and later records its progress (`checkpoint`). New revisions wake this node's own jobs.
  */
 export function onJobRequest(ctx: StepContext, source: NodeId, message: JobRequest): void {
   const { state } = ctx;

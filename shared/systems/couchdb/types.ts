@@ -20,7 +20,7 @@ export interface CouchShape extends ProtocolTypes {
 export type StepContext = StepContextOf<CouchShape>;
 
 export type CouchKnobs = CouchRules & {
-  /** Whether two peers replicate to each other, or only from the earlier in the node list to the later. */
+  /** Whether a peer's initial targets lie in both directions, or only later in the node list. */
   readonly direction: 'both-ways' | 'one-way';
 };
 
@@ -43,7 +43,7 @@ export type CouchState = {
   /** The initial members. Absent if there are no spare nodes. */
   readonly members?: readonly NodeId[];
   readonly knobs: CouchRules;
-  /** Set if peers replicate only to later nodes in the list. */
+  /** Set if a peer's initial targets are only later nodes in the list. */
   readonly oneWay?: true;
   readonly durable: Durable;
   /** The outbound replication jobs, by target: replicators between peers, or a cluster's internal replication. */
@@ -132,7 +132,7 @@ export type Work = {
   readonly id: number;
   readonly asker: Requester;
   readonly key: string;
-  /** The nodes that have not answered. */
+  /** The nodes that it is still waiting for. */
   waiting: readonly NodeId[];
 } & (
   | {
@@ -202,7 +202,7 @@ export type Message =
   | { readonly kind: 'tick' | 'hello' | 'hello-ok' | 'connected' };
 
 export type Request =
-  /** `branches`: return the leaves of all copies, so that a named revision can be found (`open_revs`). */
+  /** `branches`: return the leaves of all copies that answered, so that a named revision can be found (`open_revs`). */
   | { readonly kind: 'get'; readonly key: string; readonly r: number | null; readonly branches?: boolean }
   | { readonly kind: 'put'; readonly edit: Edit; readonly w: number | null }
   | { readonly kind: 'replicate' }
@@ -249,7 +249,7 @@ export type Reply =
   /** 200: completed. 202: started. */
   | { readonly kind: 'replicated'; readonly status: 200 | 202 }
   | { readonly kind: 'status'; readonly status: Status }
-  /** 201: put. 200: deleted, a setting changed, or CouchDB started or stopped. */
+  /** 201: a node or map put, or targets edited. 200: a node deleted, a setting changed, or a start or stop. */
   | { readonly kind: 'edited'; readonly status: 200 | 201 }
   /** The class `fail` means that the request had no effect, and `info` that its outcome is unknown. */
   | { readonly kind: 'error'; readonly class: 'fail' | 'info'; readonly error: string };

@@ -37,7 +37,7 @@ export function view(state: CouchState, onlyKey?: string): ReplicaView {
   };
 }
 
-/** The members, if they can change. The version is the sum of revision generations, so every change raises it. */
+/** A cluster's members, if they can change. The version sums the revision generations, so every change raises it. */
 function membersView(state: CouchState): Pick<ReplicaView, 'members'> {
   const { cluster } = state.durable;
   if (state.knobs.mode === 'peers' || (cluster === undefined && state.members === undefined)) return {};

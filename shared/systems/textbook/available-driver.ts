@@ -71,8 +71,8 @@ function step(state: AvailableDriverState, input: DriverInput<AvailableDriverSha
 }
 
 /**
- * A read returns all concurrent `values`, and also `value` if there is at most one. A write returns its version, and an
- * edit that depends on the old value also returns the new one.
+ * A read returns all concurrent `values`, and also `value` if there is at most one. A write returns the key's version,
+ * and an edit that depends on the old value also returns the key's value.
  */
 function resultOf(operation: Operation, { values, version, ...timestamp }: AvailableReply): Result {
   const versionFields = version === null ? {} : { version, ...timestamp };

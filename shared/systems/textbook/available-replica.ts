@@ -54,7 +54,7 @@ export type ConflictRules<Held extends Json> = {
   conflictIn(before: Held, arrived: Held, after: Held): string | null;
 };
 
-/** The node's time. With `isHybrid`, timestamps also advance past those already seen (a hybrid logical clock). */
+/** The node's time. With `isHybrid` (a hybrid logical clock), meetings.ts stamps a write after the one it replaces. */
 export type Clock = { readonly now: number; readonly isHybrid: boolean };
 
 export interface AvailableShape<Held extends Json> extends ProtocolTypes {

@@ -8,7 +8,7 @@ import { ERRORS, takenBy } from './errors.ts';
 import { boxOfficeProtocol } from './replica.ts';
 import { MERGE_MODES, SALE_RULES } from './types.ts';
 
-/** The one system in which the CAP choice is made separately for every request. */
+/** A system in which the CAP choice is made separately for every request. */
 export const boxOffice: RunnableSystem = {
   id: 'box-office',
   family: 'textbook',

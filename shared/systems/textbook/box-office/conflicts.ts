@@ -38,7 +38,7 @@ function merge(ctx: StepContext, from: NodeId, key: string, theirs: Version): vo
   }
 }
 
-/** Records which sale another node currently keeps, for the next review of the seat's dispute. */
+/** Records which sale another node keeps, for the next review of the seat's dispute. Opens one if there is none. */
 function noteReport(ctx: StepContext, from: NodeId, seat: string, sale: Version): void {
   const { disputes } = ctx.state.disk;
   const dispute = lookUp(disputes, seat) ?? { attempts: 0, reports: {} };
@@ -48,7 +48,7 @@ function noteReport(ctx: StepContext, from: NodeId, seat: string, sale: Version)
   markDirty(ctx);
 }
 
-/** Schedules `reviewDisputes` for the next whole second, so that nodes with equal clocks choose at the same time. */
+/** Schedules a review of any disputes for the next whole second, so that nodes with equal clocks choose together. */
 export function scheduleReview(ctx: StepContext): void {
   if (keysOf(ctx.state.disk.disputes).length > 0) setTimer(ctx, 'review', REVIEW_MS - (ctx.now % REVIEW_MS));
 }

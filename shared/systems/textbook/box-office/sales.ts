@@ -139,7 +139,7 @@ function factsOf({ state: { nodes, disk } }: StepContext, order: Order): FactsOf
   };
 }
 
-/** The options offered to a person. Waiting helps only if a node is silent, or a competing hold may be released. */
+/** A person's options if the order has no `rule`. Waiting helps only if a node is silent, or a rival hold may end. */
 function optionsOf({ no, silent, soldTo, waits }: FactsOf<'serve'>): OptionOf<'serve'>[] {
   const mayLearnMore = silent.length > 0 || (no.length > 0 && soldTo === null);
   return mayLearnMore && waits < WAITS_MAX ? ['sell', 'refuse', 'wait'] : ['sell', 'refuse'];

@@ -1,6 +1,6 @@
 // The state and messages of the box office, in which every node sells the same seats. A node opens an order for a
-// customer, sends `hold` to all nodes, collects each `answer`, and sells or refuses. It announces the result in an
-// `update`, which the others `ack`. A seat that was sold twice is detected when the updates arrive.
+// customer, sends `hold` to all nodes, collects each `answer`, and sells, refuses or asks again. It announces the
+// result in an `update`, which the others `ack`. A seat that was sold twice is detected when the updates arrive.
 
 import type { Table } from '../../../base/table.ts';
 import type { NodeId, StoredValue, Value } from '../../../sim/operation.ts';
@@ -134,7 +134,7 @@ export interface BoxOfficeShape extends ProtocolTypes {
   readonly durable: Disk;
   readonly message: Message;
   /**
-   * `retry` resends updates, `review` revisits disputes, `ask` repeats an order's holds, and `decide` ends its wait.
+   * `retry` resends updates, `review` revisits disputes, `ask` repeats an order's holds, and `decide` is its deadline.
    */
   readonly timer: 'retry' | 'review' | `ask ${string}` | `decide ${string}`;
   readonly request: BoxOfficeRequest;

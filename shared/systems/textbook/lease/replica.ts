@@ -119,7 +119,7 @@ function releaseOrRenew(
   return kind === 'release' ? { kind: 'released' } : { kind: 'granted', token };
 }
 
-/** Reads or writes the resource. `disk.seen` is the highest token of an applied write. No token means no fencing. */
+/** Reads or writes the resource. Storing or deleting a key raises `disk.seen` to the token. No token, no fencing. */
 function accessResource(ctx: StepContext, { command, token }: LeaseRequest & { kind: 'use' }): LeaseReply {
   const { disk, knobs, resource } = ctx.state;
   if (isWrite(command) && token !== null && token < disk.seen) {

@@ -143,7 +143,7 @@ function onMessage(ctx: StepContext, from: NodeId, message: OutboxShape['message
   else onEvent(ctx, from, message.event);
 }
 
-/** Applies a received event. A duplicate is acknowledged too, because the first acknowledgement may have been lost. */
+/** Applies an event, unless `deduplicate` drops it. Confirms it either way: the first `confirm` may have been lost. */
 function onEvent(ctx: StepContext, from: NodeId, event: OutboxEvent): void {
   const { self, disk, knobs } = ctx.state;
   const isNew = takeOnce(disk.inbox, event.writer, event.number);

@@ -167,13 +167,13 @@ function onPrimaryMessage(
     case 'heartbeat':
       resetFailoverTimer(ctx);
       send(ctx, from, { kind: 'heartbeat-ok', term: durable.term });
-      // A replica that missed a commit or a prepare requests a full snapshot (`catch-up`, answered by `copy`).
+      // A replica that missed a commit or a prepare, or has another term's data, requests a snapshot (`catch-up`).
       if (lags(state, message.term, message.changes) || durable.latest < message.begun)
         send(ctx, from, { kind: 'catch-up' });
       else dropAbortedWrites(ctx, message.pending);
       return;
     case 'prepare':
-      // Elections compare only the last prepared ID, so a replica must not have gaps before it.
+      // For data of one term, elections (roles.ts) compare only the last write ID, so there must be no gaps before it.
       if (!sameTerm(durable.history, message.term) || durable.latest < message.id - 1)
         send(ctx, from, { kind: 'catch-up' });
       else onPrepare(ctx, from, message);
@@ -198,7 +198,7 @@ function onPrimaryMessage(
   }
 }
 
-/** Drops prepared writes that the primary no longer has pending, because it aborted them or crashed. */
+/** Drops prepared writes that the primary no longer has pending, for example after an abort or a crash. */
 function dropAbortedWrites(ctx: StepContext, pending: readonly number[]): void {
   const { prepared } = ctx.state.durable;
   for (const id of keysOf(prepared)) {

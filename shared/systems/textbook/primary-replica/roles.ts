@@ -1,7 +1,7 @@
-// Failover in primary-backup replication. A replica that misses the primary's heartbeats requests votes (`stand`) for a
-// new epoch, and promotes itself once it has enough (at once if `majority` is off). A lagging replica sends `catch-up`
-// and gets a snapshot (`copy`). A node's `history` is the term that its data came from, `changes` counts its applied
-// changes, and `latest` and `begun` are write IDs (see `Durable` in types.ts).
+// Failover in primary-backup replication. If it is automatic, a replica that no longer hears the primary requests votes
+// (`stand`) for a new epoch, and promotes itself once it has enough (at once if `majority` is off). A lagging replica
+// sends `catch-up` and gets a snapshot (`copy`). A node's `history` is the term that its data came from, `changes`
+// counts its applied changes, and `latest` and `begun` are write IDs (see `Durable` in types.ts).
 
 import { canonical } from '../../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';

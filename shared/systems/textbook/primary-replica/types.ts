@@ -1,7 +1,8 @@
 // The state and messages of primary-backup replication. The primary gives a write an ID and sends `prepare`. Replicas
-// store it and reply `prepared`. With enough replies, the primary applies it and sends `commit`; otherwise it sends
-// `abort`. Asynchronous writes skip the prepare phase and have no ID. Two counters therefore track progress: write IDs
-// count the writes that were started, and `changes` counts those that were applied and changed the data.
+// store it and reply `prepared`. With enough replies, the primary applies it. It sends `commit` if that changed the
+// data, and otherwise `abort`, as it does with too few replies. Writes that need no acknowledgement skip the prepare
+// phase and have no ID. Two counters therefore track progress: write IDs count the writes that entered that phase,
+// and `changes` counts those that were applied and changed the data.
 
 import type { Table } from '../../../base/table.ts';
 import type { NodeId, StoredValue } from '../../../sim/operation.ts';
@@ -84,7 +85,7 @@ export type PrimaryState = {
 };
 
 export type Message =
-  /** The primary's `Durable` counters and pending write IDs. Replicas drop any other writes that they have prepared. */
+  /** The primary's `Durable` counters and pending write IDs. An up-to-date replica drops its other prepared writes. */
   | {
       readonly kind: 'heartbeat';
       readonly term: Term;

@@ -70,7 +70,7 @@ export function onPrepared(ctx: StepContext, from: NodeId, id: number): void {
   commitReady(ctx);
 }
 
-/** Aborts a write with too few acknowledgements. A replica that prepared it may still apply it if promoted. */
+/** Aborts a write if it is still pending. A replica that prepared it may still apply it if promoted. */
 export function onPrepareTimeout(ctx: StepContext, id: number): void {
   const pending = lookUp(ctx.state.pending, String(id));
   if (pending === undefined) return;
@@ -106,12 +106,12 @@ export function acksNeeded({ knobs, holders }: PrimaryState): number {
   }
 }
 
-/** The number of replicas heard from recently. */
+/** The number of replicas heard from, or assumed to be up (see `replicas` in types.ts), within `failoverAfter`. */
 export function reachable({ replicas, knobs }: PrimaryState, now: number): number {
   return keysOf(replicas).filter((node) => now - (replicas[node] ?? 0) <= knobs.failoverAfter).length;
 }
 
-/** Commits the writes that have enough acknowledgements, in ID order, as a promoted replica would. */
+/** Commits pending writes in ID order, as a promoted replica would. Stops at one with too few acknowledgements. */
 function commitReady(ctx: StepContext): void {
   const { state } = ctx;
   for (const id of pendingIds(state.pending)) {

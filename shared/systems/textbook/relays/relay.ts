@@ -160,7 +160,7 @@ function accept<Held extends Json>(
   if (disk.copy !== copy) publish(ctx, feed, changesOf(rules, disk), peers);
 }
 
-/** Merges a batch from another relay's feed, if it continues from the last position received. */
+/** Merges another relay's batch if it extends the last position received. After a gap, `continuesFrom` resubscribes. */
 function onBatch<Held extends Json>(
   rules: ConflictRules<Held>,
   ctx: Context<Held>,

@@ -104,7 +104,7 @@ export function onAck(ctx: StepContext, participant: NodeId, transaction: Transa
   markDirty(ctx);
 }
 
-/** The coordinator's answer to a decision request. Presumed abort: no record means aborted, or fully acknowledged. */
+/** The coordinator's answer. Presumed abort: once voting has ended, no record means aborted or fully acknowledged. */
 export function knowledgeOf({ open, durable }: TwoPhaseState, transaction: TransactionId): KnownOutcome {
   if (lookUp(durable.decided, transaction) !== undefined) return 'committed';
   return lookUp(open, transaction) === undefined ? 'aborted' : 'unknown';

@@ -1,6 +1,6 @@
-// A participant's side of two-phase commit. On `prepare` it waits for the accounts' locks, checks the balances and
+// A participant's side of two-phase commit. On `prepare`, once the accounts are unlocked, it checks the balances and
 // votes. A yes vote logs a branch, its part of the transaction, which keeps the locks until the outcome is learnt or
-// guessed. Single-key commands wait for the same locks. `choose` follows the protocol, unless a person decides by hand.
+// guessed. The locks block single-key commands too. `choose` follows the protocol, unless a person decides by hand.
 
 import { assert } from '../../../base/assert.ts';
 import { keysOf, lookUp, type Table } from '../../../base/table.ts';
@@ -55,7 +55,7 @@ export function onCommit(ctx: StepContext, coordinator: NodeId, transaction: Tra
   sendMessage(ctx, coordinator, { kind: 'ack', transaction });
 }
 
-/** Handles an abort decision. No prepare request can follow it, so the node forgets the transaction. */
+/** Handles an abort and forgets the transaction: on the ordered channel (replica.ts), no prepare can follow it. */
 export function onAbort(ctx: StepContext, transaction: TransactionId): void {
   const { prepared, outcomes } = ctx.state.durable;
   assert(lookUp(outcomes, transaction) !== 'committed', `${transaction} is aborted and was committed`);

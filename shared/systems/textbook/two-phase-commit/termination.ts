@@ -8,8 +8,8 @@ import { sendMessage, type StepContext } from './step-context.ts';
 import type { KnownOutcome, Message, TransactionId } from './types.ts';
 
 /**
- * The termination protocol. A prepared participant that does not know the decision is in doubt, and keeps its
- * locks. It asks the coordinator and, with cooperative termination, the other participants. One of them may
+ * The termination protocol. A prepared participant that does not know the decision is in doubt, and keeps its locks
+ * unless it guesses. It asks the coordinator and, with cooperative termination, the other participants. One of them may
  * know the decision, or may not have voted yet (Bernstein, Hadzilacos and Goodman 1987, section 7.4).
  */
 export function onDoubt(ctx: StepContext, transaction: TransactionId): void {

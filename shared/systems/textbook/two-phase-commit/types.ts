@@ -34,7 +34,7 @@ export type TwoPhaseKnobs = {
   /** What a participant decides after being in doubt for `heuristicAfter` milliseconds. */
   readonly heuristic: 'never' | 'commit' | 'abort';
   readonly heuristicAfter: number;
-  /** The balance that a transfer assumes for an account that was never written. */
+  /** The balance that a transfer assumes for an account that was never written, or was deleted. */
   readonly openingBalance: number;
 };
 
@@ -163,5 +163,5 @@ export type Request =
 
 export type Reply =
   | { readonly kind: 'done'; readonly value: StoredValue; readonly applied: boolean }
-  /** The request definitely had no effect. */
+  /** The request had no effect, unless a participant in doubt guessed `commit` (`onHeuristic` in participant.ts). */
   | { readonly kind: 'error'; readonly error: string };

@@ -11,7 +11,7 @@ import type { StepContext } from './types.ts';
 /**
  * The active master's reconciliation step, run on its timer and as its view of the cluster changes. A write-ahead log
  * without a live server belongs to a dead one. The master recovers that log (recovery.ts), reopens its regions on live
- * servers with the recovered content, and finally deletes the log.
+ * servers with the recovered content, and finally deletes the log's znode.
  */
 export function reconcileAssignments(ctx: StepContext, master: Master): void {
   const { servers, logs, regions } = master;
@@ -61,8 +61,8 @@ function assign(ctx: StepContext, master: Master, servers: readonly string[], re
 }
 
 /**
- * Deletes a dead server's log once no region is assigned to it or being opened on it; such an opening could still
- * be published. With `fenceBeforeReplay` off, the log is sealed only now.
+ * Deletes the znode of a dead server's log once no region is assigned to that server or being opened on it; such an
+ * opening could still be published. With `fenceBeforeReplay` off, the log is sealed only now.
  */
 function finishRecovery(ctx: StepContext, master: Master, server: string): void {
   const recovery = lookUp(master.recoveries, server);

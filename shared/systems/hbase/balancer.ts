@@ -26,7 +26,7 @@ export function onReport(ctx: StepContext, { server }: MoveMessage & { kind: 're
 /**
  * Moves regions from the most to the least loaded servers, until no two differ by more than one. With so few
  * regions, StochasticLoadBalancer.java's cost functions lead to the same result. It does not run while regions are
- * in transition, or while graceful_stop.sh, which switches it off, is unloading a server.
+ * in transition or a log is being recovered, or while graceful_stop.sh, which switches it off, is unloading a server.
  */
 export function onBalancerTimer(ctx: StepContext): void {
   const { master } = ctx.state;
@@ -84,7 +84,7 @@ export function advanceMoves(ctx: StepContext, master: Master): void {
   for (const unload of master.unloads ?? []) unloadOne(ctx, master, unload);
 }
 
-/** Resends the close requests of pending moves, in case they were lost. */
+/** Resends the close request of each move whose region is not being opened yet, in case it was lost. */
 export function retryMoves(ctx: StepContext, master: Master): void {
   for (const region of keysOf(master.moves ?? {})) {
     const from = lookUp(master.moves ?? {}, region)?.from;

@@ -33,7 +33,7 @@ export function replyWithoutEdit(region: Region, call: Change): HBaseReply {
   return { kind: 'result', cell, stale: false, applied: call.kind !== 'check-and-put' };
 }
 
-/** The row's new value, or undefined if the mutation does not apply. A set is a row with a column per item. */
+/** The row's new value, or undefined if the mutation does not apply. A list stands in for a set's column per item. */
 function valueAfter(current: StoredValue, call: Change): StoredValue | undefined {
   switch (call.kind) {
     case 'put':

@@ -27,7 +27,7 @@ export function onLogRequest(
   }
 }
 
-/** Stores the whole log for a new pipeline, unless the replica here is sealed or already has that `generation`. */
+/** Stores the whole log for a new pipeline, unless the replica here is sealed, or of that `generation` or later. */
 function open(ctx: StepContext, from: NodeId, message: LogMessage & { kind: 'log-open' }): void {
   const { logs } = ctx.state;
   const { log, generation, entries } = message;

@@ -7,7 +7,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { SideMember, SideStatus, RunnableSystem } from '../system.ts';
 
 /**
- * HBase: each key range (region) has exactly one region server. Behaviour and error texts follow HBase 2.5's
+ * HBase: each key range (region) is assigned to one region server. Behaviour and error texts follow HBase 2.5's
  * documentation and source.
  *
  * This file declares the settings and operations. A node runs several processes. Start reading at replica.ts and

@@ -16,9 +16,9 @@ import type { WalEntry } from './rows.ts';
 import { replayLog, logValue } from './wal.ts';
 
 /**
- * Handles a data node's replica of a dead server's log. Any replica of the latest generation has every acknowledged
- * write. If no node in the pipeline has one, the writer died before using that generation, and the best older
- * replica is complete.
+ * Handles a data node's replica of a dead server's log. Any replica of the latest generation has every write that was
+ * acknowledged before it was read. If no node in the pipeline has one, nothing was acknowledged in that generation, and
+ * the best older replica is complete.
  */
 export function onRecovered(
   ctx: StepContext,

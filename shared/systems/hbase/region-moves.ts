@@ -26,7 +26,7 @@ export function onCloseRegion(
   setTimer(ctx, 'report', REPORT_INTERVAL_MS);
 }
 
-/** Sends the masters each closed region whose edits are all synced, with its content in place of HDFS files. */
+/** Sends the masters each closed region that is fully synced and not yet `moved`. Its rows stand in for HDFS files. */
 export function reportClosed(ctx: StepContext): void {
   const { server, members } = ctx.state;
   for (const name of keysOf(server.regions)) {

@@ -28,7 +28,7 @@ import {
 
 type CallRequest = HBaseRequest & { readonly kind: 'call' };
 
-/** A new region server, with a new name and no regions. Those of its predecessor are reassigned. */
+/** A region server without regions, named by `incarnation` and `starts`. The master reassigns its predecessor's. */
 export function createServer(
   state: Pick<HBaseState, 'self' | 'incarnation' | 'starts' | 'ordered'>,
 ): RegionServer {
@@ -90,9 +90,9 @@ export function resetAbortTimer(ctx: StepContext): void {
 }
 
 /**
- * Aborts the region server, as HBase does when its regions may have been reassigned. Pending mutations end with an
- * unknown outcome. The ZooKeeper session is discarded, so this node's master becomes a standby. A new server then
- * starts, unless this one was told to stop.
+ * Aborts the region server, as HBase does when its regions may have been reassigned. Pending mutations get an
+ * exception, but may still take effect. The ZooKeeper session is discarded, so this node's master becomes a standby. A
+ * new server then starts, unless this one was told to stop.
  */
 export function abort(ctx: StepContext, reason: string): void {
   const { state } = ctx;

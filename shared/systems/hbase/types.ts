@@ -89,7 +89,7 @@ export type Region = {
   readonly latest: Rows;
   /** The values that readers see. */
   readonly visible: Table<Cell>;
-  /** The version of the region's znode when the master assigned it. `sequence` numbers the latest edit. */
+  /** The version of the region's znode when the master assigned it. The next edit gets `sequence + 1`. */
   readonly version: number;
   sequence: number;
   /** True once the log entry with the region's initial content is synced, until the region is closed. */
@@ -177,7 +177,7 @@ export type HBaseMessage =
 
 export type HBaseRequest =
   | { readonly kind: 'coordination'; readonly frame: Frame<ClientBody> }
-  /** `server` names the intended region server, as its node may run a newer one. Default: the node's first ever. */
+  /** `server`: the addressee, as its node may run a newer one. Default: its first ever, or any for a timeline read. */
   | { readonly kind: 'call'; readonly region: string; readonly call: Call; readonly server?: string }
   | AdminRequest;
 

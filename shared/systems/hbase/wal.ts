@@ -90,7 +90,7 @@ export function silentNodes({ wal }: StepContext['state']['server']): NodeId[] {
   return wal.pipeline.filter((node) => (wal.acknowledged[node] ?? -1) < wal.entries.length);
 }
 
-/** Replaces failed data nodes. The new pipeline must be registered in ZooKeeper first. */
+/** Asks ZooKeeper to record a pipeline without the failed data nodes. `onPipelineChanged` then switches to it. */
 export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void {
   const { self, nodes, server } = ctx.state;
   const { id, wal } = server;
@@ -106,7 +106,7 @@ export function changePipeline(ctx: StepContext, lost: readonly NodeId[]): void 
   );
 }
 
-/** Switches to the newly registered pipeline, and changes it again if more nodes have failed meanwhile. */
+/** Switches to the newly registered pipeline, and changes it again if any of its nodes has failed meanwhile. */
 export function onPipelineChanged(ctx: StepContext, version: number): void {
   const { wal } = ctx.state.server;
   const wanted = wal.wanted ?? wal.pipeline;

@@ -4,7 +4,7 @@ import { DEPTH_MAX, checkItemCount } from './limits.ts';
 import { isExact, longNumber } from './numbers.ts';
 import { endOfString } from './strings.ts';
 
-/** How our exports write an absent value. Knossos treats a read of nil as a read with an unknown result. */
+/** What to-edn.ts writes for null in a register that was read empty. To Knossos, a read of nil has no known result. */
 export const ABSENT = ':absent';
 
 /**

@@ -70,7 +70,7 @@ type View = {
 };
 
 const REGISTER_OPS: readonly string[] = ['read', 'get', 'write', 'put', 'delete', 'cas'];
-/** Operations whose return repeats the value of the call. */
+/** Operations whose return may repeat the value of the call. */
 const ECHOED_OPS: readonly string[] = ['write', 'put', 'cas', 'append', 'add', 'remove'];
 
 function pair(events: readonly HistoryEvent[]): Pair[] {
@@ -98,7 +98,7 @@ function pair(events: readonly HistoryEvent[]): Pair[] {
   return events.flatMap((call) => (call.type === 'invoke' ? [{ call, end: ends.get(call) ?? null }] : []));
 }
 
-/** Elle allows returns without calls. Adds a call for each to `times`, just after its process's last return. */
+/** Elle allows returns without calls. Adds a call for each to `times`, as early as its process allows. */
 function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEvent, number>): Pair[] {
   const returned = new Map<string, number>();
   const start = ends.reduce((time, end) => Math.min(time, times.get(end) ?? 0), 0);
@@ -115,7 +115,7 @@ function withEarliestCalls(ends: readonly HistoryEvent[], times: Map<HistoryEven
 /** In milliseconds. */
 const NANOSECOND = 1e-6;
 
-/** True if non-txn values are all `[key value]` (jepsen.independent) and a call `provesKeys`. Throws for a mixture. */
+/** True if non-txn values are all `[key value]` (jepsen.independent) and a call `provesKeys`. Throws HistoryError. */
 function isKeyed(calls: readonly HistoryEvent[]): boolean {
   const isTuple = ({ f, fields: { value } }: HistoryEvent) =>
     isPair(value) && (f !== 'cas' || isPair(value[1]));
@@ -254,7 +254,7 @@ function word(value: Json | undefined): string {
   return value.startsWith(':') ? value.slice(1) : value;
 }
 
-/** An `add` is an increment if any read of its key returns a number. Otherwise it adds to a set. */
+/** An `add` is an increment if any `read` of its key returns a number. Otherwise it adds to a set. */
 function countersNamed(lines: readonly NumberedLine[]): NumberedLine[] {
   const counters = new Set(
     lines.flatMap(({ line }) =>

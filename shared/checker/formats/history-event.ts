@@ -1,11 +1,11 @@
 import type { Json } from '../../base/json.ts';
 
-/** The fields of a call or a return, as they are in the file. */
+/** The unvalidated fields of one record: a call, a return or, in our own format, a whole operation. */
 export type Fields = { readonly [name: string]: Json | undefined };
 
 /**
  * A call or a return in Jepsen's format. `f` names the operation, and the type `info` means that its outcome is
- * unknown. Each `process` has at most one operation in flight.
+ * unknown. events.ts rejects a `process` with more than one operation in flight.
  */
 export type HistoryEvent = {
   /** Its line or item number, from 1. */

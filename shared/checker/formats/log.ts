@@ -124,7 +124,7 @@ function firstValue(text: string): { readonly value: Json; readonly rest: string
   }
 }
 
-/** The name or the code of an error, which may be followed by a sentence: `[:precondition-failed expected 1]`. */
+/** An error's leading name or code, as in `[:precondition-failed expected 1]`, or else all of it. Null if empty. */
 function reasonIn(text: string): Json {
   if (text === '') return null;
   const name = /^\[?(:[\w-]+)/.exec(text)?.[1];

@@ -5,7 +5,7 @@ import { ABSENT } from './edn.ts';
 import { eventsOf, type ExportedEvent } from './processes.ts';
 
 /**
- * Exports a history in Jepsen's format: one EDN map per call and return, times in nanoseconds, and values as
+ * Exports a history in Jepsen's format: one EDN map per call and return, times in nanoseconds, and non-txn values as
  * `["x" 1]` tuples as in `jepsen.independent`. Fields that Jepsen lacks are added as extra keys, so `check`
  * reaches the same verdict on the export as on the original.
  *

@@ -8,7 +8,7 @@ const CAS = 2;
 const FAILED_CAS = 3;
 const CLAIM = 4;
 
-/** The value that an operation expects to find and the value that it leaves, as interned numbers. */
+/** The interned values that an operation compares with (`from`) and leaves (`to`), for the kinds that use them. */
 type Effect = { readonly kind: number; readonly from: number; readonly to: number };
 
 /**
@@ -92,7 +92,7 @@ export function withoutUnseenWrites(operations: readonly Operation[]): Operation
   }
 }
 
-/** The value that the operation must have found, in canonical form. Empty if it read nothing. */
+/** What a read returned or a compare-and-set expected, in canonical form. Empty for a failed cas and other kinds. */
 export function valueSeenBy({ kind, value, out }: Operation): string[] {
   if (kind === 'read') return [canonicalText(out)];
   return kind === 'cas' && out !== false ? [canonicalText((value as [Json, Json])[0])] : [];

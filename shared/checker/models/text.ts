@@ -13,7 +13,7 @@ export type TextView = {
   readonly item: (value: Json) => string;
 };
 
-/** Treats the key as a string if all its values and results are strings or null, and as a list otherwise. */
+/** Treats the key as a string if all its arguments and read results are strings or null, and as a list otherwise. */
 export function textViewOf(operations: readonly Operation[]): TextView {
   const isText = (value: Json) => typeof value === 'string' || value === null;
   const texts = operations.every(({ kind, value, out, ret }) => {
@@ -21,7 +21,7 @@ export function textViewOf(operations: readonly Operation[]): TextView {
     return kind === 'cas' ? (value as Json[]).every(isText) : isText(value);
   });
   const plain = (value: Json) => (typeof value === 'string' ? value : '');
-  // Appends alone do not distinguish strings from lists. If no read returned a list, either encoding works.
+  // Appends alone do not distinguish strings from lists, so a key with only appends of strings counts as a string.
   if (texts) return { text: plain, item: plain };
   const item = (value: Json) => `${canonicalText(value)}\n`;
   const text = (value: Json) => {

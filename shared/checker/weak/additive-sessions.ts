@@ -19,9 +19,9 @@ import type { AdditiveHistory } from './tallies.ts';
 /**
  * Checks a session guarantee (Terry et al.) on a counter or bank. A session is one client's operations, and an
  * observation is a result that reveals a sum of updates. That sum must include:
- * - read your writes: its session's earlier updates;
+ * - read your writes: its session's earlier acknowledged updates;
  * - monotonic reads: everything that its session saw before;
- * - monotonic writes: with each update, the earlier updates of that update's session;
+ * - monotonic writes: with each update, the earlier acknowledged updates of that update's session;
  * - writes follow reads: with each update, everything that the update's session had seen.
  *
  * It never includes its own session's later updates. A `pool` holds the amounts that it may or may not include, and
@@ -74,7 +74,8 @@ function readYourWrites(tally: AdditiveHistory, account: string): WeakResult {
 
 /**
  * The number of updates that a session has seen must never fall: with increments of 1, reading 3 and then 2 is a
- * violation. `known` is the least number that it must have seen so far. If amounts differ, a pass is undecided.
+ * violation. `known` is the least number that it must have seen so far. If amounts differ, a pass is undecided,
+ * and `known` is the least total instead, tracked only if all have one sign.
  */
 function monotonicReads(tally: AdditiveHistory, account: string): WeakResult {
   const exact = unitOf(tally, account);

@@ -10,7 +10,7 @@ export type Contradiction = readonly Operation[] | null;
  * Checks causal consistency of registers: no read returns a value that is overwritten in its causal past, which is the
  * transitive closure of each client's program order and of "reads from". `convergent` also requires one order of writes
  * that all clients agree on, as last-write-wins should give. Detects the bad patterns CyclicCO, WriteCOInitRead,
- * WriteCORead and CyclicCF of Bouajjani et al., POPL 2017, in O(n k) for k clients (sessions).
+ * WriteCORead and CyclicCF of Bouajjani et al., POPL 2017, with vector clocks over the clients (sessions).
  */
 export function causalContradiction(relations: Relations, convergent: boolean): Contradiction {
   const known = cache.get(relations) ?? findCausal(relations);

@@ -11,7 +11,7 @@ export type WeakModel =
 
 /**
  * The result of a weak check. `contradiction` is the operations that violate the model, null if none, or 'undecided'.
- * `isTested` is false if nothing in the history could have violated the model.
+ * `isTested` is false if the check found nothing to apply the model's rule to. Some checks always report true.
  */
 export type WeakResult = { readonly isTested: boolean; readonly contradiction: Contradiction | 'undecided' };
 

@@ -1,4 +1,4 @@
-/** How many cycles are compared in search of a short one. */
+/** The search for a short cycle stops after finding this many, each shorter than the last. */
 const MAX_CYCLES_TRIED = 20;
 
 /** A directed graph over numbered nodes. Each edge carries a label that says why it exists. */
@@ -83,7 +83,7 @@ export class Graph<Label = undefined> {
     return null;
   }
 
-  /** The nodes that are both reachable from a cycle and able to reach one: all nodes on cycles, and few others. */
+  /** The nodes that are both reachable from a cycle and able to reach one: those on cycles or between them. */
   #cycleCandidates(): number[] {
     const before = new Set(this.#kahnOrder(this.#next));
     if (before.size === this.#next.length) return [];

@@ -30,8 +30,8 @@ type Entry = {
 /** A partly built order of all clients' operations, which the backtracking search in layout.ts extends and undoes. */
 class Interleaving implements OrderBuilder {
   /**
-   * The search's state: a count of placed operations per client, a state per object, then `usedWords` words with a bit
-   * for each unknown-outcome operation that is placed.
+   * The search's state: a count of placed completed operations per client, a state per object, then `usedWords` words
+   * with a bit for each unknown-outcome operation that is placed.
    */
   readonly row: Int32Array;
   readonly usedWords: number;

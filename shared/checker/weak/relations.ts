@@ -41,8 +41,9 @@ export type RelationsResult =
 const cache = new WeakMap<History, RelationsResult>();
 
 /**
- * Computes the relations of a history's registers. It omits failed compare-and-sets and reads of values that were
- * written more than once. A contradiction found without them is still valid, but omitting a read sets `doubt`.
+ * Computes the relations of a history's registers. It omits failed compare-and-sets, unseen writes with an unknown
+ * outcome, and reads of values that were written more than once (the initial null counts as a write). A contradiction
+ * found without them is still valid, but omitting a read sets `doubt`.
  */
 export function relationsOf(history: History): RelationsResult {
   const known = cache.get(history);

@@ -40,8 +40,8 @@ export function restrictTokens({ holders, sessions }: Tokens, kept: ReadonlySet<
 
 /**
  * Checks a weak model on locks with fencing tokens. An acquisition reads the last token and writes the next,
- * so all session guarantees require the same: a session's tokens increase. Eventual consistency does not apply. Tokens
- * do not show mutual exclusion, so sequential consistency can be refuted here but not confirmed.
+ * so all session guarantees require the same: a session's tokens for each lock increase. Eventual consistency does not
+ * apply. Tokens do not show mutual exclusion, so sequential consistency can be refuted here but not confirmed.
  */
 export function tokenContradiction(tokens: Tokens, model: WeakModel, bound: number): WeakResult {
   switch (model) {

@@ -167,7 +167,7 @@ function boundedStaleness({ lacking, sessions }: Collections, bound: number): Co
   return null;
 }
 
-/** Reads that begin more than `quiet` after the last put must agree, and include every acknowledged put. */
+/** Reads that begin more than `quiet` after their key's last put must agree, and include every acknowledged put. */
 function converges({ sessions, shown, lacking, isOrdered }: Collections, quiet: number): WeakResult {
   let isTested = false;
   for (const part of byKey(sessions.flat()).values()) {

@@ -10,10 +10,10 @@ import type { Guarantee } from './sessions.ts';
 type Requirement = { readonly put: Operation; readonly by: Operation };
 
 /**
- * Checks a session guarantee (Terry et al.) on sets and lists. A look must return:
- * - read your writes: its session's earlier puts;
+ * Checks a session guarantee (Terry et al.) on each set or list separately. A look must return:
+ * - read your writes: its session's earlier acknowledged puts;
  * - monotonic reads: the puts that its session saw before;
- * - monotonic writes: with each put, the earlier puts of that put's session;
+ * - monotonic writes: with each put, the earlier acknowledged puts of that put's session;
  * - writes follow reads: with each put, the puts that its session had seen.
  *
  * For the last two, a list must also show the required puts first.

@@ -12,7 +12,7 @@ export function countAnomalies(part: readonly Operation[], ending: FinalReplicaS
   return [...oversoldStock(part), ...negativeStock(part), ...lostUpdates(part, ending), ...wrongCounts(part)];
 }
 
-/** Finds the first acknowledged sale that takes total sales above the stock written. Skips counters with increments. */
+/** Finds the first acknowledged sale that takes total sales above the stock. Needs a `write` and no increments. */
 function oversoldStock(part: readonly Operation[]): Anomaly[] {
   const stockWrites = part.filter(({ kind }) => kind === 'write');
   if (stockWrites.length === 0) return [];

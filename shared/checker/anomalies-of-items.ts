@@ -60,7 +60,7 @@ function missing(
   return [];
 }
 
-/** Finds a set item that a read shows although it was removed after all of its adds had completed. */
+/** Finds a set item that a read shows although a remove before it followed every add that it could have seen. */
 function resurrected(read: Operation, shown: ReadonlyMap<string, number>, changes: Changes): Anomaly[] {
   for (const item of shown.keys()) {
     const updates = changes.get(item) ?? [];
@@ -75,7 +75,7 @@ function resurrected(read: Operation, shown: ReadonlyMap<string, number>, change
   return [];
 }
 
-/** Finds an item that a read shows more often than it was sent, as when a retry is applied twice. */
+/** Finds an item that was sent, but fewer times than a read shows it, as when a retry is applied twice. */
 function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: Changes): Anomaly[] {
   for (const [item, count] of shown) {
     if (count === 1) continue;
@@ -88,7 +88,7 @@ function repeated(read: Operation, shown: ReadonlyMap<string, number>, changes: 
   return [];
 }
 
-/** Finds items that were removed more often than they were added, such as a seat sold twice. */
+/** Finds items whose removes returned true more often than they were added, such as a seat sold twice. */
 export function removedTooOften(part: readonly Operation[]): Anomaly[] {
   const added = new Map<string, number>();
   for (const { kind, value } of part) {

@@ -56,7 +56,7 @@ function overlaps(a: Operation, b: Operation): boolean {
   return a.call <= b.ret && b.call <= a.ret;
 }
 
-/** Finds transfers that together paid out more than an account ever received. */
+/** Finds transfers that together paid out more than an account ever received. Reports nothing without an `open`. */
 export function doubleSpends(part: readonly Operation[]): Anomaly[] {
   const opening = part.find(({ kind }) => kind === 'open');
   if (opening === undefined) return [];

@@ -145,7 +145,7 @@ function lostUpdates(part: readonly Operation[]): Anomaly[] {
   });
 }
 
-/** Finds a seat or lock that was granted to a second holder before the first released it. */
+/** Finds a seat or lock granted to a second holder before its release, which is any write that is not a claim. */
 function doubleClaims(part: readonly Operation[]): Anomaly[] {
   const claims = part.filter((each) => isClaim(each) && hasReturned(each)).sort((a, b) => a.ret - b.ret);
   const releases = part.filter((each) => isWrite(each) && !isClaim(each));

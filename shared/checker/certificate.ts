@@ -4,8 +4,8 @@ import type { Precedence } from './zones.ts';
 
 /**
  * Evidence that a register history is not linearizable, as real-time edges (`precedes`) and edges from a reader to the
- * write that it saw (`readsFrom`; a null source is the initial value). With only reads and writes of unique values, it
- * names at most four operations plus two writes.
+ * write that it saw (`readsFrom`; a null source is the initial value). With only completed reads and writes of unique
+ * values, it names at most four operations plus two writes.
  */
 export type Certificate = {
   /**
@@ -49,7 +49,7 @@ function edgesHold(certificate: Certificate, history: readonly Operation[], writ
   );
 }
 
-/** An operation took effect if it returned, or if an operation that took effect read from it. */
+/** An operation took effect if it returned (prepare.ts sets failures aside), or one that took effect read from it. */
 function tookEffect(
   operation: Operation,
   readsFrom: Certificate['readsFrom'],
@@ -131,7 +131,7 @@ class ReadsFromChains {
     return this.#positionOf(operation).root;
   }
 
-  /** True if `later` must be linearized after `earlier`. */
+  /** True if both are in one chain, whose levels put `later` after `earlier`. */
   mustFollow(later: Operation | null, earlier: Operation): boolean {
     const [late, early] = [this.#positionOf(later), this.#positionOf(earlier)];
     return late.root !== 'nowhere' && late.root === early.root && early.level < late.level;

@@ -1,7 +1,7 @@
 // Entry point of the consistency checker. Start at `check`. The rest of the folder:
 // - Input: read-history.ts and formats/ parse files; prepare.ts and parts.ts build a `History` (history.ts).
 // - Linearizability: linearizable.ts tries the polynomial algorithms (register-blocks.ts, text-blocks.ts,
-//   transaction-order.ts), then search.ts over the sequential models in models/. live.ts checks
+//   transaction-order.ts), then hint.ts, then search.ts over the sequential models in models/. live.ts checks
 //   incrementally.
 // - Weaker models: weak/, starting at weak/judge.ts.
 // - Explanations: witness.ts shrinks a violation, describe-witness.ts words it, anomalies.ts names it.
@@ -125,7 +125,7 @@ function checkPart(
   };
 }
 
-/** A limit for `checkEarliest`. Each round rules out about half of the keys, so 1,000 keys need about ten rounds. */
+/** A limit for `checkEarliest`. A round rules out half of the keys on average, so 1,000 keys need about ten. */
 const EARLIER_ROUNDS_MAX = 40;
 
 /** `check` stops at the first violation that it finds, so this rechecks the history before that violation. */

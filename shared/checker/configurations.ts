@@ -1,4 +1,4 @@
-/** The memory limit in 32-bit words (256 MB). A search gives up when it is reached. */
+/** The size of the stored rows, in 32-bit words (256 MB), at which `isFull` tells a search to give up. */
 const MAX_WORDS = 1 << 26;
 
 /** How many stored rows with the same prefix are compared with a new row, at most. */

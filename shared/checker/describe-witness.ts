@@ -10,7 +10,7 @@ type Description = { readonly sentence: string; readonly operations: readonly Op
 
 /**
  * Describes a witness (a few operations that show a violation) in one sentence with clients and times. Given the run's
- * partitions, it says whether the clients were on opposite sides. The sentence may leave out supporting operations,
+ * partitions, it mentions one that separated the clients, if any. The sentence may leave out supporting operations,
  * such as the write that a stale read's value came from. The operations' times must be in milliseconds.
  */
 export function describeWitness(
@@ -20,7 +20,7 @@ export function describeWitness(
 ): string {
   const isOneKey = operations.every(({ key }) => key === operations[0]?.key);
   const witness = isOneKey ? operations : operations.map(withKeyShown);
-  // Use the most specific description that fits. Operations that it does not cover are listed after it.
+  // For one key, use the most specific description that fits. Operations that it does not cover are listed after it.
   const description = isOneKey
     ? (staleRead(witness) ??
       thinAirRead(model, witness) ??

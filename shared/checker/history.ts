@@ -6,7 +6,7 @@ import { canonical, type Json } from '../base/json.ts';
 export const MODELS = ['register', 'kv', 'append', 'counter', 'set', 'lock', 'bank', 'txn'] as const;
 export type Model = (typeof MODELS)[number];
 
-/** The name of a key or a client. Null if the history has only one. */
+/** The name of a key or a client. Null if none is given, as in a history with only one. */
 export type Label = string | number | null;
 
 /** One operation as it appears in a history file. docs/reference/formats.md describes every field. */
@@ -18,7 +18,7 @@ export type HistoryLine = {
   readonly value: Json;
   readonly out: Json;
   readonly call: number;
-  /** Null if the outcome is unknown. */
+  /** Null if the outcome is unknown. A failure may also leave it out. */
   readonly ret: number | null;
   /** `fail`: it definitely had no effect. `info` (Jepsen's term): its outcome is unknown. */
   readonly status: 'ok' | 'fail' | 'info';
@@ -58,7 +58,7 @@ export type OperationKind =
 /** A normalised operation. Operation a precedes b in real time exactly when `a.ret < b.call`. */
 export type Operation = {
   readonly line: HistoryLine;
-  /** Its position in the file, from 1. */
+  /** Its position in the file, from 1. single-keys.ts adds a fraction for each step of a transaction. */
   readonly at: number;
   readonly kind: OperationKind;
   /** The client and the key in canonical form, for comparison. */
@@ -79,7 +79,7 @@ export type History = {
   readonly operations: readonly Operation[];
   /** Operations that definitely had no effect. No read may return a value that only these wrote. */
   readonly failed: readonly Operation[];
-  /** The number of input lines. */
+  /** The number of lines or operations that it was built from. */
   readonly size: number;
 };
 
@@ -104,7 +104,7 @@ export function hasReturned({ ret }: Operation): boolean {
   return ret !== Infinity;
 }
 
-/** True if the operation leaves every state unchanged: a read, a rejected update or a no-op compare-and-set. */
+/** True if it changes no data: it only reads, is a failed or no-op cas, or is one of `REJECTABLE_KINDS`, rejected. */
 export function isReadOnly({ kind, value, out }: Operation): boolean {
   if (kind === 'read' || kind === 'contains') return true;
   if (kind === 'transact') return (value as readonly Json[]).every(isReadStep);

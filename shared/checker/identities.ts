@@ -35,7 +35,7 @@ function disambiguateVersions(part: readonly Operation[]): Operation[] {
  * become writes of [5, v1] and [5, v2], and each read is tagged with the version that it returned.
  */
 class Versions {
-  /** True if some value was written twice, and the versions are complete and consistent enough to be trusted. */
+  /** True if the key was read, some value was written twice, and the versions are complete and consistent. */
   readonly areUseful: boolean;
   readonly #written = new Map<string, Operation>();
   /** The values of writes with an unknown outcome. */
@@ -56,7 +56,7 @@ class Versions {
     return isVersionedWrite(operation) ? { ...operation, value: withVersion(value, operation) } : operation;
   }
 
-  /** Records the write of each version. False if a version is missing or repeated, or for any other kind of update. */
+  /** Records completed non-null writes by version. False for a missing or repeated version, or a non-write update. */
   #recordWrites(part: readonly Operation[]): boolean {
     for (const operation of part) {
       if (operation.kind !== 'read' && operation.kind !== 'write') return false;
@@ -68,7 +68,7 @@ class Versions {
     return true;
   }
 
-  /** A read's version must belong to a write of the same value, or the value to a write with an unknown outcome. */
+  /** A non-null read needs the version of a write of its value, or an unrecorded one if such a write never returned. */
   #hasValidVersion(read: Operation): boolean {
     if (read.kind !== 'read' || read.out === null) return true;
     const { version } = read.line;

@@ -10,7 +10,7 @@ export type Judgement = {
   readonly reason: string;
   readonly operations: number;
   readonly keys: number;
-  /** A few operations that show the violation. With `isMinimal`, none of them can be spared. */
+  /** A few operations that show the violation. With `isMinimal`, all but the `context` (witness.ts) are needed. */
   readonly witness?: readonly Operation[];
   /** When the violation occurred, in milliseconds. Only some checks know this; see `timeOf`. */
   readonly brokenAt?: number;
@@ -20,7 +20,7 @@ export type Judgement = {
 };
 
 export type CheckOptions = {
-  /** Report the earliest violation, at the cost of extra checks. */
+  /** Makes `checkParts` (check.ts) look for the earliest violation, at the cost of extra checks. */
   readonly findsEarliest?: boolean;
   /** The step budget of a search. */
   readonly steps?: number;

@@ -8,7 +8,7 @@ export type LiveVerdict =
   | { readonly kind: 'ok' | 'undecided' }
   | { readonly kind: 'violated'; readonly operations: readonly Operation[] };
 
-/** The maximum number of writes, and of pending reads, kept per key. Reads of older values go to the full check. */
+/** The maximum number of writes, and of pending reads, kept per key. Beyond it, the oldest are evicted. */
 const MAX_WRITES = 1024;
 
 /** A write (null: the initial value) and its reads. Of these, `ended` returned first and `began` was called last. */
@@ -158,7 +158,7 @@ export class LiveKey {
   }
 
   /**
-   * The zones before an index, backwards. It stops at one that was last called after all earlier ones had returned: an
+   * The zones before an index, backwards. It stops at one whose last call follows every earlier one's first return: an
    * earlier zone that reached past it would conflict with it, which has been ruled out.
    */
   *#before(index: number): Generator<Zone> {
@@ -189,7 +189,7 @@ export class LiveKey {
     return low;
   }
 
-  /** Evicts the older half of the writes. A later read of one of them is left to the full check. */
+  /** Evicts the older half of the writes. A later read of a value with no zone left makes the key undecided. */
   #evictOldest(): void {
     this.#hasEvicted = true;
     const dropped = this.#written.slice(0, MAX_WRITES >> 1);

@@ -6,7 +6,7 @@ const MAX_KEYS = 256;
 
 /**
  * Checks registers for linearizability incrementally, with one `LiveKey` per key. Report each call and each return in
- * the order in which they happen. Each takes a few comparisons, and memory is bounded. Writes of equal values are told
+ * the order in which they happen. Most take a few comparisons, and memory is bounded. Writes of equal values are told
  * apart by version, or by ruling out overwritten ones. A key is undecided where that is not enough, if it has any
  * operation other than reads and writes, or past the limits on keys and retained writes.
  */

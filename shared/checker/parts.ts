@@ -9,7 +9,7 @@ export type HistoryPart = {
   readonly plural: readonly Operation[];
 };
 
-/** Builds one part. Without a model, it is inferred from the operations. Throws HistoryError. */
+/** Builds one part of the judged lines. Without a model, one is inferred from the operations. Throws HistoryError. */
 export function partOf(lines: readonly NumberedLine[], model: Model | null = null): HistoryPart {
   const judged = lines.filter(isJudged);
   const resolved = model ?? inferModel(judged);
@@ -54,7 +54,7 @@ function byKey(lines: readonly NumberedLine[]): Map<string, NumberedLine[]> {
   return keys;
 }
 
-/** In a history with counters, a key whose reads all return 0 is taken for an untouched counter. */
+/** In a history with counters, a key that is only read, and never as anything but 0, counts as an untouched counter. */
 function isReadOfZero({ line: { op, status, out } }: NumberedLine): boolean {
   return op === 'read' && (status !== 'ok' || out === 0);
 }

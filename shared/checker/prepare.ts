@@ -59,15 +59,16 @@ const SUPPORTED_KINDS: Readonly<Record<Model, readonly OperationKind[]>> = {
 };
 
 /**
- * Builds a `History`: normalises names, sets failed operations aside, sorts by call time, and drops reads without a
- * result. Throws HistoryError for an operation that the model does not support or whose value is malformed.
+ * Builds a `History`: normalises names, sets failed operations aside, drops read-only ones with an unknown outcome,
+ * tells repeated register values apart (identities.ts), and sorts by call time. Throws HistoryError for an operation
+ * that the model does not support or whose value is malformed.
  */
 export function prepare(lines: readonly NumberedLine[], model: Model | null = null): History {
   const named = lines.map((numbered) => ({ numbered, kind: kindOf(numbered) }));
   const chosen = model ?? modelOf(named);
   const operations: Operation[] = [];
   const failed: Operation[] = [];
-  // Descriptions quote strings only if the history has values that would otherwise look the same, such as 1 and "1".
+  // Descriptions must quote strings if the history has values that would otherwise look the same, such as 1 and "1".
   const alike = {
     values: hasLookalikes(lines.flatMap(({ line }) => [line.value, line.out])),
     keys: hasLookalikes(lines.map(({ line }) => line.key)),

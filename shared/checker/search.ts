@@ -11,10 +11,10 @@ import { classesOf, REFUSED, type SequentialModel } from './models/machine.ts';
  * (2017), in typed arrays. An operation is eligible if no unplaced operation returned before its call. The reductions
  * below lose no solution: if a valid order uses a skipped step, another valid order does not.
  *
- * - R1: An eligible read whose result fits the state is placed at once, as is an update that affects no other result.
+ * - R1: An eligible read whose result fits the state is placed at once, as is an update for which `isFree` holds.
  * - R2: Operations with an unknown outcome are optional. The search succeeds once all others are placed.
  * - R3: Of several equivalent eligible operations, only the one that returned first is tried.
- * - R4: A write with an unknown outcome is never followed directly by one of the model's `overwrites`.
+ * - R4: An operation with an unknown outcome is never followed directly by one of the model's `overwrites`.
  * - R5: A state in which a remaining result has become impossible is pruned (`Lookahead`).
  * - R6: A configuration already reached with a subset of its unknown-outcome operations is pruned (`Configurations`).
  */
@@ -146,7 +146,7 @@ export class Search {
     return this.#machine.step(state, operation) !== REFUSED;
   }
 
-  /** R3: offers one eligible operation per equivalence class, earliest return first. */
+  /** R3: of the eligible operations that fit the state and are not `skipped`, offers each class's first to return. */
   #collect(state: number, skipped: Uint8Array | null): void {
     const { next, head } = this.#pending;
     let classes = 0;

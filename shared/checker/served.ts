@@ -29,7 +29,7 @@ export type ServiceOutcome =
   | 'late'
   /** Still pending and not yet late. It is not counted. */
   | 'open'
-  /** Its node was down, or crashed before responding. It is not counted: CAP availability covers only live nodes. */
+  /** No success, and its node was down between the call and `outageDeadline`. Not counted: CAP covers live nodes. */
   | 'down';
 
 /** How long a user waits for a response, in virtual milliseconds: the usual limit of attention (Nielsen, 1993). */

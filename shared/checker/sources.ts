@@ -7,7 +7,7 @@ import { Overwrites } from './overwrites.ts';
 export type Sources = ReadonlyMap<Operation, Operation | null>;
 
 /**
- * `ambiguous`: a value was written more than once, and the timing does not show which write was read.
+ * `ambiguous`: several writes, or one and the initial value, have the value read, and timing does not show which.
  * `nobody`: no write can have supplied the value read. `evidence` has the writes that show this.
  */
 export type SourcesResult =

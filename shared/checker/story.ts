@@ -22,7 +22,7 @@ export function seconds(time: number): string {
   return `${(time / 1000).toFixed(2)} s`;
 }
 
-/** Formats a value for a sentence. Strings are quoted only if the history has lookalikes, such as 1 and "1". */
+/** Formats a value for a sentence. A non-empty string is quoted only if there are lookalikes, such as 1 and "1". */
 export function show(value: Json, { alike }: Pick<Operation, 'alike'>): string {
   if (value === null) return 'nothing';
   if (value === '') return '"" (an empty string)';

@@ -11,7 +11,7 @@ export type TextVerdict =
  * Checks an appendable list or string in O(n log n), provided that appended items are unique and every read splits into
  * items unambiguously. A read then reveals the order of its items, so a write, the appends after it and the reads
  * between them form a block: they must be contiguous in any linearization (zones.ts). A completed update that was never
- * read is a block by itself.
+ * read is a block by itself. A compare-and-set leaves the result undecided, and a write of the empty value may.
  */
 export function decideText(operations: readonly Operation[]): TextVerdict {
   if (operations.some(({ kind }) => kind === 'cas')) return { kind: 'undecided' };
@@ -107,7 +107,7 @@ class PrefixTree {
     return null;
   }
 
-  /** One block per chain. An update has an even level, and the reads that end with it have the odd level just above. */
+  /** One block per chain or unread completed update. Updates have even levels; reads that end with one, the next. */
   blocks(): Block[] {
     const blocks = new Map<number | Operation, Member[]>();
     const put = (block: number | Operation, member: Member) => {

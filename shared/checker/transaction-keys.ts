@@ -1,6 +1,7 @@
 // The per-key ordering constraints for transaction-order.ts, which builds a serial order of transactions one at a time.
 // Each key tracks its state in that order, and says what blocks a transaction from going next: the writer of a state
-// that it read but that is still to come, or an unplaced reader of the state that it would replace.
+// that it read but that is still to come, the writer of an item that precedes its own in a list, or an unplaced reader
+// of the state that it would replace.
 
 import type { Json } from '../base/json.ts';
 import { canonicalText } from './history.ts';
@@ -9,9 +10,9 @@ import type { Access } from './models/transactions.ts';
 /** What one transaction does to one key. `owner` is the transaction's index. */
 export type KeyPart = {
   readonly owner: number;
-  /** What it read before its own changes: a list's length, or a register value's number. Null if it read nothing. */
+  /** The state before its own changes: a list's length, or a register value's number. Null if no read shows it. */
   readonly found: number | null;
-  /** The values that it wrote or appended, in canonical form. */
+  /** The items that it appended, or the last value that it wrote, in canonical form. */
   readonly changes: readonly string[];
 };
 

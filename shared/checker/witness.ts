@@ -21,10 +21,10 @@ export type Witness = {
   readonly isMinimal: boolean;
 };
 
-/** The base step budget for shrinking a violation to its witness. Each successive check gets a smaller fraction. */
+/** The step budget for finding the suspects. Each successive check by a `BudgetedChecker` gets a smaller fraction. */
 const EXPLAIN_STEPS = 4_000_000;
 
-/** Finds the time of a violation and a minimal witness for it. */
+/** Finds the time of a violation and a witness for it, which is minimal unless a check gives up. */
 export function explain({ model, suspects, part, single }: Violation): Witness {
   const checker = new BudgetedChecker(model);
   const singleWitness = single === null ? null : explain(single);
@@ -38,7 +38,7 @@ export function explain({ model, suspects, part, single }: Violation): Witness {
   return { operations, context: contextOf(operations, part), brokenAt, isMinimal: checker.wasEnough };
 }
 
-/** The starting set for shrinking: one account's or key's witness, unless the whole history failed earlier. */
+/** Where shrinking starts: `singleWitness` if it broke at the same time, else a recheck's suspects or all `known`. */
 function suspectsAt(
   brokenAt: number,
   known: readonly Operation[],
@@ -77,7 +77,7 @@ class BudgetedChecker {
   }
 }
 
-/** The earliest return time at which the history is not linearizable. Later prefixes are not either, so it bisects. */
+/** The earliest return time at which the history is not linearizable: by replay (live.ts), or else by bisection. */
 function violationTime(
   part: readonly Operation[],
   suspects: readonly Operation[],
@@ -87,6 +87,7 @@ function violationTime(
   if (replayed !== null) return replayed;
   const last = suspects.reduce((time, { ret }) => (ret === Infinity ? time : Math.max(time, ret)), -Infinity);
   const times = [...new Set(part.map(({ ret }) => ret))].filter((time) => time <= last).sort((a, b) => a - b);
+  // Once a prefix is not linearizable, no later one is.
   let low = 0;
   let high = times.length - 1;
   while (low < high) {
@@ -97,7 +98,7 @@ function violationTime(
   return times[low] ?? last;
 }
 
-/** The history as known at `time`. Pending reads are dropped, and pending updates have an unknown outcome. */
+/** The history as known at `time`. Pending operations lose their outcome, or are dropped if read-only. */
 export function upTo(operations: readonly Operation[], time: number): Operation[] {
   return operations.flatMap((operation) => {
     if (operation.call > time) return [];
@@ -106,7 +107,7 @@ export function upTo(operations: readonly Operation[], time: number): Operation[
   });
 }
 
-/** Relaxes an operation: a read is omitted, and an update may have happened at any time, or never. */
+/** Relaxes an operation: a read-only one is omitted, and any other may have happened at any time, or never. */
 function relaxed(operation: Operation): Operation[] {
   return isReadOnly(operation) ? [] : [{ ...operation, call: -Infinity, ret: Infinity, out: null }];
 }

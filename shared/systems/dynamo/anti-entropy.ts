@@ -25,7 +25,8 @@ import type { KeyVersions, QuorumState } from './types.ts';
  * Replica synchronization (DeCandia et al. 2007 §4.7): comparing Merkle trees with another owner finds what
  * hinted handoff and read repair missed. The paper keeps one tree per key range; here each pair builds one
  * tree over the keys that both own, which is equivalent. The exchange is stateless: each message is compared
- * with the receiver's current tree, so a lost message costs only one round.
+ * with the receiver's current tree, so a lost message costs one round. A peer that does not answer the root is also
+ * marked down (`expectAnswer`).
  */
 export function onAntiEntropy(ctx: StepContext): void {
   const { state } = ctx;

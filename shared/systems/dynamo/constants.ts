@@ -7,7 +7,7 @@
 /** How long a read or write waits for a peer before marking it down and trying the next. */
 export const PEER_TIMEOUT_MS = 300;
 
-/** How long a finished write waits for nodes that timed out. If an owner answers, the hint kept for it is dropped. */
+/** How long a finished write waits for nodes that timed out. If an owner answers, its hint can be dropped. */
 export const LATE_ACK_WAIT_MS = 1000;
 
 /** The maximum rounds of contacting replicas, and the maximum coordinators tried. Either takes up to 1.5 s. */
@@ -31,5 +31,5 @@ export const ANTI_ENTROPY_MS = 5000;
 /** The interval for membership gossip (§4.8.1). */
 export const GOSSIP_MS = 1000;
 
-/** The maximum number of coordinators in a version vector: "a threshold (say 10)" (§4.4). */
+/** The maximum number of coordinators in a new version's vector: "a threshold (say 10)" (§4.4). */
 export const VECTOR_MAX = 10;

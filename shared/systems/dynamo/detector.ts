@@ -7,14 +7,14 @@ import type { QuorumState } from './types.ts';
 
 /**
  * Failure detection is local (DeCandia et al. 2007 §4.8.3): a node marks a peer down if the peer does not
- * respond to it, whatever other nodes observe. A response clears the mark, as does the peer's departure
- * (membership.ts). Other messages do not, because a link may work in just one direction.
+ * respond to it, whatever other nodes observe. A response (`isResponse` in replica.ts) clears the mark, as does the
+ * peer's departure (membership.ts). Other messages do not, because a link may work in just one direction.
  */
 export function isDown(state: QuorumState, peer: NodeId): boolean {
   return lookUp(state.down, peer) !== undefined;
 }
 
-/** Marks a peer down. The tick (`onTick` in hints.ts) then pings it until it responds. */
+/** Marks a peer down. The tick (`onTick` in hints.ts) then pings it while it stays marked. */
 export function suspect(ctx: StepContext, peer: NodeId): void {
   const { state } = ctx;
   if (isDown(state, peer)) return;

@@ -111,7 +111,7 @@ function onReply(state: DynamoDriverState, id: number, reply: Reply): Output[] {
   }
 }
 
-/** Finishes a read, or continues any other operation with its put. A cart's siblings are merged by union. */
+/** Finishes a read, or continues any other operation with its put. `add` and `remove` use the siblings' union. */
 function onFound(
   state: DynamoDriverState,
   operation: Operation,
@@ -136,7 +136,7 @@ function onFound(
   }
 }
 
-/** Handles a failure. After a failed get, a write, delete or add goes ahead with an empty context. Others fail. */
+/** After a failed get, a write, delete or add goes ahead with an empty context. Other errors end the operation. */
 function onRefused(
   state: DynamoDriverState,
   { operation, stage }: Pending,
@@ -175,7 +175,7 @@ function readResult(versions: KeyVersions): { values: StoredValue[]; value?: Sto
   return { values, value: values[0] ?? null, ...version };
 }
 
-/** The result of a cart update: the cart that was written. */
+/** The result of a cart update: the cart that was written, if it is a list. */
 function cartOf({ operation, written }: Pending): { value?: readonly Value[] } {
   const changesCart = ['add', 'remove', 'merge'].includes(operation.kind);
   return changesCart && Array.isArray(written) ? { value: written as readonly Value[] } : {};

@@ -137,7 +137,7 @@ export const dynamo: RunnableSystem = {
 
 /**
  * Reports what one side of a network partition can serve, given the `members` on that side. With a sloppy quorum, any
- * nodes will do. With a strict one, each key range needs enough of its owners.
+ * nodes on the ring will do. With a strict one, each key range needs enough of its owners.
  */
 function judge(members: readonly SideMember[], nodes: readonly NodeId[], knobs: Knobs): SideStatus {
   const present = new Set(members.filter(({ view }) => view.role !== 'spare').map(({ node }) => node));

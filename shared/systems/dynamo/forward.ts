@@ -10,9 +10,9 @@ import type { Requester, ForwardWork, PutRequest, Reply } from './types.ts';
 /**
  * Routes a write to a coordinator: one of the first N healthy nodes for its key, preferably this one (DeCandia et al.
  * 2007 §4.5, §6.4). Another node is sent `forward`, accepts with `taken`, and later reports the `outcome`. A
- * coordinator that does not accept in time is marked down, and the next is tried; `asked` lists them, with the current
- * one last. The first may still have executed the write. The value then exists as two concurrent versions, and a later
- * write may replace only one of them.
+ * coordinator that does not accept in time is marked down, and `onForwardTimeout` may try another; `asked` lists them,
+ * with the current one last. The first may still have executed the write. The value can then exist as two concurrent
+ * versions, and a later write may replace only one of them.
  */
 export function routePut(ctx: StepContext, requester: Requester & { kind: 'driver' }, put: PutRequest): void {
   const places = placesOf(ctx.state, put.key);

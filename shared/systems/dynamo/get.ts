@@ -12,7 +12,7 @@ import type { Requester, KeyVersions, GetWork, ReplicaSlot } from './types.ts';
 /**
  * Coordinates a read (DeCandia et al. 2007 §4.5). It queries up to N replicas (`places`) and, after R responses,
  * returns all causally unrelated versions, or the newest with last-write-wins. It then waits briefly for the rest, and
- * repairs stale owners (§5). Any node can coordinate a read; only a write needs one of the first N, which creates the
+ * repairs stale owners (§5). Any member can coordinate a read; only a write needs one of the first N, which creates the
  * new version (§6.4). `asker` receives the outcome, and `told` records that it has been sent.
  */
 export function startGet(ctx: StepContext, requester: Requester, key: string): void {

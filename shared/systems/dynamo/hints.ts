@@ -9,8 +9,9 @@ import type { StepContext } from './step-context.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
 /**
- * A replica's periodic work: it probes the peers marked down, and delivers hints (writes that it keeps for other nodes)
- * to healthy owners (hinted handoff, DeCandia et al. 2007 §4.6). The timer runs only while there is work.
+ * A replica's periodic work: it marks overdue peers down, probes those that are down, and delivers hints (writes that
+ * it keeps for other nodes) to healthy owners (hinted handoff, DeCandia et al. 2007 §4.6). The timer is set again only
+ * if work remains.
  */
 export function onTick(ctx: StepContext): void {
   const { state } = ctx;

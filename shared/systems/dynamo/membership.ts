@@ -120,8 +120,8 @@ function isNewerChange(received: MembershipChange | undefined, known: Membership
 }
 
 /**
- * Transfers the keys that this node no longer owns to their new owners (§4.9). Each is stored as a hint until
- * its new owner acknowledges it, so none is queued twice or dropped too early.
+ * Transfers the keys that this node no longer owns to their new owners (§4.9). Each moves from `data` to the hints,
+ * which hints.ts delivers and drops once acknowledged, so none is queued twice or dropped too early.
  */
 function transferUnownedKeys(ctx: StepContext): void {
   const { state } = ctx;
@@ -141,7 +141,7 @@ function transferUnownedKeys(ctx: StepContext): void {
   }
 }
 
-/** Queues a key for the owners that the last change added (`before` is the old ring), or for all if it added none. */
+/** Stores a key for its owners that are new since the `before` ring, or else for all: as data here, or as hints. */
 function transferKey(ctx: StepContext, key: string, versions: KeyVersions): void {
   const { state } = ctx;
   const owners = ownersIn(state, ringOf(state), key);

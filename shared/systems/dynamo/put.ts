@@ -12,8 +12,8 @@ import type { Requester, KeyVersion, ReplicaSlot, PutRequest, PutWork } from './
 
 /**
  * Coordinates a write (DeCandia et al. 2007 §4.5): creates the version, sends it to up to N replicas (`places`),
- * and reports success once W have stored it. There is no rollback, so a write that misses W stays where it arrived and
- * may be read later. `asker` receives the outcome, and `told` records that it has been sent.
+ * and reports success once W have stored it (see `countAcks`). There is no rollback, so a write that misses W stays
+ * where it arrived and may be read later. `asker` receives the outcome, and `told` records that it has been sent.
  */
 export function startPut(ctx: StepContext, requester: Requester, put: PutRequest): void {
   const { state } = ctx;
@@ -72,9 +72,9 @@ export function onPut(ctx: StepContext, key: string, version: KeyVersion, standI
 }
 
 /**
- * Creates a write's version: a new dot (this node's ID and its next counter), with what the client has seen as its
- * past. The counter is persisted before the version is sent. Otherwise a crash could reuse a dot for a different value,
- * and each replica would keep whichever it received first.
+ * Creates a write's version: a new dot (this disk's writer ID and the key's next counter), with what the client has
+ * seen as its past. The counter is persisted before the version is sent. Otherwise a crash could reuse a dot for a
+ * different value, and each replica would keep whichever it received first.
  */
 function createVersion(ctx: StepContext, put: PutRequest): KeyVersion {
   const { writer, counters } = ctx.state.durable;
@@ -96,7 +96,7 @@ function createVersion(ctx: StepContext, put: PutRequest): KeyVersion {
   };
 }
 
-/** Stores the local copy first, so that one disk write precedes all the messages. */
+/** Stores any local copy, and sends the version to the other `places`. The disk write precedes all the messages. */
 function sendRequest(ctx: StepContext, work: PutWork, places: readonly ReplicaSlot[]): void {
   const { self } = ctx.state;
   const { id, key, version } = work;

@@ -95,7 +95,7 @@ function onStart(ctx: StepContext): void {
 }
 
 function receive(ctx: StepContext, from: NodeId, message: Message): void {
-  // A peer that turns out to be reachable again gets its hints at once, without waiting for the next tick.
+  // For a peer that turns out to be reachable again, handoff starts at once, without waiting for the next tick.
   if (isResponse(message) && markUp(ctx.state, from)) handOff(ctx, from);
   onMessage(ctx, from, message);
 }

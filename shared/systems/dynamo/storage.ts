@@ -65,7 +65,7 @@ export function resolve(knobs: QuorumRules, versions: KeyVersions): KeyVersions 
   return knobs.resolver === 'last-write-wins' ? newestOf(versions) : versions;
 }
 
-/** Logs an event when a key gains a sibling, or when its siblings are replaced by one version. */
+/** Logs an event when a key's siblings grow in number, or when they are replaced by one version. */
 function logConflict(ctx: StepContext, key: string, before: KeyVersions, after: KeyVersions): void {
   const { self, knobs } = ctx.state;
   if (after.length > 1 && after.length > before.length) {

@@ -37,7 +37,7 @@ export type QuorumRules = {
 export type KeyVersion = Version<StoredValue>;
 export type KeyVersions = Versions<StoredValue>;
 
-/** A node's join or departure, and the time of the command in milliseconds. */
+/** A node's join or departure, and its time in milliseconds, which exceeds that of the change it replaced. */
 export type MembershipChange = { readonly joined: boolean; readonly at: number };
 /** The latest membership change of each node. */
 export type MembershipChanges = Readonly<Table<MembershipChange>>;
@@ -48,7 +48,7 @@ export type QuorumState = {
   readonly nodes: readonly NodeId[];
   /** The initial members, if some nodes start outside the ring. */
   readonly members?: readonly NodeId[];
-  /** The ring's members after and before the latest membership change. */
+  /** The ring's members now, and before this node last merged new changes. A restart forgets `before`. */
   ring?: readonly NodeId[];
   before?: readonly NodeId[];
   /** True while the gossip timer is running, which it does once there is a membership change. */
@@ -61,7 +61,7 @@ export type QuorumState = {
   readonly durable: Durable;
   /** The requests that this node is coordinating or has forwarded, by ID. */
   readonly work: Table<Work>;
-  /** How many requests it has begun since its last start. The count and `incarnation` form a request's ID. */
+  /** How many request IDs it has issued since its last start. The count and `incarnation` form a request's ID. */
   started: number;
   /** The peers that this node has marked down, and when, by its own clock. */
   readonly down: Table<number>;
@@ -80,7 +80,7 @@ export type Durable = {
    * The number of writes coordinated here for each key. It must never decrease, or two writes would share a version.
    */
   readonly counters: Table<number>;
-  /** The versions of the keys that this node owns. */
+  /** The versions stored as an owner. membership.ts moves out the keys that this node does not own. */
   readonly data: Table<KeyVersions>;
   /** Writes kept for owners that were down or are new, by owner and key. The paper (§4.6) uses a separate database. */
   readonly hints: Table<Table<KeyVersions>>;
@@ -105,8 +105,8 @@ export type ReplicaSlot = {
 };
 
 /**
- * A request in progress. `asker` gets its outcome, `places` are the replicas contacted, and `rounds` counts the
- * attempts to reach enough of them.
+ * A request in progress. `asker` gets its outcome. In a put or get, `places` are the replicas contacted, and `rounds`
+ * counts the attempts to reach enough of them.
  */
 export type Work = PutWork | GetWork | ForwardWork;
 export type PutWork = {
@@ -117,7 +117,7 @@ export type PutWork = {
   readonly version: KeyVersion;
   readonly places: ReplicaSlot[];
   rounds: number;
-  /** True once the outcome has been sent. The work continues, because late responses matter for hints and repair. */
+  /** True once the outcome has been sent. The work may continue, as late responses matter for hints and repair. */
   told: boolean;
 };
 export type GetWork = {
@@ -177,7 +177,7 @@ export type Message =
   | { readonly kind: 'got'; readonly id: string; readonly key: string; readonly versions: KeyVersions }
   /** Asks the receiver to coordinate a write, because the sender is not among the key's first N healthy nodes. */
   | { readonly kind: 'forward'; readonly id: string; readonly put: PutRequest }
-  /** The coordinator's replies to `forward`: `taken` on receipt, and `outcome` when the write has ended. */
+  /** The coordinator's replies to `forward`: `taken` on receipt, and `outcome` once that is decided. */
   | { readonly kind: 'taken'; readonly id: string }
   | { readonly kind: 'outcome'; readonly id: string; readonly reply: Reply }
   /** Read repair: the merged versions, for a replica whose response was stale. */
@@ -193,7 +193,7 @@ export type Message =
   | { readonly kind: 'ping' }
   | { readonly kind: 'pong' }
   /**
-   * Anti-entropy. `tree` carries the hashes of one level of the Merkle tree over the keys that both nodes own, and
+   * Anti-entropy. `tree` carries hashes from one level of the Merkle tree over the keys that both nodes own, and
    * `leaves` the keys in the leaf buckets that differ.
    */
   | { readonly kind: 'tree'; readonly level: number; readonly hashes: MerkleHashes }

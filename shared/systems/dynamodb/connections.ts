@@ -15,7 +15,8 @@ export const RESPONSE_TIMEOUT_MS = 1000;
 
 /**
  * Amazon does not document its connections, so we assume what HTTP clients usually do: after a timeout, a node closes
- * the connection and opens a new one. A partition therefore cannot delay a request for long.
+ * the connection and opens a new one (router.ts, regions.ts and election.ts). A network partition therefore cannot
+ * delay a request for long.
  */
 export const streams: StreamsOf<DynamoDbShape> = { lanes: 3, lane: laneOf, repeats };
 
@@ -43,7 +44,7 @@ function laneOf({ kind }: Message): number {
   }
 }
 
-/** Only the latest queued heartbeat, or heartbeat reply, of a group needs to be sent. */
+/** A heartbeat or heartbeat reply supersedes one of the same kind and group that is queued just before it. */
 function repeats({ kind, group }: Message, earlier: Message): boolean {
   return (
     kind === earlier.kind && group === earlier.group && (kind === 'heartbeat' || kind === 'heartbeat-ok')

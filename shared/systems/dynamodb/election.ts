@@ -18,11 +18,11 @@ import type { Group, Item, StepContext } from './types.ts';
 
 /**
  * A non-leader's tick, which starts an election after a timeout (Elhemali et al. 2022, sections 3 and 5.2):
- * 1. After `patience` ticks without a heartbeat (`silent`), a replica sends `may-i`, and the others reply `go-ahead` if
+ * 1. After `patience` ticks without a leader (`silent`), a replica sends `may-i`, and the others reply `go-ahead` if
  *    they hear no leader either. This pre-vote keeps one replica's bad link from deposing a healthy leader.
  * 2. Once a majority has `agreed`, it sends `prepare` with a higher ballot, and each `promise` returns accepted items.
  * 3. With a majority of promises it becomes leader, and proposes those items again.
- * No replica supports a candidate until the old leader's lease must have expired, so the new leader need not wait.
+ * Barring clock drift, no replica supports a candidate before the old lease expires, so the new leader need not wait.
  */
 export function tickFollower(ctx: StepContext, group: Group): void {
   group.silent++;
@@ -106,7 +106,7 @@ function becomeLeader(ctx: StepContext, group: Group): void {
     const accepted = lookUp(disk.items, key)?.accepted;
     if (accepted !== undefined) propose(ctx, group, key, accepted, null);
   }
-  // The leader serves no requests until everything up to this sequence number has committed.
+  // `hasLease` is false until everything up to this sequence number has committed.
   group.synced = group.sequence;
   replicateAll(ctx, group);
 }

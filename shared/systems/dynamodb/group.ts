@@ -49,7 +49,7 @@ export function leaseGuardTicks({ knobs }: DynamoDbState): number {
 
 /**
  * Restarts the election timeout: an election begins when `silent`, the ticks without a leader, reaches `patience`. The
- * latter is random, so that replicas do not campaign at the same time.
+ * latter is random, so that replicas rarely campaign at the same time.
  */
 export function resetElectionTimeout(ctx: StepContext, group: Group): void {
   const own = randomAt(ctx.random, group.members.indexOf(ctx.state.self));
@@ -57,7 +57,7 @@ export function resetElectionTimeout(ctx: StepContext, group: Group): void {
   group.silent = 0;
 }
 
-/** Sends a message. One addressed to this node is delivered within the same step. */
+/** Sends a message. One addressed to this node is delivered within the same step, by replica.ts. */
 export function deliver(ctx: StepContext, to: NodeId, message: Message): void {
   if (to === ctx.state.self) ctx.inbox.push(message);
   else send(ctx, to, message);

@@ -28,7 +28,7 @@ export function applyUpdate(before: StoredValue, update: Update): UpdateResult |
       const items = before ?? [];
       if (typeof items !== 'object') return null;
       const others = items.filter((item) => !equal(item, update.item));
-      // DynamoDB has no empty sets, so removing the last item removes the attribute.
+      // DynamoDB has no empty sets, so a set that is left without elements is marked as deleted.
       if (update.kind === 'delete-item') return { value: others, deleted: others.length === 0 };
       return { value: others.length < items.length ? items : [...items, update.item], deleted: false };
     }

@@ -27,8 +27,9 @@ export function sendHeartbeat(ctx: StepContext, group: Group): void {
 }
 
 /**
- * Steps down if the lease has expired; `confirmed` is the last tick whose heartbeat a majority acknowledged. Otherwise
- * sends a heartbeat, and resends a batch of the items that each member has not acknowledged (`missing`).
+ * Steps down if the lease has expired by the tick count, but not within `FIRST_LEASE_TICKS`; `confirmed` is the last
+ * tick whose heartbeat a majority acknowledged. Otherwise sends a heartbeat, and resends a batch of the items that each
+ * member has not acknowledged (`missing`).
  */
 export function tickLeader(ctx: StepContext, group: Group): void {
   if (group.tick > FIRST_LEASE_TICKS && group.tick > group.confirmed + ctx.state.knobs.leaseHeartbeats) {
@@ -40,9 +41,9 @@ export function tickLeader(ctx: StepContext, group: Group): void {
 }
 
 /**
- * True if this leader may serve requests: its lease is valid, and the items inherited from earlier leaders (up to
- * sequence number `synced`) are committed. It checks the clock as well as the ticks, because ticks do not advance while
- * a node is paused.
+ * True if this leader may serve writes and consistent reads: its lease is valid, and the items inherited from earlier
+ * leaders (up to sequence number `synced`) are committed. Unless it is the only replica, it checks the clock as well as
+ * the ticks, because ticks do not advance while a node is paused.
  */
 export function hasLease(ctx: StepContext, group: Group): boolean {
   const { leaseHeartbeats, heartbeatMs } = ctx.state.knobs;
@@ -72,8 +73,8 @@ export function onHeartbeatOk(
 type FromLeader = Extract<Message, { readonly kind: 'heartbeat' | 'accept' }>;
 
 /**
- * A follower handles a heartbeat or accept, whose `through` is the leader's commit point. A leader with an old ballot
- * is told the current one.
+ * Handles a heartbeat or accept, whose `through` is the leader's commit point. A leader with an old ballot is told the
+ * current one. Otherwise this replica becomes its follower.
  */
 export function onLeaderMessage(ctx: StepContext, from: NodeId, group: Group, message: FromLeader): void {
   const { state } = ctx;
@@ -158,7 +159,7 @@ function renewLease(group: Group): void {
   }
 }
 
-/** Commits the proposals that a majority has accepted. `onCommitted` in serve.ts answers them later in this step. */
+/** Commits the proposals that a majority has accepted. `onCommitted` in serve.ts handles them later in this step. */
 function commit(ctx: StepContext, group: Group): void {
   const done = group.pending.filter(({ acks }) => acks.length >= majorityOf(group));
   if (done.length === 0) return;

@@ -12,7 +12,7 @@ type Layout = {
 
 /** An arbitrary fixed seed for hashing keys, so that a key has the same partition in every run. */
 const SEED = 0x64796e61;
-/** A partition has three replicas, in three Availability Zones (Elhemali et al. 2022, section 3), if nodes suffice. */
+/** A group has three replicas, in three Availability Zones (Elhemali et al. 2022, section 3), if nodes suffice. */
 const REPLICAS = 3;
 
 export function partitionOf(key: string, partitions: number): number {

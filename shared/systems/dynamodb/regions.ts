@@ -10,9 +10,9 @@ import type { Group, Item, StepContext } from './types.ts';
 
 /**
  * Global tables with eventual consistency: a partition's leader queues a write for every other Region, and sends it at
- * once (`replicate`) unless a lag is configured. It is retried until acknowledged (`replicated`); until then,
- * `unshipped` holds its timestamp (`at`) by Region and key. Conflicts are resolved by last writer wins, and the losing
- * write is dropped without any error or log entry that its client could see.
+ * once (`replicate`) unless a lag is configured. `retryReplication` sends the key's latest item until it is
+ * acknowledged (`replicated`) or the leader steps down; until then, `unshipped` holds its timestamp (`at`) by Region
+ * and key. Conflicts are resolved by last writer wins, and the losing write is dropped without its client being told.
  */
 export function replicateToRegions(ctx: StepContext, group: Group, key: string, item: Item): void {
   for (const region of otherRegions(ctx, group)) {
@@ -24,7 +24,7 @@ export function replicateToRegions(ctx: StepContext, group: Group, key: string, 
   }
 }
 
-/** A new leader does not know what its predecessor had replicated, so it resends every item that its Region wrote. */
+/** A new leader does not know what its predecessor had replicated, so it requeues every item that its Region wrote. */
 export function replicateAll(ctx: StepContext, group: Group): void {
   const { items } = diskOf(ctx.state, group);
   const own = regionOfGroup(group.id);

@@ -27,8 +27,8 @@ import { view } from './view.ts';
 
 /**
  * The Amazon DynamoDB service (Elhemali et al. 2022), which shares little but its name with the 2007 paper.
- * Each partition has three replicas and a leader with a lease, which orders all writes by Multi-Paxos (here
- * per item). Request routers sit in front. There are no siblings and no vector clocks.
+ * Each replication group has up to three replicas and a leader with a lease, which orders all writes by Multi-Paxos
+ * (here per item). Request routers sit in front. There are no siblings and no vector clocks.
  *
  * It has three modes. In one Region, writes need a majority, and each read chooses its consistency. In a
  * global table, either each Region writes independently and the last writer wins, or all Regions share one

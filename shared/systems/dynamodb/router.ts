@@ -37,14 +37,14 @@ export function route(ctx: StepContext, node: NodeId, request: number, body: Req
 export function onAnswer(ctx: StepContext, from: NodeId, id: number, group: string, answer: Reply): void {
   const routed = lookUp(ctx.state.routed, String(id));
   if (routed === undefined) return;
-  // Only a leader answers an update, so remember it for the next request.
+  // Only a leader answers an update (serve.ts), so remember it for the next request.
   if (routed.asked.kind === 'update') ctx.state.leaders[group] = from;
   finish(ctx, id, routed, answer);
 }
 
 type NotLeader = Extract<Message, { readonly kind: 'not-leader' }>;
 
-/** The replica did not execute the request, so it is safe to try another, starting with the leader that it suggests. */
+/** The replica did not execute the request, so it is safe to try another: next the suggested leader, if untried. */
 export function onNotLeader(ctx: StepContext, from: NodeId, { id, group, leader }: NotLeader): void {
   const { state } = ctx;
   const routed = lookUp(state.routed, String(id));
@@ -75,7 +75,7 @@ export function onNodeDied(ctx: StepContext, node: NodeId): void {
   }
 }
 
-/** Retries a read on another replica. The router does not retry a write, because it may have taken effect. */
+/** Retries a read on any untried replica. The router does not retry a write, because it may have taken effect. */
 function onNoResponse(ctx: StepContext, id: number, routed: RoutedRequest): void {
   const { leaders } = ctx.state;
   routed.silence = true;

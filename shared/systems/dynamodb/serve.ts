@@ -37,7 +37,7 @@ export function onRoutedRequest(
   }
 }
 
-/** A proposal has committed: responds to the requester, and replicates a client's write to the other Regions. */
+/** A proposal has committed: responds to any requester, and passes a client's write to `replicateToRegions`. */
 export function onCommitted(ctx: StepContext, { group, pending }: CommittedProposal): void {
   const { asker: requester, item, key } = pending;
   // Nobody waits for an item that a new leader inherited and proposed again.
@@ -62,7 +62,7 @@ function proposeUpdate(
   request: Extract<Request, { readonly kind: 'update' }>,
 ): Reply | null {
   const { key, condition } = request;
-  // With multi-Region strong consistency: another Region's write of this item is still pending.
+  // Another Region's write of this item is pending. Only strong consistency lets Regions share a group (`groupOf`).
   const isContended = group.pending.some(
     ({ key: busy, asker: requester }) =>
       busy === key && requester?.kind === 'router' && requester.region !== region,

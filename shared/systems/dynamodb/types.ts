@@ -70,7 +70,7 @@ export type StoredItems = { readonly accepted: Item; readonly committed: Item | 
 export type Item = {
   readonly value: StoredValue;
   readonly deleted: boolean;
-  /** The leader's timestamp in milliseconds, and its Region, for last writer wins between Regions. */
+  /** The timestamp in milliseconds and the Region of the original write, for last writer wins between Regions. */
   readonly at: number;
   readonly region: number;
   /** The ballot and sequence number of the proposal, which order the items within a group. */
@@ -96,7 +96,7 @@ export type Group = {
   /** On a leader: its latest heartbeats with their acknowledgements, and the last sequence number that it assigned. */
   rounds: readonly HeartbeatRound[];
   sequence: number;
-  /** The sequence number of the last inherited item. The leader serves requests only once that has committed. */
+  /** The sequence number of the last inherited item. `hasLease` (leader.ts) is false until it has committed. */
   synced: number;
   /** The uncommitted proposals, in order. */
   pending: readonly Proposal[];

@@ -49,9 +49,9 @@ export function recordChoice(node: NodeState, choice: string): void {
 }
 
 /**
- * One input to a replica whose decisions are made by hand. A step that `mayDecide` runs on a copy of the state. If it
- * reaches an unanswered decision, the copy and its outputs are discarded and later inputs queue up. When the decision
- * closes, the step runs again with the chosen option, or the rule's.
+ * One input to a replica whose decisions are made by hand. A step that `mayDecide` runs on a copy of the state, unless
+ * the node is overloaded (`QUEUE_MAX`). If it reaches an unanswered decision, the copy and its outputs are discarded
+ * and later inputs queue up. When the decision closes, the step runs again with the chosen option, or the rule's.
  */
 export class ByHandStep {
   readonly #definition: NodeDefinition;
@@ -91,7 +91,7 @@ export class ByHandStep {
     this.#attempt(now, [...answers, ...closed.map(({ chosen, rule }) => chosen ?? rule)]);
   }
 
-  /** Runs the first queued input, and keeps the result unless it needs a further decision. */
+  /** Runs the first queued input, and keeps the result unless the step is suspended at a decision. */
   #attempt(now: number, answers: string[]): void {
     const node = this.#node;
     const [first] = this.#queue;

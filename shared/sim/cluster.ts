@@ -12,7 +12,7 @@ import type { ClusterState, Slot } from './state.ts';
 import type { SeatInput, TimelineEvent } from './timeline.ts';
 import { Transport } from './transport.ts';
 
-/** The maximum backlog of a paused node. Further messages are dropped, as with a full socket buffer. */
+/** The backlog at which a paused node drops arriving messages, like a full socket buffer. Other inputs still queue. */
 const BACKLOG_MAX = 10_000;
 
 /** The event limit for one virtual millisecond: a base, plus ample room for a few messages on every link. */
@@ -124,7 +124,7 @@ export class Cluster {
   crash(slot: Slot, extent: Crash): void {
     const hadServer = slot.node.up;
     this.#wake(slot, { kind: 'crash', ...extent });
-    // If the server was already down, this crash ends the surviving client, whose connections must be reset too.
+    // With the server already down, refuse.ts allows only a crash that ends the client. Reset its connections too.
     if (!hadServer) this.#resetAll(slot);
   }
 
@@ -215,7 +215,8 @@ export class Cluster {
 
   /**
    * Sends `to` a connection reset from the operating system of the dead process at `from`. The node's own message
-   * counter does not change. `cause` selects the random draws, and reveals nothing that `to` could not know.
+   * counter does not change. `cause` selects the random draws, and is a count at one of the two nodes, so it reveals no
+   * other's state.
    */
   #reset(from: number, to: number, cause: number): void {
     const part = this.#slotAt(from).node.hasClient === true ? { only: 'server' as const } : {};

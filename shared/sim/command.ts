@@ -100,10 +100,10 @@ export const ClusterCommand = v.variant('kind', [
     only: v.optional(StoppedPart),
   }),
   v.strictObject({ kind: v.literal('restart'), node: Name }),
-  /** Freezes a node, like a long garbage collection pause. Its inputs are queued. */
+  /** Freezes a node, like a long garbage collection pause. What is due for a frozen process is queued. */
   v.strictObject({ kind: v.literal('pause'), node: Name, only: v.optional(StoppedPart) }),
   v.strictObject({ kind: v.literal('resume'), node: Name }),
-  /** Sets a node's clock offset from true time, in milliseconds, and optionally its drift, in parts per million. */
+  /** Sets a node's clock offset from true time, in milliseconds, and its drift, in parts per million (default 0). */
   v.strictObject({
     kind: v.literal('skew'),
     node: Name,
@@ -112,7 +112,7 @@ export const ClusterCommand = v.variant('kind', [
   }),
   /** Steps a node's clock once, in milliseconds. */
   v.strictObject({ kind: v.literal('jump'), node: Name, by: Offset }),
-  /** Fires a node's election timer now instead of at its random deadline. */
+  /** Fires a node's election timer now. The scheduled expiry stays, unless the replica resets or cancels it. */
   v.strictObject({ kind: v.literal('timeout'), node: Name }),
   /** Creates or replaces a named set of nodes. */
   v.strictObject({

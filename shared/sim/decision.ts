@@ -27,7 +27,7 @@ export type Decision = {
 export type OpenDecision = Decision & {
   /** Identifies it in a `decide` command. */
   readonly id: string;
-  /** When it closes, in true virtual time whatever the node's clock says. A choice must come before that. */
+  /** When it closes, in true virtual time, unless the node is paused then. A choice must come before it closes. */
   readonly due: number;
   /** Null until somebody has chosen. */
   readonly chosen: string | null;

@@ -25,7 +25,7 @@ export type DriverInput<D extends DriverTypes> =
   | { readonly kind: 'disconnected'; readonly from: NodeId; readonly refused?: number };
 
 export type DriverOutput<D extends DriverTypes> =
-  /** Sends a request to a replica: instantly to the driver's own node, otherwise over the network. */
+  /** Sends a request to a replica: instantly to the driver's own node (unless it is paused), else over the network. */
   | { readonly kind: 'request'; readonly to: NodeId; readonly id: number; readonly request: D['request'] }
   /** Ends an operation. */
   | { readonly kind: 'finish'; readonly id: string; readonly outcome: Outcome }
@@ -41,7 +41,7 @@ export interface Driver<D extends DriverTypes = DriverTypes> {
   init(config: Config<D['knobs']>): D['state'];
   step(state: D['state'], input: DriverInput<D>, env: StepEnvironment): DriverOutput<D>[];
   /**
-   * Whether the client keeps running when its local server is killed. It then gets a `disconnected` input, and another
+   * Whether the client keeps running when only its local server dies. It then gets a `disconnected` input, and another
    * for each refused request. Other clients die with the server.
    */
   readonly outlivesServer?: boolean;

@@ -23,8 +23,8 @@ export type NetworkCommand = Extract<
 >;
 
 /**
- * A fault that takes links down. `healed`: those of its links that have since been restored. With `flap` it is
- * intermittent, starting at `since`; with `traffic` it blocks only one kind of message.
+ * A fault that takes links down. `healed`: the link sets restored since, which may include links that it never cut.
+ * With `flap` it is intermittent, starting at `since`; with `traffic` it blocks only one kind of message.
  */
 export type Cut = {
   readonly id: number;

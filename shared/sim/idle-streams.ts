@@ -15,7 +15,7 @@ export type IdleStreamsState = readonly (Omit<IdleStall, 'links'> & {
   readonly ranges: readonly (readonly [first: number, length: number])[];
 })[];
 
-/** Stalled streams that carry only keepalives. A stream is in at most one stall, and then has no record of its own. */
+/** Stalled streams that carry only keepalives. transport.ts keeps each in at most one stall, and out of `Streams`. */
 export class IdleStreams {
   #stalls: IdleStall[] = [];
 
@@ -41,7 +41,7 @@ export class IdleStreams {
     if (stall.links.size === 0) this.#stalls = this.#stalls.filter((other) => other !== stall);
   }
 
-  /** Ends every stream on this link. */
+  /** Removes this link from every stall. */
   removeLink(link: number): void {
     for (const stall of this.#stalls) this.remove(stall, link);
   }

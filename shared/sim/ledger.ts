@@ -5,7 +5,7 @@ import type { NodeId, Operation, OperationRecord, Outcome } from './operation.ts
 import type { Mark } from './protocol.ts';
 import type { LossCause } from './timeline.ts';
 
-/** Totals of events and messages. Sent = delivered + lost + in flight. */
+/** Totals of events and messages. Sent = delivered + lost + in flight or queued for retransmission. */
 export type Counts = { events: number; sent: number; delivered: number; lost: Record<LossCause, number> };
 
 /** A replica declared itself leader. */

@@ -19,8 +19,8 @@ export type MirrorState = {
 };
 
 /**
- * A single node replayed from its inputs, as in a student's browser. It receives nothing else, so it can show only what
- * the node knows.
+ * A single node replayed from its inputs, as in a student's browser. It receives nothing else, so of other nodes it can
+ * show only what has reached this one.
  */
 export class Mirror {
   readonly #definition: NodeDefinition;

@@ -72,7 +72,7 @@ export class Network {
     return this.#isPartitioned;
   }
 
-  /** Fast path for most messages: true if two nodes can certainly reach each other. False is inconclusive. */
+  /** Fast path for most messages: true if neither direction between two nodes is cut. False is inconclusive. */
   isOpen(one: number, other: number): boolean {
     if (!this.#isPartitioned) return true;
     if (this.#partialCuts.length > 0) return false;

@@ -19,10 +19,10 @@ import type { StepEnvironment, Input, Output, ProtocolTypes } from './protocol.t
 const IDS_PER_INCARNATION = 1_000_000;
 
 /**
- * Processes one input at one node: take-input.ts calls `replica` or `driver`, whose outputs go to the host, and then
- * `settle`. The node's replica (its server) and driver (its client) communicate instantly, but their messages to each
- * other are deferred until the current outputs have been handled, so that messages leave in the order they were
- * produced.
+ * Processes one input at one node: take-input.ts calls a method such as `replica` or `driver`, whose outputs go to the
+ * host, and then `settle`. The node's replica (its server) and driver (its client) communicate instantly, but their
+ * messages to each other are deferred until the current outputs have been handled, so that messages leave in the order
+ * they were produced.
  */
 export class NodeStep {
   readonly #definition: NodeDefinition;

@@ -30,7 +30,7 @@ export function configOf(definition: NodeDefinition, self: NodeId, incarnation: 
 
 /**
  * One simulated machine: a replica and its user's client driver. This is all that a student's browser needs to run its
- * node, and it reveals nothing that the node could not know.
+ * node, and it holds no other node's state.
  */
 export type NodeState = {
   readonly id: NodeId;
@@ -42,7 +42,7 @@ export type NodeState = {
   incarnation: number;
   /** The incarnation with which the client was started; absent unless it has outlived a server. */
   clientIncarnation?: number;
-  /** The node's clock minus true time, in milliseconds. With drift, this is the offset at `drift.since`. */
+  /** The node's clock minus true time, in milliseconds. `clockOffsetOf` adds any drift since `drift.since`. */
   clockOffset: number;
   /** The clock's drift in parts per million, and the true time at which it started. Absent without drift. */
   drift?: { readonly perMillion: number; readonly since: number };

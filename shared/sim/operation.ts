@@ -30,11 +30,11 @@ export const Options = v.record(Name, OptionValue);
 export type Options = v.InferOutput<typeof Options>;
 
 /**
- * All operation kinds. First come a store's single-key operations: `cas` writes `value` if the key holds `expected`
- * (null: absent), `add` and `remove` change a set, `increment` a counter and `append` a list, and `merge` replaces
- * conflicting versions with one. Next come the workloads' application operations, which are built from those. Last
- * comes administration: the node named by the key joins, leaves or becomes leader, or the key's shard moves to the node
- * named by `to`.
+ * All operation kinds. First come the stores' own operations, up to `unlock`: `cas` writes `value` if the key holds
+ * `expected` (null: absent), `add` and `remove` change a set, `increment` a counter and `append` a list, and `merge`
+ * replaces conflicting versions with one. Next come the workloads' application operations, built from those.
+ * Last comes administration: the node named by the key joins, leaves or becomes leader, or the key's shard moves to the
+ * node named by `to`.
  */
 export const OPERATION_KINDS = [
   'read',
@@ -167,7 +167,7 @@ export type Result = {
   /** The version's timestamp in milliseconds, in last-write-wins systems. Absent before engine 10. */
   readonly timestamp?: number;
   readonly revision?: number;
-  /** For a conditional write: whether it was applied. If not, `value` is the value that was found. */
+  /** For a conditional write: whether it was applied. If not, `value`, if present, is the value that was found. */
   readonly applied?: boolean;
   /** HTTP status where the real client shows one: 201, 202. */
   readonly status?: number;
@@ -177,7 +177,7 @@ export type Result = {
   readonly replicas?: number;
 };
 
-/** The operations that make up a history: all except administration. */
+/** The operations that make up the data's history: all except administration. */
 export function dataOperations(operations: readonly OperationRecord[]): readonly OperationRecord[] {
   return operations.filter(({ kind }) => !isAdministration(kind));
 }

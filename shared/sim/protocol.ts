@@ -58,7 +58,7 @@ export type Output<P extends ProtocolTypes> =
   | { readonly kind: 'mark'; readonly mark: Mark }
   /** Sends a line to the node's program, which runs outside the engine. Null means that its timer is due. */
   | { readonly kind: 'pipe'; readonly line: string | null }
-  /** Closes a connection: its queue is lost and, unless `oneWay`, the peer is notified. Sending reconnects. */
+  /** Closes a connection: its queue is lost and, unless `oneWay`, the peer's end closes too. Sending reconnects. */
   | { readonly kind: 'close'; readonly to: NodeId; readonly lane: number }
   /** The process aborts, as real ones do when their disk contradicts their peers. This counts as a crash. */
   | { readonly kind: 'halt'; readonly reason: string };
@@ -66,8 +66,8 @@ export type Output<P extends ProtocolTypes> =
 /** The effects of a step, apart from the state that it has changed. */
 export interface Effects<P extends ProtocolTypes> {
   /**
-   * Whether the durable state changed. It reaches the disk before any output is executed, so a replica never announces
-   * something that a crash could undo.
+   * Whether the durable state changed. It counts as on disk before any output is executed, so a replica never announces
+   * something that a crash could undo. In the kernel only audit.ts reads this: crash.ts keeps the changes either way.
    */
   readonly saves: boolean;
   /** In execution order. */
@@ -85,7 +85,7 @@ export type Mark = {
 };
 
 export type MarkName =
-  /** `leader`: this replica became leader of its group or shard. `role`: it entered or left another role. */
+  /** `leader`: this replica became leader of its group or shard. `role`: other news of a node's role or status. */
   | 'leader'
   | 'role'
   /** The membership changed. */
@@ -130,8 +130,8 @@ export interface StepEnvironment {
 /** A replica's externally visible state, in terms that all screens share. */
 export type ReplicaView = {
   /**
-   * `leader`, `follower`, `pre-candidate` or `candidate`; `replica` in a leaderless system; `spare` for a node that has
-   * not joined the cluster or has left it; `cache` for a node that only watches a member.
+   * For example `leader`, `follower`, `pre-candidate` or `candidate`; `replica` where no one node leads; `spare` for a
+   * node that has not joined the cluster or has left it; `cache` for a node that only watches a member.
    */
   readonly role: string;
   /** The system's own word for the role, where it has one: MongoDB's leader is its `primary`. */
@@ -149,7 +149,7 @@ export type ReplicaView = {
   readonly members?: MembersView;
   /** The latest writes in its log, oldest first, where the system shows them. */
   readonly log?: readonly LogView[];
-  /** Hinted writes that it stores for unreachable replicas. */
+  /** Hinted writes that it stores for other replicas. */
   readonly hints?: readonly HintView[];
   /** Prepared writes that await a commit decision, in systems without a log. */
   readonly prepared?: readonly PreparedView[];
@@ -261,7 +261,7 @@ export interface StreamsOf<P extends ProtocolTypes> {
   lane(message: P['message'], knobs: P['knobs']): number | null;
   /** Whether a message supersedes the previous one, and so replaces it in a queue (except at its head). */
   repeats?(message: P['message'], earlier: P['message']): boolean;
-  /** The age in milliseconds at which a queued message is discarded. Absent: messages never expire. */
+  /** The age in milliseconds from which a queued message is discarded instead of resent. Absent: none expires. */
   lifetime?(message: P['message'], knobs: P['knobs']): number;
   /**
    * The interval in milliseconds at which a restarted replica and its unreachable peers dial each other. Absent: the
@@ -284,9 +284,9 @@ export interface StreamsOf<P extends ProtocolTypes> {
  */
 export interface Protocol<P extends ProtocolTypes = ProtocolTypes> {
   readonly name: string;
-  /** `stream`: messages of a link arrive in the order sent. `datagram`: jitter may reorder them. */
+  /** `stream`: a link keeps messages in order, unless a connection stalls. `datagram`: jitter may reorder them. */
   readonly channel: 'stream' | 'datagram';
-  /** True if replicas and drivers learn at once that a peer's process died (its sockets are reset). */
+  /** True if a process's death sends its peers' replicas and drivers a connection reset, which a partition drops. */
   readonly connections: boolean;
   /** Absent if all messages are connectionless, so that a partition drops them. */
   readonly streams?: StreamsOf<P>;

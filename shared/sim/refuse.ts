@@ -25,7 +25,7 @@ interface CommandContext {
   node(id: NodeId): { readonly up: boolean; readonly paused: boolean; readonly hasClient?: true };
 }
 
-/** Why a command cannot be applied, naming the field and value; null if it can. */
+/** Why a command cannot be applied, naming the field; null if it can. */
 export function refuse(world: CommandContext, command: ClusterCommand | EmitCommand): string | null {
   switch (command.kind) {
     case 'operate':
@@ -110,7 +110,7 @@ function refuseChoice(
   return open.options.includes(option) ? null : `option: ${option} is not one of ${open.options.join(', ')}`;
 }
 
-/** If only the server is down, the rest of the machine can still crash. */
+/** If the server is down but its client still runs, the whole machine can still crash. */
 function refuseCrash(
   world: CommandContext,
   { node, only }: ClusterCommand & { kind: 'crash' },

@@ -27,7 +27,7 @@ export type Backoff = {
 };
 
 /**
- * One direction of a TCP connection with unacknowledged messages. `lane` distinguishes the connections between two
+ * A stalled direction of a TCP connection, whose queue may be empty. `lane` distinguishes the connections between two
  * nodes, which are identified by index.
  */
 export type StalledStream = Backoff & {
@@ -68,7 +68,7 @@ export class Streams {
     this.#records = new Uint8Array(nodes * nodes);
   }
 
-  /** Fast path for most messages: true if no stream on this link is stalled or closed. */
+  /** Fast path for most messages: true if no stream on this link is stalled or closed, idle-streams.ts aside. */
   flow(from: number, to: number): boolean {
     return this.#records[from * this.#nodes + to] === 0;
   }
@@ -117,7 +117,7 @@ export class Streams {
     stalled.retryAt = Math.min(now + (stalled.every ?? Math.min(this.#rtoMaxMs, waited)), latest);
   }
 
-  /** Forgets a stall, because the stream has recovered or closed. */
+  /** Forgets a stall. The caller must resend or lose its queued messages. */
   end({ from, to, lane }: StalledStream): void {
     if (this.#stalled.delete(this.#key(from, to, lane))) this.#count(from, to, -1);
   }

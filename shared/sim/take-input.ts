@@ -120,7 +120,7 @@ function operate(
   step.settle();
 }
 
-/** Passes a message from the network to the replica, the driver or, for a connection reset, both. */
+/** Passes a message from the network to the replica, the driver or, for a connection reset, whichever of them run. */
 function arrive(step: NodeStep, from: NodeId, body: MessageBody): void {
   switch (body.kind) {
     case 'message':

@@ -46,7 +46,7 @@ export class Transport {
     this.#rules = new ConnectionRules(setup);
   }
 
-  /** Whether two nodes may exchange messages, which requires that one of them is a hub. */
+  /** Whether two distinct nodes talk to each other, which requires that one is a hub. `send` does not check this. */
   areInTouch(one: number, other: number): boolean {
     return one !== other && (this.#rules.isHub(one) || this.#rules.isHub(other));
   }
@@ -176,7 +176,7 @@ export class Transport {
     if (!this.#rules.isOneWay(lane)) this.#closeAtPeer(node, peer, lane, now);
   }
 
-  /** A hub's process has died: its queued messages are lost, and unreachable hubs' streams to it become dead. */
+  /** A process has died. If it is a hub, its queued messages are lost, and `#closeAtPeer` runs for unreachable hubs. */
   ended(node: number, now: number): void {
     if (this.#rules.lanes === 0 || !this.#rules.isHub(node)) return;
     for (const stalled of this.#streams.stalled) if (stalled.from === node) this.#drop(stalled, now);
@@ -190,7 +190,7 @@ export class Transport {
 
   /**
    * A process has started. Over working links, the stalls that this makes obsolete end, and their senders are told that
-   * the connection closed. Between hubs that cannot reach each other, both sides start to redial.
+   * the connection closed. Between hubs that cannot reach each other, both sides start to redial, on lanes that do.
    */
   started(node: number, now: number): void {
     for (const stalled of this.#streams.stalled) {
@@ -306,8 +306,8 @@ export class Transport {
 
   /**
    * Whether a message can be sent now rather than queued. If only acknowledgements are being lost, messages get through
-   * until the first retransmission; after that the sender queues them. Not a pure test: it may start that stall, reopen
-   * a closed stream, or give an idle stream its own record.
+   * an established connection until the first retransmission; later ones queue. Not a pure test: it may start that
+   * stall, reopen a closed stream, or give an idle stream its own record.
    */
   #canSendNow(from: number, to: number, lane: number, now: number): boolean {
     const stalled = this.#find(from, to, lane);
@@ -371,7 +371,8 @@ export class Transport {
 
   /**
    * `node`'s end of a connection has closed. If the link works and the peer's stream is not stalled, the peer is
-   * notified now. Otherwise that stream becomes dead, and the peer finds out later, as in `retry`.
+   * notified now. Otherwise that stream becomes dead, and the peer finds out later, as in `retry`. A stream that is
+   * closed or connecting is left alone.
    */
   #closeAtPeer(node: number, peer: number, lane: number, now: number): void {
     const theirs = this.#find(peer, node, lane);
@@ -382,7 +383,7 @@ export class Transport {
     else this.#stall(peer, node, lane, now, now).isDead = true;
   }
 
-  /** Tells `peer` of the close. The number is negative because the notice is not one of the node's own messages. */
+  /** Tells `peer` of the close. The number is not positive, because the notice is not one of the node's messages. */
   #notifyClosed(node: number, peer: number, lane: number, now: number): void {
     this.send(node, peer, -now, { kind: 'closed', lane }, now);
   }

@@ -102,7 +102,7 @@ export class World {
     return this.#cluster.ledger.operations;
   }
 
-  /** Every time a replica declared itself leader. */
+  /** Every time a replica declared itself leader with a `leader` mark. */
   get leaders(): readonly Leadership[] {
     return this.#cluster.ledger.leaders;
   }
@@ -294,8 +294,8 @@ export class World {
   }
 
   /**
-   * The state from which a student's browser starts to replay its node (see mirror.ts), with nothing that the node
-   * could not know. `heard` gives the time at which the node last heard from each peer.
+   * The state from which a student's browser starts to replay its node (see mirror.ts), with no other node's state.
+   * `heard` gives the time at which the node last heard from each peer.
    */
   seat(id: NodeId, heard: Table<number>): SeatMirror {
     const moves = this.moves.filter((move) => move.node === id);

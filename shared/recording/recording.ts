@@ -93,8 +93,9 @@ export class Checkpointer {
   /** Copies the state incrementally. The simulation must not advance until this finishes. */
   *copy(simulation: Simulation): Generator<void, CheckpointSource> {
     const { header, seq, now: at } = simulation;
+    const state = yield* cloneIncrementally(simulation.state);
     this.#events = simulation.world.counts.events;
-    return { header, seq, at, state: yield* cloneIncrementally(simulation.state) };
+    return { header, seq, at, state };
   }
 
   /**

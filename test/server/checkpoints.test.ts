@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { Checkpoints } from '../../server/clusters/recording/checkpoints.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
+import { Segment } from '../../shared/engine/sharing/segment.ts';
+import { SharedSimulation } from '../../shared/engine/sharing/shared-simulation.ts';
 import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
 import { headerFor } from '../support/recordings.ts';
 
@@ -48,4 +50,28 @@ test('a checkpoint that blocks the class gives way to an urgent command, and sta
     return checkpoints.made !== null;
   };
   expect([await isTaken(true), await isTaken(false)]).toEqual([false, true]);
+});
+
+test('a checkpoint of a shared run is not torn by a cluster that runs ahead meanwhile', async () => {
+  const header = headerFor('etcd', 30, 5);
+  const first = Segment.first(header);
+  const [simulation, other] = [1, 2].map(() => new SharedSimulation(header, first, () => true));
+  let now = 0;
+  const clock = {
+    now: () => (now += 50),
+    after(_: number, task: () => void) {
+      other.advance(Math.max(other.now, simulation.now) + 10);
+      queueMicrotask(task);
+    },
+  };
+  const checkpoints = new Checkpoints(
+    { checkpointer: new Checkpointer(null), lastAt: 0 },
+    clock,
+    expect.fail,
+  );
+  simulation.advance(3000);
+  const digest = simulation.digest();
+  await checkpoints.take(simulation, { bytes: 0, chain: '', seq: 0, at: 3000 });
+  await checkpoints.settled();
+  expect(checkpoints.made.digest).toBe(digest);
 });

@@ -1,5 +1,6 @@
 import { stringifyIncrementally } from '../../../shared/base/incremental.ts';
 import type { Simulation, State } from '../../../shared/engine/api.ts';
+import { asShared } from '../../../shared/engine/sharing/shared-simulation.ts';
 import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
 import type { RecordingPosition } from '../../../shared/recording/read.ts';
 import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
@@ -91,9 +92,11 @@ export class Checkpoints {
    */
   async take(simulation: Simulation, place: RecordingPosition, isUrgent?: () => boolean): Promise<void> {
     const copySlices = new Slices(this.#checkpointer.copy(simulation), this.#clock);
+    // Other clusters could advance a shared state between two slices.
+    const sliceMs = asShared(simulation) === null ? BLOCKING_SLICE_MS : Infinity;
     let copied: readonly [CheckpointSource] | null;
     try {
-      while ((copied = copySlices.next(BLOCKING_SLICE_MS)) === null) {
+      while ((copied = copySlices.next(sliceMs)) === null) {
         if (isUrgent?.() === true) return;
         await sleep(this.#clock, BLOCKING_DELAY_MS);
       }

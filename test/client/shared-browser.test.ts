@@ -57,15 +57,18 @@ describe('leaving', () => {
   const openDialog = (exit: string, release = async () => ({ ok: false })) =>
     render(LeaveDialog, { exit, seat: SEAT, release, onclose() {} });
 
-  test.each(['0.5.0', '0.6.0'])('removes all that release %s stored of a student', async (version) => {
-    const fixture = readJson(fixturesOf(version), 'browser/student.json');
-    for (const { name, value } of fixture.storage.localStorage) localStorage.setItem(name, value);
-    for (const [name, value] of Object.entries(fixture.sessionStorage)) sessionStorage.setItem(name, value);
-    openDialog('clear');
-    await press('Clear this browser');
-    await expectOnlyTheTeachersData();
-    expect(listStorage('', 'tab')).toEqual([]);
-  });
+  test.each(['0.5.0', '0.6.0', '0.7.0'])(
+    'removes all that release %s stored of a student',
+    async (version) => {
+      const fixture = readJson(fixturesOf(version), 'browser/student.json');
+      for (const { name, value } of fixture.storage.localStorage) localStorage.setItem(name, value);
+      for (const [name, value] of Object.entries(fixture.sessionStorage)) sessionStorage.setItem(name, value);
+      openDialog('clear');
+      await press('Clear this browser');
+      await expectOnlyTheTeachersData();
+      expect(listStorage('', 'tab')).toEqual([]);
+    },
+  );
 
   test('does not wait for a server that never answers', async () => {
     vi.useFakeTimers();

@@ -8,6 +8,7 @@ import { testClassesOf032 } from './classes-0.3.2.ts';
 import { testClassesOf040 } from './classes-0.4.0.ts';
 import { testClassesOf050 } from './classes-0.5.0.ts';
 import { testClassesOf060 } from './classes-0.6.0.ts';
+import { testClassesOf070 } from './classes-0.7.0.ts';
 
 async function serve(fixture: string, date: number): Promise<string> {
   const folder = await temporaryFolder();
@@ -20,3 +21,4 @@ describe('classes that version 0.3.2 left in a data folder', () => testClassesOf
 describe('classes that version 0.4.0 left in a data folder', () => testClassesOf040('folder', serve));
 describe('classes that version 0.5.0 left in a data folder', () => testClassesOf050('folder', serve));
 describe('classes that version 0.6.0 left in a data folder', () => testClassesOf060('folder', serve));
+describe('classes that version 0.7.0 left in a data folder', () => testClassesOf070('folder', serve));

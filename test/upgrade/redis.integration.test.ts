@@ -7,6 +7,7 @@ import { testClassesOf032 } from './classes-0.3.2.ts';
 import { testClassesOf040 } from './classes-0.4.0.ts';
 import { testClassesOf050 } from './classes-0.5.0.ts';
 import { testClassesOf060 } from './classes-0.6.0.ts';
+import { testClassesOf070 } from './classes-0.7.0.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
 
@@ -21,3 +22,4 @@ describe('classes that version 0.3.2 left in Redis', () => testClassesOf032('red
 describe('classes that version 0.4.0 left in Redis', () => testClassesOf040('redis', serve));
 describe('classes that version 0.5.0 left in Redis', () => testClassesOf050('redis', serve));
 describe('classes that version 0.6.0 left in Redis', () => testClassesOf060('redis', serve));
+describe('classes that version 0.7.0 left in Redis', () => testClassesOf070('redis', serve));

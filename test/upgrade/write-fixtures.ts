@@ -10,6 +10,7 @@ import { SCENARIOS as SCENARIOS_0_3_2 } from './writer/scenarios-0.3.2.ts';
 import { SCENARIOS as SCENARIOS_0_4_0 } from './writer/scenarios-0.4.0.ts';
 import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
 import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
+import { SCENARIOS as SCENARIOS_0_7_0 } from './writer/scenarios-0.7.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
@@ -40,6 +41,12 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
   '0.6.0': async (release) => {
     await writeClasses(release, SCENARIOS_0_6_0);
     await writeBackupAndExport(release, SCENARIOS_0_6_0['rule-vote']);
+    await writeSlideLinks(release);
+    await writeStudentBrowser(release);
+  },
+  '0.7.0': async (release) => {
+    await writeClasses(release, SCENARIOS_0_7_0);
+    await writeBackupAndExport(release, SCENARIOS_0_7_0['after-rounds']);
     await writeSlideLinks(release);
     await writeStudentBrowser(release);
   },

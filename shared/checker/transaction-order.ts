@@ -17,8 +17,8 @@ export type TransactionVerdict =
  * Builds a serial order that respects real time, greedily. A transaction can go next if its reads match the current
  * state and it overwrites nothing that an unplaced transaction has to read. A list reveals the order of its appends, so
  * each blocked transaction depends on a specific other one, and a dependency cycle proves that no order exists (Adya
- * 1999; Kingsbury and Alvaro 2020). Without such a cycle, a dead end is undecided, as with registers, which reveal
- * less.
+ * 1999; Kingsbury and Alvaro 2020). One chain of dependencies is followed. If it ends without a cycle, the result is
+ * undecided, as with registers, which reveal less.
  */
 export function orderTransactions(all: readonly Operation[]): TransactionVerdict {
   const operations = withoutUnseen(all);
@@ -39,7 +39,7 @@ export function orderTransactions(all: readonly Operation[]): TransactionVerdict
   return new SerialOrder(operations, needs).fill();
 }
 
-/** Drops transactions with an unknown outcome whose writes were never read, since they need not have happened. */
+/** Drops transactions with an unknown outcome of which no access was observed, since they need not have happened. */
 function withoutUnseen(operations: readonly Operation[]): Operation[] {
   const seen = new Set<string>();
   for (const operation of operations) {
@@ -93,7 +93,7 @@ class SerialOrder {
     return this.#operations[number] as Operation;
   }
 
-  /** A transaction that must be placed first; 'never' if none can unblock this one; null if this one can go next. */
+  /** A transaction that one of its keys waits for, perhaps not certainly; else 'never' if blocked, or null. */
   #obstacle(number: number): Dependency | 'never' | null {
     let found: Dependency | 'never' | null = null;
     for (const [key, part] of this.#needs[number] ?? []) {

@@ -19,9 +19,10 @@ export type Guarantee = (typeof GUARANTEES)[number];
  *
  * - read your writes: a version that it wrote is no newer than one that it reads later;
  * - monotonic reads: a version that it read is no newer than one that it reads later;
- * - monotonic writes: its writes are in program order, and every session reads them in that order;
- * - writes follow reads: a version that it read precedes its later writes, and every session reads them so.
+ * - monotonic writes: its writes are in program order;
+ * - writes follow reads: a version that it read precedes its later writes.
  *
+ * Only reads can show the order of writes, so the last two also require all reads to be monotonic.
  * The guarantee is violated exactly when the constraints form a cycle. `isTested`: its own rule applied somewhere.
  */
 export function sessionContradiction(
@@ -52,6 +53,7 @@ const CONSTRAINT_ENDS: Readonly<Record<Guarantee, readonly [fromWrite: boolean, 
  * The constraints as a graph over versions. A version is the write that produced it, or null for the initial value. An
  * edge says that one version is older than another, and `by` holds the operations that demand it. For read-your-writes,
  * an auxiliary node (a `point`) stands for all of a session's writes so far, which avoids an edge for every pair.
+ * The other guarantees create such nodes too, even for reads, but no edge leads from them back to a version.
  */
 class ConstraintGraph {
   readonly #sources: Sources;
@@ -67,7 +69,7 @@ class ConstraintGraph {
     }
   }
 
-  /** Adds the constraints from one session's operations on one key. Returns whether there were any. */
+  /** Adds the constraints from one session's operations on one key. Returns whether the guarantee applied to any. */
   add(operations: readonly Operation[], guarantee: Guarantee): boolean {
     const [fromWrite, toWrite] = CONSTRAINT_ENDS[guarantee];
     const before: Operation[] = [];
@@ -116,7 +118,7 @@ class ConstraintGraph {
   }
 
   #constrain(before: Operation | null, after: Operation | null, by: readonly Operation[]): void {
-    // Skip a self-edge, unless it means that a version was read before it was written.
+    // Skip a self-edge, unless the later operation, which `by` lists last, wrote the version that was read before it.
     if (before === after && by.at(-1) !== after) return;
     this.#edges.push({ from: this.#node(before), to: this.#node(after), by });
   }

@@ -5,7 +5,7 @@ import { isMember, ringOf } from './membership.ts';
 import { resolve } from './storage.ts';
 import type { KeyVersions, QuorumState } from './types.ts';
 
-/** What screens show of a replica: the keys that it owns, the writes kept for others, and the peers marked down. */
+/** What screens show of a replica: the keys that it stores, the writes kept for others, and the peers marked down. */
 export function view(state: QuorumState, onlyKey?: string): ReplicaView {
   const { data, hints } = state.durable;
   const shown: Table<DataView> = {};

@@ -14,7 +14,7 @@ import type { HBaseRequest } from './types.ts';
 const PAUSE = 100;
 const BACKOFF = [1, 2, 3, 5, 10, 20, 40, 100, 100, 100, 100, 200, 200];
 
-/** hbase.rpc.timeout and, for a node not in `reached`, hbase.ipc.client.socket.timeout.connect. In ms. */
+/** hbase.rpc.timeout and hbase.ipc.client.socket.timeout.connect, in ms. */
 const RPC_TIMEOUT = 60_000;
 const CONNECT_TIMEOUT = 10_000;
 

@@ -13,7 +13,7 @@ export type Row = readonly [key: string, ...fields: Json[]];
 /** The leader according to a hub. Null if it knows none; absent in a leaderless system. */
 export type HubStatus = { readonly leader?: NodeId | null };
 
-/** The changes between two positions of a hub's feed. Without any, it is a heartbeat. */
+/** The changes between two positions of a hub's feed. If the two are equal, it is a heartbeat. */
 export type Batch = HubStatus & {
   readonly kind: 'batch';
   readonly after: number;

@@ -8,7 +8,7 @@ import { valueOf } from '../../common/store.ts';
 import { lockHolder } from './locks.ts';
 import type { Branch, KnownOutcome, Message, BalanceChange, Reply, Request, TwoPhaseState } from './types.ts';
 
-/** A key's lock status is shown in place of a version. */
+/** What screens show of a node. A key's lock status stands in place of a version. */
 export function view(state: TwoPhaseState, onlyKey?: string): ReplicaView {
   const { durable, open, self, nodes, knobs, waiting } = state;
   const data: Table<DataView> = {};

@@ -21,8 +21,9 @@ export type TwoPhaseDriverState = {
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];
   readonly knobs: TwoPhaseKnobs;
+  /** The last request ID used. */
   requests: number;
-  /** Pending operations by request ID, each with the node that it was sent to. `requests` is the last ID used. */
+  /** Pending operations by request ID, each with the node that it was sent to. */
   readonly open: Table<{ readonly operation: Operation; readonly asked: NodeId }>;
 };
 

@@ -39,7 +39,7 @@ export function ownersBy(cluster: Cluster, state: VoldemortState, key: string): 
 }
 
 /**
- * The error if this node is no member or does not own the key, or null (store/StoreUtils.java, assertValidMetadata).
+ * The error if this node is not a member or an owner of the key, or null (store/StoreUtils.java, assertValidMetadata).
  * Before the first cluster.xml change, members accept every key.
  */
 export function refuseKey(state: VoldemortState, { key }: KeyRequest): Reply | null {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { Premise } from '../../shared/canvas/prediction.ts';
-import { CanvasRound } from '../../shared/canvas/round.ts';
+import { Premise } from '../../shared/boards/canvas/prediction.ts';
+import { CanvasRound } from '../../shared/boards/canvas/round.ts';
 import { ClassCommand, Entry } from '../../shared/engine/command.ts';
 import { Header } from '../../shared/engine/header.ts';
 import { RequestId } from '../../shared/engine/request-id.ts';

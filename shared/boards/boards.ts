@@ -1,4 +1,4 @@
-import { CANVAS_SETUPS, type CanvasSetup } from '../canvas/setups.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from './canvas/setups.ts';
 import type { Board, Setup } from './board.ts';
 import { judgeRound } from './plain/judge-round.ts';
 import { plainBoard, type PlainData } from './plain/model.ts';

@@ -1,4 +1,4 @@
-import type { RoundQuorum } from '../canvas/round-record.ts';
+import type { RoundQuorum } from '../boards/canvas/round-record.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { NodePart } from './model.ts';
 

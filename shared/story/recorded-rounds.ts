@@ -1,7 +1,7 @@
-import { parseKey, type Picture } from '../canvas/picture.ts';
+import { parseKey, type Picture } from '../boards/canvas/picture.ts';
 import { hasCut } from '../round/network.ts';
-import { resultOf } from '../canvas/results.ts';
-import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../canvas/round-record.ts';
+import { resultOf } from '../boards/canvas/results.ts';
+import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../boards/canvas/round-record.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Replay } from '../recording/replay.ts';
 import { isFault } from '../teaching/grading/grading.ts';

@@ -7,7 +7,7 @@ import { observe } from '../analysis/observation.ts';
 import { promisedIn } from '../analysis/targets.ts';
 import { tradeOffOf, type TradeOff } from '../analysis/trade-off.ts';
 import { truthsIn } from '../boards/plain/truths.ts';
-import type { RoundRecord } from '../canvas/round-record.ts';
+import type { RoundRecord } from '../boards/canvas/round-record.ts';
 import { createSimulation } from '../engine/engines.ts';
 import { readRecording } from '../recording/read.ts';
 import { endOf, type Recording } from '../recording/recording.ts';

@@ -1,8 +1,8 @@
-import { pairOf } from '../canvas/merge/choices.ts';
-import { painterOf } from '../canvas/merge/disputes.ts';
-import type { CellMerge, Dispute } from '../canvas/merge/model.ts';
-import { authorOf } from '../canvas/picture.ts';
-import type { RecordedStroke, RoundRecord, RoundResult } from '../canvas/round-record.ts';
+import { pairOf } from '../boards/canvas/merge/choices.ts';
+import { painterOf } from '../boards/canvas/merge/disputes.ts';
+import type { CellMerge, Dispute } from '../boards/canvas/merge/model.ts';
+import { authorOf } from '../boards/canvas/picture.ts';
+import type { RecordedStroke, RoundRecord, RoundResult } from '../boards/canvas/round-record.ts';
 import { groupBy } from '../checker/history.ts';
 import { lookUp } from '../base/table.ts';
 import type { NodeId } from '../sim/operation.ts';

@@ -1,7 +1,7 @@
 import type { TradeOff } from '../analysis/trade-off.ts';
 import type { Round } from '../boards/stored-round.ts';
 import { locationOf } from '../classroom/recording-id.ts';
-import { canvasSetupOf } from '../canvas/setups.ts';
+import { canvasSetupOf } from '../boards/canvas/setups.ts';
 import { currentEngine } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { isRevealed } from '../round/phases.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Comparison } from '../canvas/comparison.ts';
-import type { CanvasRound } from '../canvas/round.ts';
-import type { CanvasVote } from '../canvas/votes.ts';
+import type { Comparison } from '../boards/canvas/comparison.ts';
+import type { CanvasRound } from '../boards/canvas/round.ts';
+import type { CanvasVote } from '../boards/canvas/votes.ts';
 import type { MergeOverview } from './cell-merge.ts';
 import { Count, uncheckedSchema, type ServerEvent } from './event.ts';
 

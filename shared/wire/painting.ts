@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import type { Fate } from '../analysis/fates/model.ts';
-import type { OwnComparison } from '../canvas/comparison.ts';
-import type { CanvasRound } from '../canvas/round.ts';
-import type { Answer } from '../canvas/strokes.ts';
-import type { CanvasVote } from '../canvas/votes.ts';
+import type { OwnComparison } from '../boards/canvas/comparison.ts';
+import type { CanvasRound } from '../boards/canvas/round.ts';
+import type { Answer } from '../boards/canvas/strokes.ts';
+import type { CanvasVote } from '../boards/canvas/votes.ts';
 import type { MergeTask, OwnMerge } from './cell-merge.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { Reply } from './refusals.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { Prediction } from '../canvas/prediction.ts';
-import { VOTE_SUBJECTS } from '../canvas/votes.ts';
+import { Prediction } from '../boards/canvas/prediction.ts';
+import { VOTE_SUBJECTS } from '../boards/canvas/votes.ts';
 import { DecidingRequest } from '../teaching/questions/deciding-request.ts';
 import { Count } from './event.ts';
 import { QuestionKind } from './question.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Prediction } from '../canvas/prediction.ts';
+import { Prediction } from '../boards/canvas/prediction.ts';
 import { DecidingRequest } from '../teaching/questions/deciding-request.ts';
 import { Count, type ServerEvent } from './event.ts';
 

@@ -1,6 +1,6 @@
 import type { Workload } from './workload.ts';
 
-/** The cells of the smallest picture. A class paints larger ones, whose keys `shared/canvas` makes. */
+/** The cells of the smallest picture. A class paints larger ones, whose keys `shared/boards/canvas` makes. */
 const keys = ['pic0-2x2-r1c1', 'pic0-2x2-r1c2', 'pic0-2x2-r2c1', 'pic0-2x2-r2c2'];
 
 export const canvas: Workload = {

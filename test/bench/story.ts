@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
 import { parseRoomCode } from '../../shared/classroom/room-code.ts';
 import { launchBrowser } from '../support/chromium.ts';
 import { LiveClass } from './canvas/live-class.ts';

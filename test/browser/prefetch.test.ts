@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { headlineText } from '../../client/src/features/canvas/headline-text.ts';
+import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
 import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
 import { withStranded } from '../../shared/analysis/sides.ts';
 import { assess } from '../../shared/analysis/situation.ts';
-import { canvasHeadline } from '../../shared/canvas/headline.ts';
-import { cellKey } from '../../shared/canvas/picture.ts';
+import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
+import { cellKey } from '../../shared/boards/canvas/picture.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';
 
 const PICTURE = { number: 1, size: 7 };

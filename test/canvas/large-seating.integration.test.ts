@@ -4,7 +4,7 @@ import { headerOf, setupFrom } from '../../server/classrooms/setup/class-setup.t
 import { groupBy } from '../../shared/checker/history.ts';
 import { studentNodesOf } from '../../shared/round/class-size.ts';
 import { OPENING_NODES, readyForm } from '../../shared/round/ready-form.ts';
-import { CANVAS_SETUPS } from '../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
 import { hubGroups } from '../../shared/systems/common/hubs/layout.ts';
 import { groupOf, PaintingClass } from './painting-class.ts';
 

@@ -5,7 +5,7 @@ import { strokeTrafficOf } from '../../client/src/pages/student/canvas/node/stro
 import { loadLabels } from '../../client/src/pages/student/node/message-labels.ts';
 import { loadRunner } from '../../client/src/pages/student/parts.ts';
 import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
-import { cellKey, strokeValue } from '../../shared/canvas/picture.ts';
+import { cellKey, strokeValue } from '../../shared/boards/canvas/picture.ts';
 import type { Simulation } from '../../shared/engine/api.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { createSimulation } from '../../shared/engine/engines.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DemoCluster } from '../../client/src/pages/home/demo-cluster.ts';
-import { headlineText } from '../../client/src/features/canvas/headline-text.ts';
+import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
 import { GUIDES } from '../../client/src/features/lesson-picker/guides.ts';
 import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';

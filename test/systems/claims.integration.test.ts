@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { strokeRuleOf } from '../../shared/canvas/stroke-rule.ts';
-import { answerTo } from '../../shared/canvas/strokes.ts';
+import { strokeRuleOf } from '../../shared/boards/canvas/stroke-rule.ts';
+import { answerTo } from '../../shared/boards/canvas/strokes.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';

@@ -1,5 +1,5 @@
 import type { BoardId, RoundBoardId, SetupId } from '../../../shared/boards/boards.ts';
-import { canvasSetupOf } from '../../../shared/canvas/setups.ts';
+import { canvasSetupOf } from '../../../shared/boards/canvas/setups.ts';
 import type { Plot } from '../../../shared/challenges/class/round.ts';
 import type { Phase } from '../../../shared/round/phases.ts';
 import {

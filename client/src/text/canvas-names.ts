@@ -1,4 +1,4 @@
-import { authorOf, KEY_IN_TEXT, parseKey, positionOf } from '../../../shared/canvas/picture.ts';
+import { authorOf, KEY_IN_TEXT, parseKey, positionOf } from '../../../shared/boards/canvas/picture.ts';
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { t } from './operations/messages.ts';
 

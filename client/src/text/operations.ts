@@ -1,5 +1,5 @@
-import { authorOf, parseKey } from '../../../shared/canvas/picture.ts';
-import { answerTo } from '../../../shared/canvas/strokes.ts';
+import { authorOf, parseKey } from '../../../shared/boards/canvas/picture.ts';
+import { answerTo } from '../../../shared/boards/canvas/strokes.ts';
 import { outcomeOf } from '../../../shared/describe/outcome.ts';
 import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
 import { valueText, valuesOf, valuesText } from '../../../shared/describe/values.ts';

@@ -1,4 +1,4 @@
-import type { Prediction } from '../../../shared/canvas/prediction.ts';
+import type { Prediction } from '../../../shared/boards/canvas/prediction.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PastQuestion } from '../../../shared/wire/past-question.ts';
 import {

@@ -5,7 +5,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { cleanStudentId } from '../state/names.ts';
 import type { Roster } from '../state/roster.ts';
-import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
+import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
 import type { ActRound } from '../teaching/round/act-round.ts';

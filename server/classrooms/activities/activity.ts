@@ -5,7 +5,7 @@ import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import type { ClassCanvas } from '../teaching/canvas/class-canvas.ts';
+import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
 import type { ClassChallenge } from '../teaching/class-challenge.ts';
 import type { Goals } from '../teaching/goals.ts';
 import type { GuideQuestions } from '../teaching/guide-questions.ts';

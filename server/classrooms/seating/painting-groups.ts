@@ -1,4 +1,4 @@
-import type { PaintingGroup } from '../../../shared/canvas/sizing.ts';
+import type { PaintingGroup } from '../../../shared/boards/canvas/sizing.ts';
 import { studentNodesOf } from '../../../shared/round/class-size.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { groupsOf } from '../../clusters/seats/seating.ts';

@@ -1,9 +1,9 @@
 import type { SetupId } from '../../../shared/boards/boards.ts';
 import type { Round as BoardRound } from '../../../shared/boards/stored-round.ts';
-import type { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
-import type { CellMerge } from '../../../shared/canvas/merge/model.ts';
-import type { DropOutRecord, RoundRecord } from '../../../shared/canvas/round-record.ts';
-import type { CanvasRound } from '../../../shared/canvas/round.ts';
+import type { Comparison, StrokeOutcomes } from '../../../shared/boards/canvas/comparison.ts';
+import type { CellMerge } from '../../../shared/boards/canvas/merge/model.ts';
+import type { DropOutRecord, RoundRecord } from '../../../shared/boards/canvas/round-record.ts';
+import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Questions } from '../../../shared/teaching/questions/asked-question.ts';

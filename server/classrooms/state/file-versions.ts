@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { SetupIdSchema } from '../../../shared/boards/setups.ts';
 import { StoredRound } from '../../../shared/boards/stored-round.ts';
-import { Comparison, StrokeOutcomes } from '../../../shared/canvas/comparison.ts';
-import { CellMerge } from '../../../shared/canvas/merge/model.ts';
-import { DropOutRecord, RoundRecord } from '../../../shared/canvas/round-record.ts';
-import { CanvasRound } from '../../../shared/canvas/round.ts';
+import { Comparison, StrokeOutcomes } from '../../../shared/boards/canvas/comparison.ts';
+import { CellMerge } from '../../../shared/boards/canvas/merge/model.ts';
+import { DropOutRecord, RoundRecord } from '../../../shared/boards/canvas/round-record.ts';
+import { CanvasRound } from '../../../shared/boards/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
 import { isName } from '../../../shared/base/table.ts';
 import { RequestId } from '../../../shared/engine/request-id.ts';

@@ -1,5 +1,5 @@
 import { failInvariant } from '../../../shared/base/assert.ts';
-import { hiddenPicturesOf } from '../../../shared/canvas/round.ts';
+import { hiddenPicturesOf } from '../../../shared/boards/canvas/round.ts';
 import { locationOf } from '../../../shared/classroom/recording-id.ts';
 import type { Header } from '../../../shared/engine/header.ts';
 import { readHeader } from '../../../shared/recording/read.ts';

@@ -1,5 +1,5 @@
 import { BOARD_JOBS } from '../../../shared/boards/boards.ts';
-import { replayStrokes } from '../../../shared/canvas/replay-strokes.ts';
+import { replayStrokes } from '../../../shared/boards/canvas/replay-strokes.ts';
 import { reviewRun } from '../../../shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';

@@ -1,4 +1,4 @@
-import { applyIfValid, type TimedCommand } from '../../canvas/replay-strokes.ts';
+import { applyIfValid, type TimedCommand } from '../canvas/replay-strokes.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Command } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';

@@ -1,6 +1,6 @@
 import { isRunning } from '../../analysis/situation.ts';
 import { lookUp } from '../../base/table.ts';
-import type { CatchUp } from '../../canvas/results.ts';
+import type { CatchUp } from '../canvas/results.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { distinctData } from '../../engine/key-snapshot.ts';
 import { CATCH_UP_MAX_MS, hasCut } from '../../round/network.ts';

@@ -1,4 +1,4 @@
-import { applyIfValid, isClassCommand } from '../../canvas/replay-strokes.ts';
+import { applyIfValid, isClassCommand } from '../canvas/replay-strokes.ts';
 import type { Command, Entry } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';

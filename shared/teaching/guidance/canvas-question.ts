@@ -1,7 +1,7 @@
 import { assess } from '../../analysis/situation.ts';
-import { OUTCOMES, type Premise } from '../../canvas/prediction.ts';
-import { premiseStatements } from '../../canvas/rule-statements.ts';
-import { strokeRuleOf } from '../../canvas/stroke-rule.ts';
+import { OUTCOMES, type Premise } from '../../boards/canvas/prediction.ts';
+import { premiseStatements } from '../../boards/canvas/rule-statements.ts';
+import { strokeRuleOf } from '../../boards/canvas/stroke-rule.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NamedGroup } from '../../analysis/sides.ts';
 import { TEXT_MAX, type Question } from '../questions/question.ts';

@@ -1,5 +1,5 @@
-import type { PredictedOutcome, Reason } from '../../canvas/prediction.ts';
-import type { Statement } from '../../canvas/rule-statements.ts';
+import type { PredictedOutcome, Reason } from '../../boards/canvas/prediction.ts';
+import type { Statement } from '../../boards/canvas/rule-statements.ts';
 
 // The English that a canvas prediction is stored with, for exports and released pages. Current pages word its facts
 // from their catalogues, which shared code cannot import, so a test keeps the two identical.

@@ -1,10 +1,15 @@
 import { assess } from '../../analysis/situation.ts';
-import { latestPicture } from '../../canvas/picture.ts';
-import { OUTCOMES, type PredictedOutcome, type Premise, type Reason } from '../../canvas/prediction.ts';
-import { catchUpOf, resultOf, type JudgedStroke } from '../../canvas/results.ts';
-import { impliedOutcome } from '../../canvas/rule-statements.ts';
-import { wasCutBetweenGroups } from '../../canvas/sides.ts';
-import { hasError, isDelayed, promisedTwice } from '../../canvas/strokes.ts';
+import { latestPicture } from '../../boards/canvas/picture.ts';
+import {
+  OUTCOMES,
+  type PredictedOutcome,
+  type Premise,
+  type Reason,
+} from '../../boards/canvas/prediction.ts';
+import { catchUpOf, resultOf, type JudgedStroke } from '../../boards/canvas/results.ts';
+import { impliedOutcome } from '../../boards/canvas/rule-statements.ts';
+import { wasCutBetweenGroups } from '../../boards/canvas/sides.ts';
+import { hasError, isDelayed, promisedTwice } from '../../boards/canvas/strokes.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterGrade } from '../questions/asked-question.ts';

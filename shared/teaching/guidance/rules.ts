@@ -1,5 +1,5 @@
 import { lookUp } from '../../base/table.ts';
-import { strokeRuleOf } from '../../canvas/stroke-rule.ts';
+import { strokeRuleOf } from '../../boards/canvas/stroke-rule.ts';
 import type { SystemId } from '../../describe/system-id.ts';
 import type { Plan } from '../../engine/api.ts';
 import type { OperationKind } from '../../sim/operation.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Reason } from '../../canvas/prediction.ts';
+import { Reason } from '../../boards/canvas/prediction.ts';
 import { RequestId } from '../../engine/request-id.ts';
 import { DecidingRequest } from './deciding-request.ts';
 import { Question } from './question.ts';

@@ -1,5 +1,5 @@
 import { keysOf, lookUp } from '../../base/table.ts';
-import type { Prediction } from '../../canvas/prediction.ts';
+import type { Prediction } from '../../boards/canvas/prediction.ts';
 import { explanationOf, isRight, optionAt, optionsOf } from './answers.ts';
 import type { AskedQuestion, ClusterGrade } from './asked-question.ts';
 import type { DecidingRequest } from './deciding-request.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { Premise } from '../../canvas/prediction.ts';
-import { VOTE_SUBJECTS } from '../../canvas/votes.ts';
+import { Premise } from '../../boards/canvas/prediction.ts';
+import { VOTE_SUBJECTS } from '../../boards/canvas/votes.ts';
 import { Name } from '../../sim/operation.ts';
 import { RunPredicate } from '../grading/fact.ts';
 import { Measure } from '../grading/measure.ts';

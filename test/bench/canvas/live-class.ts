@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { SetupId } from '../../../shared/boards/boards.ts';
 import { OPENING_NODES } from '../../../shared/round/ready-form.ts';
-import { CANVAS_SETUPS, type CanvasSetup } from '../../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from '../../../shared/boards/canvas/setups.ts';
 import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import { launchBrowser } from '../../support/chromium.ts';

@@ -6,7 +6,7 @@ import { randomAt } from '../../../shared/base/random.ts';
 import { FEATURES, type Design } from '../../../shared/boards/shop/design.ts';
 import type { ShopRequest } from '../../../shared/boards/shop/model.ts';
 import { PRODUCTS, STARS_MAX, type Order } from '../../../shared/boards/shop/trip.ts';
-import { cellNumbers } from '../../../shared/canvas/picture.ts';
+import { cellNumbers } from '../../../shared/boards/canvas/picture.ts';
 import type { StudentLessonView } from '../../../shared/teaching/slide.ts';
 import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientToServer, ServerPayload, ServerToClient } from '../../../shared/wire/events.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { cellKey } from '../../../shared/canvas/picture.ts';
+import { cellKey } from '../../../shared/boards/canvas/picture.ts';
 import type { World } from '../../../shared/sim/world.ts';
 import { etcd } from '../../../shared/systems/etcd/etcd.ts';
 import { createChance } from '../../support/runs.ts';

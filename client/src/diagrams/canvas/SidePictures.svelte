@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Panels } from '../../../../shared/canvas/panels.ts';
-  import type { Picture } from '../../../../shared/canvas/picture.ts';
-  import { promisedTwice } from '../../../../shared/canvas/strokes.ts';
+  import type { Panels } from '../../../../shared/boards/canvas/panels.ts';
+  import type { Picture } from '../../../../shared/boards/canvas/picture.ts';
+  import { promisedTwice } from '../../../../shared/boards/canvas/strokes.ts';
   import type { World } from '../../../../shared/engine/api.ts';
   import BitmapGrid from './BitmapGrid.svelte';
   import CanvasGrid from './CanvasGrid.svelte';

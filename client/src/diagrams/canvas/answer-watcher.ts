@@ -1,4 +1,4 @@
-import { answerTo, type Answer } from '../../../../shared/canvas/strokes.ts';
+import { answerTo, type Answer } from '../../../../shared/boards/canvas/strokes.ts';
 import type { World } from '../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 

@@ -1,5 +1,5 @@
-import { cellsIn, type Cells, type Picture } from '../../../../shared/canvas/picture.ts';
-import type { Panel } from '../../../../shared/canvas/panels.ts';
+import { cellsIn, type Cells, type Picture } from '../../../../shared/boards/canvas/picture.ts';
+import type { Panel } from '../../../../shared/boards/canvas/panels.ts';
 import type { World } from '../../../../shared/engine/api.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
 

@@ -1,8 +1,8 @@
 import type { Chapter, OwnStory } from '../../../../shared/story/model.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import { answerText } from '../../text/questions.ts';
-import { predictionTexts } from '../canvas/prediction/texts.ts';
-import { voteTexts } from '../canvas/vote-texts.ts';
+import { predictionTexts } from '../boards/canvas/prediction/texts.ts';
+import { voteTexts } from '../boards/canvas/vote-texts.ts';
 import type { Question } from './step.ts';
 
 /**

@@ -1,12 +1,12 @@
-import { hasError } from '../../../../shared/canvas/strokes.ts';
+import { hasError } from '../../../../shared/boards/canvas/strokes.ts';
 import type { OwnPart, Round, RoundChapter } from '../../../../shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { shortTitle } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
-import { headlineText } from '../canvas/headline-text.ts';
-import { t as mergeText } from '../canvas/merge/messages.ts';
-import { t as canvasText } from '../canvas/messages.ts';
-import { statusText, verdictOn } from '../canvas/own-result/result-text.ts';
+import { headlineText } from '../boards/canvas/headline-text.ts';
+import { t as mergeText } from '../boards/canvas/merge/messages.ts';
+import { t as canvasText } from '../boards/canvas/messages.ts';
+import { statusText, verdictOn } from '../boards/canvas/own-result/result-text.ts';
 import { t } from './messages.ts';
 import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, sidesOf, strokesOf } from './round-pictures.ts';

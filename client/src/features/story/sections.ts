@@ -1,7 +1,7 @@
-import { sacrificeOf } from '../../../../shared/canvas/comparison.ts';
+import { sacrificeOf } from '../../../../shared/boards/canvas/comparison.ts';
 import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/story/model.ts';
 import { shortTitle } from '../../text/format.ts';
-import { t as comparisonText } from '../canvas/comparison/messages.ts';
+import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';
 import { roundTitle } from '../round/round-title.ts';
 import { boardSteps } from './board-chapters.ts';
 import { lessonSteps } from './lesson-steps.ts';

@@ -5,7 +5,7 @@
   import { arrangePictures } from '../../diagrams/canvas/picture-layout.ts';
   import SidePictures from '../../diagrams/canvas/SidePictures.svelte';
   import { prefersStillness } from '../../diagrams/stage/motion/stepper.svelte.ts';
-  import { headlineText } from '../../features/canvas/headline-text.ts';
+  import { headlineText } from '../../features/boards/canvas/headline-text.ts';
   import Button from '../../ui/Button.svelte';
   import { DemoCluster, PICTURE } from './demo-cluster.ts';
   import { demoWords as t } from './words.ts';

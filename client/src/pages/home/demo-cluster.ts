@@ -1,10 +1,10 @@
 import { assess } from '../../../../shared/analysis/situation.ts';
 import { randomAt } from '../../../../shared/base/random.ts';
-import { canvasHeadline, type CanvasHeadline } from '../../../../shared/canvas/headline.ts';
-import { panelsOf, type Panels } from '../../../../shared/canvas/panels.ts';
-import { cellKey, strokeValue, type Picture } from '../../../../shared/canvas/picture.ts';
-import { catchUpOf } from '../../../../shared/canvas/results.ts';
-import { stencilCells, stencilOf } from '../../../../shared/canvas/stencils.ts';
+import { canvasHeadline, type CanvasHeadline } from '../../../../shared/boards/canvas/headline.ts';
+import { panelsOf, type Panels } from '../../../../shared/boards/canvas/panels.ts';
+import { cellKey, strokeValue, type Picture } from '../../../../shared/boards/canvas/picture.ts';
+import { catchUpOf } from '../../../../shared/boards/canvas/results.ts';
+import { stencilCells, stencilOf } from '../../../../shared/boards/canvas/stencils.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
 import type { Command } from '../../../../shared/engine/command.ts';
 import { createSimulation } from '../../../../shared/engine/engines.ts';

@@ -1,4 +1,4 @@
-import { CANVAS_SETUPS } from '../../../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS } from '../../../../shared/boards/canvas/setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
 import { isSolo } from '../../ui/site.ts';
 import {

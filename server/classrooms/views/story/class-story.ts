@@ -1,5 +1,5 @@
-import { closingVotesOf } from '../../../../shared/canvas/votes.ts';
-import { isPictureHidden, LOBBY } from '../../../../shared/canvas/round.ts';
+import { closingVotesOf } from '../../../../shared/boards/canvas/votes.ts';
+import { isPictureHidden, LOBBY } from '../../../../shared/boards/canvas/round.ts';
 import type {
   Chapter,
   ComparisonChapter,

@@ -1,6 +1,6 @@
 import type { RoundBoardId } from '../../../../shared/boards/boards.ts';
 import { findSetup } from '../../../../shared/boards/setups.ts';
-import { isPictureHidden, LOBBY } from '../../../../shared/canvas/round.ts';
+import { isPictureHidden, LOBBY } from '../../../../shared/boards/canvas/round.ts';
 import { isRevealed } from '../../../../shared/round/phases.ts';
 import type { RoundSource } from '../../../../shared/story/round.ts';
 import { playedRounds, type RunSource } from '../../../../shared/story/run-chapters.ts';

@@ -5,7 +5,7 @@
   import Power from '@lucide/svelte/icons/power';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import type { Hubs } from '../../../../../shared/analysis/hubs.ts';
-  import type { Answer } from '../../../../../shared/canvas/strokes.ts';
+  import type { Answer } from '../../../../../shared/boards/canvas/strokes.ts';
   import type { NodeView } from '../../status/network-view.ts';
   import { t } from './messages.ts';
   import { numberOf, type NodeColumns } from './node-columns.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { hubsIn } from '../../../../../shared/analysis/hubs.ts';
-  import { panelsOf } from '../../../../../shared/canvas/panels.ts';
-  import type { Picture } from '../../../../../shared/canvas/picture.ts';
+  import { panelsOf } from '../../../../../shared/boards/canvas/panels.ts';
+  import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
   import type { Simulation } from '../../../../../shared/engine/api.ts';
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { everyFrame } from '../../../ui/frames.ts';

@@ -1,7 +1,7 @@
-import { latestPicture, parseKey, type Picture } from '../../../../../shared/canvas/picture.ts';
+import { latestPicture, parseKey, type Picture } from '../../../../../shared/boards/canvas/picture.ts';
 import { hasCut } from '../../../../../shared/round/network.ts';
-import { LOBBY } from '../../../../../shared/canvas/round.ts';
-import { strokesIn } from '../../../../../shared/canvas/strokes.ts';
+import { LOBBY } from '../../../../../shared/boards/canvas/round.ts';
+import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { Entry } from '../../../../../shared/engine/command.ts';
 import { isRepair } from '../../../../../shared/teaching/grading/grading.ts';

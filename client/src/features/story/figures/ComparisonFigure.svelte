@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { sacrificeOf } from '../../../../../shared/canvas/comparison.ts';
-  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
+  import { sacrificeOf } from '../../../../../shared/boards/canvas/comparison.ts';
+  import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
   import type { ComparisonChapter, OwnPart } from '../../../../../shared/story/model.ts';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
-  import { largestCost, policyName } from '../../canvas/comparison/comparison-text.ts';
-  import { t as comparisonText } from '../../canvas/comparison/messages.ts';
-  import { runMarks } from '../../canvas/comparison/run-marks.ts';
-  import { outcomeLines } from '../../canvas/own-result/result-text.ts';
+  import { largestCost, policyName } from '../../boards/canvas/comparison/comparison-text.ts';
+  import { t as comparisonText } from '../../boards/canvas/comparison/messages.ts';
+  import { runMarks } from '../../boards/canvas/comparison/run-marks.ts';
+  import { outcomeLines } from '../../boards/canvas/own-result/result-text.ts';
   import { roundTitle } from '../../round/round-title.ts';
   import { t } from '../messages.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
+  import { canvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
   import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
-  import { headlineText } from '../../canvas/headline-text.ts';
+  import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';
-  import RoundStage from '../../canvas/RoundStage.svelte';
+  import RoundStage from '../../boards/canvas/RoundStage.svelte';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import ClusterViews from '../clusters/ClusterViews.svelte';
   import type { WallModeProps } from '../modes/mode.ts';

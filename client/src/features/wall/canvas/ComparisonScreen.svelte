@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { closingVotesOf, USES } from '../../../../../shared/canvas/votes.ts';
-  import ComparisonBoard from '../../canvas/comparison/ComparisonBoard.svelte';
+  import { closingVotesOf, USES } from '../../../../../shared/boards/canvas/votes.ts';
+  import ComparisonBoard from '../../boards/canvas/comparison/ComparisonBoard.svelte';
   import { t as savingText } from '../../story/saving/messages.ts';
   import WholeScreen from '../WholeScreen.svelte';
   import { t } from './messages.ts';

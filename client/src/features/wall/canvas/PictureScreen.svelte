@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import type { HeadlineText } from '../../round/headline.ts';
-  import RoundStage from '../../canvas/RoundStage.svelte';
+  import RoundStage from '../../boards/canvas/RoundStage.svelte';
   import { useGestures } from '../state/gestures.ts';
   import type { PhaseProps } from './phase-props.ts';
   import RoundFrame from '../round/RoundFrame.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/canvas/headline.ts';
-  import { canvasSetupOf } from '../../../../../shared/canvas/setups.ts';
+  import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
+  import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
   import { isRevealed } from '../../../../../shared/round/phases.ts';
-  import { headlineText } from '../../canvas/headline-text.ts';
+  import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';
   import { t as common } from '../../../text/messages.ts';
   import { t } from './messages.ts';

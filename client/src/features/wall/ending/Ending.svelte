@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Ending } from '../../../../../shared/wire/ending.ts';
-  import ComparisonBoard from '../../canvas/comparison/ComparisonBoard.svelte';
+  import ComparisonBoard from '../../boards/canvas/comparison/ComparisonBoard.svelte';
   import { storyPath } from '../../story/story-path.ts';
   import QrCode from '../../../ui/QrCode.svelte';
   import { isSolo } from '../../../ui/site.ts';

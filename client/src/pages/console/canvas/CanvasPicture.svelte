@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { closingVotesOf } from '../../../../../shared/canvas/votes.ts';
-  import ComparisonBoard from '../../../features/canvas/comparison/ComparisonBoard.svelte';
-  import RoundStage from '../../../features/canvas/RoundStage.svelte';
+  import { closingVotesOf } from '../../../../../shared/boards/canvas/votes.ts';
+  import ComparisonBoard from '../../../features/boards/canvas/comparison/ComparisonBoard.svelte';
+  import RoundStage from '../../../features/boards/canvas/RoundStage.svelte';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
 

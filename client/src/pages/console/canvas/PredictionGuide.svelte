@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { withPredictionTexts } from '../../../features/canvas/prediction/texts.ts';
+  import { withPredictionTexts } from '../../../features/boards/canvas/prediction/texts.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import { t as guideText } from '../guidance/messages.ts';
   import SideSection from '../shell/SideSection.svelte';

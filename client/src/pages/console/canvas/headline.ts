@@ -1,8 +1,8 @@
-import { quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
-import { canvasHeadline } from '../../../../../shared/canvas/headline.ts';
-import { dropOutHeadline } from '../../../features/canvas/drop-out/drop-out-headline.ts';
-import { headlineText } from '../../../features/canvas/headline-text.ts';
-import { mergeHeadline } from '../../../features/canvas/merge/headline/merge-headline.ts';
+import { quorumCountOf } from '../../../../../shared/boards/canvas/drop-out.ts';
+import { canvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
+import { dropOutHeadline } from '../../../features/boards/canvas/drop-out/drop-out-headline.ts';
+import { headlineText } from '../../../features/boards/canvas/headline-text.ts';
+import { mergeHeadline } from '../../../features/boards/canvas/merge/headline/merge-headline.ts';
 import type { HeadlineText } from '../../../features/round/headline.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 

@@ -1,8 +1,8 @@
-import { allowsDropOut, quorumCountOf } from '../../../../../shared/canvas/drop-out.ts';
-import { catchUpOf, resultOf } from '../../../../../shared/canvas/results.ts';
+import { allowsDropOut, quorumCountOf } from '../../../../../shared/boards/canvas/drop-out.ts';
+import { catchUpOf, resultOf } from '../../../../../shared/boards/canvas/results.ts';
 import { hasCut } from '../../../../../shared/round/network.ts';
-import { closingVotesOf, USES } from '../../../../../shared/canvas/votes.ts';
-import { nextSetupAfter } from '../../../../../shared/canvas/setups.ts';
+import { closingVotesOf, USES } from '../../../../../shared/boards/canvas/votes.ts';
+import { nextSetupAfter } from '../../../../../shared/boards/canvas/setups.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
 import { roundName } from '../../../features/round/round-title.ts';

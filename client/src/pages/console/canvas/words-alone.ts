@@ -1,6 +1,6 @@
 import { hasCut } from '../../../../../shared/round/network.ts';
-import { resultOf } from '../../../../../shared/canvas/results.ts';
-import { premiseStatements } from '../../../../../shared/canvas/rule-statements.ts';
+import { resultOf } from '../../../../../shared/boards/canvas/results.ts';
+import { premiseStatements } from '../../../../../shared/boards/canvas/rule-statements.ts';
 import { premiseOf } from '../../../../../shared/teaching/guidance/canvas-question.ts';
 import { ruleSentences } from '../../../text/stroke-rule/rule-text.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,6 +1,6 @@
 import { digest } from '../../../../../shared/base/digest.ts';
 import { setupOf } from '../../../../../shared/boards/setups.ts';
-import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
 import { LIVE_ROUNDS, type LiveRound } from '../../../../../shared/lessons/courses.ts';
 import { LIVE_ROUND_TITLES } from '../../../../../shared/lessons/english/courses.ts';
 import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';

@@ -9,7 +9,7 @@
     viewportAround,
     viewportCells,
     type Viewport,
-  } from '../../../../../shared/canvas/stencils.ts';
+  } from '../../../../../shared/boards/canvas/stencils.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import { coloursOf, statusOf, type Mark, type MarkKind } from '../../../diagrams/canvas/marks.ts';
   import { formatList } from '../../../text/lists.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { predictionTexts } from '../../../features/canvas/prediction/texts.ts';
+  import { predictionTexts } from '../../../features/boards/canvas/prediction/texts.ts';
   import { formatList } from '../../../text/lists.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import Sentence from '../../../ui/Sentence.svelte';

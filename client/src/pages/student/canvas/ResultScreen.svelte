@@ -3,7 +3,7 @@
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import { byStatus, coloursOf, statusOf } from '../../../diagrams/canvas/marks.ts';
-  import { statusText, verdictOn } from '../../../features/canvas/own-result/result-text.ts';
+  import { statusText, verdictOn } from '../../../features/boards/canvas/own-result/result-text.ts';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';

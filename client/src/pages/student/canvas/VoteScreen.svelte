@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { predictionTexts } from '../../../features/canvas/prediction/texts.ts';
+  import { predictionTexts } from '../../../features/boards/canvas/prediction/texts.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import QuestionCard from '../question/QuestionCard.svelte';
   import type { Voting } from '../question/voting.svelte.ts';

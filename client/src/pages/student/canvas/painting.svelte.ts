@@ -1,4 +1,4 @@
-import type { OwnComparison } from '../../../../../shared/canvas/comparison.ts';
+import type { OwnComparison } from '../../../../../shared/boards/canvas/comparison.ts';
 import type { ClientEventName, ClientPayload, ServerPayload } from '../../../../../shared/wire/events.ts';
 import type { PaintingView } from '../../../../../shared/wire/painting.ts';
 import type { Connection } from '../../../net/connection.ts';

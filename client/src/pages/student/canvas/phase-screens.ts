@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { CanvasPhase } from '../../../../../shared/canvas/round.ts';
+import type { CanvasPhase } from '../../../../../shared/boards/canvas/round.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { closingScreens } from '../node/cards.ts';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';

@@ -1,5 +1,5 @@
 import type { OwnStroke } from '../../../../../shared/wire/painting.ts';
-import { verdictOn } from '../../../features/canvas/own-result/result-text.ts';
+import { verdictOn } from '../../../features/boards/canvas/own-result/result-text.ts';
 import type { MessagePart } from '../../../text/message-types.ts';
 import { t } from './messages.ts';
 import type { NodeWork } from '../node/node-work.ts';

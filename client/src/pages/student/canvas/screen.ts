@@ -1,5 +1,5 @@
 import type { Snippet } from 'svelte';
-import type { Cells } from '../../../../../shared/canvas/picture.ts';
+import type { Cells } from '../../../../../shared/boards/canvas/picture.ts';
 import type { PaintingView } from '../../../../../shared/wire/painting.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';

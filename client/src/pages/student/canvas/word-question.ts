@@ -1,5 +1,5 @@
-import { withPredictionTexts } from '../../../features/canvas/prediction/texts.ts';
-import { voteTexts } from '../../../features/canvas/vote-texts.ts';
+import { withPredictionTexts } from '../../../features/boards/canvas/prediction/texts.ts';
+import { voteTexts } from '../../../features/boards/canvas/vote-texts.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
 

@@ -8,7 +8,7 @@ import type {
 } from '../../../../../shared/boards/plain/model.ts';
 import { bySystem, sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
 import type { Round } from '../../../../../shared/boards/stored-round.ts';
-import { CANVAS_SETUPS } from '../../../../../shared/canvas/setups.ts';
+import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
 import { isRevealed } from '../../../../../shared/round/phases.ts';
 import { engineOf, recordedRunOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';

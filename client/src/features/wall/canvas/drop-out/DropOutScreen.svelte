@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { quorumCountOf } from '../../../../../../shared/canvas/drop-out.ts';
-  import { dropOutHeadline } from '../../../canvas/drop-out/drop-out-headline.ts';
-  import QuorumMeter from '../../../canvas/drop-out/QuorumMeter.svelte';
+  import { quorumCountOf } from '../../../../../../shared/boards/canvas/drop-out.ts';
+  import { dropOutHeadline } from '../../../boards/canvas/drop-out/drop-out-headline.ts';
+  import QuorumMeter from '../../../boards/canvas/drop-out/QuorumMeter.svelte';
   import type { PhaseProps } from '../phase-props.ts';
   import PictureScreen from '../PictureScreen.svelte';
 

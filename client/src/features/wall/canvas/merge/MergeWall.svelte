@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { MERGE_RULES } from '../../../../../../shared/canvas/merge/model.ts';
+  import { MERGE_RULES } from '../../../../../../shared/boards/canvas/merge/model.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';
-  import { mergeBoardOf, mergeHeadline } from '../../../canvas/merge/headline/merge-headline.ts';
-  import { t as mergeText } from '../../../canvas/merge/messages.ts';
-  import { ruleVoteOf } from '../../../canvas/merge/rule-vote.ts';
+  import { mergeBoardOf, mergeHeadline } from '../../../boards/canvas/merge/headline/merge-headline.ts';
+  import { t as mergeText } from '../../../boards/canvas/merge/messages.ts';
+  import { ruleVoteOf } from '../../../boards/canvas/merge/rule-vote.ts';
   import Fitted from '../../../slides/Fitted.svelte';
   import type { PhaseProps } from '../phase-props.ts';
   import PictureScreen from '../PictureScreen.svelte';

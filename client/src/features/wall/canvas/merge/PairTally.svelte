@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MergeBoard, PairView } from '../../../../../../shared/wire/cell-merge.ts';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
-  import { rivalName } from '../../../canvas/merge/rival-name.ts';
+  import { rivalName } from '../../../boards/canvas/merge/rival-name.ts';
   import { formatList } from '../../../../text/lists.ts';
   import type { MessagePart } from '../../../../text/message-types.ts';
   import Sentence from '../../../../ui/Sentence.svelte';

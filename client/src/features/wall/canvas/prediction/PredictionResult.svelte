@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { predictionTexts } from '../../../canvas/prediction/texts.ts';
+  import { predictionTexts } from '../../../boards/canvas/prediction/texts.ts';
   import Fitted from '../../../slides/Fitted.svelte';
   import { rightIndexes, type QuestionView } from '../../../../text/questions.ts';
   import { t } from '../messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { predictionTexts } from '../../../canvas/prediction/texts.ts';
+  import { predictionTexts } from '../../../boards/canvas/prediction/texts.ts';
   import Fitted from '../../../slides/Fitted.svelte';
   import type { QuestionView } from '../../../../text/questions.ts';
   import type { WallModeProps } from '../../modes/mode.ts';

@@ -1,6 +1,6 @@
 import { findSides } from '../../../../../../shared/analysis/situation.ts';
-import type { Picture } from '../../../../../../shared/canvas/picture.ts';
-import { strokesIn, type Stroke } from '../../../../../../shared/canvas/strokes.ts';
+import type { Picture } from '../../../../../../shared/boards/canvas/picture.ts';
+import { strokesIn, type Stroke } from '../../../../../../shared/boards/canvas/strokes.ts';
 import type { World } from '../../../../../../shared/engine/api.ts';
 
 /** The first two confirmed strokes on one cell from different sides of the cut, ordered by group; null without any. */

@@ -1,8 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { closingVotesOf } from '../../../../../../shared/canvas/votes.ts';
-  import { policyName, votesForSystem } from '../../../../features/canvas/comparison/comparison-text.ts';
-  import { t as comparisonText } from '../../../../features/canvas/comparison/messages.ts';
+  import { closingVotesOf } from '../../../../../../shared/boards/canvas/votes.ts';
+  import {
+    policyName,
+    votesForSystem,
+  } from '../../../../features/boards/canvas/comparison/comparison-text.ts';
+  import { t as comparisonText } from '../../../../features/boards/canvas/comparison/messages.ts';
   import SaveButton from '../../../../features/story/saving/SaveButton.svelte';
   import { loadForSeat } from '../../../../features/story/story-loader.svelte.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';

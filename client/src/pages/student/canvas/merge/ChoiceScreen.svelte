@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rivalName } from '../../../../features/canvas/merge/rival-name.ts';
+  import { rivalName } from '../../../../features/boards/canvas/merge/rival-name.ts';
   import type { SendFailure } from '../../../../net/send-with-retry.ts';
   import { isolate } from '../../../../text/lists.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';

@@ -1,9 +1,9 @@
 import type { ClusterStatus } from '../../../../../../../shared/analysis/situation.ts';
-import { nextSetupAfter, type CanvasSetup } from '../../../../../../../shared/canvas/setups.ts';
-import { catchUpOf, resultOf } from '../../../../../../../shared/canvas/results.ts';
+import { nextSetupAfter, type CanvasSetup } from '../../../../../../../shared/boards/canvas/setups.ts';
+import { catchUpOf, resultOf } from '../../../../../../../shared/boards/canvas/results.ts';
 import { hasCut } from '../../../../../../../shared/round/network.ts';
-import { strokesIn, type Stroke } from '../../../../../../../shared/canvas/strokes.ts';
-import { verdictOn } from '../../../../../../../shared/canvas/verdict.ts';
+import { strokesIn, type Stroke } from '../../../../../../../shared/boards/canvas/strokes.ts';
+import { verdictOn } from '../../../../../../../shared/boards/canvas/verdict.ts';
 import type { Simulation } from '../../../../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../../../../shared/sim/operation.ts';
 import type { CanvasView } from '../../../../../../../shared/wire/canvas.ts';

@@ -1,0 +1,38 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { isPictureHidden, type CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
+  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { recordedPicture } from '../../../diagrams/stage/picture/recorded-picture.ts';
+  import PictureStage from '../../../diagrams/stage/picture/PictureStage.svelte';
+  import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
+
+  /** A class's picture as it is now, or at the past moment that the teacher shows. */
+  type Props = Pick<ComponentProps<typeof PictureStage>, 'names' | 'beside' | 'counted' | 'children'> & {
+    readonly live: LiveCluster;
+    readonly round: CanvasRound;
+  };
+  const { live, round, ...rest }: Props = $props();
+
+  const { pastView } = $derived(live);
+  const simulation = $derived(pastView?.simulation ?? live.simulation);
+  const shown = $derived.by(() => {
+    if (pastView === null) return { picture: round.picture, isRevealed: isRevealed(round.phase) };
+    const past = recordedPicture(pastView.simulation, live.entries);
+    // Looking back must not give away a result that the class is still waiting for.
+    const isPending = past.picture.number === round.picture.number && !isRevealed(round.phase);
+    return { ...past, isRevealed: past.isRevealed && !isPending };
+  });
+</script>
+
+{#if simulation !== null}
+  <PictureStage
+    {simulation}
+    revision={live.situation}
+    picture={shown.picture}
+    isRevealed={shown.isRevealed}
+    isHidden={isPictureHidden(round, shown.picture.number)}
+    isLive={pastView === null}
+    networkView={pastView?.networkView ?? live.networkView}
+    {...rest}
+  />
+{/if}

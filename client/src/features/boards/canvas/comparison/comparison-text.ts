@@ -1,0 +1,39 @@
+import type { SystemRun } from '../../../../../../shared/boards/canvas/comparison.ts';
+import { CANVAS_SETUPS } from '../../../../../../shared/boards/canvas/setups.ts';
+import type { SystemChoice } from '../../../../../../shared/boards/canvas/votes.ts';
+import type { MarkKind } from '../../../../diagrams/canvas/marks.ts';
+import { t } from './messages.ts';
+
+/** Names a system of the ready set-ups by what it does. Null for any other. */
+export function policyName(system: string): string | null {
+  const setup = CANVAS_SETUPS.find((one) => one.system === system);
+  return setup === undefined ? null : t(`policy.${setup.system}`);
+}
+
+/** A system's largest cost. */
+export function largestCost({ costs, errorCells }: SystemRun): { kind: MarkKind; text: string } {
+  const { errors, delayed, lost, conflicts, promisedTwice } = costs;
+  const late = errors - errorCells.length;
+  if (conflicts > 0) return { kind: 'conflicting', text: t('cost.conflicts', { count: conflicts }) };
+  if (lost > 0) return { kind: 'lost', text: t('cost.lost', { count: lost }) };
+  if (promisedTwice > 0) return { kind: 'twice', text: t('cost.twice', { count: promisedTwice }) };
+  if (errors > 0 && delayed > 0)
+    return { kind: 'error', text: t('cost.errorsAndDelays', { errors, delayed }) };
+  if (late > 0) return { kind: 'error', text: t('cost.errorsAndLate', { count: errorCells.length, late }) };
+  if (errors > 0) return { kind: 'error', text: t('cost.errors', { count: errors }) };
+  if (delayed > 0) return { kind: 'waiting', text: t('cost.delayed', { count: delayed }) };
+  return { kind: 'kept', text: t('cost.none') };
+}
+
+/** For `VoteChart`: how many would choose one system, for each use that the class has voted on. */
+export function votesForSystem(
+  choices: readonly SystemChoice[],
+  place: number,
+): { choices: string[]; counts: number[][]; totals: number[]; highlighted: number[] } {
+  return {
+    choices: choices.map(({ use }) => t(`use.${use}`)),
+    counts: [choices.map(({ counts }) => counts[place] ?? 0)],
+    totals: choices.map(({ counts }) => counts.reduce((sum, votes) => sum + votes, 0)),
+    highlighted: choices.flatMap(({ counts }, row) => (counts[place] === Math.max(1, ...counts) ? row : [])),
+  };
+}

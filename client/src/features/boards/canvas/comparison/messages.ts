@@ -1,0 +1,32 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  'policy.etcd': 'Wait for a majority',
+  'policy.last-write-wins': 'Last write wins',
+  'policy.vector-clock': 'Keep both versions',
+  replaying: 'Replaying your strokes on three systems…',
+  failed: 'The strokes could not be replayed.',
+  title:
+    '{strokes, plural, one {Your last round of # stroke} other {Your last round of # strokes}}, replayed on all three systems',
+  theorem: 'CAP: in a partition, turn somebody away or risk a broken promise.',
+  inconclusive: 'These strokes did not force every system to choose.',
+  'sacrifice.availability': 'Gave up availability',
+  'sacrifice.consistency': 'Gave up consistency',
+  'sacrifice.none': 'The cut cost it nothing here',
+  'cost.conflicts': '{count, plural, one {# cell disputed} other {# cells disputed}}',
+  'cost.lost': '{count} confirmed, then lost',
+  'cost.twice': '{count, plural, one {# cell promised twice} other {# cells promised twice}}',
+  'cost.errors': '{count} turned away',
+  'cost.errorsAndDelays': '{errors} got an error, {delayed} waited',
+  'cost.delayed': '{count} had to wait',
+  'cost.none': 'All answered, none lost',
+  'cost.errorsAndLate': '{count} turned away, {late} kept despite an error',
+  'question.seats': 'Which system would you use to sell concert seats?',
+  'question.drawing': 'Which system would you use for a shared drawing?',
+  'use.seats': 'Concert seats',
+  'use.drawing': 'Shared drawing',
+  answered: 'Vote on your phone: {count} of {of} answered',
+  'takeaway.seats': 'A seat sold twice costs more than a wait, so ticket systems usually keep consistency.',
+  'takeaway.drawing':
+    'A lost stroke costs less than a frozen page. No system is best: choose by what failure costs.',
+});

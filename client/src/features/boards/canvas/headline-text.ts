@@ -1,0 +1,163 @@
+import type { CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
+import type { HeadlineText } from '../../round/headline.ts';
+import { t } from './messages.ts';
+
+type Fact<Kind> = CanvasHeadline & { readonly kind: Kind };
+
+/** Words a round's headline, for every screen that shows one. */
+export function headlineText(fact: CanvasHeadline): HeadlineText {
+  switch (fact.kind) {
+    case 'lobby':
+    case 'blank':
+      return { text: t(fact.kind), tone: 'info', detail: t('rule') };
+    case 'warm-up': {
+      const cells = fact.promisedTwice;
+      const detail = cells === 0 ? copiesText(fact) : t('warmUp.crossed', { cells });
+      return { text: t('rule'), tone: cells === 0 ? 'ok' : 'info', term: t('term.warmUp'), detail };
+    }
+    case 'stopped':
+      return {
+        text: t('nobodyCanPaint'),
+        tone: 'fail',
+        detail:
+          fact.members === null
+            ? t(fact.isAnyNodeRunning ? 'stopped.tooFew' : 'stopped.none')
+            : t('stopped.members', fact.members),
+      };
+    case 'no-relay':
+      return { text: t('noRelay'), tone: 'fail', detail: t('noRelay.why') };
+    case 'partitioned':
+      return partitionedText(fact);
+    case 'promised-twice':
+      return promisedTwiceText(fact);
+    case 'blocked':
+      return blockedText(fact);
+    case 'failing':
+      return {
+        text:
+          fact.errors > 0
+            ? t('errors', { strokes: fact.errors })
+            : t('failing.waiting', { strokes: fact.waiting }),
+        tone: 'fail',
+        term: t('term.unavailable'),
+        detail: t('failing.why'),
+      };
+    case 'cut-again':
+      return {
+        text: t('cutAgain'),
+        tone: 'info',
+        term: t('term.partition'),
+        detail: t(fact.isMerging ? 'cutAgain.merging' : 'cutAgain.over'),
+      };
+    case 'healed':
+      return {
+        text: t(`healed.${fact.state}`),
+        tone: 'info',
+        term: t('term.healed'),
+        detail: catchUpText(fact),
+      };
+    case 'nobody-painted':
+      return { text: t('nobodyPainted'), tone: 'info', detail: t('nobodyPainted.next') };
+    case 'no-harm':
+      return { text: t('noHarm'), tone: 'ok', detail: t('noHarm.why') };
+    case 'disputed':
+      return inconsistent(t('disputed', { owners: fact.mostOwners }), disputeText(fact));
+    case 'lost':
+      return inconsistent(t('lost', { strokes: fact.strokes }), lossText(fact));
+    case 'unsettled':
+      return inconsistent(t('unsettled', { cells: fact.cells }), t('unsettled.why', { cells: fact.cells }));
+    case 'errors':
+    case 'waited':
+      return unavailableText(fact);
+  }
+}
+
+function copiesText({ hubs }: Fact<'warm-up'>): string {
+  return hubs === null ? t('warmUp.copies') : t(`warmUp.copies.${hubs.kind}`, { count: hubs.nodes.length });
+}
+
+function partitionedText({ sides, oneWay, tracksCausality }: Fact<'partitioned'>): HeadlineText {
+  const common = { text: t('partitioned'), tone: 'info' } as const;
+  if (oneWay !== null) return { ...common, term: t('term.oneWay'), detail: t('oneWay', oneWay) };
+  return {
+    ...common,
+    term: t('term.partition'),
+    detail: t(sides < 2 ? 'partitioned.connected' : tracksCausality ? 'concurrent.why' : 'partitioned.apart'),
+  };
+}
+
+function promisedTwiceText(fact: Fact<'promised-twice'>): HeadlineText {
+  const { cells, mostOwners: owners, sameSide, sides, oneWay, tracksCausality } = fact;
+  const cause =
+    oneWay !== null
+      ? t('promisedTwice.oneWay', oneWay)
+      : tracksCausality
+        ? t('concurrent.why')
+        : t('promisedTwice.apart', { sides });
+  return {
+    text: tracksCausality ? t('concurrent', { cells }) : t('promisedTwice', { cells, owners }),
+    tone: 'fail',
+    term: t(tracksCausality ? 'term.concurrent' : 'term.splitBrain'),
+    detail: sameSide === 0 ? cause : `${cause} ${t('promisedTwice.sameSide', { cells: sameSide })}`,
+  };
+}
+
+/** Several sides are counted, because a side's name may itself be a list. */
+function blockedText(fact: Fact<'blocked'>): HeadlineText {
+  const { blocked: names, able, sides, lacksQuorum, members, oneWay } = fact;
+  const [blocked = '', count] = [names[0], names.length];
+  const common = { tone: 'fail', term: t(lacksQuorum ? 'term.noQuorum' : 'term.unavailable') } as const;
+  if (count === sides) return { ...common, text: t('nobodyCanPaint'), detail: t('blocked.all') };
+  const reason =
+    members !== null && count === 1
+      ? t('blocked.members', { blocked, ...members })
+      : t(lacksQuorum ? 'blocked.quorum' : 'blocked.owners', { count, blocked });
+  const detail = oneWay === null ? reason : t('oneWay', oneWay);
+  if (count > 1) return { ...common, text: t('blocked.several', { count, sides }), detail };
+  const text =
+    sides === 2 && able[0] !== undefined
+      ? t('blocked.oneOfTwo', { able: able[0], blocked })
+      : t('blocked.one', { blocked });
+  return { ...common, text, detail };
+}
+
+function catchUpText({ state, differing, waiting }: Fact<'healed'>): string {
+  if (state === 'done') return t('catchUp.agree');
+  return differing > 0
+    ? t('catchUp.differing', { cells: differing })
+    : t('catchUp.waiting', { strokes: waiting });
+}
+
+function disputeText({ cells, mostOwners: owners, errors, sameSide }: Fact<'disputed'>): string {
+  const owned =
+    sameSide === undefined
+      ? t('disputed.owners', { cells, owners })
+      : t('disputed.sides', { cells, owners, across: cells - sameSide, sameSide });
+  return errors === 0 ? owned : `${owned} ${t('errors', { strokes: errors })}`;
+}
+
+/** The errors were on the wall all along, so what they bought comes first, if the system guarantees it. */
+function unavailableText({
+  kind,
+  strokes,
+  tookEffect,
+  isGuaranteed,
+}: Fact<'errors' | 'waited'>): HeadlineText {
+  const term = t('term.availability');
+  // A stroke that was stored despite its error was not turned away.
+  const cost = t(kind === 'errors' && tookEffect === 0 ? 'turnedAway' : kind, { strokes });
+  const late = tookEffect === 0 ? '' : ` ${t('tookEffect', { strokes: tookEffect })}`;
+  return isGuaranteed
+    ? { text: t('noDoublePromise.guaranteed'), tone: 'info', term, detail: t('price', { cost }) + late }
+    : { text: cost, tone: 'fail', term, detail: t('noDoublePromise.luck') + late };
+}
+
+function lossText({ promisedTwice: cells, errors, waiting, sameSide }: Fact<'lost'>): string {
+  if (cells === 0) return t('lost.dropped');
+  if (sameSide !== undefined) return t('lost.sides', { across: cells - sameSide, sameSide });
+  return t(errors + waiting === 0 ? 'lost.answered' : 'lost.twice', { cells });
+}
+
+function inconsistent(text: string, detail: string): HeadlineText {
+  return { text, tone: 'fail', term: t('term.consistency'), detail };
+}

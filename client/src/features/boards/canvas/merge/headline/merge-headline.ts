@@ -1,0 +1,36 @@
+import { hasCut } from '../../../../../../../shared/round/network.ts';
+import type { Simulation } from '../../../../../../../shared/engine/api.ts';
+import type { CanvasView } from '../../../../../../../shared/wire/canvas.ts';
+import type { MergeBoard } from '../../../../../../../shared/wire/cell-merge.ts';
+import type { HeadlineText } from '../../../../round/headline.ts';
+import { t as mergeText } from '../messages.ts';
+import { ruleVoteOf } from '../rule-vote.ts';
+import { t } from './messages.ts';
+
+/** Null unless this cluster is merging. */
+export function mergeBoardOf({ cellMerge }: CanvasView, { header }: Simulation): MergeBoard | null {
+  return cellMerge?.boards.find(({ cluster }) => cluster === header.id) ?? null;
+}
+
+/** Null where the round's own headline applies: outside a merge, and while a new partition holds it up. */
+export function mergeHeadline(canvas: CanvasView, simulation: Simulation): HeadlineText | null {
+  const board = mergeBoardOf(canvas, simulation);
+  if (canvas.cellMerge === null || board === null || hasCut(simulation.world)) return null;
+  const { step, ruling } = canvas.cellMerge;
+  const { cellsLeft: cells, brokenPromises: promises, pairs } = board;
+  const common = { tone: 'info', term: t('term.merge') } as const;
+  if (cells === 0)
+    return { text: mergeText('merged', { promises }), tone: 'fail', detail: mergeText('merged.why') };
+  if (ruling !== null) return { ...common, text: mergeText(`ruling.${ruling.rule}`), detail: t('applying') };
+  if (step === 'vote') {
+    const detail = ruleVoteOf(canvas.votes)?.isOpen === true ? t('vote.how') : mergeText('vote.closed');
+    return { ...common, text: t('vote', { cells }), detail };
+  }
+  if (pairs.conflicting > 0) {
+    const text = t('conflict', { cells: pairs.conflicting });
+    return { text, tone: 'fail', term: t('term.conflict'), detail: t('conflict.why') };
+  }
+  return pairs.open > 0
+    ? { ...common, text: t('choosing'), detail: t('choosing.how') }
+    : { ...common, text: mergeText('left', { cells }), detail: t('left.next', { cells }) };
+}

@@ -1,0 +1,15 @@
+import { defineMessages } from '../../../../../text/define-messages.ts';
+
+/** The headlines of a merge that only the wall and console show. */
+export const t = defineMessages({
+  'term.merge': 'MERGE',
+  'term.conflict': 'CONFLICT',
+  choosing: 'Rivals, who keeps your cell?',
+  'choosing.how': 'Your phone names your rival. Talk first, then both choose.',
+  conflict: '{cells, plural, one {# cell conflicts} other {# cells conflict}} again.',
+  'conflict.why': 'Rivals wrote different choices at once. The database cannot decide this.',
+  'left.next': 'One rule will have to decide {cells, plural, one {it} other {them all}}.',
+  vote: 'Who keeps the {cells, plural, one {last cell} other {remaining # cells}}?',
+  'vote.how': 'Vote for one rule on your phone. There is no right answer.',
+  applying: 'The rule is being applied, cell by cell.',
+});

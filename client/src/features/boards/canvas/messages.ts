@@ -1,0 +1,94 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  rule: 'The first to paint a cell keeps it.',
+
+  'term.warmUp': 'WARM-UP',
+  'term.partition': 'PARTITION',
+  'term.oneWay': 'ONE-WAY PARTITION',
+  'term.splitBrain': 'SPLIT BRAIN',
+  'term.noQuorum': 'NO QUORUM',
+  'term.unavailable': 'UNAVAILABLE',
+  'term.healed': 'HEALED',
+  'term.consistency': 'GAVE UP CONSISTENCY',
+  'term.availability': 'GAVE UP AVAILABILITY',
+  'term.concurrent': 'CONCURRENT WRITES',
+
+  lobby: 'The class will paint one picture.',
+  blank: 'A blank picture. Next, the network is cut.',
+  'warmUp.copies': 'Every phone is a node with a copy of this picture.',
+  'warmUp.copies.member': '{count} members decide. Each phone keeps a copy by watching one of them.',
+  'warmUp.copies.relay': 'Each phone paints its own copy. {count} relays pass the strokes on.',
+  'warmUp.crossed':
+    'Strokes crossed, so {cells, plural, one {# cell was} other {# cells were}} promised twice without a partition.',
+  nobodyCanPaint: 'Nobody can paint.',
+  'stopped.tooFew': 'Too few nodes are running to decide who gets a cell.',
+  'stopped.none': 'No node is running.',
+  'stopped.members':
+    '{here, plural, =0 {None of the {of} members is running.} one {Only # of the {of} members is running: no majority.} other {Only # of the {of} members are running: no majority.}}',
+  noRelay: 'Everybody paints alone.',
+  'noRelay.why': 'No relay is running, so strokes stay on the phones.',
+
+  partitioned: 'The network is cut. Paint!',
+  'partitioned.apart': 'Messages stop at the cut.',
+  'partitioned.connected': 'Some links are cut, but others still connect the nodes.',
+  oneWay: '{listener} cannot hear {speaker}, but {speaker} hears {listener}.',
+  promisedTwice:
+    '{cells, plural, one {# cell is} other {# cells are}} promised to {owners, plural, =2 {two} other {two or more}} people.',
+  'promisedTwice.apart':
+    'Each side says “yours” without hearing from the {sides, plural, =2 {other} other {others}}.',
+  'promisedTwice.oneWay': '{listener} cannot hear {speaker}, so it promises {speaker}’s cells again.',
+  'promisedTwice.sameSide': '{cells, number} more crossed within one side.',
+  'blocked.one': '{blocked} cannot paint.',
+  'blocked.oneOfTwo': '{able} can paint. {blocked} cannot.',
+  'blocked.several': '{count} of {sides} sides cannot paint.',
+  'blocked.quorum':
+    '{count, plural, one {{blocked} cannot} other {They cannot}} reach enough nodes to be sure that a cell is free.',
+  'blocked.members':
+    '{here, plural, =0 {{blocked} reaches none of the {of} members.} other {{blocked} reaches only # of the {of} members, which is not a majority.}}',
+  'blocked.owners':
+    '{count, plural, one {{blocked} cannot} other {They cannot}} reach the nodes that decide who gets a cell.',
+  'blocked.all': 'No side can reach the nodes that it needs to give away a cell.',
+  'failing.waiting': '{strokes, plural, one {# stroke is} other {# strokes are}} waiting for an answer.',
+  'failing.why': 'Some strokes need nodes that are out of reach.',
+  cutAgain: 'The network is cut again.',
+  'cutAgain.merging': 'Choices and votes are saved. Merging continues after the heal.',
+  'cutAgain.over': 'Painting is over for this picture.',
+
+  'healed.done': 'One picture again. Is your stroke in it?',
+  'healed.running': 'The network is back. Nodes are catching up.',
+  'healed.overdue': 'Some nodes have not caught up.',
+  'catchUp.agree': 'The copies agree.',
+  'catchUp.differing': 'The copies of {cells, plural, one {# cell} other {# cells}} still differ.',
+  'catchUp.waiting': '{strokes, plural, one {# stroke has} other {# strokes have}} no answer yet.',
+
+  nobodyPainted: 'Nobody painted.',
+  'nobodyPainted.next': 'Cut again for another try.',
+  noHarm: 'No harm this time.',
+  'noHarm.why': 'Nobody was turned away, and no cell was promised twice.',
+  disputed: '{owners, plural, =2 {Both} other {All}} versions were kept.',
+  'disputed.owners':
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners, so somebody must choose.',
+  'disputed.sides':
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners: {across, number} across the cut, {sameSide, number} within one side.',
+  lost: '{strokes, plural, one {# stroke was} other {# strokes were}} confirmed, then lost.',
+  'lost.answered':
+    'Every stroke was answered, but {cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'lost.twice': '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'lost.dropped': 'The copies dropped writes that had been confirmed.',
+  'lost.sides':
+    '{across, plural, one {# cell was} other {# cells were}} promised twice across the cut, and {sameSide, number} within one side.',
+  unsettled: '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'unsettled.why': 'The copies have not settled who keeps {cells, plural, one {it} other {them}}.',
+  turnedAway: '{strokes, plural, one {# stroke was} other {# strokes were}} turned away.',
+  errors: '{strokes, plural, one {# stroke} other {# strokes}} got an error.',
+  tookEffect: '{strokes, plural, one {# stroke} other {# strokes}} took effect despite the error.',
+  waited: '{strokes, plural, one {# stroke} other {# strokes}} had to wait.',
+  'noDoublePromise.guaranteed': 'No cell was promised twice.',
+  'noDoublePromise.luck': 'No cell was promised twice, but this system does not guarantee that.',
+
+  concurrent: '{cells, plural, one {# cell} other {# cells}} promised twice: neither stroke saw the other.',
+  'concurrent.why': 'Each stroke carries what its node had seen.',
+
+  price: 'The price: {cost}',
+});

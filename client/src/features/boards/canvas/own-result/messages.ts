@@ -1,0 +1,43 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+/** What became of a student’s own strokes, on their phone and in their story. */
+export const t = defineMessages({
+  'verdict.lost':
+    'You were promised {promised, plural, one {# cell} other {# cells}}. You lost {count, number}.',
+  'verdict.conflicting':
+    'You were promised {promised, plural, one {# cell} other {# cells}}. Somebody else owns {count, number} too.',
+  'verdict.error.all': 'The system turned away your {count, plural, one {stroke} other {# strokes}}.',
+  'verdict.error.some': 'The system turned away {count, number} of your {total, number} strokes.',
+  'verdict.waited': 'You waited {seconds, number} s for an answer.',
+  'verdict.late': 'You got an error, but {count, plural, one {the stroke} other {# strokes}} took effect.',
+  'verdict.kept':
+    '{promised, plural, one {You were promised # cell. You kept it.} other {You were promised # cells. You kept them.}}',
+  'verdict.taken': '{total, plural, one {Your cell was} other {Your # cells were}} already taken.',
+  'verdict.none': 'No strokes in this round since you joined.',
+  'verdict.other': 'What became of your strokes',
+
+  'result.yours': '<b>{count, number} confirmed as yours.</b>',
+  'result.kept': '<b>{count, number} kept.</b>',
+  'result.kept.rivals': '<b>{count, number} kept.</b> Somebody in {groups} lost {rivals, number} to you.',
+  'result.lost': '<b>{count, number} lost.</b> No copy has {count, plural, one {it} other {them}} any more.',
+  'result.lost.rivals': '<b>{count, number} lost.</b> Somebody in {groups} was told “yours” too, and won.',
+  'result.conflicting': '<b>{count, number} disputed.</b> Several versions are stored.',
+  'result.conflicting.rivals':
+    '<b>{count, number} disputed.</b> Somebody in {groups} was told “yours” too. Both versions are stored.',
+  'result.error': '<b>{count, number} got an error.</b> You were promised nothing.',
+  'result.waited':
+    '<b>{count, number} waited up to {seconds, number} s:</b> {kept, number} kept, {taken, number} already taken.',
+  'result.taken': '<b>{count, number} already taken.</b> Somebody else was first.',
+  'result.late': '<b>{count, number} got an error, but took effect.</b>',
+  'result.unclear': '<b>{count, number} confirmed, but not found.</b>',
+  'result.waiting': '<b>{count, number} still waiting for an answer.</b>',
+
+  'outcome.lost': '{count} of yours confirmed, then lost',
+  'outcome.conflicting': '{count} of yours disputed',
+  'outcome.error': '{count} of yours turned away',
+  'outcome.late': '{count} of yours got an error, but took effect',
+  'outcome.waited': '{count} of yours had to wait',
+  'outcome.unclear': '{count} of yours confirmed, but not found',
+  'outcome.kept': '{count} of yours kept',
+  'outcome.taken': '{count} of yours already taken',
+});

@@ -1,0 +1,46 @@
+import { OUTCOMES, type Prediction, type Reason } from '../../../../../../shared/boards/canvas/prediction.ts';
+import { premiseStatements } from '../../../../../../shared/boards/canvas/rule-statements.ts';
+import { ruleSentences } from '../../../../text/stroke-rule/rule-text.ts';
+import { t } from './messages.ts';
+
+export type PredictionTexts = {
+  /** One sentence each. Empty where `question` states the rule itself. */
+  readonly rule: readonly string[];
+  readonly question: string;
+  readonly choices: readonly string[];
+  /** Null until the question is graded. */
+  readonly reason: string | null;
+};
+
+/** The parts of a current or past question that its wording depends on. */
+type Asked = {
+  readonly text: string;
+  readonly choices: readonly string[];
+  readonly right: readonly number[] | null;
+  readonly why: string | null;
+  readonly prediction?: Prediction | undefined;
+};
+
+/** Words a canvas prediction from its facts. Whatever has none keeps its stored text. */
+export function predictionTexts({ text, choices, right, why, prediction }: Asked): PredictionTexts {
+  if (prediction === undefined) return { rule: [], question: text, choices, reason: why };
+  const { premise, reason } = prediction;
+  const isMarked = right?.some((clusters) => clusters > 0) === true;
+  return {
+    rule: premise === null ? [] : ruleSentences(premiseStatements(premise)),
+    question: premise === null ? text : t('question'),
+    choices: OUTCOMES.map((outcome) => t(`choice.${outcome}`)),
+    reason: why === null || reason === null ? why : reasonText(reason, isMarked),
+  };
+}
+
+/** The question with its stored text replaced, for lists and cards that show any kind of question. */
+export function withPredictionTexts<Question extends Asked>(asked: Question): Question {
+  const { rule, question, choices, reason } = predictionTexts(asked);
+  return { ...asked, text: [...rule, question].join(' '), choices, why: reason };
+}
+
+function reasonText(reason: Reason, isMarked: boolean): string {
+  const text = t(`reason.${reason.kind}`, { side: '', voters: 0, of: 0, count: 0, ...reason });
+  return isMarked ? text : t('unmarked', { reason: text });
+}

@@ -1,0 +1,54 @@
+import { fatesOf } from '../../../../../shared/analysis/fates/fates.ts';
+import type { Fates } from '../../../../../shared/analysis/fates/model.ts';
+import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
+import { hasCut } from '../../../../../shared/round/network.ts';
+import { resultOf, type PictureResult } from '../../../../../shared/boards/canvas/results.ts';
+import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
+import type { Clock } from '../../../../base/clock.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import { Painters } from './painters.ts';
+
+/** The pause between two results, in real milliseconds. It also paces a merge. */
+const REFRESH_MS = 300;
+/** A large class's fates take long while it merges, so they are reused for this multiple of their cost. */
+const FATES_COST_FACTOR = 10;
+
+/** One picture in one cluster. All of it can be rebuilt from the recording. */
+export class ClusterPicture {
+  readonly picture: Picture;
+  readonly painters: Painters;
+  readonly #cluster: Cluster;
+  readonly #clock: Clock;
+  #result: PictureResult | null = null;
+  #dueAt = -Infinity;
+  #fates: { readonly fates: Fates; readonly expiresAt: number } | null = null;
+
+  constructor(cluster: Cluster, { picture, budget }: CanvasRound, clock: Clock) {
+    this.picture = picture;
+    this.painters = new Painters(cluster, picture, budget);
+    this.#cluster = cluster;
+    this.#clock = clock;
+  }
+
+  get result(): PictureResult {
+    return (this.#result ??= resultOf(this.#cluster.sequencer.simulation, this.picture));
+  }
+
+  /** Returns false if it is too soon. During a partition the result stays, or phones would learn of the other side. */
+  refresh(): boolean {
+    const { simulation } = this.#cluster.sequencer;
+    if (this.#clock.now() < this.#dueAt) return false;
+    if (!hasCut(simulation.world)) this.#result = resultOf(simulation, this.picture, this.#recentFates());
+    this.#dueAt = this.#clock.now() + REFRESH_MS;
+    return true;
+  }
+
+  #recentFates(): Fates {
+    const start = this.#clock.now();
+    if (this.#fates === null || start >= this.#fates.expiresAt) {
+      const fates = fatesOf(this.#cluster.sequencer.simulation);
+      this.#fates = { fates, expiresAt: start + FATES_COST_FACTOR * (this.#clock.now() - start) };
+    }
+    return this.#fates.fates;
+  }
+}

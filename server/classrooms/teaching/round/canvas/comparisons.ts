@@ -1,0 +1,84 @@
+import type { Comparison, StrokeOutcome } from '../../../../../shared/boards/canvas/comparison.ts';
+import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
+import { isStroke, stepsOf } from '../../../../../shared/boards/canvas/replay-strokes.ts';
+import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
+import type { Clock } from '../../../../base/clock.ts';
+import { entriesOf } from '../../../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import type { Jobs } from '../../../../jobs/pool.ts';
+import type { Store } from '../../../../stores/store.ts';
+import type { ActHistory } from '../../../state/act-history.ts';
+
+export interface ComparisonDeps {
+  readonly history: ActHistory;
+  readonly store: Store;
+  readonly jobs: Jobs;
+  readonly clock: Clock;
+}
+
+/** Replays a picture's strokes on the systems of the ready set-ups, and stores the result with the act. */
+export class Comparisons {
+  readonly #deps: ComparisonDeps;
+  #attempt: { readonly picture: number; hasFailed: boolean } | null = null;
+
+  constructor(deps: ComparisonDeps) {
+    this.#deps = deps;
+  }
+
+  of({ number }: Picture): Comparison | 'failed' | null {
+    const { comparison } = this.#deps.history.current;
+    if (comparison?.picture.number === number) return comparison;
+    return this.#attempt?.picture === number && this.#attempt.hasFailed ? 'failed' : null;
+  }
+
+  allowRetry(): void {
+    if (this.#attempt?.hasFailed === true) this.#attempt = null;
+  }
+
+  /** Tries once for each picture. Throws StoreError, and what `Jobs.run` throws. */
+  async prepare(cluster: Cluster, picture: Picture): Promise<void> {
+    // Release 0.5.0 stored comparisons without each stroke's outcomes, so those are replayed once more.
+    const isStored = this.#deps.history.current.strokeOutcomes?.picture === picture.number;
+    if (this.#attempt?.picture === picture.number || isStored) return;
+    const attempt = { picture: picture.number, hasFailed: false };
+    this.#attempt = attempt;
+    try {
+      await this.#compare(cluster, picture);
+    } catch (error) {
+      attempt.hasFailed = true;
+      throw error;
+    }
+  }
+
+  async #compare(cluster: Cluster, picture: Picture): Promise<void> {
+    const { history, store, jobs, clock } = this.#deps;
+    const { header } = cluster.sequencer.simulation;
+    const steps = stepsOf(await entriesOf(store, cluster, clock), picture);
+    const strokes = steps.filter(isStroke);
+    const runs: Comparison['runs'] = [];
+    const byStroke = new Map<string, { painter: string; cell: number; outcomes: StrokeOutcome[] }>();
+    // One job per replay keeps a large class within the time limit.
+    for (const { system } of CANVAS_SETUPS) {
+      if (history.current.canvas?.picture.number !== picture.number) return;
+      const replay = await jobs.run('replayStrokes', { header, system, picture, steps }, [header.engine]);
+      const control = await jobs.run('replayStrokes', { header, system, picture, steps: strokes }, [
+        header.engine,
+      ]);
+      for (const { painter, cell, outcome } of replay.strokes) {
+        const key = `${cell} ${painter}`;
+        const stroke = byStroke.get(key) ?? { painter, cell, outcomes: CANVAS_SETUPS.map(() => 'unclear') };
+        stroke.outcomes[runs.length] = outcome;
+        byStroke.set(key, stroke);
+      }
+      runs.push({ ...replay.run, control: control.run.costs });
+    }
+    await history.changeCurrent(({ canvas }) =>
+      canvas?.picture.number === picture.number
+        ? {
+            comparison: { picture, strokes: strokes.length, runs },
+            strokeOutcomes: { picture: picture.number, strokes: [...byStroke.values()] },
+          }
+        : {},
+    );
+  }
+}

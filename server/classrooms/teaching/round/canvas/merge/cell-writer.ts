@@ -1,0 +1,85 @@
+import { isRunning } from '../../../../../../shared/analysis/situation.ts';
+import { lookUp } from '../../../../../../shared/base/table.ts';
+import { cellKey, cellOf, type Picture } from '../../../../../../shared/boards/canvas/picture.ts';
+import { groupBy } from '../../../../../../shared/checker/history.ts';
+import type { World } from '../../../../../../shared/engine/api.ts';
+import type { NodeId, OperationRecord } from '../../../../../../shared/sim/operation.ts';
+import type { Cluster } from '../../../../../clusters/cluster.ts';
+import { writeMerges } from '../../../write-merges.ts';
+
+/** A version to keep, and the node that should write it. */
+export type CellWrite = { readonly keep: string; readonly node: NodeId };
+
+/** The time for a merge to reach the other nodes, and the longest wait for its answer. Virtual milliseconds. */
+const SPREAD_MS = 300;
+const ANSWER_MAX_MS = 15_000;
+
+/** Sends the merge requests for a picture's cells. It knows those that were recorded when it was created. */
+export class CellWriter {
+  readonly #cluster: Cluster;
+  readonly #picture: Picture;
+  readonly #merges: ReadonlyMap<number | null, readonly OperationRecord[]>;
+  #running: readonly NodeId[] | null = null;
+
+  constructor(cluster: Cluster, picture: Picture) {
+    this.#cluster = cluster;
+    this.#picture = picture;
+    const merges = this.#world.operations.filter(({ kind }) => kind === 'merge');
+    this.#merges = groupBy(merges, ({ key }) => cellOf(key, picture));
+  }
+
+  /** Whether a merge of the cell is so recent that the picture may not show its effect yet. */
+  isSpreading(cell: number): boolean {
+    return this.#mergesOf(cell).some(
+      ({ invoked, returned }) => (returned ?? invoked + ANSWER_MAX_MS) + SPREAD_MS > this.#world.now,
+    );
+  }
+
+  /** What the nodes that merged a cell hold now. Concurrent versions show there first. */
+  versionsAtWriters(cell: number): string[] {
+    const key = cellKey(this.#picture, cell);
+    return this.#mergesOf(cell)
+      .filter(({ node }) => isRunning(this.#world, node))
+      .flatMap(({ node }) => lookUp(this.#world.view(node).data, key)?.values ?? [])
+      .flatMap((value) => (value === null ? [] : String(value)));
+  }
+
+  countMerges(cell: number): number {
+    return this.#mergesOf(cell).length;
+  }
+
+  /** Each earlier merge of the cell gives these writes new request IDs, so a failed one can be retried. */
+  settle(cell: number, ...writes: CellWrite[]): Promise<boolean> {
+    return this.#write(cell, `${this.countMerges(cell)}-keep`, writes);
+  }
+
+  /** Writes several versions at the same moment. The request IDs are fixed, so a cell gets these writes once. */
+  writeConcurrently(cell: number, writes: readonly CellWrite[]): Promise<boolean> {
+    return this.#write(cell, 'pair', writes);
+  }
+
+  get #world(): World {
+    return this.#cluster.sequencer.simulation.world;
+  }
+
+  #mergesOf(cell: number): readonly OperationRecord[] {
+    return this.#merges.get(cell) ?? [];
+  }
+
+  /** Resolves to whether the writes are recorded. Throws OutcomeUnknown. */
+  async #write(cell: number, attempt: string, writes: readonly CellWrite[]): Promise<boolean> {
+    const key = cellKey(this.#picture, cell);
+    // One node would put two writes in order, so each needs its own. Another stands in for a node that is down.
+    const running = (this.#running ??= this.#world.nodes.filter((node) => isRunning(this.#world, node)));
+    const own = writes.map(({ node }, i) =>
+      running.includes(node) && writes.findIndex((write) => write.node === node) === i ? node : undefined,
+    );
+    const standIns = running.filter((node) => !own.includes(node));
+    const merges = writes.flatMap(({ keep }, i) => {
+      const node = own[i] ?? standIns.shift() ?? running[0];
+      return node === undefined ? [] : [{ node, operation: { kind: 'merge', key, value: keep } as const }];
+    });
+    if (merges.length === 0) return false;
+    return (await writeMerges(this.#cluster, `cell-${this.#picture.number}-${cell}-${attempt}`, merges)).ok;
+  }
+}

@@ -1,0 +1,108 @@
+import { hasCut } from '../../../../../shared/round/network.ts';
+import type { PictureResult } from '../../../../../shared/boards/canvas/results.ts';
+import {
+  dropOutRecordOf,
+  roundCutOf,
+  roundMergeOf,
+  roundQuorumOf,
+  roundResultOf,
+  type DropOutRecord,
+  type RoundRecord,
+} from '../../../../../shared/boards/canvas/round-record.ts';
+import { isRevealed } from '../../../../../shared/round/phases.ts';
+import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import type { ActHistory } from '../../../state/act-history.ts';
+
+export interface RoundRecorderDeps {
+  readonly history: ActHistory;
+  readonly resultIn: (cluster: Cluster, round: CanvasRound) => PictureResult;
+}
+
+/** An act keeps this many rounds. A cluster's earlier ones leave its story. */
+const ROUNDS_MAX = 200;
+
+/** Stores each round and the drop-out step with their act as the wall showed them, for the class's story. */
+export class RoundRecorder {
+  readonly #deps: RoundRecorderDeps;
+  /** For each cluster, the partition, result or drop-out that was looked at last. */
+  readonly #seen = new WeakMap<Cluster, string | PictureResult>();
+
+  constructor(deps: RoundRecorderDeps) {
+    this.#deps = deps;
+  }
+
+  /** Throws StoreError, and then tries again at the next call. */
+  async update(cluster: Cluster, round: CanvasRound): Promise<void> {
+    const { history } = this.#deps;
+    const { rounds } = history.current;
+    // An act that an earlier release began has unrecorded rounds, so its story replays all of them.
+    if (rounds === undefined && cluster.sequencer.simulation.world.operations.length > 0) return;
+    const isThis = (one: RoundRecord): boolean =>
+      one.cluster === cluster.id && one.picture.number === round.picture.number;
+    const record = this.#nextRecord(cluster, round, rounds?.find(isThis));
+    const isDropOutDue = round.phase === 'drop-out' && this.#hasNewDropOut(cluster);
+    if (record === null && !isDropOutDue && rounds !== undefined) return;
+    try {
+      await history.changeCurrent(({ clusters, rounds: stored = [], dropOuts = [] }) => {
+        if (!clusters.includes(cluster.id)) return {};
+        if (isDropOutDue) return { rounds: stored, dropOuts: withDropOut(dropOuts, cluster) };
+        if (record === null) return { rounds: stored };
+        const index = stored.findIndex(isThis);
+        return { rounds: index === -1 ? [...stored, record].slice(-ROUNDS_MAX) : stored.with(index, record) };
+      });
+    } catch (error) {
+      this.#seen.delete(cluster);
+      throw error;
+    }
+  }
+
+  /** Null if there is nothing new. */
+  #nextRecord(cluster: Cluster, round: CanvasRound, stored: RoundRecord | undefined): RoundRecord | null {
+    const { simulation } = cluster.sequencer;
+    const { phase, picture } = round;
+    if (phase === 'paint' && hasCut(simulation.world)) {
+      const faults = simulation.world.faults.map(({ id }) => id).join();
+      if (!this.#isNew(cluster, `${picture.number}: ${faults}: ${simulation.world.leaders.length}`))
+        return null;
+      const cut = roundCutOf(simulation, picture);
+      // A partition that is healed link by link keeps the sides that it had.
+      const isLesser = stored !== undefined && cut.sides.length < stored.cut.sides.length;
+      if (isLesser) return null;
+      const quorum = roundQuorumOf(simulation, stored?.quorum);
+      return { cluster: cluster.id, picture, cut, ...(quorum !== undefined && { quorum }) };
+    }
+    if (!isRevealed(phase) || stored === undefined) return null;
+    const result = this.#deps.resultIn(cluster, round);
+    if (!this.#isNew(cluster, result)) return null;
+    if (stored.result === undefined)
+      return phase === 'reveal' ? { ...stored, result: roundResultOf(result, simulation) } : null;
+    const merge = roundMergeOf(stored.result, result.cells, simulation.now);
+    return merge === null || merge.winners.join() === stored.merge?.winners.join()
+      ? null
+      : { ...stored, merge };
+  }
+
+  #hasNewDropOut(cluster: Cluster): boolean {
+    const stored = this.#deps.history.current.dropOuts?.find((one) => one.cluster === cluster.id);
+    const record = dropOutRecordOf(cluster.sequencer.simulation, stored);
+    return record !== null && this.#isNew(cluster, JSON.stringify(record));
+  }
+
+  #isNew(cluster: Cluster, state: string | PictureResult): boolean {
+    if (this.#seen.get(cluster) === state) return false;
+    this.#seen.set(cluster, state);
+    return true;
+  }
+}
+
+function withDropOut(
+  records: readonly DropOutRecord[],
+  { id, sequencer }: Cluster,
+): readonly DropOutRecord[] {
+  const record = dropOutRecordOf(
+    sequencer.simulation,
+    records.find(({ cluster }) => cluster === id),
+  );
+  return record === null ? records : [...records.filter(({ cluster }) => cluster !== id), record];
+}

@@ -1,0 +1,153 @@
+import { hubsIn, type Hubs } from '../../analysis/hubs.ts';
+import { namedSides } from '../../analysis/narrative/partition.ts';
+import { withStranded } from '../../analysis/sides.ts';
+import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
+import type { Simulation, World } from '../../engine/api.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { canHear } from './panels.ts';
+import { catchUpOf, resultOf, type CatchUp } from './results.ts';
+import { hasCut } from '../../round/network.ts';
+import { isMerging, type CanvasRound } from './round.ts';
+import { isRevealed } from '../../round/phases.ts';
+import { strokeRuleOf } from './stroke-rule.ts';
+import { hasError, isDelayed, promisedTwice, rivalStrokes, strokesIn, type Stroke } from './strokes.ts';
+import { rivalryOf, verdictOn, type Rivalry, type RoundVerdict, type Unanswered } from './verdict.ts';
+
+type Side = ReturnType<typeof namedSides>[number];
+
+/** A cut that stops only the speaker's messages to the listener. */
+export type OneWayCut = { readonly listener: string; readonly speaker: string };
+
+type Partition = {
+  readonly sides: number;
+  readonly oneWay: OneWayCut | null;
+  /** Each stroke carries what its node had seen, as with vector clocks. */
+  readonly tracksCausality: boolean;
+};
+
+/** A large class's quorum is counted in members, however many phones there are. */
+type MemberCount = { readonly here: number; readonly of: number };
+
+/** The most important fact about a round. */
+export type CanvasHeadline =
+  | { readonly kind: 'lobby' | 'blank' }
+  | { readonly kind: 'warm-up'; readonly promisedTwice: number; readonly hubs: Hubs | null }
+  | { readonly kind: 'stopped'; readonly isAnyNodeRunning: boolean; readonly members: MemberCount | null }
+  | { readonly kind: 'no-relay' }
+  | ({ readonly kind: 'partitioned' } & Partition)
+  /** `cells` span the cut. `sameSide`: further cells, whose strokes crossed within one side. */
+  | ({ readonly kind: 'promised-twice'; readonly sameSide: number } & Partition & Rivalry)
+  | {
+      readonly kind: 'blocked';
+      /** The names of the sides that cannot paint, and of those that can. */
+      readonly blocked: readonly string[];
+      readonly able: readonly string[];
+      readonly sides: number;
+      readonly lacksQuorum: boolean;
+      /** Those on the first blocked side, if it lacks a majority of them. */
+      readonly members: MemberCount | null;
+      readonly oneWay: OneWayCut | null;
+    }
+  | ({ readonly kind: 'failing' } & Unanswered)
+  | { readonly kind: 'cut-again'; readonly isMerging: boolean }
+  | ({ readonly kind: 'healed' } & CatchUp)
+  | RoundVerdict;
+
+/** What the wall and the console say about a round. Until the reveal, it does not say whose strokes are kept. */
+export function canvasHeadline(
+  { phase, picture }: Pick<CanvasRound, 'phase' | 'picture'>,
+  simulation: Simulation,
+  situation: ClusterStatus,
+): CanvasHeadline {
+  const strokes = strokesIn(simulation.world.operations, picture);
+  if (hasCut(simulation.world))
+    // If nobody has painted, the cut is about to open a new picture.
+    return isRevealed(phase) && strokes.length > 0
+      ? { kind: 'cut-again', isMerging: isMerging(phase) }
+      : duringPartition(strokes, simulation, situation);
+  if (isRevealed(phase)) return verdictOn(resultOf(simulation, picture), simulation);
+  if (phase === 'catch-up' || (phase === 'paint' && strokes.length > 0))
+    return { kind: 'healed', ...catchUpOf(simulation, situation, picture) };
+  if (phase === 'lobby') return { kind: 'lobby' };
+  if (phase === 'predict' || phase === 'paint') return { kind: 'blank' };
+  const hubs = hubsIn(simulation);
+  if (hubs?.kind === 'relay' && !hubs.nodes.some((node) => isRunning(simulation.world, node)))
+    return { kind: 'no-relay' };
+  if (situation.headline !== 'no-quorum' && situation.headline !== 'down')
+    return { kind: 'warm-up', promisedTwice: promisedTwice(strokes).size, hubs };
+  const [side] = situation.sides;
+  const members = side === undefined ? null : membersAmong(side.nodes, simulation);
+  return { kind: 'stopped', isAnyNodeRunning: side !== undefined, members };
+}
+
+/** Null unless the cluster has members and caches, and these running nodes include no majority of the members. */
+function membersAmong(nodes: readonly NodeId[], simulation: Simulation): MemberCount | null {
+  const hubs = hubsIn(simulation);
+  if (hubs?.kind !== 'member') return null;
+  const here = hubs.nodes.filter((node) => nodes.includes(node)).length;
+  return 2 * here > hubs.nodes.length ? null : { here, of: hubs.nodes.length };
+}
+
+function duringPartition(
+  strokes: readonly Stroke[],
+  simulation: Simulation,
+  situation: ClusterStatus,
+): CanvasHeadline {
+  const { world, now } = simulation;
+  const sides = namedSides(simulation, withStranded(situation, simulation));
+  const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
+  const oneWay = situation.sides.length === 2 ? oneWayCutBetween(sides, world) : null;
+
+  const tracksCausality = strokeRuleOf(simulation.plan)?.heal === 'replaces-seen';
+  const partition = { sides: sides.length, oneWay, tracksCausality };
+
+  const rivals = [...rivalStrokes(strokes).values()];
+  // A node that is down is on no side, so its group stands for it.
+  const sideOfStroke = ({ operation, group }: Stroke): Side | string =>
+    sideOf.get(operation.node) ?? sides.find(({ name }) => name === group) ?? group;
+  const across = rivals.filter((owners) => new Set(owners.map(sideOfStroke)).size > 1);
+  if (sides.length > 1 && across.length > 0)
+    return {
+      kind: 'promised-twice',
+      ...rivalryOf(across),
+      sameSide: rivals.length - across.length,
+      ...partition,
+    };
+
+  const isTroubled = (stroke: Stroke): boolean => hasError(stroke) || isDelayed(stroke, now);
+  const strokesOn = (side: Side): Stroke[] =>
+    strokes.filter(({ operation }) => sideOf.get(operation.node) === side);
+  // A node may answer “taken” from its own copy, which does not show that it can paint.
+  const lastAttemptOn = (side: Side): Stroke | undefined =>
+    strokesOn(side).findLast((stroke) => isTroubled(stroke) || stroke.answer === 'yours');
+  const blocked = sides.filter(
+    (side) => side.ability === 'cannot' && lastAttemptOn(side)?.answer !== 'yours',
+  );
+  // Saying it before they have tried would keep them from trying.
+  if (blocked.some((side) => lastAttemptOn(side) !== undefined)) {
+    const able = sides.filter((side) => {
+      const own = strokesOn(side);
+      return side.ability === 'can' && (own.some(({ answer }) => answer === 'yours') || !own.some(hasError));
+    });
+    return {
+      kind: 'blocked',
+      blocked: blocked.map(({ name }) => name),
+      able: able.map(({ name }) => name),
+      sides: sides.length,
+      lacksQuorum: blocked.every(({ lacksQuorum }) => lacksQuorum),
+      members: membersAmong(blocked[0]?.nodes ?? [], simulation),
+      oneWay,
+    };
+  }
+  // A system may serve plain writes on a side, or some of the cells, and still fail strokes there.
+  const errors = strokes.filter(hasError).length;
+  const waiting = strokes.filter((stroke) => stroke.answer === 'waiting' && isDelayed(stroke, now)).length;
+  return errors + waiting > 0 ? { kind: 'failing', errors, waiting } : { kind: 'partitioned', ...partition };
+}
+
+function oneWayCutBetween(sides: readonly Side[], world: World): OneWayCut | null {
+  const [one, other] = sides;
+  if (one === undefined || other === undefined || sides.length > 2) return null;
+  if (canHear(world, one.nodes, other.nodes)) return { listener: other.name, speaker: one.name };
+  return canHear(world, other.nodes, one.nodes) ? { listener: one.name, speaker: other.name } : null;
+}

@@ -1,0 +1,142 @@
+import { fatesOf } from '../../analysis/fates/fates.ts';
+import type { Fate, Fates } from '../../analysis/fates/model.ts';
+import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { distinctData } from '../../engine/key-snapshot.ts';
+import { expectedReplicas } from '../../engine/replicas.ts';
+import { CATCH_UP_MAX_MS, hasCut } from '../../round/network.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { hubsOf } from '../../systems/common/hubs/layout.ts';
+import { cellKey, cellOf, cellsIn, type Cells, type Picture } from './picture.ts';
+import { strokesIn, type Stroke } from './strokes.ts';
+
+export type JudgedStroke = Stroke & { readonly fate: Fate };
+
+/** A cell with several versions. `merges`: how many merges of it have had time to spread. */
+export type CellConflict = {
+  readonly cell: number;
+  readonly versions: readonly string[];
+  readonly merges: number;
+};
+
+/** What has become of a picture. Wall, phones, grades and the comparison all read this. */
+export type PictureResult = {
+  readonly cells: Cells;
+  readonly strokes: readonly JudgedStroke[];
+  readonly conflicts: readonly CellConflict[];
+};
+
+/** Where every node has every cell, this many stand for all. */
+const SAMPLE_NODES = 3;
+/** Virtual milliseconds. */
+const MERGE_SPREAD_MS = 300;
+
+/** Whether every node stores every cell. */
+export function hasFullCopies(simulation: Simulation, picture: Picture): boolean {
+  return expectedReplicas(simulation)(cellKey(picture, 0)).length === simulation.world.nodes.length;
+}
+
+/** The running ones of these nodes whose copies stand for all of them. Hubs get each stroke first. */
+export function sampleOf(simulation: Simulation, nodes: readonly NodeId[], picture: Picture): NodeId[] {
+  const running = nodes.filter((node) => isRunning(simulation.world, node));
+  const hubs = hubsOf(simulation.world.nodes, simulation.plan.knobs);
+  if (hubs.length > 0) {
+    const own = hubs.filter((hub) => running.includes(hub));
+    // Nodes without a hub do not replicate with each other.
+    return own.length > 0 ? own : running;
+  }
+  const stride = hasFullCopies(simulation, picture) ? Math.ceil(running.length / SAMPLE_NODES) : 1;
+  return running.filter((_, i) => i % stride === 0);
+}
+
+/** `basis`: all that the result was computed from. */
+const lastResults = new WeakMap<
+  Simulation,
+  { readonly basis: readonly unknown[]; readonly result: PictureResult }
+>();
+
+/**
+ * While no request is open or spreading, this returns the same object until something changes. `fates` cost far more
+ * than the rest, so a caller may pass slightly older ones.
+ */
+export function resultOf(
+  simulation: Simulation,
+  picture: Picture,
+  fates: Fates = fatesOf(simulation),
+): PictureResult {
+  const { world, now } = simulation;
+  const views = sampleOf(simulation, world.nodes, picture).map((node) => world.view(node));
+  const isSettled = world.operations.every(({ returned }) => (returned ?? now) + MERGE_SPREAD_MS <= now);
+  const basis = [
+    picture.number,
+    picture.size,
+    world.operations.length,
+    isSettled,
+    fates,
+    ...distinctData(views),
+  ];
+  const last = lastResults.get(simulation);
+  if (isSettled && last?.basis.length === basis.length && last.basis.every((part, i) => part === basis[i]))
+    return last.result;
+  const result = judgePicture(simulation, picture, cellsIn(views, picture), fates);
+  lastResults.set(simulation, { basis, result });
+  return result;
+}
+
+function judgePicture(
+  { world, now }: Simulation,
+  picture: Picture,
+  cells: Cells,
+  fates: Fates,
+): PictureResult {
+  const strokes = strokesIn(world.operations, picture).map((stroke): JudgedStroke => {
+    const { operation, cell, group, painter, answer, waitedMs } = stroke;
+    const versions = cells[cell] ?? [];
+    const value = String(operation.value);
+    // Two merges that disagree each keep a stroke, and neither has won yet.
+    const isSibling = versions.includes(value) && versions.some((version) => version !== value);
+    const fate = isSibling ? 'conflicting' : (fates.get(operation.id)?.fate ?? 'unknown');
+    // A spread costs several times as much.
+    return { operation, cell, group, painter, answer, waitedMs, fate };
+  });
+  const merges = new Map<string, number>();
+  for (const { kind, key, returned } of world.operations)
+    if (kind === 'merge' && (returned ?? now) + MERGE_SPREAD_MS <= now)
+      merges.set(key, (merges.get(key) ?? 0) + 1);
+  const conflicts = cells.flatMap((versions, cell) =>
+    versions.length > 1
+      ? [{ cell, versions: [...new Set(versions)], merges: merges.get(cellKey(picture, cell)) ?? 0 }]
+      : [],
+  );
+  return { cells, strokes, conflicts };
+}
+
+export function lostStrokes({ strokes }: PictureResult): JudgedStroke[] {
+  return strokes.filter(({ fate }) => fate === 'lost');
+}
+
+export function isRepeatConflict({ merges, versions }: CellConflict): boolean {
+  return merges > 1 && versions.length > 1;
+}
+
+/** What is left to happen after a heal: cells whose copies differ, and strokes without an answer. */
+export type CatchUp = {
+  readonly differing: number;
+  readonly waiting: number;
+  readonly state: 'running' | 'done' | 'overdue';
+};
+
+export function catchUpOf(
+  { world, now }: Simulation,
+  { divergedKeys }: ClusterStatus,
+  picture: Picture,
+): CatchUp {
+  const differing = divergedKeys.filter((key) => cellOf(key, picture) !== null).length;
+  const waiting = strokesIn(world.operations, picture).filter(({ answer }) => answer === 'waiting').length;
+  if (differing + waiting === 0 && !hasCut(world)) return { differing, waiting, state: 'done' };
+  return {
+    differing,
+    waiting,
+    state: now - (world.wholeSince ?? now) < CATCH_UP_MAX_MS ? 'running' : 'overdue',
+  };
+}

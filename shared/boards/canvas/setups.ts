@@ -1,0 +1,23 @@
+import type { ClusterKind } from '../../round/ready-form.ts';
+
+/** The live class's three rounds. In each of these systems every node holds the data, so every student has a part. */
+export const CANVAS_SETUPS = [
+  { id: 'quorum-loss', system: 'etcd', workload: 'canvas' },
+  { id: 'split-brain', system: 'last-write-wins', workload: 'canvas' },
+  { id: 'merge', system: 'vector-clock', workload: 'canvas' },
+] as const;
+export type CanvasSetup = (typeof CANVAS_SETUPS)[number];
+
+export function canvasSetupOf(cluster: ClusterKind): CanvasSetup | null {
+  return (
+    CANVAS_SETUPS.find(
+      ({ system, workload }) => system === cluster.system && workload === cluster.workload,
+    ) ?? null
+  );
+}
+
+/** Null after the last one, and for any other cluster. */
+export function nextSetupAfter(cluster: ClusterKind): CanvasSetup | null {
+  const setup = canvasSetupOf(cluster);
+  return setup === null ? null : (CANVAS_SETUPS[CANVAS_SETUPS.indexOf(setup) + 1] ?? null);
+}

@@ -1,0 +1,86 @@
+import * as v from 'valibot';
+import type { Simulation } from '../../engine/api.ts';
+import { harmOf } from './harm.ts';
+import { authorOf } from './picture.ts';
+import type { PictureResult } from './results.ts';
+import { wasCutBetweenGroups } from './sides.ts';
+import { preventsDoublePromise } from './stroke-rule.ts';
+import { hasError, rivalStrokes } from './strokes.ts';
+
+/** Cells with several owners. `mostOwners`: of any one of them. */
+const Rivalry = v.strictObject({ cells: v.number(), mostOwners: v.number() });
+export type Rivalry = v.InferOutput<typeof Rivalry>;
+
+/** Strokes that got an error, and those that have no answer yet. */
+const Unanswered = v.strictObject({ errors: v.number(), waiting: v.number() });
+export type Unanswered = v.InferOutput<typeof Unanswered>;
+
+/** Of the cells with several owners, those whose strokes crossed within one side. Missing if none is known to have. */
+const sameSide = v.optional(v.number());
+
+/** The headline of a round's reveal. Classroom files store it. */
+export const RoundVerdict = v.variant('kind', [
+  v.strictObject({ kind: v.picklist(['nobody-painted', 'no-harm']) }),
+  v.strictObject({ kind: v.literal('disputed'), ...Rivalry.entries, ...Unanswered.entries, sameSide }),
+  v.strictObject({
+    kind: v.literal('lost'),
+    strokes: v.number(),
+    promisedTwice: v.number(),
+    ...Unanswered.entries,
+    sameSide,
+  }),
+  v.strictObject({ kind: v.literal('unsettled'), cells: v.number() }),
+  v.strictObject({
+    kind: v.picklist(['errors', 'waited']),
+    strokes: v.number(),
+    /** Strokes that were stored although they got an error. */
+    tookEffect: v.number(),
+    /** The system's rule, and not luck, kept a cell from being promised twice. */
+    isGuaranteed: v.boolean(),
+  }),
+]);
+export type RoundVerdict = v.InferOutput<typeof RoundVerdict>;
+
+export function verdictOn(result: PictureResult, simulation: Simulation): RoundVerdict {
+  const { now, plan } = simulation;
+  const { strokes, conflicts } = result;
+  if (strokes.length === 0) return { kind: 'nobody-painted' };
+  const harm = harmOf(result, now);
+  const rivals = [...rivalStrokes(strokes).values()];
+  const twice = rivals.length;
+  const countSameSide = (groupsByCell: readonly string[][]): { sameSide?: number } => {
+    const count = groupsByCell.filter((groups) => new Set(groups).size === 1).length;
+    return count > 0 && wasCutBetweenGroups(simulation, strokes) ? { sameSide: count } : {};
+  };
+  const unanswered = {
+    errors: strokes.filter(hasError).length,
+    waiting: strokes.filter(({ answer }) => answer === 'waiting').length,
+  };
+  if (harm?.kind === 'disputed')
+    return {
+      kind: harm.kind,
+      ...rivalryOf(conflicts.map(({ versions }) => versions)),
+      ...unanswered,
+      ...countSameSide(conflicts.map(({ versions }) => versions.map((value) => authorOf(value).group))),
+    };
+  if (harm?.kind === 'lost')
+    return {
+      kind: harm.kind,
+      strokes: harm.cases.length,
+      promisedTwice: twice,
+      ...unanswered,
+      ...countSameSide(rivals.map((owners) => owners.map(({ group }) => group))),
+    };
+  if (twice > 0) return { kind: 'unsettled', cells: twice };
+  if (harm === null) return { kind: 'no-harm' };
+  return {
+    kind: harm.kind,
+    strokes: harm.cases.length,
+    tookEffect: strokes.filter((stroke) => hasError(stroke) && stroke.fate === 'kept').length,
+    isGuaranteed: preventsDoublePromise(plan),
+  };
+}
+
+export function rivalryOf(owners: readonly (readonly unknown[])[]): Rivalry {
+  return { cells: owners.length, mostOwners: Math.max(...owners.map(({ length }) => length)) };
+}

@@ -81,7 +81,14 @@ const builtFiles = [
   'client/solo.html',
   'client/report/replay.js',
 ];
-const sourceFolders = ['client', 'docs', 'server', 'shared', 'scripts/support/manual'];
+const sourceFolders = [
+  'client',
+  'docs',
+  'server',
+  'shared',
+  'scripts/support/manual',
+  'scripts/support/messages',
+];
 const sourceFiles = [
   'package.json',
   'package-lock.json',

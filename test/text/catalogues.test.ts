@@ -2,15 +2,24 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from '@messageformat/parser';
 import { describe, expect, test } from 'vitest';
+import { findCatalogues, readCatalogue } from '../../scripts/support/messages/catalogue-files.ts';
+import { pseudoTranslate } from '../../scripts/support/messages/pseudo-language.ts';
 import {
-  readCatalogue,
+  entriesOf,
   readTranslation,
   translatedLanguages,
-} from '../../scripts/support/messages/catalogue-files.ts';
-import { pseudoTranslate } from '../../scripts/support/messages/pseudo-language.ts';
+  translatedMessages,
+  translationPath,
+  updateTranslation,
+} from '../../scripts/support/messages/translation-files.ts';
 import { REFUSAL_REASONS } from '../../shared/wire/refusal-reasons.ts';
 
-const root = path.join(import.meta.dirname, '../../client/src');
+const client = path.join(import.meta.dirname, '../../client');
+const root = path.join(client, 'src');
+const translations = translatedLanguages(client).map((language) => ({
+  language,
+  translation: readTranslation(translationPath(client, language)),
+}));
 const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) =>
   /\.(ts|svelte)$/.test(file),
 );
@@ -126,14 +135,30 @@ describe.each(catalogues)('%s', (catalogue) => {
     );
     expect(translationProblems(english, english, 'en')).toEqual([]);
     expect(translationProblems(english, pseudo, 'en')).toEqual([]);
-    for (const language of translatedLanguages(file))
-      expect(translationProblems(english, readTranslation(file, language), language), language).toEqual([]);
+    for (const { language, translation } of translations)
+      expect(
+        translationProblems(english, translatedMessages(translation, file, english), language),
+        language,
+      ).toEqual([]);
   });
 
   test('has only keys that are used', () => {
     expect(unusedKeys(catalogue, Object.keys(readCatalogue(file)))).toEqual([]);
   });
 });
+
+test.each(translations)(
+  '$language.po lists every English message; run `npm run translations` if not',
+  ({ translation }) => {
+    const messagesIn = (file) =>
+      entriesOf(file)
+        .map(({ msgctxt, msgid }) => `${msgctxt} ${msgid}`)
+        .sort();
+    expect(messagesIn(translation)).toEqual(
+      messagesIn(updateTranslation(translation, findCatalogues(client))),
+    );
+  },
+);
 
 test('a translation’s mistakes are found', () => {
   const english = {

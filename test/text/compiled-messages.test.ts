@@ -16,13 +16,26 @@ const ENGLISH = `{
   untranslated: 'Only in English',
   bare: '{value}',
 }`;
-const GERMAN = JSON.stringify({
-  bare: '„{value}“',
-  obsolete: 'Veraltet',
-  cells: '{count, plural, one {# Feld} other {# Felder}}',
-});
+const GERMAN = `\uFEFFmsgctxt "text:bare"\r
+msgid "{value}"\r
+msgstr "„{value}“"\r
 
-/** Builds a page with one catalogue and a German file beside it, as `npm run build` would. */
+msgctxt "text:obsolete"
+msgid "Obsolete"
+msgstr "Veraltet"
+
+msgctxt "text:untranslated"
+msgid "An earlier English text"
+msgstr "Ein früherer Text"
+
+msgctxt "text:cells"
+msgid "{count, plural, one {# cell} other {# cells}}"
+msgstr ""
+"{count, plural, one {# Feld} "
+"other {# Felder}}"
+`;
+
+/** Builds a page with one catalogue and a German translation, as `npm run build` would. */
 async function buildPage({ english = ENGLISH, german = GERMAN, englishOnly = false } = {}) {
   const root = mkdtempSync(path.join(tmpdir(), 'quorum-call-messages-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -37,7 +50,8 @@ async function buildPage({ english = ENGLISH, german = GERMAN, englishOnly = fal
   ];
   writeFileSync(path.join(source, 'messages.ts'), catalogue);
   writeFileSync(path.join(source, 'languages.ts'), 'export const TRANSLATED_LANGUAGES = [];');
-  writeFileSync(path.join(source, 'messages.de.json'), german);
+  mkdirSync(path.join(root, 'client/translations'));
+  writeFileSync(path.join(root, 'client/translations/de.po'), german);
   writeFileSync(
     path.join(source, 'page.ts'),
     exports.map((file) => `export * from ${JSON.stringify(file)};`).join('\n'),
@@ -96,7 +110,8 @@ test('tags become parts, and tags in a value stay text', async () => {
 test.each([
   [{ english: `{ sum: 'a' + 'b' }` }, 'the message "sum" must be one quoted string'],
   [{ english: `{ open: '{count' }` }, 'messages.ts: the message "open" is not valid'],
-  [{ german: '{ "cells": 3 }' }, 'messages.de.json: a translation must be a JSON object of strings'],
+  [{ german: '{ "cells": 3 }' }, 'de.po is not a valid PO file'],
+  [{ german: GERMAN.replace('„{value}“', '{value') }, 'de.po: the message "bare" is not valid'],
 ])('a broken catalogue fails the build: %j', async (files, error) => {
   await expect(buildPage(files)).rejects.toThrow(error);
 });

@@ -7,5 +7,5 @@ export type TranslatedLanguage = {
   readonly load: () => Promise<{ readonly translation: Translation }>;
 };
 
-/** The build fills this in from the `messages.*.json` files of this folder: see `scripts/support/messages/plugin.ts`. */
+/** The build fills this in from the files in `client/translations`: see `scripts/support/messages/plugin.ts`. */
 export const TRANSLATED_LANGUAGES: readonly TranslatedLanguage[] = [];

@@ -1,12 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse, type Expression, type Program } from 'acorn';
-import * as v from 'valibot';
 
 export type Messages = Record<string, string>;
 
 export const CATALOGUE_FILE = 'messages.ts';
-const TRANSLATION_FILE = /^messages\.([\w-]+)\.json$/;
 
 /** The English messages of a `messages.ts`, read without running it. */
 export function readCatalogue(file: string): Messages {
@@ -40,22 +38,16 @@ function definedMessages({ body }: Program): Expression | undefined {
   return argument?.type === 'SpreadElement' ? undefined : argument;
 }
 
-/** The languages that have a `messages.<language>.json` beside this catalogue. */
-export function translatedLanguages(catalogue: string): string[] {
-  return readdirSync(path.dirname(catalogue))
-    .flatMap((name) => TRANSLATION_FILE.exec(name)?.[1] ?? [])
-    .sort();
+export function findCatalogues(client: string): string[] {
+  const source = path.join(client, 'src');
+  return readdirSync(source, { recursive: true, encoding: 'utf8' })
+    .filter((file) => path.basename(file) === CATALOGUE_FILE)
+    .map((file) => file.replaceAll(path.sep, '/'))
+    .sort()
+    .map((file) => path.join(source, file));
 }
 
-export function translationFile(catalogue: string, language: string): string {
-  return path.join(path.dirname(catalogue), `messages.${language}.json`);
-}
-
-export function readTranslation(catalogue: string, language: string): Messages {
-  const file = translationFile(catalogue, language);
-  try {
-    return v.parse(v.record(v.string(), v.string()), JSON.parse(readFileSync(file, 'utf8')));
-  } catch (cause) {
-    throw new Error(`${file}: a translation must be a JSON object of strings.`, { cause });
-  }
+/** A catalogue's folder within `client/src`, which identifies it in translations. */
+export function folderOf(catalogue: string): string {
+  return path.posix.dirname(catalogue.replaceAll(path.sep, '/').replace(/^.*\/client\/src\//, ''));
 }

@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import MessageFormat from '@messageformat/core';
 import compileModule from '@messageformat/core/lib/compile-module.js';
@@ -6,16 +5,17 @@ import { parse, type AnyNode, type Node, type Property } from 'acorn';
 import { normalizePath, type Plugin } from 'vite';
 import { SOURCE_LANGUAGE } from '../../../client/src/text/catalogue.ts';
 import { encodeTags } from '../../../client/src/text/message-tags.ts';
-import {
-  CATALOGUE_FILE,
-  readCatalogue,
-  readTranslation,
-  translatedLanguages,
-  translationFile,
-  type Messages,
-} from './catalogue-files.ts';
+import { findCatalogues, folderOf, readCatalogue, type Messages } from './catalogue-files.ts';
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
 import { reachableCatalogues } from './reachable-catalogues.ts';
+import {
+  readTranslation,
+  translatedLanguages,
+  translatedMessages,
+  translationPath,
+} from './translation-files.ts';
+
+type Translator = (catalogue: string, english: Messages) => Messages;
 
 const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../client/src/text/catalogue.ts'));
 const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
@@ -32,12 +32,7 @@ export function messages({ englishOnly = false } = {}): Plugin {
 
   /** A build with one page, the phone's, leaves out the catalogues of the others. */
   function cataloguesIn(client: string): string[] {
-    if (onlyPage !== null) return reachableCatalogues(onlyPage, client);
-    const source = path.join(client, 'src');
-    return readdirSync(source, { recursive: true, encoding: 'utf8' })
-      .filter((file) => path.basename(file) === CATALOGUE_FILE)
-      .map((file) => path.join(source, file))
-      .sort();
+    return onlyPage === null ? findCatalogues(client) : reachableCatalogues(onlyPage, client);
   }
 
   return {
@@ -65,13 +60,11 @@ export function messages({ englishOnly = false } = {}): Plugin {
           this.addWatchFile(id);
           return catalogueModule(id);
         }
-        const catalogues = cataloguesIn(path.join(id, '../../..'));
-        for (const catalogue of catalogues) {
-          this.addWatchFile(catalogue);
-          if (translatedLanguages(catalogue).includes(language))
-            this.addWatchFile(translationFile(catalogue, language));
-        }
-        return translationModule(catalogues, language);
+        const client = path.join(id, '../../..');
+        const catalogues = cataloguesIn(client);
+        for (const catalogue of catalogues) this.addWatchFile(catalogue);
+        if (language !== PSEUDO_LANGUAGE) this.addWatchFile(translationPath(client, language));
+        return translationModule(catalogues, language, createTranslator(client, language));
       },
     },
   };
@@ -86,9 +79,8 @@ function catalogueModule(file: string): string {
   ].join('\n');
 }
 
-/** A language exists if the catalogue in `client/src/text` has it. */
 function languagesModule(folder: string): string {
-  const tags = [...translatedLanguages(path.join(folder, CATALOGUE_FILE)), PSEUDO_LANGUAGE];
+  const tags = [...translatedLanguages(path.join(folder, '../..')), PSEUDO_LANGUAGE];
   const languages = tags.map((tag) => {
     const name = tag === PSEUDO_LANGUAGE ? null : nativeName(tag);
     const module = JSON.stringify(`${folder}/translation-${tag}.compiled`);
@@ -102,10 +94,10 @@ function nativeName(tag: string): string {
   return name.charAt(0).toLocaleUpperCase(tag) + name.slice(1);
 }
 
-function translationModule(catalogues: readonly string[], language: string): string {
+function translationModule(catalogues: readonly string[], language: string, translate: Translator): string {
   const folders = catalogues.map((catalogue) => {
     const english = readCatalogue(catalogue);
-    const translated = translationOf(catalogue, english, language);
+    const translated = translate(catalogue, english);
     const byPosition = Object.keys(english).flatMap((key, position) =>
       translated[key] === undefined ? [] : [[position, translated[key]] as const],
     );
@@ -114,11 +106,12 @@ function translationModule(catalogues: readonly string[], language: string): str
   return asArrays(compile(Object.fromEntries(folders), language, 'export const translation'));
 }
 
-function translationOf(catalogue: string, english: Messages, language: string): Messages {
+function createTranslator(client: string, language: string): Translator {
   if (language === PSEUDO_LANGUAGE)
-    return checked(catalogue, mapMessages(english, pseudoTranslate), language);
-  if (!translatedLanguages(catalogue).includes(language)) return {};
-  return checked(translationFile(catalogue, language), readTranslation(catalogue, language), language);
+    return (catalogue, english) => checked(catalogue, mapMessages(english, pseudoTranslate), language);
+  const file = translationPath(client, language);
+  const translation = readTranslation(file);
+  return (catalogue, english) => checked(file, translatedMessages(translation, catalogue, english), language);
 }
 
 /** The compiler writes only objects, so a folder comes out as `{ 0: …, 2: … }`. This makes it `[…, , …]`. */
@@ -164,10 +157,6 @@ function compile(
 ): string {
   const code = compileModule(new MessageFormat(language), sources);
   return `${code.replace(/^export default/m, `${declaration} =`)};`;
-}
-
-function folderOf(catalogue: string): string {
-  return path.posix.dirname(normalizePath(catalogue).replace(/^.*\/client\/src\//, ''));
 }
 
 function mapMessages(sources: Messages, change: (message: string) => string): Messages {

@@ -1,0 +1,92 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { po, type GetTextTranslation, type GetTextTranslations } from 'gettext-parser';
+import { folderOf, readCatalogue, type Messages } from './catalogue-files.ts';
+
+/** A gettext PO file. An entry's context is `FOLDER:KEY`, and its ID is the English message. */
+export type TranslationFile = GetTextTranslations;
+
+const FOLDER = 'translations';
+
+export function translatedLanguages(client: string): string[] {
+  return readdirSync(path.join(client, FOLDER))
+    .flatMap((name) => /^([\w-]+)\.po$/.exec(name)?.[1] ?? [])
+    .sort();
+}
+
+export function translationPath(client: string, language: string): string {
+  return path.join(client, FOLDER, `${language}.po`);
+}
+
+export function readTranslation(file: string): TranslationFile {
+  try {
+    return po.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''), { validation: true });
+  } catch (cause) {
+    throw new Error(`${file} is not a valid PO file: ${String(cause)}`, { cause });
+  }
+}
+
+export function formatTranslation(translation: TranslationFile): string {
+  return po.compile(translation, { foldLength: 0 }).toString();
+}
+
+export function emptyTranslation(language: string): TranslationFile {
+  return {
+    charset: 'utf-8',
+    headers: { Language: language, 'Content-Type': 'text/plain; charset=utf-8' },
+    translations: {},
+  };
+}
+
+/** Leaves out what is empty, marked for review, or a translation of an earlier English text. */
+export function translatedMessages(
+  { translations }: TranslationFile,
+  catalogue: string,
+  english: Messages,
+): Messages {
+  return Object.fromEntries(
+    Object.entries(english).flatMap(([key, message]) => {
+      const entry = translations[contextOf(catalogue, key)]?.[message];
+      return entry !== undefined && isTranslated(entry) ? [[key, entry.msgstr[0] ?? '']] : [];
+    }),
+  );
+}
+
+/**
+ * Gives the file one entry for each English message. A message that has moved keeps its translation, and one whose
+ * English has changed keeps it marked for review.
+ */
+export function updateTranslation(earlier: TranslationFile, catalogues: readonly string[]): TranslationFile {
+  const earlierEntries = entriesOf(earlier);
+  const translations: TranslationFile['translations'] = {};
+  for (const catalogue of catalogues) {
+    for (const [key, msgid] of Object.entries(readCatalogue(catalogue))) {
+      const msgctxt = contextOf(catalogue, key);
+      const inPlace = earlier.translations[msgctxt] ?? {};
+      const same =
+        inPlace[msgid] ?? earlierEntries.find((entry) => entry.msgid === msgid && isTranslated(entry));
+      const entry = same ?? markForReview(Object.values(inPlace)[0]);
+      translations[msgctxt] = { [msgid]: { ...entry, msgctxt, msgid } };
+    }
+  }
+  return { charset: earlier.charset, headers: earlier.headers, translations };
+}
+
+export function entriesOf({ translations }: TranslationFile): GetTextTranslation[] {
+  return Object.values(translations)
+    .flatMap((context) => Object.values(context))
+    .filter(({ msgid }) => msgid !== '');
+}
+
+export function isTranslated({ msgstr: [text = ''], comments }: GetTextTranslation): boolean {
+  return text !== '' && !/\bfuzzy\b/.test(comments?.flag ?? '');
+}
+
+function markForReview(entry: GetTextTranslation | undefined): Omit<GetTextTranslation, 'msgid'> {
+  if (!entry?.msgstr[0]) return { msgstr: [''] };
+  return { ...entry, comments: { ...entry.comments, flag: 'fuzzy' } };
+}
+
+function contextOf(catalogue: string, key: string): string {
+  return `${folderOf(catalogue)}:${key}`;
+}

@@ -1,0 +1,57 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import {
+  entriesOf,
+  formatTranslation,
+  readTranslation,
+  translatedMessages,
+  updateTranslation,
+} from '../../scripts/support/messages/translation-files.ts';
+
+const GERMAN = `
+# A reviewer's note
+msgctxt "wall:kept"
+msgid "Cut"
+msgstr "Trennen"
+
+msgctxt "console:moved"
+msgid "Heal"
+msgstr "Verbinden"
+
+msgctxt "wall:changed"
+msgid "One cell"
+msgstr "Ein Feld"
+
+msgctxt "wall:removed"
+msgid "Obsolete"
+msgstr "Veraltet"
+`;
+
+test('an update keeps translations and notes, and holds back those whose English has changed', () => {
+  const root = mkdtempSync(path.join(tmpdir(), 'quorum-call-translations-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const catalogue = path.join(root, 'client/src/wall/messages.ts');
+  const file = path.join(root, 'de.po');
+  const english = { kept: 'Cut', renamed: 'Heal', changed: 'Two cells', added: 'Say "yes"' };
+  mkdirSync(path.dirname(catalogue), { recursive: true });
+  writeFileSync(catalogue, `import 'x';\nexport const t = defineMessages(${JSON.stringify(english)});`);
+  writeFileSync(file, GERMAN);
+
+  writeFileSync(file, formatTranslation(updateTranslation(readTranslation(file), [catalogue])));
+
+  const updated = readTranslation(file);
+  expect(translatedMessages(updated, catalogue, english)).toEqual({ kept: 'Trennen', renamed: 'Verbinden' });
+  expect(entriesOf(updated)).toEqual([
+    {
+      msgctxt: 'wall:kept',
+      msgid: 'Cut',
+      msgstr: ['Trennen'],
+      comments: { translator: "A reviewer's note" },
+    },
+    { msgctxt: 'wall:renamed', msgid: 'Heal', msgstr: ['Verbinden'] },
+    { msgctxt: 'wall:changed', msgid: 'Two cells', msgstr: ['Ein Feld'], comments: { flag: 'fuzzy' } },
+    { msgctxt: 'wall:added', msgid: 'Say "yes"', msgstr: [''] },
+  ]);
+});

@@ -86,7 +86,13 @@ export class Classroom {
     const clusters = (): readonly Cluster[] => this.act.clusters;
 
     const acts = new Acts({
-      ...{ id, roster, history, store, clock, nodesMax, seated },
+      id,
+      roster,
+      history,
+      store,
+      clock,
+      nodesMax,
+      seated,
       lesson: progress,
       instructorPace: () => this.#lessons.driver?.players[0]?.progress?.pace ?? null,
       beforeStart: () => guide.settle(),
@@ -101,7 +107,17 @@ export class Classroom {
     this.#jobs = newJobs();
     const grader = new Grader(store, this.#jobs);
     const lessons = new LessonControl({
-      ...{ progress, questions, roster, history, acts, clusters, library, newJobs, store, clock, log },
+      progress,
+      questions,
+      roster,
+      history,
+      acts,
+      clusters,
+      library,
+      newJobs,
+      store,
+      clock,
+      log,
       onChange: (cluster) => this.#onPlayerChanged(cluster),
       onResult: () => this.#screens.classChanged(),
     });
@@ -167,7 +183,11 @@ export class Classroom {
     const attendance = new Attendance({ roster, acts, act, joinService, clock, log });
     this.#attendance = attendance;
     this.studentSessions = new StudentSessions({
-      ...{ act, history, joinService, attendance, screens },
+      act,
+      history,
+      joinService,
+      attendance,
+      screens,
       nodesMax: nodesMax.classroom,
     });
     this.studentActions = new StudentActions({
@@ -181,7 +201,13 @@ export class Classroom {
     });
     this.cues = new Cues({ stored, act, acts, joinService, nodesMax, activities, screenSessions, screens });
     this.instructorActions = new InstructorActions({
-      ...{ stored, act, lessons, polls, screenSessions, screens, killServer },
+      stored,
+      act,
+      lessons,
+      polls,
+      screenSessions,
+      screens,
+      killServer,
       joinUrls: () => this.#joinUrls(),
     });
   }

@@ -45,7 +45,11 @@ export function readyForm(
   const further: ReadyForm['stores'] = {};
   for (const name of keysOf(stores ?? {})) further[name] = { system: stores?.[name] ?? system, knobs };
   return {
-    ...{ system, workload, spares: 0, nodes: Math.min(nodes, limits.classroom), knobs },
+    system,
+    workload,
+    spares: 0,
+    nodes: Math.min(nodes, limits.classroom),
+    knobs,
     ...(stores && { stores: further }),
   };
 }

@@ -256,7 +256,12 @@ test('a quorum can be lost without a partition', () => {
 
 test('a seat that students sell on both sides is a split brain and a conflict, on the scorecard too', () => {
   const compiled = compileScript({
-    ...{ system: 'box-office', workload: 'seats', knobs: { byHand: true }, seed: 1, nodes: 3, until: 12_000 },
+    system: 'box-office',
+    workload: 'seats',
+    knobs: { byHand: true },
+    seed: 1,
+    nodes: 3,
+    until: 12_000,
     steps: [
       { at: 0, do: 'isolate', node: 'n1' },
       { at: 1000, do: 'reserve', node: 'n1', key: '2A', value: 'Ada' },

@@ -9,7 +9,12 @@ const stage = new SteppedStage();
 test('one press leads from a finding to what the node saw, and What if leaves the choice out', async () => {
   const until = 5000;
   const run = compileScript({
-    ...{ system: 'box-office', workload: 'seats', knobs: { byHand: true }, seed: 1, nodes: 3, until },
+    system: 'box-office',
+    workload: 'seats',
+    knobs: { byHand: true },
+    seed: 1,
+    nodes: 3,
+    until,
     steps: [
       { at: 0, do: 'isolate', node: 'n1' },
       { at: 1000, do: 'reserve', node: 'n1', key: '2A', value: 'Ada' },

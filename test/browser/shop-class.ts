@@ -40,7 +40,10 @@ export async function openShop(stage: SteppedStage, size: number) {
   }
 
   return {
-    ...{ opened, phone, console, wall },
+    opened,
+    phone,
+    console,
+    wall,
     othersDesign: (designOf: (place: number) => Design) =>
       othersSend('design', (place) => ({ kind: 'design', design: designOf(place) })),
     async othersShop(phase = 'paint'): Promise<void> {

@@ -7,7 +7,10 @@ import { tripFor } from '../../shared/boards/shop/trip.ts';
 /** A console on a healthy cluster of two nodes. */
 function consoleAt(setup: string, phase: string, students: number, content: object = { trip: null }) {
   const classroom = {
-    ...{ setup, summary: { students }, startSetup: vi.fn(), cues: { round: vi.fn() } },
+    setup,
+    summary: { students },
+    startSetup: vi.fn(),
+    cues: { round: vi.fn() },
     roundOn: () => ({ phase, number: 1, content }),
   };
   const simulation = {

@@ -10,7 +10,12 @@ const ignore = () => undefined;
 const until = 6000;
 const script = {
   ...compileScript({
-    ...{ system: 'box-office', workload: 'seats', knobs: { byHand: true }, seed: 1, nodes: 3, until },
+    system: 'box-office',
+    workload: 'seats',
+    knobs: { byHand: true },
+    seed: 1,
+    nodes: 3,
+    until,
     steps: [
       { at: 0, do: 'isolate', node: 'n1' },
       { at: 2000, do: 'reserve', node: 'n1', key: '2A', value: 'Ada' },

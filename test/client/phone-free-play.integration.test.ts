@@ -72,8 +72,16 @@ test('the phone follows only its student’s own requests, and learns their trut
     { id: 'n2-2', truth: 'lost', cause },
   ];
   const verdict = {
-    ...{ system: 'last-write-wins', title: 'LWW', availability: 'kept', requests: 2, unserved: 0 },
-    ...{ consistency: 'given-up', stale: 0, lost: 1, conflicts: 0, unrelated: 0 },
+    system: 'last-write-wins',
+    title: 'LWW',
+    availability: 'kept',
+    requests: 2,
+    unserved: 0,
+    consistency: 'given-up',
+    stale: 0,
+    lost: 1,
+    conflicts: 0,
+    unrelated: 0,
   };
   const content = { truths, runs: [{ verdict, tally: null }] };
   phone.connection.say('own-round', {

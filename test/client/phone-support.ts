@@ -47,8 +47,18 @@ const ACTIVITY: StudentLessonView = {
 
 export function stepOf(changes: Partial<PhoneStep>): PhoneStep {
   return {
-    ...{ slide: 1, isReview: false, heading: null, given: null, outcome: null, term: null, figure: null },
-    ...{ nodeSince: null, showsExercise: false, result: null, isResultDelayed: false, teammates: null },
+    slide: 1,
+    isReview: false,
+    heading: null,
+    given: null,
+    outcome: null,
+    term: null,
+    figure: null,
+    nodeSince: null,
+    showsExercise: false,
+    result: null,
+    isResultDelayed: false,
+    teammates: null,
     ...changes,
   };
 }

@@ -8,8 +8,16 @@ import ResultScreen from '../../client/src/pages/student/plain/result/ResultScre
 afterEach(cleanup);
 
 const VERDICT = {
-  ...{ system: 'etcd', title: 'etcd', availability: 'given-up', requests: 2, unserved: 1 },
-  ...{ consistency: 'kept', stale: 0, lost: 0, conflicts: 0, unrelated: 0 },
+  system: 'etcd',
+  title: 'etcd',
+  availability: 'given-up',
+  requests: 2,
+  unserved: 1,
+  consistency: 'kept',
+  stale: 0,
+  lost: 0,
+  conflicts: 0,
+  unrelated: 0,
 };
 
 /** A console whose own cluster is whole. A lesson keeps the guide's suggestions out of the way. */

@@ -14,8 +14,16 @@ const CODE = 'K7M2QD';
 const SECRET = 'u5fPfsTcIgajCFJ2H-uOa-6cOPg8HR40iYBLd7Vf9Pk';
 
 const SCENE: SlideContent = {
-  ...{ kind: 'scene', caption: 'n4 writes green.', outcome: null, scene: null, run: null },
-  ...{ isPlaying: false, waiting: [], tally: null, disturbance: null, goal: null },
+  kind: 'scene',
+  caption: 'n4 writes green.',
+  outcome: null,
+  scene: null,
+  run: null,
+  isPlaying: false,
+  waiting: [],
+  tally: null,
+  disturbance: null,
+  goal: null,
 };
 const NOTES: PresenterNotes = {
   act: 1,
@@ -29,15 +37,34 @@ const NOTES: PresenterNotes = {
 };
 const LOBBY = { index: 0, section: 'lobby', content: { kind: 'lobby', students: 0, scene: null } } as const;
 const POLL = {
-  ...{ number: 2, vote: 1, text: 'Ready?', kind: 'choice', choices: ['Yes', 'No'], span: null, is: 'open' },
-  ...{ gradable: false, mine: null, answered: { count: 9, of: 20 }, counts: [[777, 2]] },
-  ...{ right: null, isRight: null, by: null, why: null },
+  number: 2,
+  vote: 1,
+  text: 'Ready?',
+  kind: 'choice',
+  choices: ['Yes', 'No'],
+  span: null,
+  is: 'open',
+  gradable: false,
+  mine: null,
+  answered: { count: 9, of: 20 },
+  counts: [[777, 2]],
+  right: null,
+  isRight: null,
+  by: null,
+  why: null,
 } as const;
 
 function voting(changes: Partial<SlideQuestion>): Partial<Slide> {
   const question: SlideQuestion = {
-    ...{ text: 'Which survives?', kind: 'choice', choices: ['Green', 'Blue'], range: null },
-    ...{ isOpen: true, round: 1, answered: 7, students: 8, ...changes },
+    text: 'Which survives?',
+    kind: 'choice',
+    choices: ['Green', 'Blue'],
+    range: null,
+    isOpen: true,
+    round: 1,
+    answered: 7,
+    students: 8,
+    ...changes,
   };
   return { index: 2, section: 'predict', content: { kind: 'question', question, scene: null, goal: null } };
 }
@@ -71,7 +98,13 @@ function open(): void {
 function show(changes: Partial<Slide> = {}, notes: Partial<PresenterNotes> = {}): void {
   const slide: Slide = {
     lesson: { id: 'test', title: 'Concurrent writes', minutes: 7 },
-    ...{ index: 3, count: 9, section: 'run', isReview: false, hasPoll: false, content: SCENE, ...changes },
+    index: 3,
+    count: 9,
+    section: 'run',
+    isReview: false,
+    hasPoll: false,
+    content: SCENE,
+    ...changes,
   };
   connection.say('slide', { slide, notes: { ...NOTES, ...notes } });
   screenConnection.say('slide', { slide, notes: null });

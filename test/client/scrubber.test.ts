@@ -12,7 +12,10 @@ const END = 10_000;
 function drawAtOneInstant(commands) {
   const entries = commands.map((command, i) => ({ seq: i + 1, at: 3000, command, ref: null }));
   return render(Scrubber, {
-    ...{ at: 0, end: END, activeTime: new ActiveTime([], END), onseek: () => undefined },
+    at: 0,
+    end: END,
+    activeTime: new ActiveTime([], END),
+    onseek: () => undefined,
     moments: momentsOf(entries),
     absences: absencesOf(entries, END),
   }).container;

@@ -42,7 +42,9 @@ const minorityWrite = () =>
 
 test('a message stops at the partition, and not where one used to be', () => {
   const scene = run({
-    ...{ system: 'last-write-wins', nodes: 3, groups: {} },
+    system: 'last-write-wins',
+    nodes: 3,
+    groups: {},
     steps: [
       { at: 1000, do: 'isolate', node: 'n1' },
       { at: 2000, do: 'heal' },
@@ -142,7 +144,8 @@ describe.each([
     (minority) => {
       const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
       const scene = run({
-        ...{ system: 'last-write-wins', groups: {} },
+        system: 'last-write-wins',
+        groups: {},
         steps: [
           { at: 1000, do: 'cut', between: [minority, nodes.filter((node) => !minority.includes(node))] },
           ...nodes.map((node) => ({ at: 2000, do: 'read', node, key: 'colour' })),
@@ -168,7 +171,9 @@ test.each([
   ['last-write-wins', 3, ['#client n1>n1', 'n1>#client n1']],
 ])('the arrows of a read in %s join the client and the node that it really asks', (system, nodes, arrows) => {
   const scene = run({
-    ...{ system, nodes, groups: {} },
+    system,
+    nodes,
+    groups: {},
     steps: [
       { at: 5000, do: 'write', node: 'n2', key: 'colour', value: 'grey' },
       { at: 7000, do: 'read', node: 'n1', key: 'colour' },

@@ -5,8 +5,17 @@ export const CLASS_ID = '2026-01-01-abcdefgh';
 export function freePlay(act: number, changes = {}) {
   const totals = { clusters: 1, writes: { ok: 3, fail: 0, info: 2, lost: 0 }, conflicts: 0 };
   return {
-    ...{ id: `${act}-1`, act, recording: CLASS_ID, state: 'ready', questions: [], kind: 'free-play' },
-    ...{ system: 'etcd (Raft)', workload: 'Key–value', moments: [], tradeOff: null, totals },
+    id: `${act}-1`,
+    act,
+    recording: CLASS_ID,
+    state: 'ready',
+    questions: [],
+    kind: 'free-play',
+    system: 'etcd (Raft)',
+    workload: 'Key–value',
+    moments: [],
+    tradeOff: null,
+    totals,
     ...changes,
   };
 }

@@ -32,13 +32,34 @@ test('every chapter has its name, what became of its writes, and the way to its 
 
 test('a lesson’s text is marked as English, and the page’s own words and a teacher’s poll are not', () => {
   const question = {
-    ...{ number: 1, act: 1, lesson: 'own', lessonTitle: 'EN title', text: 'EN question', kind: 'choice' },
-    ...{ choices: ['EN yes', 'EN no'], unit: '', gradable: true, right: [1, 0], found: null, by: null },
-    ...{ why: 'EN why', mine: [1, 0], isRight: true, votes: [{ counts: [2, 1], right: 2, graded: 3 }] },
+    number: 1,
+    act: 1,
+    lesson: 'own',
+    lessonTitle: 'EN title',
+    text: 'EN question',
+    kind: 'choice',
+    choices: ['EN yes', 'EN no'],
+    unit: '',
+    gradable: true,
+    right: [1, 0],
+    found: null,
+    by: null,
+    why: 'EN why',
+    mine: [1, 0],
+    isRight: true,
+    votes: [{ counts: [2, 1], right: 2, graded: 3 }],
   };
   const poll = {
-    ...{ ...question, number: 2, lesson: null, lessonTitle: null, gradable: false, isRight: null },
-    ...{ text: 'Kaffee?', choices: ['Ja', 'Nein'], right: [0, 0], why: null },
+    ...question,
+    number: 2,
+    lesson: null,
+    lessonTitle: null,
+    gradable: false,
+    isRight: null,
+    text: 'Kaffee?',
+    choices: ['Ja', 'Nein'],
+    right: [0, 0],
+    why: null,
   };
   const learned = {
     answer: 'EN answer',

@@ -171,7 +171,11 @@ describe('a stream between two replicas', () => {
       { weight: 4, arbitrary: node.map((one) => operate(one, 'write')) },
       fc.tuple(node, fc.boolean()).map(([one, oneWay]) => ({ kind: 'cut' as const, ...links(one), oneWay })),
       fc.tuple(node, fc.nat(60)).map(([one, jitter]) => ({
-        ...{ kind: 'link' as const, ...links(one), oneWay: false, jitter, loss: 5000 * jitter },
+        kind: 'link' as const,
+        ...links(one),
+        oneWay: false,
+        jitter,
+        loss: 5000 * jitter,
       })),
       fc.constant({ kind: 'heal' as const, between: null }),
     );

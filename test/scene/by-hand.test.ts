@@ -9,7 +9,10 @@ test.each([
   [5000, 'Waiting delayed 1 customer and brought no new answers'],
 ])('seats: with a heal at %i ms, the picture says what came of waiting', (heal, text) => {
   const scene = run({
-    ...{ system: 'box-office', workload: 'seats', knobs: { byHand: true }, until: 6000 },
+    system: 'box-office',
+    workload: 'seats',
+    knobs: { byHand: true },
+    until: 6000,
     steps: [
       { at: 0, do: 'cut', between: ['A', 'B'] },
       { at: 100, do: 'reserve', node: 'n1', key: '2A', value: 'Ada' },
@@ -23,7 +26,11 @@ test.each([
 
 test('accounts: `keys` selects the accounts that are drawn, and the total still counts all', () => {
   const scene = run({
-    ...{ system: 'two-phase-commit', workload: 'bank', groups: {}, knobs: { byHand: true }, until: 1000 },
+    system: 'two-phase-commit',
+    workload: 'bank',
+    groups: {},
+    knobs: { byHand: true },
+    until: 1000,
     steps: [
       { at: 100, do: 'write', node: 'n1', key: 'Amy', value: 100 },
       { at: 100, do: 'write', node: 'n2', key: 'Boris', value: 50 },
@@ -43,7 +50,11 @@ test('accounts: a transfer shows the votes on it', () => {
     value,
   });
   const bank = run({
-    ...{ system: 'two-phase-commit', workload: 'bank', groups: {}, knobs: { byHand: true }, until: 2500 },
+    system: 'two-phase-commit',
+    workload: 'bank',
+    groups: {},
+    knobs: { byHand: true },
+    until: 2500,
     steps: [transfer(100, 10), transfer(1000, 5000), decide(1500, 'n3', 'abort'), transfer(1500, 10)],
   });
   const notesAt = (time: number, since: number) =>
@@ -59,7 +70,10 @@ test('accounts: a transfer shows the votes on it', () => {
 
 test('votes: a denial and a declined majority are shown', () => {
   const scene = run({
-    ...{ system: 'etcd', nodes: 3, groups: {}, until: 2000 },
+    system: 'etcd',
+    nodes: 3,
+    groups: {},
+    until: 2000,
     knobs: { byHand: true, preVote: false, electionMs: 20_000 },
     steps: [
       // A later answer would open the decision again.
@@ -78,7 +92,10 @@ test('votes: a denial and a declined majority are shown', () => {
 
 test('votes: a majority that came after another node had won is marked', () => {
   const scene = run({
-    ...{ system: 'etcd', nodes: 3, groups: {}, until: 2000 },
+    system: 'etcd',
+    nodes: 3,
+    groups: {},
+    until: 2000,
     knobs: { byHand: true, preVote: false, checkQuorum: false, electionMs: 20_000 },
     steps: [
       { at: 0, do: 'link', from: 'n3', to: ['n1', 'n2'], delay: 400 },

@@ -108,7 +108,10 @@ describe('the messages of a story', () => {
 
   test('updates that share a link travel one after the other', () => {
     const scene = run({
-      ...{ system: 'outbox', workload: 'cart', nodes: 2, groups: {} },
+      system: 'outbox',
+      workload: 'cart',
+      nodes: 2,
+      groups: {},
       steps: [
         { at: 1000, do: 'isolate', node: 'n1' },
         { at: 2000, do: 'add', node: 'n1', key: 'cart', value: 'milk' },
@@ -231,7 +234,11 @@ test('the read set and the write set overlap in the node that has the new value'
 
 test('live play follows a few requests, however many there are', () => {
   const steps = Array.from({ length: 100 }, (_, i) => ({
-    ...{ at: 4000 + 100 * i, do: 'write', node: `n${1 + (i % 3)}`, key: 'colour', value: `v${i}` },
+    at: 4000 + 100 * i,
+    do: 'write',
+    node: `n${1 + (i % 3)}`,
+    key: 'colour',
+    value: `v${i}`,
   }));
   const cluster = run({ system: 'cassandra', steps });
   const followed = (at: number) => {

@@ -141,8 +141,13 @@ function* histories(count: number): Generator<OperationRecord[]> {
       const invoked = below(12) * 10;
       const outcome = index > 0 && below(5) === 0 ? (['fail', 'info'] as const)[below(2)]! : 'ok';
       return {
-        ...{ id: `op-${index}`, node: `n${1 + below(3)}`, key: 'colour', options: null, invoked },
-        ...{ kind: isWrite ? 'write' : 'read', value: isWrite ? value : null },
+        id: `op-${index}`,
+        node: `n${1 + below(3)}`,
+        key: 'colour',
+        options: null,
+        invoked,
+        kind: isWrite ? 'write' : 'read',
+        value: isWrite ? value : null,
         returned: invoked + [0, 10, 30, 10_000][below(4)]!,
         class: outcome,
         error: outcome === 'ok' ? null : 'timeout',

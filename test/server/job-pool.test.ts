@@ -17,7 +17,9 @@ function openPool() {
   }, clock);
   const busy = () => threads.filter(({ input, isStopped }) => input !== null && !isStopped);
   return {
-    ...{ clock, pool, threads },
+    clock,
+    pool,
+    threads,
     running: () => busy().map(({ input }) => input),
     /** Resolves to the job's output or its error. */
     submit: (kind, id, name = id) =>

@@ -127,7 +127,9 @@ export abstract class BaseStage<Server extends TestServer> {
   /** A classroom that this server has already. */
   enter({ code, id, secret }: Pick<Room, 'code' | 'id' | 'secret'>): BrowserClass {
     const room = {
-      ...{ code, id, secret },
+      code,
+      id,
+      secret,
       consoleUrl: `/console/${code}#${secret}`,
       screenUrl: `/screen/${code}`,
       joinUrl: `/j/${code}`,

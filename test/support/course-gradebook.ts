@@ -28,8 +28,13 @@ export function fill(
   const course = readCourseGradebook(Buffer.from(file), students);
   const { index, maximum } = course.columns.find(({ title }) => title.includes('CAP'))!;
   const options: FillOptions = {
-    ...{ column: index, lesson: null, counts: 'right', maximum: maximum ?? 10 },
-    ...{ matchesNames: false, replacesGrades: false, ...changes },
+    column: index,
+    lesson: null,
+    counts: 'right',
+    maximum: maximum ?? 10,
+    matchesNames: false,
+    replacesGrades: false,
+    ...changes,
   };
   const plan = planFill(course, { questions: QUESTIONS, students }, options);
   return {

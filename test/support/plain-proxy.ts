@@ -14,7 +14,9 @@ export async function startPlainProxy(path: string, target: () => number): Promi
     const host = `127.0.0.1:${port}`;
     const passed = http.request(
       {
-        ...{ host: '127.0.0.1', port, method },
+        host: '127.0.0.1',
+        port,
+        method,
         path: url,
         headers: { ...others, host, connection: 'close' },
       },

@@ -48,7 +48,11 @@ test('a phone follows the wall back, but not away from an open vote', async () =
   await room.press('back');
   const { index, content } = room.wall.slide;
   expect(student.activity.step).toMatchObject({
-    ...{ slide: index, isReview: true, heading: content.caption, nodeSince: null, result: null },
+    slide: index,
+    isReview: true,
+    heading: content.caption,
+    nodeSince: null,
+    result: null,
     figure: { scene: content.scene },
   });
 });

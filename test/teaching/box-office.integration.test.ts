@@ -27,7 +27,9 @@ test('a round hides the partition, and its debrief traces the damage to the move
   await room.playTo('setup', 'round');
   const [n1, n3] = [room.at('n1', 2), room.at('n3', 2)];
   expect(room.wall.slide.content).toEqual({
-    ...{ kind: 'round', caption: expect.stringContaining('Round 1'), isPlaying: false },
+    kind: 'round',
+    caption: expect.stringContaining('Round 1'),
+    isPlaying: false,
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
     clusters: [1, 2].map(() => ({ share: 1, deciding: [] })),
   });

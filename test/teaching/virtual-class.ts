@@ -85,7 +85,9 @@ export class Screen {
 
   connect(classroom: Classroom, secret = ''): this {
     const connection = {
-      ...{ open: true, congested: false, polls: false },
+      open: true,
+      congested: false,
+      polls: false,
       send: (event, payload) => {
         this.counts[event] = (this.counts[event] ?? 0) + 1;
         if (!connection.open || !VIEWS.includes(event)) return;
@@ -296,15 +298,13 @@ export class VirtualClass {
     this.#pool = new JobPool(startTestThread, this.clock);
     const log = { debug: nothing, info: nothing, warn: nothing, error: (...line) => this.errors.push(line) };
     const deps = {
-      ...{
-        clock: this.clock,
-        log,
-        store: this.#store,
-        library,
-        pool: this.#pool,
-        nodesMax: LIMITS,
-        killServer: null,
-      },
+      clock: this.clock,
+      log,
+      store: this.#store,
+      library,
+      pool: this.#pool,
+      nodesMax: LIMITS,
+      killServer: null,
       gauge: { appended: nothing, synced: nothing, recorded: nothing, disagreed: nothing, resumed: nothing },
       settings: { awayAfterMs: 5000, lossAfterMs: 5000, unconfirmedAfterMs: 30_000, idleAfterMs: 60_000 },
       joinUrls: (code) => [`http://192.168.1.2:3000/j/${code}`],

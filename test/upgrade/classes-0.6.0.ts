@@ -53,7 +53,11 @@ export async function finishRuleVote(fixture: string, serve: Serve, date: number
   const { cellMerge } = await waitForRound(instructor, ({ phase }) => phase === 'auto-merge');
   expect(cellMerge.ruling).toEqual({ rule: 'last-painter', basis: 'most-votes' });
   expect(await settledFates(studentIn(students, 'A'))).toEqual({
-    ...{ 1: 'lost', 2: 'lost', 3: 'lost', 4: 'lost', 10: 'kept' },
+    1: 'lost',
+    2: 'lost',
+    3: 'lost',
+    4: 'lost',
+    10: 'kept',
     [saved.pairedCell]: 'kept',
   });
   expect((await compare(instructor)).runs.map(({ costs }) => costs.conflicts)).toEqual([0, 0, 4]);

@@ -66,16 +66,17 @@ export class WebKit {
 
     const port = await freePort();
     const env = {
-      ...{
-        PATH: process.env['PATH'],
-        HOME: home,
-        XDG_RUNTIME_DIR: home,
-        DISPLAY: `:${String(display).trim()}`,
-      },
+      PATH: process.env['PATH'],
+      HOME: home,
+      XDG_RUNTIME_DIR: home,
+      DISPLAY: `:${String(display).trim()}`,
       GDK_DPI_SCALE: String(zoom),
       // No graphics card, accessibility bus or desktop settings.
-      ...{ WEBKIT_DISABLE_COMPOSITING_MODE: '1', WEBKIT_DISABLE_DMABUF_RENDERER: '1' },
-      ...{ NO_AT_BRIDGE: '1', DBUS_SESSION_BUS_ADDRESS: 'disabled:', GSETTINGS_BACKEND: 'memory' },
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+      WEBKIT_DISABLE_DMABUF_RENDERER: '1',
+      NO_AT_BRIDGE: '1',
+      DBUS_SESSION_BUS_ADDRESS: 'disabled:',
+      GSETTINGS_BACKEND: 'memory',
     };
     const options = ['--host=127.0.0.1', `--port=${port}`];
     groups.push(spawn(programOf(WEBKIT_DRIVER), options, { detached: true, stdio: 'ignore', env }));

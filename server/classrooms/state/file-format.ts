@@ -22,7 +22,13 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     return [person, { name, skeleton: skeletonOf(name), ref, ...rest }];
   });
   return {
-    ...{ code, secret, offered, namesShown, joinUrl, acts, lesson },
+    code,
+    secret,
+    offered,
+    namesShown,
+    joinUrl,
+    acts,
+    lesson,
     ...(file.language === undefined ? {} : { language: file.language }),
     ...(file.decisionSeconds === undefined ? {} : { decisionSeconds: file.decisionSeconds }),
     ...detailsOf(file),

@@ -188,7 +188,9 @@ function slideQuestion(asked: AskedQuestion, roster: Roster): SlideQuestion {
   const { number } = asked.question;
   const { count, of } = turnout(asked, roster);
   return {
-    ...{ text, kind, choices },
+    text,
+    kind,
+    choices,
     range: number === undefined ? null : { min: number.min, max: number.max, unit: number.unit ?? '' },
     isOpen: asked.is === 'open',
     round: asked.votes.length === 1 ? 1 : 2,

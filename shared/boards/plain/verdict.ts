@@ -20,15 +20,16 @@ export function bySystem(verdicts: readonly Verdict[]): Verdict[] {
         (['given-up', 'kept'] as const).find((result) => own.some((one) => one[field] === result)) ??
         'untested';
       return {
-        ...{
-          system,
-          title,
-          availability: worst('availability'),
-          requests: sum('requests'),
-          unserved: sum('unserved'),
-        },
-        ...{ consistency: worst('consistency'), stale: sum('stale'), lost: sum('lost') },
-        ...{ conflicts: sum('conflicts'), unrelated: sum('unrelated') },
+        system,
+        title,
+        availability: worst('availability'),
+        requests: sum('requests'),
+        unserved: sum('unserved'),
+        consistency: worst('consistency'),
+        stale: sum('stale'),
+        lost: sum('lost'),
+        conflicts: sum('conflicts'),
+        unrelated: sum('unrelated'),
       };
     });
 }

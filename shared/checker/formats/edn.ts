@@ -15,8 +15,14 @@ const TOKEN = /[\s,]*(#[{_]|[()[\]{}]|\\[^]\w*|[^\s,"()[\]{};]+)?/y;
 const NUMBER = /^[+-]?(?:0|[1-9]\d*)(?:\.\d*)?(?:[eE][+-]?\d+)?[MN]?$/;
 const ESCAPE = /\\(?:u([\dA-Fa-f]{4})|([^]))/g;
 const ESCAPES: Readonly<Record<string, string>> = {
-  ...{ b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' },
-  ...{ '"': '"', '/': '/', '\\': '\\' },
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  '"': '"',
+  '/': '/',
+  '\\': '\\',
 };
 
 export type ParsedValue = { readonly line: number; readonly value: Json };

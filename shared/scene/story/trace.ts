@@ -221,11 +221,19 @@ export class Trace {
     const isRetry = body.kind === 'request' || (label.role === 'query' && label.key === open?.key);
     const retried = isRetry ? open?.id : undefined;
     const message: TracedMessage = {
-      ...{ id, from, to, label, sent },
+      id,
+      from,
+      to,
+      label,
+      sent,
       clientEnd: body.kind === 'request' ? 'from' : body.kind === 'reply' ? 'to' : null,
       answers: question?.id ?? null,
       request: label.role === 'background' ? null : (input.request ?? retried ?? null),
-      ...{ stopped: null, metPartition: false, resumed: null, delivered: null, effect: null },
+      stopped: null,
+      metPartition: false,
+      resumed: null,
+      delivered: null,
+      effect: null,
     };
     append(label.role === 'background' ? this.background : this.messages, message);
     this.#underWay.set(id, message);
@@ -287,7 +295,11 @@ export class Trace {
     this.#nodeSamples.set(node, samples);
     const view = world.view(node);
     const facts: NodeFacts = {
-      ...{ id, up, paused, clockOffset, inputs: 0 },
+      id,
+      up,
+      paused,
+      clockOffset,
+      inputs: 0,
       ...(hasClient === undefined ? {} : { hasClient }),
       ...(drift === undefined ? {} : { drift }),
     };

@@ -30,16 +30,15 @@ export function startUpdate(ctx: StepContext, requester: Requester, edit: Edit, 
   if (!canOpenShards(ctx, requester)) return;
   const waiting = reachable(ctx, key);
   const work: Update = {
-    ...{
-      kind: 'update',
-      id: ++ctx.state.numbers,
-      asker: requester,
-      key,
-      waiting,
-      refused: 0,
-      doubtful: false,
-    },
-    ...{ quorum: w ?? majority(ctx), taken: [] },
+    kind: 'update',
+    id: ++ctx.state.numbers,
+    asker: requester,
+    key,
+    waiting,
+    refused: 0,
+    doubtful: false,
+    quorum: w ?? majority(ctx),
+    taken: [],
   };
   startWork(ctx, work);
   for (const node of waiting) {

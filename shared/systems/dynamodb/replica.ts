@@ -51,10 +51,16 @@ function init(config: Config<DynamoDbKnobs>, durable: Durable | null): DynamoDbS
   const { self, nodes, incarnation } = config;
   const { regionLagMs, ...knobs } = config.knobs;
   const state: DynamoDbState = {
-    ...{ self, nodes, knobs, durable: durable ?? { groups: {} } },
+    self,
+    nodes,
+    knobs,
+    durable: durable ?? { groups: {} },
     ...(regionLagMs === 0 ? {} : { regionLag: regionLagMs }),
     // `numbers` is the last routed request's ID. Each start has its own range, so that old answers match nothing.
-    ...{ groups: {}, routed: {}, leaders: {}, numbers: incarnation * 1_000_000 },
+    groups: {},
+    routed: {},
+    leaders: {},
+    numbers: incarnation * 1_000_000,
   };
   const groups = groupsOf({ nodes, knobs });
   for (const id of keysOf(groups)) {

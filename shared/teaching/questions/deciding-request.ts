@@ -28,7 +28,8 @@ export function describeOperation({
   return {
     node,
     request: {
-      ...{ kind, key },
+      kind,
+      key,
       ...(value === null ? {} : { value }),
       ...(expected === undefined ? {} : { expected }),
       ...(to === undefined ? {} : { to }),

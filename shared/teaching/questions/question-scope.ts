@@ -66,7 +66,11 @@ function touches(run: Evidence, subjects: readonly Subject[]): boolean {
 function withFaults(run: Evidence, faults: Evidence['faults']): Evidence {
   const { operations, groups, held, verdictOn } = run;
   return {
-    ...{ operations, groups, faults, held, verdictOn },
+    operations,
+    groups,
+    faults,
+    held,
+    verdictOn,
     get judgement() {
       return run.judgement;
     },

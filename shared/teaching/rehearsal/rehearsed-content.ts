@@ -27,7 +27,11 @@ export function stillContent({
     hasOutcome: words.outcome !== undefined,
     scene: still?.scenes.get(run) ?? null,
     run: runLabelIfSeveral(plan.lesson, run),
-    ...{ isPlaying: false, waiting: [], tally: null, disturbance: null, goal: null },
+    isPlaying: false,
+    waiting: [],
+    tally: null,
+    disturbance: null,
+    goal: null,
   };
 }
 

@@ -81,7 +81,8 @@ function writeFor({ plan, world }: Simulation, count: number): OperationRequest 
   const options = latest?.options ?? null;
   if (key === undefined) return null;
   return {
-    ...{ kind, key },
+    kind,
+    key,
     ...(value === undefined ? {} : { value }),
     ...(to === undefined ? {} : { to }),
     ...(options === null ? {} : { options }),

@@ -42,7 +42,12 @@ export function couchFuzz(
   protocol: Protocol = couchdb.protocol,
 ): FuzzSubject {
   const settings: CouchKnobs = {
-    ...{ mode: 'peers', q: 2, n: 3, neighbours: 8, replication: 'continuous', direction: 'both-ways' },
+    mode: 'peers',
+    q: 2,
+    n: 3,
+    neighbours: 8,
+    replication: 'continuous',
+    direction: 'both-ways',
     ...knobs,
   };
   return {

@@ -36,7 +36,12 @@ export function dynamoDbFuzz(
   protocol: Protocol = dynamodb.protocol,
 ): FuzzSubject {
   const settings: DynamoDbKnobs = {
-    ...{ mode: 'region', regions: 3, partitions: 2, heartbeatMs: 500, leaseHeartbeats: 3, regionLagMs: 0 },
+    mode: 'region',
+    regions: 3,
+    partitions: 2,
+    heartbeatMs: 500,
+    leaseHeartbeats: 3,
+    regionLagMs: 0,
     ...knobs,
   };
   return {

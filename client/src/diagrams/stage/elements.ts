@@ -219,7 +219,12 @@ function messageTrails(
   );
   return trails.flatMap(({ key, steps, labelled }) =>
     steps.slice(0, 1).map((first) => ({
-      ...{ key, ...endsOf(first), lane: 0, isStopped: isStopped(first), steps, request: null },
+      key,
+      ...endsOf(first),
+      lane: 0,
+      isStopped: isStopped(first),
+      steps,
+      request: null,
       labels: labelled.map((message) => ({
         key: `#label ${message.id}`,
         message,
@@ -251,7 +256,13 @@ function clientTrails(
   ];
   return ways.flatMap(({ from, to, kind, requests: own }) =>
     own.slice(-1).map((request) => ({
-      ...{ key: `${from}>${to}`, from, to, lane: 0, isStopped: false, labels: [], request },
+      key: `${from}>${to}`,
+      from,
+      to,
+      lane: 0,
+      isStopped: false,
+      labels: [],
+      request,
       steps: steps.filter(
         (step) => step.kind === kind && own.some(({ id }) => 'request' in step && step.request === id),
       ),

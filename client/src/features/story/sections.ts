@@ -42,7 +42,11 @@ export function sectionsOf(loaded: LoadedStory): Section[] {
     const [first = { key: 'notice', entrance: 'step', heading: title, notes: [], questions }, ...rest] =
       steps;
     return {
-      ...{ id: chapter.id, chapter, title, own: part, questions },
+      id: chapter.id,
+      chapter,
+      title,
+      own: part,
+      questions,
       lang,
       outcome: [...notices, ...outcome],
       steps: [{ ...first, notes: [...notices, ...first.notes] }, ...rest],

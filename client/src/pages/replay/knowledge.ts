@@ -49,7 +49,9 @@ export function knowledgeOf(simulation: Simulation, node: NodeId, hearing: Heari
     card.ids[0] === node ? { ...card, requests: [] } : guess(card, view, heard),
   );
   const groups = (truth.regions ?? []).map((region) => ({
-    ...{ name: null, label: null, meter: null },
+    name: null,
+    label: null,
+    meter: null,
     nodes: nodes.filter(({ ids }) => region.nodes.some(({ id }) => id === ids[0])),
   }));
   return {
@@ -68,9 +70,17 @@ function guess({ ids, label }: SceneNode, view: ReplicaView, heard: readonly Hea
   const ago = heard.find(({ node }) => node === ids[0])?.ago ?? Infinity;
   const isLeader = view.leader === ids[0];
   return {
-    ...{ ids, label, status: ago < FRESH_MS ? 'up' : 'spare', isLeader, isClient: false, isFocused: false },
+    ids,
+    label,
+    status: ago < FRESH_MS ? 'up' : 'spare',
+    isLeader,
+    isClient: false,
+    isFocused: false,
     role: isLeader ? replayWords.leader : null,
     notes: [{ text: ago < FRESH_MS ? replayWords.heardLately : replayWords.silent, tone: 'plain' }],
-    ...{ holdings: [], log: [], meter: null, requests: [] },
+    holdings: [],
+    log: [],
+    meter: null,
+    requests: [],
   };
 }

@@ -47,14 +47,12 @@
   const { scene, away } = $derived.by(() => {
     void moment;
     const options: SceneOptions = {
-      ...{
-        focus: [],
-        since: Math.max(0, simulation.now - RECENT),
-        labels: names,
-        requests: [],
-        planned: [],
-        isLive,
-      },
+      focus: [],
+      since: Math.max(0, simulation.now - RECENT),
+      labels: names,
+      requests: [],
+      planned: [],
+      isLive,
       ...staging,
       view: view === null ? (staging?.view ?? null) : { kind: view },
     };

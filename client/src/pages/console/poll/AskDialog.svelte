@@ -24,7 +24,13 @@
   let measure = $state<MeasureName | 'none'>('ok');
   let goal = $state<GoalName>('stale');
   const draft = $derived<QuestionDraft>({
-    ...{ kind, choices, min, max, within, measure, goal },
+    kind,
+    choices,
+    min,
+    max,
+    within,
+    measure,
+    goal,
     text: kind === 'goal' && text.trim() === '' ? t(`goals.${goal}`) : text,
     unit: measure === 'none' ? '' : t(`units.${measure}`),
   });

@@ -11,7 +11,7 @@ import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } f
 
 const MANUAL: CommandHelp = {
   name: 'check',
-  usage: ['HISTORY [--model MODEL] [--consistency CONSISTENCY] [--bound MS] [--steps N]'],
+  usage: ['HISTORY [--model MODEL] [--consistency CONSISTENCY] [--bound MS] [--steps N] [--strict-times]'],
   text: `Checks a history against a consistency model and prints the verdict as JSON. Use - as HISTORY to read
 standard input.
 
@@ -21,6 +21,8 @@ standard input.
                              ${lines(CONSISTENCIES.slice(1))}
   --bound MS                 maximum staleness in milliseconds, for bounded-staleness and eventual
   --steps N                  search limit, after which the verdict is unknown
+  --strict-times             refuse a history whose times are unusable or contradict the verdict,
+                             instead of giving a hint
   --help, --version
 
 Exit status: 0 ok, 1 violated, 2 invalid history or option, 3 unknown, 4 nothing to check.`,
@@ -36,7 +38,7 @@ const STATUSES: Readonly<Record<Judgement['verdict'], number>> = {
 
 /** Judges a history that somebody recorded, here or elsewhere. */
 await runProgram(MANUAL, (args) => {
-  const { file, model, consistency, bound, steps } = readArguments(args);
+  const { file, model, consistency, bound, steps, strictTimes } = readArguments(args);
   const text = readInput(file);
   const start = performance.now();
   const judge = (parts: readonly HistoryPart[]): Judgement =>
@@ -46,12 +48,17 @@ await runProgram(MANUAL, (args) => {
       ...(steps === null ? {} : { steps }),
     });
   const { parts, untested, doubt, unit } = parseOrRefuse(file, text, model);
+  if (strictTimes && doubt?.kind === 'unusable')
+    throw new ProgramError(2, `${file}, ${unit} ${doubt.at}: ${doubt.reason}`);
   const judgement = judge(parts);
   // Jepsen's threads record times slightly out of order, so a disagreement counts only if it changes the verdict.
+  let verdictByTime: Judgement['verdict'] | null = null;
   if (doubt?.kind === 'against-index') {
     const byTime = parse(text, model, 'time');
-    const other = byTime instanceof HistoryError ? judgement.verdict : judge(byTime.parts).verdict;
-    if (other !== judgement.verdict && [other, judgement.verdict].includes('violated'))
+    const isUsable = !(byTime instanceof HistoryError) && byTime.doubt === null;
+    const other = isUsable ? judge(byTime.parts).verdict : judgement.verdict;
+    if (other !== judgement.verdict && [other, judgement.verdict].includes('violated')) verdictByTime = other;
+    if (strictTimes && verdictByTime !== null)
       throw new ProgramError(
         2,
         `${file}, ${unit} ${doubt.at}: the time is earlier than that of the event before it. The verdict is ${other} by time, but ${judgement.verdict} by index or line: remove index, sort the log by time, or remove the times`,
@@ -63,7 +70,15 @@ await runProgram(MANUAL, (args) => {
   // The witness is printed as a history of our own, which `check` can read again.
   const lines = witness?.map(({ line: { inferredFrom: _, ...line } }) => line);
   const isModelGiven = model !== null;
-  const hints = hintsFor({ parts, witness: witness ?? [], consistency, isModelGiven, doubt, unit });
+  const hints = hintsFor({
+    parts,
+    witness: witness ?? [],
+    consistency,
+    isModelGiven,
+    doubt,
+    verdictByTime,
+    unit,
+  });
   const shown = {
     model: parts.map(({ history }) => history.model).join(' + '),
     consistency,
@@ -88,11 +103,13 @@ type Arguments = {
   readonly consistency: Consistency;
   readonly bound: number | null;
   readonly steps: number | null;
+  readonly strictTimes: boolean;
 };
 
 function readArguments(args: string[]): Arguments {
   const text = { type: 'string' } as const;
-  const options = { model: text, consistency: text, bound: text, steps: text };
+  const flag = { type: 'boolean' } as const;
+  const options = { model: text, consistency: text, bound: text, steps: text, 'strict-times': flag };
   const { values, positionals } = parseArguments(MANUAL, args, options);
   const [file, ...more] = positionals;
   if (file === undefined || more.length > 0) throw new ProgramError(2, USAGE);
@@ -102,6 +119,7 @@ function readArguments(args: string[]): Arguments {
     consistency: oneOf(CONSISTENCIES, values.consistency ?? 'linearizable', 'consistency'),
     bound: wholeNumber(values.bound, 'bound'),
     steps: wholeNumber(values.steps, 'steps'),
+    strictTimes: values['strict-times'] === true,
   };
 }
 

@@ -13,7 +13,7 @@ export type ReadHistory = {
   readonly lines: readonly NumberedLine[];
   /** What each operation's `at` counts. */
   readonly unit: Unit;
-  /** A warning if the file's times are incomplete or contradict its indexes. */
+  /** A warning if the file's times are incomplete or unusable, or contradict its indexes. */
   readonly doubt: TimeDoubt | null;
 };
 
@@ -29,8 +29,9 @@ export function readHistory(file: string, orderBy: OrderBy = 'index'): ReadHisto
   if (/^\s*(\{\s*["}]|\[\s*([{\]]\s*["}]|$))/.test(text)) return readItems(readJson(text), orderBy);
   // A string in an EDN map may quote a log.
   if (!/^[\s[(]*(?:#[\w.]+\s*)?\{/.test(text) && isLog(text)) {
-    const { events, failures } = readLog(text);
-    return { ...linesOf(events, failures, orderBy), unit: 'line' };
+    const log = readLog(text);
+    const { lines, doubt } = linesOf(log.events, log.failures, orderBy);
+    return { lines, unit: 'line', doubt: doubt ?? log.doubt };
   }
   if (/^\s*[;#[({]/.test(text)) return readItems(new EdnReader(text).values(), orderBy);
   const firstObject = text.split('\n').findIndex((line) => /^\[?\{\s*[":]/.test(line));

@@ -50,18 +50,24 @@ test('a register that starts at 0 gets a hint, and a stale read does not', { tim
   expect(hintOf(write(1, 0), write(2, 10), read(1, 20))).toBeUndefined();
 });
 
-test('index and time may disagree only if the verdict is the same by both', { timeout: 60_000 }, () => {
-  const history = (times: number[]) =>
+test('doubtful times get a hint, and only --strict-times refuses them', { timeout: 60_000 }, () => {
+  const history = (times: unknown[]) =>
     [
       [1, 'invoke', 'read', null],
       [1, 'ok', 'read', 1],
       [0, 'invoke', 'write', 1],
       [0, 'ok', 'write', 1],
     ].map((fields, index) => event(...fields, { index, time: times[index] }));
-  const refused = check(history([30, 40, 10, 20]));
+  const byIndex = check(history([30, 40, 10, 20]));
+  expect(byIndex.status).toBe(1);
+  expect(JSON.parse(byIndex.stdout).hint).toContain('in time order, the verdict would be ok');
+  const unreadable = history(['1ms', '2ms', '3ms', '4ms']);
+  expect(JSON.parse(check(unreadable).stdout).hint).toContain('line 1: time must be');
+  expect(check(unreadable, '--strict-times')).toMatchObject({ status: 2, stdout: '' });
+  const refused = check(history([30, 40, 10, 20]), '--strict-times');
   expect([refused.status, refused.stdout]).toEqual([2, '']);
   expect(refused.stderr).toMatch(/line 3: .*ok by time, but violated by index/);
-  const judged = JSON.parse(check(history([10, 20, 40, 30]), '--consistency', 'linearizable').stdout);
+  const judged = JSON.parse(check(history([10, 20, 40, 30]), '--strict-times').stdout);
   expect(judged).toMatchObject({ verdict: 'violated', hint: expect.stringContaining('the time at line 4') });
 });
 

@@ -23,6 +23,12 @@ const json = (times: readonly unknown[]): string =>
       `{"process":${process},"type":"${type}","f":"${f}","value":${value},"time":${String(times[i])}}`,
   ).join('\n');
 
+/** The verdict on a file with unusable times, and why they were ignored. */
+function ignoring(text: string) {
+  const { doubt } = readHistory(text);
+  return [judged(text).verdict, `line ${doubt?.at}: ${doubt?.reason}`];
+}
+
 describe.each([
   ['EDN', edn],
   ['JSON', json],
@@ -55,8 +61,12 @@ describe.each([
       [3, 4, 1, format === edn ? 'nil' : 'null'],
       'line 4: time is missing, and the other events are not in time order',
     ],
-  ])('%j are refused', (times, message) => {
-    expect(() => judged(format(times))).toThrow(message);
+    [['"10:00:03"', '"10:00:04"', '"10:00:01"', '"10:00:02"'], 'line 1: time must be'],
+    [['"3.5ms"', '"4ms"', '"1.5ms"', '"2ms"'], 'line 1: time must be'],
+    [['"2026-12-30 10:00:01.5 +0000 UTC"', 4, 1, 2], 'line 1: time must be'],
+    [['"3"', '"4"', '"2"', '"1"'], 'line 4: in time order, this process does not alternate'],
+  ])('%j are ignored, so the order of the file decides', (times, message) => {
+    expect(ignoring(format(times))).toEqual(['violated', expect.stringContaining(message)]);
   });
 });
 
@@ -91,8 +101,19 @@ test('where some times are missing, the others are still used', () => {
   expect(doubt).toEqual({ kind: 'missing', at: 2 });
 });
 
-test('times under another name are refused if they contradict the file', () => {
-  expect(() => judged(edn([3, 4, 1, 2], 'timestamp'))).toThrow('rename that field to time');
+test('the index decides although the times are unreadable', () => {
+  const text = edn([2, 3, 0, 1], 'index').replaceAll('}', ', :time "10:00:01"}');
+  expect(ignoring(text)).toEqual(['ok', expect.stringContaining('line 1: time must be')]);
+});
+
+test('strings in index are ignored if they cannot number the events', () => {
+  expect(judged(edn(['"2"', '"3"', '"0"', '"1"'], 'index')).verdict).toBe('ok');
+  expect(judged(edn(['"9"', '"3"', '"0"', '"1"'], 'index')).verdict).toBe('violated');
+});
+
+test('times under another name raise a doubt if they contradict the file', () => {
+  expect(ignoring(edn([0, 7, 0, 7], 'ts'))).toEqual(['violated', expect.stringContaining('order of ts')]);
+  expect(readHistory(edn([1, 2, 3, 4], 'timestamp')).doubt).toBeNull();
   expect(judged(edn([1, 2, 3, 4], 'timestamp')).verdict).toBe('violated');
   expect(judged(edn([3, 4, 1, 2], 'timeout')).verdict).toBe('violated');
 });
@@ -109,10 +130,9 @@ describe('logs', () => {
     expect(readHistory(log([3, 4, 1, 2])).doubt).toEqual({ kind: 'against-index', at: 3 });
   });
 
-  test('have no column of times', () => {
-    expect(() => judged(lines.map((line) => `${line}\t1771520393`).join('\n'))).toThrow(
-      'line 1: has a number after',
-    );
+  test('ignore a column of times', () => {
+    const text = lines.map((line) => `${line}\t1771520393`).join('\n');
+    expect(ignoring(text)).toEqual(['violated', expect.stringContaining('line 1: has a number after')]);
   });
 });
 
@@ -130,4 +150,10 @@ test('a cas with its key beside its two values is refused with the right form', 
   const text =
     '{:process 0 :type :invoke :f :read :value ["y" nil]}\n{:process 1 :type :invoke :f :cas :value ["x" "a" "b"]}';
   expect(() => judged(text)).toThrow('line 2: the value of a cas must be [from to], or [key [from to]]');
+});
+
+test('the largest 64-bit integer as ret gets advice for a call without an answer', () => {
+  const line = (ret: string) => `{"op":"write","key":"x","value":1,"call":1,"ret":${ret}}`;
+  expect(() => judged(line('9223372036854775807'))).toThrow('write "ret": null and "status": "unknown"');
+  expect(() => judged(line('1771520393160483191'))).toThrow('use times relative to the start');
 });

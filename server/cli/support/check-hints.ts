@@ -1,6 +1,7 @@
 import type { Consistency } from '../../../shared/checker/check.ts';
 import type { TimeDoubt } from '../../../shared/checker/formats/event-order.ts';
 import { isReadOnly, type Operation, type Unit } from '../../../shared/checker/history.ts';
+import type { Judgement } from '../../../shared/checker/judgement.ts';
 import type { HistoryPart } from '../../../shared/checker/parts.ts';
 
 type Checked = {
@@ -9,11 +10,14 @@ type Checked = {
   readonly consistency: Consistency;
   readonly isModelGiven: boolean;
   readonly doubt: TimeDoubt | null;
+  /** The verdict in time order, if it contradicts the one in index order. */
+  readonly verdictByTime: Judgement['verdict'] | null;
   readonly unit: Unit;
 };
 
 /** Reasons why a verdict may be about how the file was written, and not about the system. */
-export function hintsFor({ parts, witness, consistency, isModelGiven, doubt, unit }: Checked): string[] {
+export function hintsFor(checked: Checked): string[] {
+  const { parts, witness, consistency, isModelGiven, doubt, verdictByTime, unit } = checked;
   const measuresTime = consistency === 'bounded-staleness' || consistency === 'eventual';
   return [
     !isModelGiven &&
@@ -25,6 +29,8 @@ export function hintsFor({ parts, witness, consistency, isModelGiven, doubt, uni
       `${unit} ${doubt.at} has no time, so events without one were placed right after the event before them`,
     doubt?.kind === 'against-index' &&
       `the time at ${unit} ${doubt.at} is earlier than that of the event before it; the times were not used to reorder the events`,
+    verdictByTime !== null && `in time order, the verdict would be ${verdictByTime}`,
+    doubt?.kind === 'unusable' && `${unit} ${doubt.at}: ${doubt.reason}; these values were ignored`,
     measuresTime &&
       lastsUnderMillisecond(parts) &&
       'the whole history lasts less than a millisecond; time is read as nanoseconds, and call and ret as milliseconds',

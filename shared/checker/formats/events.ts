@@ -120,11 +120,6 @@ function isKeyed(calls: readonly HistoryEvent[]): boolean {
   const isTuple = ({ f, fields: { value } }: HistoryEvent) =>
     isPair(value) && (f !== 'cas' || isPair(value[1]));
   const others = calls.filter(({ f }) => f !== 'txn');
-  const flat = others.find(
-    ({ f, fields: { value } }) => f === 'cas' && Array.isArray(value) && value.length === 3,
-  );
-  if (flat !== undefined)
-    throw new HistoryError(flat.at, 'the value of a cas must be [from to], or [key [from to]] with a key');
   const keyless = others.find((call) => !isTuple(call));
   // A written pair may be a plain value, except in our own exports, which have `client`.
   const provesKeys = ({ f, fields }: HistoryEvent) =>
@@ -134,6 +129,9 @@ function isKeyed(calls: readonly HistoryEvent[]): boolean {
     ({ f, fields: { value } }) => f === 'read' && isPair(value) && value[0] !== null && value[1] === null,
   );
   if (keyed === undefined) return false;
+  const { f, fields } = keyless;
+  if (f === 'cas' && Array.isArray(fields['value']) && fields['value'].length === 3)
+    throw new HistoryError(keyless.at, 'the value of a cas must be [from to], or [key [from to]] with a key');
   throw new HistoryError(
     keyless.at,
     `the value must be [key value], as in the read at ${keyed.at}; put a value of several words in quotes`,

@@ -5,6 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import { HistoryError } from '../history.ts';
 import { EdnReader } from './edn.ts';
+import type { TimeDoubt } from './event-order.ts';
 import { eventOf, type Failures } from './events.ts';
 import type { HistoryEvent } from './history-event.ts';
 import { checkItemCount } from './limits.ts';
@@ -33,8 +34,13 @@ export function isLog(text: string): boolean {
   return text.split('\n').some((line) => EVENT.test(messageOf(line).text));
 }
 
+type Log = { readonly events: HistoryEvent[]; readonly failures: Failures; readonly doubt: TimeDoubt | null };
+
+const TIME_COLUMN =
+  'has a number after its value: a log has no column of times, so use EDN or JSON with a time field';
+
 /** The events of a log, and how it reports failures. Throws HistoryError. */
-export function readLog(file: string): { readonly events: HistoryEvent[]; readonly failures: Failures } {
+export function readLog(file: string): Log {
   const messages = file.split('\n').map(messageOf);
   // If events come with a logger prefix, this is a full log, and lines that are not events are expected.
   const hasOtherOutput = messages.some(({ text, isLogged }) => isLogged && EVENT.test(text));
@@ -44,6 +50,7 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
   );
   // Jepsen prints an error as it is, so it may continue on the following lines.
   let isInError = false;
+  let doubt: TimeDoubt | null = null;
   for (const [index, { text, time }] of messages.entries()) {
     const at = index + 1;
     const [start = '', process, type, f] = EVENT.exec(text) ?? [];
@@ -57,7 +64,8 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
     // The nemesis injects faults. Its events are skipped, along with any lines on which they continue.
     isInError = true;
     if (process === 'nemesis') continue;
-    const { value, error } = contentOf(text.slice(start.length), type, at);
+    const { value, error, hasTimeColumn } = contentOf(text.slice(start.length), type, at);
+    if (hasTimeColumn) doubt ??= { kind: 'unusable', at, reason: TIME_COLUMN };
     isInError = error !== null;
     // Line order serves as the index. If all lines have the same time, that time is of no use.
     const timing = times.size > 1 ? { index: at, time } : {};
@@ -67,7 +75,7 @@ export function readLog(file: string): { readonly events: HistoryEvent[]; readon
     );
     if (event !== null) checkItemCount(events.push(event));
   }
-  return { events, failures: PORCUPINE.test(file) ? 'by type' : 'by error' };
+  return { events, failures: PORCUPINE.test(file) ? 'by type' : 'by error', doubt };
 }
 
 function messageOf(line: string): Message {
@@ -78,18 +86,16 @@ function messageOf(line: string): Message {
   return { text: text.slice(logger.index + logger[0].length), isLogged: true, time };
 }
 
+type Content = { readonly value: Json; readonly error: Json; readonly hasTimeColumn: boolean };
+
 /** The value and the error of an event. In a `fail` or `info` with no error, a keyword value is also the error. */
-function contentOf(rest: string, type: string, at: number): { readonly value: Json; readonly error: Json } {
+function contentOf(rest: string, type: string, at: number): Content {
   const [value, error] = rest.startsWith('\t') ? splitAtTab(rest.slice(1)) : splitAtSpace(rest.trim(), type);
   // A call has no error, so this is a column of times.
-  if (type === 'invoke' && /^\d/.test(error))
-    throw new HistoryError(
-      at,
-      'has a number after its value: a log has no column of times, so use EDN or JSON with a time field',
-    );
+  const hasTimeColumn = type === 'invoke' && /^\d/.test(error);
   const isFailure = type === 'fail' || type === 'info';
   const reason = isFailure && error === '' && value.startsWith(':') ? value : error;
-  return { value: valueIn(value, at), error: reasonIn(reason) };
+  return { value: valueIn(value, at), error: reasonIn(reason), hasTimeColumn };
 }
 
 function splitAtTab(text: string): [value: string, error: string] {

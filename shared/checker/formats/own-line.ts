@@ -60,11 +60,19 @@ function labelOf(fields: Fields, name: string, at: number): Label {
   throw new HistoryError(at, `${name} must be a string or a number`);
 }
 
+/** The largest signed and unsigned 64-bit integers, which harnesses use for a call that never returned. */
+const NEVER: readonly string[] = ['9223372036854775807', '18446744073709551615'];
+
 function timeOf(fields: Fields, name: 'call' | 'ret', at: number): number | null {
   const time = fields[name] ?? null;
   if (time === null || typeof time === 'number') return time;
   if (!isLongNumber(time)) throw new HistoryError(at, `${name} must be a number or null`);
   const digits = (time as string).slice(0, -1);
+  if (name === 'ret' && NEVER.includes(digits))
+    throw new HistoryError(
+      at,
+      `ret: ${digits} seems to mean that there was no answer: write "ret": null and "status": "unknown"`,
+    );
   throw new HistoryError(
     at,
     `${name}: ${digits} has too many digits to compare exactly: use times relative to the start`,

@@ -1,7 +1,6 @@
 import { keysOf, lookUp } from '../base/table.ts';
-import type { Simulation, World } from '../engine/api.ts';
+import type { World } from '../engine/api.ts';
 import type { NodeId } from '../sim/operation.ts';
-import { hubsIn } from './hubs.ts';
 import { partName } from './part-name.ts';
 import type { SideReport, ClusterStatus } from './situation.ts';
 
@@ -14,54 +13,12 @@ export type NamedGroup = { readonly name: string; readonly nodes: readonly NodeI
 /** What a side can do about writes. */
 export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
-/** A side, or the part of one that is cut off from its leader, `unreachableLeader`. It lacks the engine's sentence. */
-export type SideView = Omit<SideReport, 'text'> & { readonly unreachableLeader?: NodeId };
+/** A side, or a part of one that a partial partition treats differently. It lacks the engine's sentence. */
+export type SideView = Omit<SideReport, 'text'> & {
+  /** The leader that the rest of the side still follows. */
+  readonly unreachableLeader?: NodeId;
+};
 export type SituationView = Omit<ClusterStatus, 'sides'> & { readonly sides: readonly SideView[] };
-
-/**
- * Nodes that hear each other by way of others are one side, and where nobody passes writes on, some of them may still
- * be cut off from the leader: these are a part of their own, that cannot write.
- */
-export function withStranded(
-  situation: ClusterStatus,
-  { world, plan }: Pick<Simulation, 'world' | 'plan'>,
-): SituationView {
-  const { system } = plan;
-  // Where keys have owners, a leader only says who owns which.
-  if (!system.hasLeader || system.judgeKey !== undefined) return situation;
-  const sides = situation.sides.flatMap((side): SideView[] => {
-    const { leader, nodes } = side;
-    if (leader === null) return [side];
-    const far = nodesCutOffFrom(leader, nodes, { world, plan });
-    if (far.length === 0) return [side];
-    const groupsOf = (some: readonly string[]): readonly string[] =>
-      side.groups.filter((group) => world.groups[group]?.some((node) => some.includes(node)));
-    const near = nodes.filter((node) => !far.includes(node));
-    const stranded = { state: 'electing', leader: null, unreachableLeader: leader } as const;
-    return [
-      { ...side, nodes: near, groups: groupsOf(near) },
-      { ...side, ...stranded, nodes: far, groups: groupsOf(far) },
-    ];
-  });
-  return { ...situation, sides };
-}
-
-/** A cache needs no link to the leader, only one to a member that has it. */
-function nodesCutOffFrom(
-  leader: NodeId,
-  nodes: readonly NodeId[],
-  run: Pick<Simulation, 'world' | 'plan'>,
-): NodeId[] {
-  const areLinked = (one: NodeId, other: NodeId): boolean =>
-    one === other || !(run.world.isCut(one, other) || run.world.isCut(other, one));
-  const members = hubsIn(run)?.nodes ?? [];
-  const following = members.filter((member) => nodes.includes(member) && areLinked(member, leader));
-  return nodes.filter(
-    (node) =>
-      !areLinked(node, leader) &&
-      (members.includes(node) || !following.some((member) => areLinked(node, member))),
-  );
-}
 
 export function abilityOf({
   state,

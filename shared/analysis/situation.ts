@@ -1,4 +1,4 @@
-import { digest } from '../base/digest.ts';
+import { componentsOf, cutLayoutOf } from './network/cuts.ts';
 import { equal } from '../base/json.ts';
 import { memoizeLast } from '../base/memoize.ts';
 import { keysOf, lookUp, unorderedKeysOf, type Table } from '../base/table.ts';
@@ -113,7 +113,8 @@ export function assess(simulation: Simulation): ClusterStatus {
     );
     return { ...status, nodes, groups, parts, keys: service, votes: votesOn(simulation, members, status) };
   });
-  const leaders = header.nodes.filter((node) => views.get(node)?.role === 'leader');
+  const leading = system.hasLeader ? ['leader', 'primary'] : ['leader'];
+  const leaders = header.nodes.filter((node) => leading.includes(views.get(node)?.role ?? ''));
   const compared = compareData(views, expectedReplicas(simulation), isBoxOffice(simulation));
   const [conflicts, diverged] = [compared.conflictingKeys.length, compared.divergedKeys.length];
   const rivals = system.isExternal ? 0 : rivalsAmong(whole).length;
@@ -132,7 +133,7 @@ export function assess(simulation: Simulation): ClusterStatus {
   };
 }
 
-function votesOn(
+export function votesOn(
   { header, plan }: Simulation,
   members: readonly SideMember[],
   { state }: SideStatus,
@@ -220,39 +221,19 @@ function takesWrites({ keys }: SideReport, key: string): boolean {
   return service === 'read-write' || service === 'write';
 }
 
-type Sides = readonly (readonly NodeId[])[];
-
-/** Finding the sides looks at every cut link. `basis`: a digest of all that they depend on. */
-const knownSides = new WeakMap<World, { readonly basis: string; readonly sides: Sides }>();
-
-/** Running nodes by what they can reach, largest side first. */
+/** Running nodes by what they can reach in both directions, directly or through others, largest side first. */
 export function findSides(world: World): NodeId[][] {
-  const { faults, groups, now } = world;
+  const { zones, zoneOf } = cutLayoutOf(world);
   const running = world.nodes.filter((node) => isRunning(world, node));
-  const isFlapping = faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
-  const basis = digest([running, faults, groups, isFlapping ? now : null]);
-  let known = knownSides.get(world);
-  if (known?.basis !== basis) knownSides.set(world, (known = { basis, sides: sidesAmong(world, running) }));
-  return known.sides.map((side) => [...side]);
-}
-
-function sidesAmong(world: World, running: readonly NodeId[]): Sides {
-  const left = new Set(running);
-  const sides: NodeId[][] = [];
-  for (const first of running) {
-    if (!left.delete(first)) continue;
-    const side = [first];
-    for (const node of side) {
-      for (const other of left) {
-        if (world.isCut(node, other) || world.isCut(other, node)) continue;
-        left.delete(other);
-        side.push(other);
-      }
-    }
-    const members = new Set(side);
-    sides.push(running.filter((node) => members.has(node)));
-  }
-  return sides.sort((a, b) => b.length - a.length);
+  const firstOf = (zone: number): NodeId => zones[zone]?.[0] ?? '';
+  const components = componentsOf(
+    [...new Set(running.map((node) => zoneOf.get(node) ?? 0))],
+    (one, other) => !world.isCut(firstOf(one), firstOf(other)) && !world.isCut(firstOf(other), firstOf(one)),
+  );
+  return components
+    .map((component) => new Set(component))
+    .map((component) => running.filter((node) => component.has(zoneOf.get(node) ?? 0)))
+    .sort((a, b) => b.length - a.length);
 }
 
 function groupsOf(world: World, nodes: readonly NodeId[]): string[] {

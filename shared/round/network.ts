@@ -4,11 +4,6 @@ import type { Command } from '../engine/command.ts';
 /** Some systems repair a copy only when it is read, so a class waits no longer than this. Virtual milliseconds. */
 export const CATCH_UP_MAX_MS = 30_000;
 
-/** A flapping link counts as cut throughout, and a slow one does not count. */
-export function hasCut({ faults }: World): boolean {
-  return faults.some(({ kind }) => kind !== 'link');
-}
-
 /** The commands that make another cluster's links as slow or lossy as these. */
 export function linkCommandsOf({ faults }: World): Command[] {
   return faults.flatMap((fault): Command[] =>

@@ -1,5 +1,5 @@
+import { isPartitioned } from '../analysis/network/cuts.ts';
 import { parseKey, type Picture } from '../boards/canvas/picture.ts';
-import { hasCut } from '../round/network.ts';
 import { resultOf } from '../boards/canvas/results.ts';
 import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../boards/canvas/round-record.ts';
 import type { Entry } from '../engine/command.ts';
@@ -21,7 +21,7 @@ export function* recordedRounds(replay: Replay): Generator<RoundRecord> {
   const { header, entries } = replay.recording;
   const paintings = paintingsIn(entries);
   for (const [i, { picture, firstStroke, lastStroke, firstMerge }] of paintings.entries()) {
-    if (!hasCut(replay.seek(firstStroke, Infinity).world)) continue;
+    if (!isPartitioned(replay.seek(firstStroke, Infinity).world)) continue;
     const cut = roundCutOf(replay.simulation, picture);
     const end = (paintings[i + 1]?.firstStroke ?? replay.end + 1) - 1;
     const until = firstMerge === null ? end : firstMerge - 1;
@@ -30,7 +30,7 @@ export function* recordedRounds(replay: Replay): Generator<RoundRecord> {
     let result: RoundRecord['result'];
     for (const at of [...faults.slice(-FAULTS_TRIED).map((fault) => fault.at - 1), until]) {
       const simulation = replay.seek(at, Infinity);
-      if (!hasCut(simulation.world) || (at === until && result === undefined))
+      if (!isPartitioned(simulation.world) || (at === until && result === undefined))
         result = roundResultOf(resultOf(simulation, picture), simulation);
     }
     if (result === undefined) continue;

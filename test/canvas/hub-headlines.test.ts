@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { accountOf } from '../../shared/analysis/network/account.ts';
 import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
 import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
-import { withStranded } from '../../shared/analysis/sides.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
 import { cellKey } from '../../shared/boards/canvas/picture.ts';
@@ -48,7 +48,7 @@ test('a cache that is cut off from the leader is not stranded while another memb
   const { leader } = simulation.world;
   const member = leader === 'n1' ? 'n2' : 'n1';
   give(cut([leader], [member, 'n6']));
-  const { sides } = withStranded(assess(simulation), simulation);
+  const { sides } = accountOf(simulation);
   expect(sides.find(({ unreachableLeader }) => unreachableLeader === leader).nodes).toEqual([member]);
 });
 

@@ -1,5 +1,6 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { accountOf } from '../../shared/analysis/network/account.ts';
 import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { versionsOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
@@ -7,7 +8,6 @@ import type { HeadlineText } from '../../client/src/features/round/headline.ts';
 import { LineReader, spokenLineOf } from '../../client/src/live/line-reader.ts';
 import { NewAddress } from '../../client/src/features/wall/joining/new-address.svelte.ts';
 import { writeAvailabilityOf } from '../../client/src/features/wall/headline/write-availability.ts';
-import { withStranded } from '../../shared/analysis/sides.ts';
 import { assess } from '../../shared/analysis/situation.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
 import { summarize } from '../../shared/analysis/summary.ts';
@@ -29,7 +29,7 @@ function groupsIn({ simulation }: Played) {
 }
 
 function standing(played: Played): HeadlineText {
-  return writeAvailabilityOf(assess(played.simulation), groupsIn(played));
+  return writeAvailabilityOf(accountOf(played.simulation), groupsIn(played));
 }
 
 function said(played: Played): string {
@@ -177,7 +177,7 @@ describe('who can write', () => {
     const [far = ''] = SIDES.A.filter((node) => node !== leader);
     played.give({ kind: 'cut', from: { nodes: [far] }, to: { nodes: [leader] }, oneWay: false }, 5000);
     expect(assess(played.simulation).sides).toHaveLength(1);
-    const told = withStranded(assess(played.simulation), played.simulation);
+    const told = accountOf(played.simulation);
     const { text, detail } = writeAvailabilityOf(told, groupsIn(played));
     expect(text).toContain(`${far} cannot.`);
     expect(detail).toMatch(`${far}: The leader, ${leader}, is out of reach.`);

@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../../shared/analysis/network/cuts.ts';
 import {
   agreementOf,
   hasAnyChoice,
@@ -8,7 +9,6 @@ import { isBot, painterOf, rivalOf } from '../../../shared/boards/canvas/merge/d
 import type { Dispute, MergeStep } from '../../../shared/boards/canvas/merge/model.ts';
 import { costOf, ruledCells } from '../../../shared/boards/canvas/merge/rules.ts';
 import { authorOf } from '../../../shared/boards/canvas/picture.ts';
-import { hasCut } from '../../../shared/round/network.ts';
 import { isRepeatConflict, lostStrokes } from '../../../shared/boards/canvas/results.ts';
 import { isMerging, type CanvasRound } from '../../../shared/boards/canvas/round.ts';
 import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '../../../shared/wire/cell-merge.ts';
@@ -53,7 +53,7 @@ export function ownMergeView(
     cellMerge: {
       step,
       ruling: canvas.merges.ruling,
-      isCut: hasCut(cluster.sequencer.simulation.world),
+      isCut: isPartitioned(cluster.sequencer.simulation.world),
       pair: pair === undefined ? null : pairView(sources, merge, pair, person),
       ...(pair === undefined && { otherPairs: otherPairsOf(merge.disputes, step) }),
       cost: costOf(ruledCells(own, cells), (rival) => painterOf(rival) === person),

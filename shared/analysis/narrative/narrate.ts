@@ -1,9 +1,10 @@
+import { accountOf } from '../network/account.ts';
 import { equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
 import { storedForOthers } from '../copies.ts';
-import { withStranded, type SituationView } from '../sides.ts';
+import type { SituationView } from '../sides.ts';
 import type { ClusterStatus } from '../situation.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import { writeAbilityOf, type CopiesFact } from './facts.ts';
@@ -26,7 +27,7 @@ type Cluster = {
  */
 export function narrate(before: Narrative, simulation: Simulation, assessed: ClusterStatus): Narrative {
   const { now, world } = simulation;
-  const situation = withStranded(assessed, simulation);
+  const situation = accountOf(simulation, assessed);
   if (world.wholeSince === null || situation.sides.length > 1) {
     const from = before.partition?.until === null ? before.partition.from : null;
     const lostBefore = from === null ? lostSince(simulation, []).map(({ id }) => id) : before.lostBefore;

@@ -1,12 +1,12 @@
+import { accountOf } from '../../analysis/network/account.ts';
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { hubsIn, type Hubs } from '../../analysis/hubs.ts';
 import { namedSides } from '../../analysis/narrative/partition.ts';
-import { withStranded } from '../../analysis/sides.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { canHear } from './panels.ts';
 import { catchUpOf, resultOf, type CatchUp } from './results.ts';
-import { hasCut } from '../../round/network.ts';
 import { isMerging, type CanvasRound } from './round.ts';
 import { isRevealed } from '../../round/phases.ts';
 import { strokeRuleOf } from './stroke-rule.ts';
@@ -60,7 +60,7 @@ export function canvasHeadline(
   situation: ClusterStatus,
 ): CanvasHeadline {
   const strokes = strokesIn(simulation.world.operations, picture);
-  if (hasCut(simulation.world))
+  if (isPartitioned(simulation.world))
     // If nobody has painted, the cut is about to open a new picture.
     return isRevealed(phase) && strokes.length > 0
       ? { kind: 'cut-again', isMerging: isMerging(phase) }
@@ -94,7 +94,7 @@ function duringPartition(
   situation: ClusterStatus,
 ): CanvasHeadline {
   const { world, now } = simulation;
-  const sides = namedSides(simulation, withStranded(situation, simulation));
+  const sides = namedSides(simulation, accountOf(simulation, situation));
   const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
   const oneWay = situation.sides.length === 2 ? oneWayCutBetween(sides, world) : null;
 

@@ -1,10 +1,11 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { fatesOf } from '../../analysis/fates/fates.ts';
 import type { Fate, Fates } from '../../analysis/fates/model.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { distinctData } from '../../engine/key-snapshot.ts';
 import { expectedReplicas } from '../../engine/replicas.ts';
-import { CATCH_UP_MAX_MS, hasCut } from '../../round/network.ts';
+import { CATCH_UP_MAX_MS } from '../../round/network.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { hubsOf } from '../../systems/common/hubs/layout.ts';
 import { cellKey, cellOf, cellsIn, type Cells, type Picture } from './picture.ts';
@@ -133,7 +134,7 @@ export function catchUpOf(
 ): CatchUp {
   const differing = divergedKeys.filter((key) => cellOf(key, picture) !== null).length;
   const waiting = strokesIn(world.operations, picture).filter(({ answer }) => answer === 'waiting').length;
-  if (differing + waiting === 0 && !hasCut(world)) return { differing, waiting, state: 'done' };
+  if (differing + waiting === 0 && !isPartitioned(world)) return { differing, waiting, state: 'done' };
   return {
     differing,
     waiting,

@@ -1,9 +1,10 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { isRunning } from '../../analysis/situation.ts';
 import { lookUp } from '../../base/table.ts';
 import type { CatchUp } from '../canvas/results.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { distinctData } from '../../engine/key-snapshot.ts';
-import { CATCH_UP_MAX_MS, hasCut } from '../../round/network.ts';
+import { CATCH_UP_MAX_MS } from '../../round/network.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import { hubsOf } from '../../systems/common/hubs/layout.ts';
@@ -51,7 +52,7 @@ export function shopCatchUpOf({ world, now }: Simulation, trip: Trip): CatchUp {
     return others.some((data) => numberAt(data, key) !== numberAt(first, key));
   }).length;
   const waiting = requests.filter(({ returned }) => returned === null).length;
-  if (differing + waiting === 0 && !hasCut(world)) return { differing, waiting, state: 'done' };
+  if (differing + waiting === 0 && !isPartitioned(world)) return { differing, waiting, state: 'done' };
   const isOverdue = now - (world.wholeSince ?? now) >= CATCH_UP_MAX_MS;
   return { differing, waiting, state: isOverdue ? 'overdue' : 'running' };
 }

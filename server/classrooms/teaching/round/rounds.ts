@@ -1,4 +1,4 @@
-import { hasCut } from '../../../../shared/round/network.ts';
+import { isPartitioned } from '../../../../shared/analysis/network/cuts.ts';
 import { isRevealed, PHASES, type Phase, type PhaseMove } from '../../../../shared/round/phases.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
 import type { RequestResult } from '../../../clusters/recording/request-result.ts';
@@ -32,7 +32,7 @@ export class Rounds<R extends { readonly phase: Phase }> {
   }
 
   get isCut(): boolean {
-    return this.#act.clusters.some(({ sequencer }) => hasCut(sequencer.simulation.world));
+    return this.#act.clusters.some(({ sequencer }) => isPartitioned(sequencer.simulation.world));
   }
 
   /** Brings the round in line with the network, however it was cut or healed. `isNew`: it has to be stored anyway. */

@@ -1,5 +1,5 @@
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { latestPicture, parseKey, type Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { hasCut } from '../../../../../shared/round/network.ts';
 import { LOBBY } from '../../../../../shared/boards/canvas/round.ts';
 import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
@@ -15,7 +15,9 @@ export function recordedPicture(
   entries: readonly Entry[],
 ): { readonly picture: Picture; readonly isRevealed: boolean } {
   const picture =
-    (hasCut(world) ? nextPicture(entries, seq) : null) ?? latestPicture(world.operations) ?? LOBBY.picture;
+    (isPartitioned(world) ? nextPicture(entries, seq) : null) ??
+    latestPicture(world.operations) ??
+    LOBBY.picture;
   const [first] = strokesIn(world.operations, picture);
   return { picture, isRevealed: first !== undefined && first.operation.invoked <= (world.wholeSince ?? -1) };
 }

@@ -1,6 +1,6 @@
+import { accountOf } from '../../../../../shared/analysis/network/account.ts';
 import { lineAt } from '../../../../../shared/analysis/narrative/chapters.ts';
 import { verdictOf } from '../../../../../shared/analysis/narrative/verdict.ts';
-import { withStranded } from '../../../../../shared/analysis/sides.ts';
 import { isRevealed } from '../../../../../shared/round/phases.ts';
 import { t } from '../../../diagrams/status/messages.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
@@ -24,7 +24,7 @@ export function availabilityHeadline(live: LiveCluster): HeadlineText {
   const { situation, simulation, networkView } = live.pastView ?? live;
   return situation === null || simulation === null || networkView === null
     ? { text: common('loading'), tone: 'info', detail: '' }
-    : writeAvailabilityOf(withStranded(situation, simulation), networkView.groups);
+    : writeAvailabilityOf(accountOf(simulation, situation), networkView.groups);
 }
 
 /** The narrator's verdict if it has one, or else who can write. */

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { inOrder, sideName, withStranded } from '../../../../../shared/analysis/sides.ts';
+  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
+  import { inOrder, sideName } from '../../../../../shared/analysis/sides.ts';
   import KeyServices from '../../../diagrams/status/KeyServices.svelte';
   import { t } from '../../../diagrams/status/messages.ts';
   import { sideStateText } from '../../../diagrams/status/situation-text.ts';
@@ -13,9 +14,7 @@
   const { simulation, situation, networkView } = $derived(live.pastView ?? live);
   const groups = $derived(networkView?.groups ?? []);
   const sides = $derived(
-    situation === null || simulation === null
-      ? []
-      : inOrder(withStranded(situation, simulation).sides, groups),
+    situation === null || simulation === null ? [] : inOrder(accountOf(simulation, situation).sides, groups),
   );
   const partlyServed = $derived(
     sides.filter(({ keys }) => Object.values(keys).some((service) => service !== 'read-write')),

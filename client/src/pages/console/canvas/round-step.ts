@@ -1,6 +1,6 @@
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { allowsDropOut, quorumCountOf } from '../../../../../shared/boards/canvas/drop-out.ts';
 import { catchUpOf, resultOf } from '../../../../../shared/boards/canvas/results.ts';
-import { hasCut } from '../../../../../shared/round/network.ts';
 import { closingVotesOf, USES } from '../../../../../shared/boards/canvas/votes.ts';
 import { nextSetupAfter } from '../../../../../shared/boards/canvas/setups.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
@@ -45,7 +45,7 @@ function classStepOf(clusterConsole: ClusterConsole): RoundStep {
   const cue: Context['cue'] = (move) => () => cues.canvas(move, canvas.picture.number);
   const context = { clusterConsole, canvas, simulation, cue };
   const heal = networkStep(clusterConsole, 'heal', t('step.heal.hint'));
-  if (hasCut(simulation.world)) return heal;
+  if (isPartitioned(simulation.world)) return heal;
 
   switch (canvas.phase) {
     case 'lobby':

@@ -1,4 +1,4 @@
-import { hasCut } from '../../../../../shared/round/network.ts';
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { resultOf } from '../../../../../shared/boards/canvas/results.ts';
 import { premiseStatements } from '../../../../../shared/boards/canvas/rule-statements.ts';
 import { premiseOf } from '../../../../../shared/teaching/guidance/canvas-question.ts';
@@ -12,7 +12,7 @@ export function wordsAlone({ classroom: { canvas }, live: { simulation } }: Clus
   hint?: string;
 } {
   if (canvas === null || simulation === null) return {};
-  switch (hasCut(simulation.world) ? 'paint' : canvas.phase) {
+  switch (isPartitioned(simulation.world) ? 'paint' : canvas.phase) {
     case 'lobby':
       return {};
     case 'warm-up':

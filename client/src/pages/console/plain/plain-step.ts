@@ -1,6 +1,6 @@
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { catchUpState } from '../../../../../shared/boards/plain/catch-up.ts';
 import { sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
-import { hasCut } from '../../../../../shared/round/network.ts';
 import { isRevealed } from '../../../../../shared/round/phases.ts';
 import type { RoundView } from '../../../../../shared/wire/round.ts';
 import { CONTROL } from '../controls/controls.ts';
@@ -36,7 +36,8 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
   const { simulation, situation } = live;
   const round = classroom.roundOn('plain');
   const hint = nextStepOf(clusterConsole)?.hint ?? '';
-  if (simulation !== null && hasCut(simulation.world)) return networkStep(clusterConsole, 'heal', hint);
+  if (simulation !== null && isPartitioned(simulation.world))
+    return networkStep(clusterConsole, 'heal', hint);
   if (merge?.phase === 'open') {
     const isReady = merge.proposed > 0 || merge.students === 0;
     return {

@@ -1,5 +1,5 @@
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { READS_SETUP, rightPredictionOf } from '../../../../../shared/boards/reads/model.ts';
-import { hasCut } from '../../../../../shared/round/network.ts';
 import type { PhaseMove } from '../../../../../shared/round/phases.ts';
 import type { RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
@@ -13,7 +13,7 @@ export function readsStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (round === null || live.simulation === null || live.situation === null) return revealStep('running');
   const { phase, number, content } = round;
   const cue = (move: PhaseMove) => (): unknown => classroom.cues.round(move, number);
-  if (phase === 'paint' || hasCut(live.simulation.world))
+  if (phase === 'paint' || isPartitioned(live.simulation.world))
     return networkStep(
       clusterConsole,
       'heal',

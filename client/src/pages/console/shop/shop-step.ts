@@ -1,9 +1,9 @@
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { shopCatchUpOf } from '../../../../../shared/boards/shop/copies.ts';
 import { DEFAULT_COSTS, HARM_KINDS, suggestedChangeOf } from '../../../../../shared/boards/shop/costs.ts';
 import { FEATURES } from '../../../../../shared/boards/shop/design.ts';
 import type { ShopMove, ShopView } from '../../../../../shared/boards/shop/model.ts';
 import { healDueAt } from '../../../../../shared/boards/shop/price-drop.ts';
-import { hasCut } from '../../../../../shared/round/network.ts';
 import type { PhaseMove } from '../../../../../shared/round/phases.ts';
 import { euros } from '../../../features/boards/shop/shop-text.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
@@ -23,7 +23,7 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (round === null || simulation === null || situation === null) return revealStep('running');
   const { phase, content } = round;
   const cue: Cue = (move) => () => classroom.cues.round(move, round.number);
-  if (phase === 'paint' || hasCut(simulation.world)) {
+  if (phase === 'paint' || isPartitioned(simulation.world)) {
     const heal = networkStep(clusterConsole, 'heal', t('heal.hint'));
     return phase === 'paint' && content.trip !== null && live.now < healDueAt(simulation, content.trip)
       ? { label: t('shopping'), hint: heal.hint, options: [heal] }

@@ -1,7 +1,7 @@
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import { fatesOf } from '../../../../../shared/analysis/fates/fates.ts';
 import type { Fates } from '../../../../../shared/analysis/fates/model.ts';
 import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { hasCut } from '../../../../../shared/round/network.ts';
 import { resultOf, type PictureResult } from '../../../../../shared/boards/canvas/results.ts';
 import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
 import type { Clock } from '../../../../base/clock.ts';
@@ -38,7 +38,8 @@ export class ClusterPicture {
   refresh(): boolean {
     const { simulation } = this.#cluster.sequencer;
     if (this.#clock.now() < this.#dueAt) return false;
-    if (!hasCut(simulation.world)) this.#result = resultOf(simulation, this.picture, this.#recentFates());
+    if (!isPartitioned(simulation.world))
+      this.#result = resultOf(simulation, this.picture, this.#recentFates());
     this.#dueAt = this.#clock.now() + REFRESH_MS;
     return true;
   }

@@ -1,4 +1,4 @@
-import { hasCut } from '../../../../../shared/round/network.ts';
+import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
 import type { PictureResult } from '../../../../../shared/boards/canvas/results.ts';
 import {
   dropOutRecordOf,
@@ -61,7 +61,7 @@ export class RoundRecorder {
   #nextRecord(cluster: Cluster, round: CanvasRound, stored: RoundRecord | undefined): RoundRecord | null {
     const { simulation } = cluster.sequencer;
     const { phase, picture } = round;
-    if (phase === 'paint' && hasCut(simulation.world)) {
+    if (phase === 'paint' && isPartitioned(simulation.world)) {
       const faults = simulation.world.faults.map(({ id }) => id).join();
       if (!this.#isNew(cluster, `${picture.number}: ${faults}: ${simulation.world.leaders.length}`))
         return null;

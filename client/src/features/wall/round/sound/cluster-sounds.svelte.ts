@@ -1,4 +1,4 @@
-import { hasCut } from '../../../../../../shared/round/network.ts';
+import { isPartitioned } from '../../../../../../shared/analysis/network/cuts.ts';
 import { AnswerWatcher } from '../../../../diagrams/canvas/answer-watcher.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
 import { everyFrame } from '../../../../ui/frames.ts';
@@ -11,10 +11,10 @@ export function playClusterSounds(live: () => LiveCluster): void {
     if (!sounds.isOn || simulation === null || catchingUp) return;
     const { world } = simulation;
     const watcher = new AnswerWatcher(world);
-    let wasCut = hasCut(world);
+    let wasCut = isPartitioned(world);
     return everyFrame(() => {
       if (watcher.take().some(({ answer }) => answer === 'yours')) sounds.play('stroke');
-      if (hasCut(world) === wasCut) return;
+      if (isPartitioned(world) === wasCut) return;
       wasCut = !wasCut;
       sounds.play(wasCut ? 'cut' : 'heal');
     });

@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../../../../../shared/analysis/network/cuts.ts';
 import { isRunning } from '../../../../../../shared/analysis/situation.ts';
 import {
   distinctChoices,
@@ -12,7 +13,6 @@ import type { Absence, Dispute, Rival, Ruling } from '../../../../../../shared/b
 import { pairRivals, type Attendance } from '../../../../../../shared/boards/canvas/merge/pairing.ts';
 import { isLeftToRule, winnerBy } from '../../../../../../shared/boards/canvas/merge/rules.ts';
 import type { Picture } from '../../../../../../shared/boards/canvas/picture.ts';
-import { hasCut } from '../../../../../../shared/round/network.ts';
 import type { CellConflict, PictureResult } from '../../../../../../shared/boards/canvas/results.ts';
 import { groupBy } from '../../../../../../shared/checker/history.ts';
 import type { World } from '../../../../../../shared/engine/api.ts';
@@ -118,7 +118,7 @@ export class ClusterMerge {
 
   /** Does the next piece of work. During a partition nothing is decided, because no write could reach both sides. */
   async advance(result: PictureResult, takesChoices: boolean): Promise<void> {
-    if (this.#isBusy || hasCut(this.#world)) return;
+    if (this.#isBusy || isPartitioned(this.#world)) return;
     this.#isBusy = true;
     try {
       const writer = new CellWriter(this.#cluster, this.picture);

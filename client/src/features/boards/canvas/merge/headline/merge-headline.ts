@@ -1,4 +1,4 @@
-import { hasCut } from '../../../../../../../shared/round/network.ts';
+import { isPartitioned } from '../../../../../../../shared/analysis/network/cuts.ts';
 import type { Simulation } from '../../../../../../../shared/engine/api.ts';
 import type { CanvasView } from '../../../../../../../shared/wire/canvas.ts';
 import type { MergeBoard } from '../../../../../../../shared/wire/cell-merge.ts';
@@ -15,7 +15,7 @@ export function mergeBoardOf({ cellMerge }: CanvasView, { header }: Simulation):
 /** Null where the round's own headline applies: outside a merge, and while a new partition holds it up. */
 export function mergeHeadline(canvas: CanvasView, simulation: Simulation): HeadlineText | null {
   const board = mergeBoardOf(canvas, simulation);
-  if (canvas.cellMerge === null || board === null || hasCut(simulation.world)) return null;
+  if (canvas.cellMerge === null || board === null || isPartitioned(simulation.world)) return null;
   const { step, ruling } = canvas.cellMerge;
   const { cellsLeft: cells, brokenPromises: promises, pairs } = board;
   const common = { tone: 'info', term: t('term.merge') } as const;

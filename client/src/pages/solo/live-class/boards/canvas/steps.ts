@@ -1,7 +1,7 @@
+import { isPartitioned } from '../../../../../../../shared/analysis/network/cuts.ts';
 import type { ClusterStatus } from '../../../../../../../shared/analysis/situation.ts';
 import { nextSetupAfter, type CanvasSetup } from '../../../../../../../shared/boards/canvas/setups.ts';
 import { catchUpOf, resultOf } from '../../../../../../../shared/boards/canvas/results.ts';
-import { hasCut } from '../../../../../../../shared/round/network.ts';
 import { strokesIn, type Stroke } from '../../../../../../../shared/boards/canvas/strokes.ts';
 import { verdictOn } from '../../../../../../../shared/boards/canvas/verdict.ts';
 import type { Simulation } from '../../../../../../../shared/engine/api.ts';
@@ -57,7 +57,7 @@ const PAINTING_MS = 8000;
 
 export function guideStepOf(facts: GuideFacts): CanvasStep {
   const { canvas, simulation, situation, hasPredicted } = facts;
-  if (hasCut(simulation.world)) return partitionStep(facts);
+  if (isPartitioned(simulation.world)) return partitionStep(facts);
   switch (canvas.phase) {
     case 'lobby':
       return step('welcome', { kind: 'start' });

@@ -1,0 +1,104 @@
+import { equal } from '../../base/json.ts';
+import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import type { World } from '../../engine/api.ts';
+import { Faults, type Cut } from '../../sim/faults.ts';
+import type { NodeId } from '../../sim/operation.ts';
+
+/** What the cuts do to the messages from one node to another. `filtered`: only clients' or only replicas' get through. */
+export type Blockage = 'none' | 'cut' | 'flapping' | 'filtered';
+
+/** The cuts of one moment, reduced to zones: sets of nodes that reach each other and that every cut treats alike. */
+export type CutLayout = {
+  readonly zones: readonly (readonly NodeId[])[];
+  readonly zoneOf: ReadonlyMap<NodeId, number>;
+  /** Between two zones, by index. A flapping link is `flapping` also while it is up. */
+  readonly blockage: (from: number, to: number) => Blockage;
+};
+
+const [REPLICAS, CLIENTS] = [1, 2];
+const ALL_TRAFFIC = REPLICAS | CLIENTS;
+/** The other bits of a link's byte tell flapping cuts apart, because each has its own rhythm. */
+const FLAP_BITS = 6;
+
+/** Whether any link is cut, in any direction. A flapping link counts throughout, and a slow one does not count. */
+export function isPartitioned({ faults }: Pick<World, 'faults'>): boolean {
+  return faults.some(({ kind }) => kind !== 'link');
+}
+
+/** Wraps a function of a world's faults and groups, so that it runs again only when those change. */
+export function cachedByFaults<T>(compute: (world: World) => T): (world: World) => T {
+  const cache = new WeakMap<World, Pick<World, 'faults' | 'groups'> & { readonly value: T }>();
+  return (world) => {
+    const { faults, groups } = world;
+    const known = cache.get(world);
+    if (known !== undefined && equal(known.faults, faults) && equal(known.groups, groups)) return known.value;
+    const value = compute(world);
+    cache.set(world, { faults: [...faults], groups, value });
+    return value;
+  };
+}
+
+/** This looks at every link once. What reads the result looks only at pairs of zones, of which there are few. */
+export const cutLayoutOf = cachedByFaults((world): CutLayout => {
+  const { nodes } = world;
+  if (!isPartitioned(world))
+    return { zones: [nodes], zoneOf: new Map(nodes.map((node) => [node, 0])), blockage: () => 'none' };
+  const flags = linkFlagsOf(world);
+  const flagsAt = (from: number, to: number): number => flags[from * nodes.length + to] ?? 0;
+  const areAlike = (one: number, other: number): boolean =>
+    nodes.every(
+      (_, third) =>
+        flagsAt(one, third) === flagsAt(other, third) && flagsAt(third, one) === flagsAt(third, other),
+    );
+  const firsts: number[] = [];
+  const zones: NodeId[][] = [];
+  const zoneOf = new Map<NodeId, number>();
+  for (const [index, node] of nodes.entries()) {
+    let zone = firsts.findIndex((first) => areAlike(first, index));
+    if (zone === -1) zone = firsts.push(index) - 1;
+    (zones[zone] ??= []).push(node);
+    zoneOf.set(node, zone);
+  }
+  const table = firsts.map((from) => firsts.map((to) => blockageOf(flagsAt(from, to))));
+  return { zones, zoneOf, blockage: (from, to) => table[from]?.[to] ?? 'none' };
+});
+
+/** One byte for each directed link. */
+function linkFlagsOf({ nodes, groups, faults }: World): Uint8Array {
+  const members: Table<NodeId[]> = {};
+  for (const name of keysOf(groups)) members[name] = [...(lookUp(groups, name) ?? [])];
+  const resolver = new Faults(nodes, members);
+  const flags = new Uint8Array(nodes.length ** 2);
+  for (const [index, fault] of faults.entries()) {
+    if (fault.kind === 'link') continue;
+    const flag = flagOf(fault, index);
+    for (const link of resolver.linksCutBy(fault)) flags[link] = (flags[link] ?? 0) | flag;
+  }
+  return flags;
+}
+
+function flagOf({ flap, traffic }: Cut, index: number): number {
+  if (flap !== undefined) return (ALL_TRAFFIC + 1) << (index % FLAP_BITS);
+  if (traffic === undefined) return ALL_TRAFFIC;
+  return traffic === 'clients' ? CLIENTS : REPLICAS;
+}
+
+function blockageOf(flags: number): Blockage {
+  if (flags === 0) return 'none';
+  if ((flags & ALL_TRAFFIC) === ALL_TRAFFIC) return 'cut';
+  return flags > ALL_TRAFFIC ? 'flapping' : 'filtered';
+}
+
+/** The sets into which `areLinked` divides some items, directly or through others, in the order of their first items. */
+export function componentsOf<T>(items: readonly T[], areLinked: (one: T, other: T) => boolean): T[][] {
+  const left = new Set(items);
+  const components: T[][] = [];
+  for (const first of items) {
+    if (!left.delete(first)) continue;
+    const component = [first];
+    for (const item of component)
+      for (const other of left) if (areLinked(item, other) && left.delete(other)) component.push(other);
+    components.push(component);
+  }
+  return components;
+}

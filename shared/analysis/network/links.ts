@@ -1,0 +1,86 @@
+import { lookUp } from '../../base/table.ts';
+import type { World } from '../../engine/api.ts';
+import type { Side } from '../../sim/command.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { disjointGroups, type NamedGroup } from '../sides.ts';
+import { cachedByFaults, cutLayoutOf } from './cuts.ts';
+
+/** `partly-cut`: only between some of the nodes, or only for one kind of message. */
+export type LinkState = 'up' | 'cut' | 'partly-cut' | 'flapping' | 'lossy' | 'slow';
+
+/** The messages from one group to another. `state` is the worst that applies, so a cut link may also have a delay. */
+export type LinkDirection = {
+  readonly state: LinkState;
+  /** The longest one-way delay in milliseconds, if it is longer than the cluster's usual one. */
+  readonly delayMs: number | null;
+  /** The highest share of lost messages, from 0 to 1. */
+  readonly loss: number;
+};
+
+/** `forward` leads from the group `from` to the group `to`, which comes later in the order of the groups. */
+export type GroupLink = {
+  readonly from: string;
+  readonly to: string;
+  readonly forward: LinkDirection;
+  readonly backward: LinkDirection;
+};
+
+/** The link of each pair of groups. It is the same array until a fault or a group changes. */
+export const linksOf = cachedByFaults((world): readonly GroupLink[] => {
+  const groups = disjointGroups(world.groups, world.nodes).map((group) => sampleOf(group, world));
+  return groups.flatMap((from, index) =>
+    groups.slice(index + 1).map((to) => ({
+      from: from.name,
+      to: to.name,
+      forward: directionOf(from, to, world),
+      backward: directionOf(to, from, world),
+    })),
+  );
+});
+
+/** Whether a cut stops any message in this direction, at least at times. */
+export function isBroken({ state }: LinkDirection): boolean {
+  return state === 'cut' || state === 'partly-cut' || state === 'flapping';
+}
+
+/** A group's zones, and one of its nodes for each way in which the slow and lossy links treat them. */
+type GroupSample = {
+  readonly name: string;
+  readonly zones: readonly number[];
+  readonly nodes: readonly NodeId[];
+};
+
+function sampleOf({ name, nodes }: NamedGroup, world: World): GroupSample {
+  const { zoneOf } = cutLayoutOf(world);
+  const membersOf = (side: Side): Set<NodeId> =>
+    new Set('group' in side ? lookUp(world.groups, side.group) : side.nodes);
+  const ends = world.faults.flatMap((fault) =>
+    fault.kind === 'link' ? [membersOf(fault.links.from), membersOf(fault.links.to)] : [],
+  );
+  const byEnds = new Map(nodes.map((node) => [ends.map((end) => end.has(node)).join(), node]));
+  return {
+    name,
+    zones: [...new Set(nodes.map((node) => zoneOf.get(node) ?? 0))],
+    nodes: [...byEnds.values()],
+  };
+}
+
+function directionOf(from: GroupSample, to: GroupSample, world: World): LinkDirection {
+  const { blockage } = cutLayoutOf(world);
+  const blockages = new Set(from.zones.flatMap((one) => to.zones.map((other) => blockage(one, other))));
+  let [delayMs, loss]: [number | null, number] = [null, 0];
+  for (const sender of from.nodes) {
+    // No fault applies to a node's link to itself.
+    const usualMs = world.quality(sender, sender).delay;
+    for (const receiver of to.nodes) {
+      const quality = world.quality(sender, receiver);
+      if (quality.delay > (delayMs ?? usualMs)) delayMs = quality.delay;
+      loss = Math.max(loss, quality.loss / 1_000_000);
+    }
+  }
+  const [only = 'none'] = blockages;
+  if (blockages.size > 1 || only === 'filtered') return { state: 'partly-cut', delayMs, loss };
+  if (only !== 'none') return { state: only, delayMs, loss };
+  if (loss > 0) return { state: 'lossy', delayMs, loss };
+  return { state: delayMs === null ? 'up' : 'slow', delayMs, loss };
+}

@@ -1,0 +1,146 @@
+import { canonical } from '../../base/json.ts';
+import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { membersOf } from '../../sim/members.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import type { KeyService, SideMember, SideStatus, System } from '../../systems/system.ts';
+import { hubsIn } from '../hubs.ts';
+import type { SideView } from '../sides.ts';
+import { votesOn, type ClusterStatus, type SideReport } from '../situation.ts';
+import { cutLayoutOf } from './cuts.ts';
+
+/** Why requests at a node are not served, or not all of them. */
+export const OBSTACLES = [
+  'down',
+  'no-majority',
+  'no-route-to-leader',
+  'no-route-to-owner',
+  'too-few-replicas',
+  'electing',
+] as const;
+export type Obstacle = (typeof OBSTACLES)[number];
+
+/** `obstacle` is null if it serves every request. */
+export type ServedSide = SideView & { readonly obstacle: Obstacle | null };
+
+type Service = Pick<ServedSide, 'state' | 'leader' | 'keys' | 'votes' | 'obstacle' | 'unreachableLeader'>;
+
+/**
+ * The running nodes by what their clients can do. Nodes that are connected only through others are one side of the
+ * `ClusterStatus`, but no system passes requests on that way, so a partial partition can divide such a side further.
+ */
+export function servedSidesOf(simulation: Simulation, { sides, leaders }: ClusterStatus): ServedSide[] {
+  const { world, plan } = simulation;
+  const { zoneOf } = cutLayoutOf(world);
+  return sides.flatMap((side) => {
+    const isWhole = side.nodes.every((node) => zoneOf.get(node) === zoneOf.get(side.nodes[0] ?? ''));
+    return isWhole
+      ? [{ ...side, obstacle: obstacleOf(side, plan.system) }]
+      : divide(side, leaders, simulation);
+  });
+}
+
+function divide(side: SideReport, leaders: readonly NodeId[], simulation: Simulation): ServedSide[] {
+  const serviceAt = serviceWithin(side, leaders, simulation);
+  const parts = new Map<string, { readonly service: Service; readonly nodes: NodeId[] }>();
+  const ids = new Map<Service, string>();
+  for (const node of side.nodes) {
+    const service = serviceAt(node);
+    const id = ids.get(service) ?? canonical([service.state, service.leader, service.obstacle, service.keys]);
+    ids.set(service, id);
+    const part = parts.get(id) ?? { service, nodes: [] };
+    part.nodes.push(node);
+    parts.set(id, part);
+  }
+  return [...parts.values()]
+    .sort((a, b) => Number(a.service.obstacle !== null) - Number(b.service.obstacle !== null))
+    .map(({ service, nodes }) => {
+      const members = new Set(nodes);
+      const isHere = (group = ''): boolean =>
+        lookUp(simulation.world.groups, group)?.some((node) => members.has(node)) === true;
+      const names = side.parts.filter((_, index) => isHere(side.groups[index]));
+      return { ...service, nodes, groups: side.groups.filter(isHere), parts: names };
+    });
+}
+
+/** Returns what a node of this side can do with the nodes that it, or the leader that it follows, reaches directly. */
+function serviceWithin(
+  side: SideReport,
+  leaders: readonly NodeId[],
+  simulation: Simulation,
+): (node: NodeId) => Service {
+  const { world, plan } = simulation;
+  const { zoneOf } = cutLayoutOf(world);
+  const members = side.nodes.map((node) => ({ node, view: world.view(node) }));
+  const areLinked = (one: NodeId, other: NodeId): boolean =>
+    !world.isCut(one, other) && !world.isCut(other, one);
+  const perZone = (compute: (node: NodeId) => Service): ((node: NodeId) => Service) => {
+    const known = new Map<number | undefined, Service>();
+    return (node) => {
+      const service = known.get(zoneOf.get(node)) ?? compute(node);
+      known.set(zoneOf.get(node), service);
+      return service;
+    };
+  };
+  const amongNeighbours = perZone((node) => {
+    const neighbours = members.filter((member) => areLinked(node, member.node));
+    return serviceAmong(neighbours, keysOf(side.keys), simulation);
+  });
+  // Where keys have owners, a leader only says who owns which.
+  if (!plan.system.hasLeader || plan.system.family === 'owner') return amongNeighbours;
+
+  const working = leaders
+    .filter((leader) => side.nodes.includes(leader) && amongNeighbours(leader).leader === leader)
+    .sort((a, b) => (world.view(b).term ?? 0) - (world.view(a).term ?? 0));
+  const atMember = perZone((node) => {
+    const followed = working.find((leader) => areLinked(node, leader));
+    const [unreachableLeader] = working;
+    if (followed !== undefined || unreachableLeader === undefined) return amongNeighbours(followed ?? node);
+    const stranded = { ...amongNeighbours(node), leader: null, obstacle: 'no-route-to-leader' } as const;
+    // A second store, which has no leader, goes on serving its keys.
+    return stranded.state === 'partly' ? stranded : { ...stranded, state: 'electing', unreachableLeader };
+  });
+  const hubs = hubsIn(simulation)?.nodes.filter((hub) => side.nodes.includes(hub)) ?? [];
+  // A cache needs no link to the leader, only one to a member that has it.
+  return (node) => {
+    const serving = hubs.find((hub) => atMember(hub).obstacle === null && areLinked(node, hub));
+    return atMember(hubs.includes(node) ? node : (serving ?? node));
+  };
+}
+
+function serviceAmong(
+  members: readonly SideMember[],
+  keys: readonly string[],
+  simulation: Simulation,
+): Service {
+  const { system, knobs } = simulation.plan;
+  const initial = membersOf(simulation.header);
+  const status = system.judge(members, initial, knobs);
+  const byKey: Table<KeyService> = {};
+  for (const key of keys) byKey[key] = system.judgeKey?.(key, members, initial, knobs) ?? 'none';
+  return {
+    state: status.state,
+    leader: status.leader,
+    keys: byKey,
+    votes: votesOn(simulation, members, status),
+    obstacle: obstacleOf(status, system),
+  };
+}
+
+function obstacleOf({ state, leader }: SideStatus, { family, hasLeader }: System): Obstacle | null {
+  switch (state) {
+    case 'quorum':
+    case 'serving':
+      return null;
+    case 'electing':
+      return 'electing';
+    case 'no-quorum':
+      if (leader !== null) return 'too-few-replicas';
+      // A primary with replicas needs no majority to serve, only to be reached.
+      return hasLeader && family === 'textbook' ? 'no-route-to-leader' : 'no-majority';
+    case 'partly':
+    case 'down':
+      if (family === 'majority') return leader === null ? 'no-majority' : 'too-few-replicas';
+      return family === 'any' ? 'too-few-replicas' : 'no-route-to-owner';
+  }
+}

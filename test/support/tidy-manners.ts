@@ -13,15 +13,19 @@ export function checkManners(file: HouseFile, table: MannersTable): Fault[] {
   ];
 }
 
+const LEFTOVER = /\b(?:TODO|FIXME|XXX)\b/;
+const DIRECTIVE = /(?:es|ox)lint-disable/;
+
 function checkComments(file: HouseFile): Fault[] {
+  if (!LEFTOVER.test(file.text) && !DIRECTIVE.test(file.text)) return [];
   return commentsOf(file).flatMap(({ line, text }) => {
     const faults: Fault[] = [];
-    const leftover = /\b(?:TODO|FIXME|XXX)\b/.exec(text)?.[0];
+    const leftover = LEFTOVER.exec(text)?.[0];
     if (leftover !== undefined) {
       const message = `${leftover}: do it, or write down what is so and why`;
       faults.push({ path: file.path, line, rule: 'leftover', message });
     }
-    const directive = /(?:es|ox)lint-disable/.exec(text)?.[0];
+    const directive = DIRECTIVE.exec(text)?.[0];
     if (directive !== undefined) {
       const message = `${directive}: change the code, or the rule for everybody`;
       faults.push({ path: file.path, line, rule: 'eslint-disable', message });
@@ -31,7 +35,7 @@ function checkComments(file: HouseFile): Fault[] {
 }
 
 function checkAny(file: HouseFile): Fault[] {
-  if (!isCode(file)) return [];
+  if (!isCode(file) || !/\bany\b/.test(file.text)) return [];
   const faults: Fault[] = [];
   walk(file, (node) => {
     if (node.kind !== ts.SyntaxKind.AnyKeyword) return;
@@ -47,7 +51,7 @@ function checkAny(file: HouseFile): Fault[] {
 
 /** A test that runs alone or not at all, left behind. `skipIf` with a reason stays possible. */
 function checkFocus(file: HouseFile): Fault[] {
-  if (!isCode(file)) return [];
+  if (!isCode(file) || !/\.\s*(only|skip|todo)\b/.test(file.text)) return [];
   const faults: Fault[] = [];
   walk(file, (node) => {
     if (!ts.isPropertyAccessExpression(node) || !/^(only|skip|todo)$/.test(node.name.text)) return;

@@ -16,13 +16,12 @@ test('a server on Redis that is killed comes back with its class, and with what 
   const ref = newRef();
   const asked = await ana.line.request('operate', { ref, request: write('red') });
   expect(asked.ok).toBe(true);
-  const seat = await ana.line.next('seat');
   await first.kill('SIGKILL');
 
   const second = await startServerProcess({ REDIS_URL: redis.url });
   const back = await connectStudent(second.url, room.code, ana.token);
   const again = await back.next('seat');
-  expect([again.node, again.mirror.ledger.operations.length]).toEqual([seat.node, 1]);
+  expect([again.mirror.id, again.mirror.ledger.operations.length]).toEqual([ana.node, 1]);
   expect(await back.request('operate', { ref, request: write('red') })).toEqual(asked);
   const teacher = await connectInstructor(second.url, room.code, room.secret);
   expect((await teacher.next('people')).people.map(({ name }) => name)).toContain(ana.name);

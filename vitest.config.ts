@@ -19,10 +19,15 @@ const ui = ['test/client/**/*.test.ts'];
 const uiIntegration = ['test/client/**/*.integration.test.ts'];
 const superseded = ['test/engines/superseded/**/*.test.ts'];
 
-/** The test files that have a full size: those with a sampled sweep or with property tests. Browser tests have one size. */
+/**
+ * The test files that have a full size: those with a sampled sweep or with property tests. Files that need a window, a
+ * browser or a later engine stay in their own projects, which a release runs with FULL_SWEEPS=1.
+ */
 const sweeps = readdirSync(path.join(import.meta.dirname, 'test'), { encoding: 'utf8', recursive: true })
   .map((file) => `test/${file.replaceAll(path.sep, '/')}`)
-  .filter((file) => file.endsWith('.test.ts') && !file.startsWith('test/browser/'))
+  .filter(
+    (file) => file.endsWith('.test.ts') && !/^test\/(browser|webkit|client|engines\/superseded)\//.test(file),
+  )
   .filter((file) =>
     /from '(fast-check|.*\/support\/(fuzz-)?sweep\.ts)'/.test(
       readFileSync(path.join(import.meta.dirname, file), 'utf8'),

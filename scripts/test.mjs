@@ -22,7 +22,7 @@ const TOOLS = {
   integration: [REDIS, HAPROXY],
   browser: BROWSER,
   webkit: [WEBKIT_DRIVER, XVFB],
-  sweeps: REDIS,
+  sweeps: [REDIS, HAPROXY],
   fuzz: REDIS,
 };
 
@@ -84,10 +84,9 @@ async function prepareAndRun() {
     console.error('The build failed, so the tests did not run: see the messages above.');
     return { code: 1, summary: couldNotRun };
   }
-  // Many integration tests wait for sockets, timers or Redis, so one more worker than cores keeps the cores busy. The
-  // other tests do that by themselves, and each worker has to load the product.
-  const isCpuBound = suite !== 'integration' || projects.includes('browser');
-  const workers = os.availableParallelism() + (isCpuBound ? 0 : 1);
+  // Many integration tests wait for sockets, timers, Redis or a page, so one more worker than cores keeps the cores
+  // busy. The other tests do that by themselves, and each worker has to load the product.
+  const workers = os.availableParallelism() + (suite === 'integration' ? 1 : 0);
   const defaults = [
     ...projects.map((project) => `--project=${project}`),
     ...(valuesOf('--maxWorkers').length > 0 ? [] : [`--maxWorkers=${workers}`]),

@@ -35,6 +35,8 @@ const RELEASE_CHECKS = [
   // In shards, so that a failure ends the release sooner.
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
+  'npm run test:integration -- --project ui --project ui-integration --project superseded',
+  'npm run test:integration -- --project browser --project webkit',
   'npm run fuzz -- --project fuzz --shard=1/3',
   'npm run fuzz -- --project fuzz --shard=2/3',
   'npm run fuzz -- --project fuzz --shard=3/3',
@@ -48,7 +50,7 @@ export function runReleaseChecks(
   env: NodeJS.ProcessEnv,
 ): void {
   for (const command of RELEASE_CHECKS) {
-    if (!run(command, { ...env, ...LONG_RUN_SIZE }))
+    if (!run(command, { ...env, ...LONG_RUN_SIZE, FULL_SWEEPS: '1' }))
       throw new Error(`"${command}" failed: see the messages above.`);
   }
 }

@@ -30,15 +30,17 @@ const CHECKS = [
   'npm run lint:typed',
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
+  'npm run test:integration -- --project ui --project ui-integration --project superseded',
+  'npm run test:integration -- --project browser --project webkit',
   'npm run fuzz -- --project fuzz --shard=1/3',
   'npm run fuzz -- --project fuzz --shard=2/3',
   'npm run fuzz -- --project fuzz --shard=3/3',
 ];
 
-test('a release runs the lint and the fuzz run at its own size, whatever the environment says', () => {
+test('a release runs the lint, every sweep whole and the fuzz run at its own size, whatever the environment says', () => {
   const run = vi.fn(() => true);
   runReleaseChecks(run, { PATH: '/bin', SEED: '42', FIRST_SEED: '9', FUZZ_SEEDS: '3', ROUNDS: '1' });
-  const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };
+  const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5', FULL_SWEEPS: '1' };
   expect(run.mock.calls).toEqual(CHECKS.map((command) => [command, env]));
 });
 

@@ -6,7 +6,7 @@ import { compileScript } from '../../shared/simulate/compile.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { COMMON_FAULTS, nextFault, repairs } from '../support/fuzz-faults.ts';
 import { createChance } from '../support/runs.ts';
-import { sweepSeeds } from '../support/sweep.ts';
+import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 
 const WORKLOADS = ['key-value', 'cart', 'seats', 'feed', 'stock', 'bank', 'lock'];
 /** With their default settings, these put all writes of a key in one order and never go back. */
@@ -51,8 +51,8 @@ function play({ system, workload, seed, hasFaults }, look) {
 }
 
 test.each(ONE_COPY)('%s never loses a write, at any moment under any fault', (system) => {
-  for (const seed of sweepSeeds(70)) {
-    const workload = WORKLOADS[seed % WORKLOADS.length];
+  for (const seed of sweepSeeds(70, 3)) {
+    const workload = WORKLOADS[(seed + ONE_COPY.indexOf(system)) % WORKLOADS.length];
     play({ system, workload, seed, hasFaults: true }, (simulation) => {
       expect(idsWith(fatesOf(simulation), 'lost'), `${workload}, seed ${seed}, at ${simulation.now}`).toEqual(
         [],
@@ -61,10 +61,10 @@ test.each(ONE_COPY)('%s never loses a write, at any moment under any fault', (sy
   }
 });
 
-test.each(SYSTEMS.map(({ id }) => id))(
+test.each(SYSTEMS.map(({ id }, row) => [id, row] as const))(
   '%s accounts for all of one client’s writes on a healthy network',
-  (system) => {
-    for (const workload of WORKLOADS) {
+  (system, row) => {
+    for (const workload of sweepEvery(3, WORKLOADS, row)) {
       const simulation = play({ system, workload, seed: 1, hasFaults: false }, () => undefined);
       const fates = fatesOf(simulation);
       const doubtful = simulation.world.operations.filter(
@@ -82,7 +82,7 @@ test.each(SYSTEMS.map(({ id }) => id))(
 test.each(['last-write-wins', 'vector-clock', 'dynamo', 'cassandra', 'primary-replica'])(
   'on %s, fates do not depend on when anybody looked, and only confirmed writes are lost',
   (system) => {
-    for (const seed of sweepSeeds(70)) {
+    for (const seed of sweepSeeds(70, 3)) {
       const simulation = play(
         { system, workload: WORKLOADS[seed % WORKLOADS.length], seed, hasFaults: true },
         fatesOf,

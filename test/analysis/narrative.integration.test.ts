@@ -10,6 +10,7 @@ import { compileScript } from '../../shared/simulate/compile.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 import { factText, verdictText } from '../../client/src/text/narrative/fact-text.ts';
 import { verdictOf } from '../../shared/analysis/narrative/verdict.ts';
+import { sweepRow } from '../support/sweep.ts';
 
 const storyOf = (run: GuidedRun) =>
   chaptersOf(run.narrative.lines).map(({ phase, fact }) => `${phase}: ${factText(fact)}`);
@@ -117,7 +118,11 @@ const SYSTEMS = [
   'vector-clock',
 ];
 
-test.each(SYSTEMS.flatMap((system) => ['key-value', 'cart'].map((workload) => [system, workload])))(
+test.each(
+  SYSTEMS.flatMap((system, row) =>
+    sweepRow(['key-value', 'cart'], row).map((workload) => [system, workload]),
+  ),
+)(
   'on %s with %s the suggestions lead through a partition, and every sentence is true when it is said',
   (system, workload) => {
     const run = new GuidedRun(system, workload).wait(12_000);

@@ -31,7 +31,7 @@ async function dropOut(painting: PaintingClass): Promise<void> {
   await room.until(() => confirmed() > before, 20_000);
 }
 
-test.each(sweepCases([4, 30, 100], (size) => size < 100))(
+test.each(sweepCases([4, 30, 100], (size) => size === 30))(
   '%i students who never stop tapping play the three rounds',
   async (size) => {
     const painting = await PaintingClass.open('etcd', size - 1);

@@ -5,6 +5,7 @@ import { promisedTwice, strokesIn } from '../../shared/boards/canvas/strokes.ts'
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
+import { sweepCases, sweepEvery } from '../support/sweep.ts';
 import { PaintingClass } from './painting-class.ts';
 
 const [WAITS, ONE_LOSES, BOTH_KEEP] = [1, 2, 3];
@@ -92,23 +93,29 @@ const PREDICTABLE: [string, object][] = [
   ['box-office', { prefers: 'availability' }],
 ];
 
-describe.each([6000, 40_000])('after a cut of %i ms', (cutMs) => {
-  test.each(PREDICTABLE)('reasoning from the rule of %s %j earns the mark', async (system, knobs) => {
-    const painting = await afterVote(system, knobs);
-    const { students, wall } = painting.room;
-    const answer = reasonFrom(students[0].latest['prediction'].prediction.premise);
-    expect(answer).not.toBeNull();
-    expect(wall.question.text).toBe([...textsOn(wall).rule, textsOn(wall).question].join(' '));
-    expect(wall.question.text).not.toContain('no marks');
-    await playRound(painting, cutMs);
-    expect(students.map(({ question }) => question.isRight)).toEqual(
-      [0, 1, 2, 3].map((choice) => choice === answer),
-    );
-    expect(textsOn(wall).reason).toBe(wall.question.why);
-  });
+describe.each([
+  [6000, 0],
+  [40_000, 1],
+])('after a cut of %i ms', (cutMs, offset) => {
+  test.each(sweepEvery(2, PREDICTABLE, offset))(
+    'reasoning from the rule of %s %j earns the mark',
+    async (system, knobs) => {
+      const painting = await afterVote(system, knobs);
+      const { students, wall } = painting.room;
+      const answer = reasonFrom(students[0].latest['prediction'].prediction.premise);
+      expect(answer).not.toBeNull();
+      expect(wall.question.text).toBe([...textsOn(wall).rule, textsOn(wall).question].join(' '));
+      expect(wall.question.text).not.toContain('no marks');
+      await playRound(painting, cutMs);
+      expect(students.map(({ question }) => question.isRight)).toEqual(
+        [0, 1, 2, 3].map((choice) => choice === answer),
+      );
+      expect(textsOn(wall).reason).toBe(wall.question.why);
+    },
+  );
 });
 
-test.each(UNPREDICTABLE)(
+test.each(sweepEvery(2, UNPREDICTABLE))(
   '%s %j says that its rule cannot predict the result, and marks nobody',
   async (system, knobs) => {
     const painting = await afterVote(system, knobs);
@@ -124,7 +131,7 @@ test.each(UNPREDICTABLE)(
   },
 );
 
-test.each(['etcd', 'mongodb', 'dynamo', 'cassandra', 'couchdb'])(
+test.each(sweepEvery(5, ['etcd', 'mongodb', 'dynamo', 'cassandra', 'couchdb'], 1))(
   'the rule of %s also holds with 30 nodes',
   async (system) => {
     const painting = await afterVote(system, {}, 30);
@@ -134,7 +141,12 @@ test.each(['etcd', 'mongodb', 'dynamo', 'cassandra', 'couchdb'])(
   },
 );
 
-test.each([...PREDICTABLE, ...UNPREDICTABLE])(
+test.each(
+  sweepCases(
+    [...PREDICTABLE, ...UNPREDICTABLE],
+    ([system], index) => ['riak', 'etcd'].includes(system) || index % 4 === 0,
+  ),
+)(
   '%s %j claims to prevent double promises only if simultaneous strokes cannot cause one',
   async (system, knobs) => {
     const painting = await afterVote(system, knobs);

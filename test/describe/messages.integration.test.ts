@@ -10,6 +10,7 @@ import type { InFlightMessage } from '../../shared/sim/timeline.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import type { Script, ScriptStep } from '../../shared/simulate/script.ts';
 import { golden, GOLDEN } from '../support/golden.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 type Sent = InFlightMessage & { readonly label: MessageLabel };
 
@@ -246,7 +247,13 @@ const KEYLESS_WORDS = [
   ...['unload', 'settings', 'replicate', 'clean up'],
 ];
 
-test.each(GOLDEN.filter((file) => /-[567]\b/.test(file)))('%s: every message is understood', async (file) => {
+/** Each system has recordings of these three engines, next to each other. */
+const recordings = sweepEvery(
+  3,
+  GOLDEN.filter((file) => /-[567]\b/.test(file)),
+);
+
+test.each(recordings)('%s: every message is understood', async (file) => {
   const recording = golden(file);
   await loadEngine(recording.header);
   const simulation = createSimulation(recording.header);

@@ -5,7 +5,7 @@ import { World } from '../../shared/sim/world.ts';
 import { GOLDEN } from '../support/golden.ts';
 import { headerFor } from '../support/recordings.ts';
 import { createChance, lifetimeOf, liveThrough } from '../support/runs.ts';
-import { sweepCases, sweepSeeds } from '../support/sweep.ts';
+import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 import { ADVICE, expectSameRun, LATEST_GOLDEN, loadBundle } from './bundle.ts';
 
 const SEEDS = sweepSeeds(5, 1);
@@ -31,7 +31,5 @@ describe('the source runs like the bundle of its engine number', () => {
 
   // These add what the random runs lack: other workloads, settings and membership changes.
   const older = GOLDEN.filter((file) => !LATEST_GOLDEN.includes(file));
-  test.each(sweepCases(older, (_, index) => index % 4 === 0))('the commands of %s', (file) =>
-    expectSameRun(file, bundle),
-  );
+  test.each(sweepEvery(11, older))('the commands of %s', (file) => expectSameRun(file, bundle));
 });

@@ -7,7 +7,7 @@ import { compileScript } from '../../shared/simulate/compile.ts';
 import { isByHand } from '../../shared/teaching/planning/scripts.ts';
 import { headerFor } from '../support/recordings.ts';
 import { createChance } from '../support/runs.ts';
-import { sweepCases } from '../support/sweep.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 /** A simulation with a log of its inputs, each serialised when it arrives. */
 function observed(simulation) {
@@ -36,7 +36,7 @@ function twins(header, first) {
 
 const scripted = LESSONS.filter((lesson) => !isByHand(lesson.script));
 
-test.each(sweepCases(scripted, (_, i) => i % 3 === 0))(
+test.each(sweepEvery(6, scripted))(
   'in $id, a cluster that leads and one that follows both run as they would alone',
   ({ script }) => {
     const { header, entries } = compileScript(script);

@@ -7,7 +7,8 @@ import { find } from '../../shared/teaching/grading/facts.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import { MAIN_RUN, scriptOf } from '../../shared/teaching/planning/scripts.ts';
-import { BUILT_IN } from './support.ts';
+import { sweepEvery } from '../support/sweep.ts';
+import { BUILT_IN, LISTED, UNLISTED } from './support.ts';
 
 const FAULTS = ['cut', 'cause', 'isolate', 'shape', 'sever', 'link', 'crash', 'pause', 'skew', 'jump'];
 const REPAIRS = ['heal', 'restart', 'resume'];
@@ -61,7 +62,9 @@ test.each(['35-merging-by-hand'])('%s: without the fault, every option passes ev
   expect(failures(withoutFaults)).toEqual([]);
 });
 
-test.each(BUILT_IN.filter(({ id }) => !BLAMES_NO_FAULT.includes(id)).map((file) => [file.id, file] as const))(
+const lessons = [...LISTED, ...sweepEvery(5, UNLISTED, 1)];
+
+test.each(lessons.filter(({ id }) => !BLAMES_NO_FAULT.includes(id)).map((file) => [file.id, file] as const))(
   '%s: the trouble disappears without the fault',
   (id, file) => {
     const lesson = parseLesson(file);

@@ -8,7 +8,8 @@ import { predictionOf } from '../../shared/teaching/questions/lesson-questions.t
 import { planOf, rolesOf } from '../../shared/teaching/planning/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import { compileRun, MAIN_RUN, runNames } from '../../shared/teaching/planning/scripts.ts';
-import { BUILT_IN, check } from './support.ts';
+import { sweepEvery } from '../support/sweep.ts';
+import { BUILT_IN, check, LISTED, UNLISTED } from './support.ts';
 
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
 
@@ -29,7 +30,9 @@ test('lesson 30 reports a violation that any of a system’s tests finds', () =>
   });
 });
 
-describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) => {
+const lessons = [...LISTED, ...sweepEvery(5, UNLISTED, 2)];
+
+describe.each(lessons.map((file) => [file.id, file] as const))('%s', (_, file) => {
   let checked: ReturnType<typeof check>;
   // This also proves every outcome on every slide.
   beforeAll(() => void (checked = check(file)));

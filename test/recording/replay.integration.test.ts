@@ -14,6 +14,7 @@ import { verifyRecording } from '../../shared/recording/verify.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { headerFor, recordingOf, recordSome, textOf } from '../support/recordings.ts';
 import { createChance } from '../support/runs.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 const END = 9000;
 
@@ -25,7 +26,7 @@ function replayTo(recording: Recording, at: number): Simulation {
   return simulation;
 }
 
-describe.each(SYSTEMS.map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, (system) => {
+describe.each(sweepEvery(4, SYSTEMS).map(({ id }) => id))('a replay: %s', { timeout: 30_000 }, (system) => {
   const recording = recordingOf(recordSome(headerFor(system, 4, 11), END, 1500));
 
   test('sought anywhere, in any order, it is the simulation from the start', () => {

@@ -9,7 +9,7 @@ import { VIEW_KINDS } from '../../shared/scene/view.ts';
 import { ScriptError } from '../../shared/simulate/script.ts';
 import { golden, GOLDEN } from '../support/golden.ts';
 import { nodesIn, PLAIN, run } from '../support/scenes.ts';
-import { sweepCases, sweepRow } from '../support/sweep.ts';
+import { sweepEvery, sweepRow } from '../support/sweep.ts';
 
 function checkEveryView(simulation: Simulation): void {
   const before = simulation.digest();
@@ -57,15 +57,12 @@ test.each(currentEngine.systems.map(({ id }, row) => [id, row] as const))(
   },
 );
 
-test.each(sweepCases(GOLDEN, (_, index) => index % 5 === 0))(
-  'the released recording %s is drawn in every view',
-  async (file) => {
-    const recording = golden(file);
-    await loadEngine(recording.header);
-    const replay = new Replay(recording);
-    for (const share of [0, 0.5, 1]) checkEveryView(replay.play(Math.floor(endOf(recording) * share)));
-  },
-);
+test.each(sweepEvery(11, GOLDEN, 5))('the released recording %s is drawn in every view', async (file) => {
+  const recording = golden(file);
+  await loadEngine(recording.header);
+  const replay = new Replay(recording);
+  for (const share of [0, 0.5, 1]) checkEveryView(replay.play(Math.floor(endOf(recording) * share)));
+});
 
 test.each([1, 2, 13, 120])('%i nodes fit into a picture, whatever the partition', (nodes) => {
   for (const system of ['etcd', 'lease', 'single-copy']) {

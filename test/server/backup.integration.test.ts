@@ -16,6 +16,7 @@ import { linesOf } from '../support/recordings.ts';
 import { startAppOnRedis } from '../support/redis-app.ts';
 import { startRedis } from '../support/redis-server.ts';
 import { STAGED } from '../teaching/example.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const SOURCE = { role: 'source', folderAccess: 'unlocked' };
@@ -123,10 +124,12 @@ async function playUntil(section, teacher, phones) {
   }
 }
 
-test.each([
-  ['folder', 'Redis'],
-  ['Redis', 'folder'],
-])('a lesson backed up from a %s during the vote finishes on a server with an empty %s', async (from, to) => {
+test.each(
+  sweepEvery(2, [
+    ['Redis', 'folder'],
+    ['folder', 'Redis'],
+  ]),
+)('a lesson backed up from a %s during the vote finishes on a server with an empty %s', async (from, to) => {
   const [first, second] = [await SERVERS[from](), await SERVERS[to]()];
   const room = await openClass(first.url);
   const seats = [

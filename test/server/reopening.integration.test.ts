@@ -5,9 +5,9 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
 import { headerFor } from '../support/recordings.ts';
 import { ReopenedClass } from '../support/reopening.ts';
-import { sweepRow } from '../support/sweep.ts';
+import { sweepEvery, sweepRow } from '../support/sweep.ts';
 
-describe.each(SYSTEMS.map(({ id }, row) => [id, row] as const))(
+describe.each(sweepEvery(2, SYSTEMS).map(({ id }, row) => [id, row] as const))(
   'a class that comes back from the disk: %s',
   (system, row) => {
     test.each(sweepRow(WORKLOADS, row).map(({ id }) => id))('%s', async (workload) => {

@@ -10,6 +10,7 @@ import { createRecording } from '../../server/clusters/opening.ts';
 import { setupOf } from '../../shared/engine/setup.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
+import { sweepEvery, sweepSize } from '../support/sweep.ts';
 import { watchedDisk } from '../support/watched-disk.ts';
 import { connectStudent, join, newRef } from '../support/browser-line.ts';
 import { SnapshottedClass, reopen } from '../support/restart-snapshots.ts';
@@ -21,7 +22,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const LESSON_MS = 25_000;
 
 describe('a restart snapshot with the lines after it replays to the same as the whole recording', () => {
-  test.each(SYSTEMS.map(({ id }) => id))('%s', async (system) => {
+  test.each(sweepEvery(5, SYSTEMS).map(({ id }) => id))('%s', async (system) => {
     const folder = await temporaryFolder();
     const header = headerFor(system, 4, 3);
     const lesson = await SnapshottedClass.create(folder, header);
@@ -182,7 +183,7 @@ test('killed between any two writes, the class is where its recording says', asy
   });
   const header = headerFor('etcd', 3, 5);
   const lesson = await SnapshottedClass.create(folder, header, disk);
-  for (const some of someCommands(setupOf(header), 5000, 5)) {
+  for (const some of someCommands(setupOf(header), sweepSize(5000, 2000), 5)) {
     await lesson.live([some]);
     seq = lesson.opened.simulation.seq;
   }

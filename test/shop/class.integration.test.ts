@@ -8,6 +8,7 @@ import { groupBy } from '../../shared/checker/history.ts';
 import { shopStory } from '../../server/classrooms/teaching/round/shop/records.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { all } from './scripted-trip.ts';
 import { OK, refusal, ShoppingClass, viewOf } from './shopping-class.ts';
 
@@ -53,7 +54,7 @@ function expectAgreement(shop: ShoppingClass): void {
   expect(errors).toEqual([]);
 }
 
-test.each([4, 30, 130])(
+test.each(sweepCases([4, 30, 130], (size) => size === 30))(
   '%i noisy students design the shop, shop through a partition, and learn its cost',
   async (size) => {
     const shop = await ShoppingClass.open(size);

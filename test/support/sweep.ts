@@ -22,6 +22,11 @@ export function sweepCases<T>(cases: readonly T[], isInSample: (item: T, index: 
   return cases.filter((item, index) => IS_FULL_SWEEP || isInSample(item, index));
 }
 
+/** Every `step`th case in CI. Tests over the same cases pass different offsets, so that together they cover more. */
+export function sweepEvery<T>(step: number, cases: readonly T[], offset = 0): T[] {
+  return sweepCases(cases, (_, index) => index % step === offset % step);
+}
+
 /** The columns of one row of a matrix. CI runs the diagonal, so that every row and most columns occur. */
 export function sweepRow<T>(columns: readonly T[], row: number): T[] {
   return sweepCases(columns, (_, column) => column === row % columns.length);

@@ -6,6 +6,7 @@ import type { OperationKind, OperationRecord } from '../../shared/sim/operation.
 import { SYSTEMS } from '../../shared/systems/index.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
 import { drawRequest } from '../../shared/workloads/load.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 /** Runs a partial script on five nodes. */
 function run(script: Partial<Record<keyof Script, unknown>>): readonly OperationRecord[] {
@@ -196,8 +197,8 @@ describe('the anomaly that each workload shows on an unsuitable system', () => {
   });
 });
 
-describe.each(SYSTEMS.map((system) => [system.id, system] as const))('under %s', (id) => {
-  test.each(WORKLOADS.map((workload) => [workload.id, workload] as const))(
+describe.each(SYSTEMS.map(({ id }, row) => [id, row] as const))('under %s', (id, row) => {
+  test.each(sweepEvery(5, WORKLOADS, row).map((workload) => [workload.id, workload] as const))(
     'bots play %s: every operation ends, and some succeed',
     (name, workload) => {
       const steps = Array.from({ length: 20 }, (_, index) => {

@@ -3,6 +3,7 @@ import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts'
 import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { slideId } from '../../shared/teaching/slide-spec.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { EXAMPLE } from './example.ts';
 
 const lessonOf = (number: string) => CATALOGUE.find(({ id }) => id.startsWith(number)).file;
@@ -29,7 +30,7 @@ test('a deck has every branch of a fork, and states both answers', () => {
   ]);
 });
 
-test.each(['05', '13', '34', '35', '36', '37'])(
+test.each(sweepEvery(2, ['05', '13', '34', '35', '36', '37']))(
   'without answers, lesson %s keeps its questions and loses their results',
   (number) => {
     const lesson = lessonOf(number);

@@ -5,10 +5,13 @@ import { ballotOfStep, withOption } from '../../shared/teaching/questions/ballot
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { predictionOf } from '../../shared/teaching/questions/lesson-questions.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { BUILT_IN } from '../lessons/support.ts';
+import { LISTED, UNLISTED } from '../lessons/support.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
-test.each(BUILT_IN.map((file) => [file.id, file] as const))(
+const lessons = [...LISTED, ...sweepEvery(5, UNLISTED)];
+
+test.each(lessons.map((file) => [file.id, file] as const))(
   '%s is given to two clusters, grades them as expected, and has no phone that contradicts the wall',
   async (id, file) => {
     const lesson = parseLesson(file);

@@ -10,9 +10,9 @@ import type { Screen } from './virtual-class.ts';
 import { factText } from '../../client/src/text/narrative/fact-text.ts';
 
 const CLASSES = SETUPS.flatMap(({ id }) => [
-  ...sweepSeeds(40, 2).map((seed) => [id, 4, seed] as const),
+  ...sweepSeeds(40, 1).map((seed) => [id, 4, seed] as const),
   ...sweepCases(sweepSeeds(12, 12), (seed) => seed === 4).map((seed) => [id, 30, seed] as const),
-  ...sweepSeeds(2, id === 'split-brain' ? 1 : 0).map((seed) => [id, 150, seed] as const),
+  ...sweepSeeds(2, 0).map((seed) => [id, 150, seed] as const),
 ]);
 const STEPS = ['write', 'compare', 'heal'];
 

@@ -4,9 +4,13 @@ import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import { runNames, scriptOf } from '../../shared/teaching/planning/scripts.ts';
 import { BUILT_IN } from '../lessons/support.ts';
+import { sweepRow } from '../support/sweep.ts';
 import { giveUnrulyLesson } from './unruly-class.ts';
 
-describe.each(['36-could-one-copy', '37-nobody-has-both'])('%s', (id) => {
+describe.each([
+  ['36-could-one-copy', 0],
+  ['37-nobody-has-both', 1],
+])('%s', (id, row) => {
   const file = BUILT_IN.find((lesson) => lesson.id === id);
 
   test.each(runNames(file))('without its faults, the run %s keeps both promises', (run) => {
@@ -18,7 +22,10 @@ describe.each(['36-could-one-copy', '37-nobody-has-both'])('%s', (id) => {
     expect(operations.filter((operation) => operation.class !== 'ok')).toEqual([]);
   });
 
-  test.each([1, 5, 30])('an unruly class of %i finishes it, and is graded correctly', async (students) => {
-    expect(await giveUnrulyLesson(students, { file, students })).not.toEqual(new Set());
-  });
+  test.each(sweepRow([1, 5, 30], row))(
+    'an unruly class of %i finishes it, and is graded correctly',
+    async (students) => {
+      expect(await giveUnrulyLesson(students, { file, students })).not.toEqual(new Set());
+    },
+  );
 });

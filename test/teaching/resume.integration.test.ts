@@ -3,8 +3,8 @@ import { BUILT_IN } from '../lessons/support.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { INTERRUPTIONS, playInterrupted } from './interruptions.ts';
 
-/** CI takes four short lessons: the longest take half a minute each. */
-const lessons = sweepCases(BUILT_IN, ({ id }) => /^(06|12|18|24)-/.test(id));
+/** CI takes two short lessons: the longest take half a minute each. */
+const lessons = sweepCases(BUILT_IN, ({ id }) => /^(06|18)-/.test(id));
 
 test.each(lessons.map(({ id }) => id))('%s resumes after a kill at every step', async (id) => {
   const { commands, ...quiet } = await playInterrupted(id, 2, async () => undefined);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { nodesFor } from '../support/noisy-class.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
+import { sweepSeeds } from '../support/sweep.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 const ITEMS = ['bread', 'cheese'];
@@ -48,7 +49,7 @@ async function openMerge(students: number): Promise<VirtualClass> {
   return room;
 }
 
-test.each([1, 2, 3, 4, 5, 6])('an unruly class loses no proposal and merges once (seed %i)', async (seed) => {
+test.each(sweepSeeds(6))('an unruly class loses no proposal and merges once (seed %i)', async (seed) => {
   let draws = 0;
   const pick = <T>(list: readonly T[]): T => list[randomBelow(randomAt(seed, draws++), list.length)];
   const room = await openMerge(pick([3, 7, 12]));

@@ -7,13 +7,26 @@ import { Replay } from '../../../shared/recording/replay.ts';
 import { verifyRecording } from '../../../shared/recording/verify.ts';
 import { DIGESTS, REPLAYED_DIFFERENTLY, GOLDEN, golden } from '../../support/golden.ts';
 import { ENGINE_NUMBER } from '../../support/next-engine.ts';
+import { sweepEvery } from '../../support/sweep.ts';
 
 beforeAll(async () => {
   for (const engine of RELEASED) await loadEngine({ engine });
 });
 
+const headers = new Map(GOLDEN.map((file) => [file, golden(file).header]));
+const engines = [...new Set([...headers.values()].map(({ engine }) => engine))];
+const filesOf = (engine: number) => GOLDEN.filter((file) => headers.get(file).engine === engine);
+/** Frozen engines cannot change, so CI replays a few recordings of each, and other systems for each. */
+const replayed = engines.flatMap((engine) =>
+  sweepEvery(
+    5,
+    filesOf(engine).filter((file) => !REPLAYED_DIFFERENTLY.has(file)),
+    engine,
+  ),
+);
+
 describe('what was recorded is played for ever, by the engine that its header names', () => {
-  test.each(GOLDEN.filter((file) => !REPLAYED_DIFFERENTLY.has(file)))('%s', (file) => {
+  test.each(replayed)('%s', (file) => {
     const recording = golden(file);
     const engine = engineOf(recording.header);
     expect(currentEngine.number).toBe(ENGINE_NUMBER);
@@ -34,11 +47,14 @@ describe('what was recorded is played for ever, by the engine that its header na
     },
   );
 
+  test('the sample has recordings of every engine', () => {
+    expect(new Set(replayed.map((file) => headers.get(file).engine))).toEqual(new Set(engines));
+  });
+
   test('there is one of every system of every released engine', () => {
     expect([...GOLDEN]).toEqual(Object.keys(DIGESTS).sort());
     for (const number of RELEASED) {
-      const own = GOLDEN.map(golden).filter(({ header }) => header.engine === number);
-      const kept = new Set(own.map(({ header }) => header.system));
+      const kept = new Set(filesOf(number).map((file) => headers.get(file).system));
       expect(engineOf({ engine: number }).systems.filter(({ id }) => !kept.has(id))).toEqual([]);
     }
   });

@@ -5,12 +5,13 @@ import { runScript } from '../../../shared/simulate/run.ts';
 import { parseScript } from '../../../shared/simulate/script.ts';
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { raft } from '../../../shared/systems/etcd/replica.ts';
+import { sweepSeeds } from '../../support/sweep.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 import { etcdFuzz } from './etcd-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 
 /** How etcd behaves in the partitions that every class tries, over several seeds each. */
-const seeds = [1, 2, 3, 4, 5];
+const seeds = sweepSeeds(5);
 
 describe.each(seeds)('etcd, seed %i', (seed) => {
   test('[ET1] with the leader in the minority, every acknowledged write survives the heal', () => {

@@ -42,6 +42,15 @@ describe('faults', () => {
     await vi.waitFor(() => expect(clusterConsole.commands).toEqual([{ ...CUT_AB, oneWay: true }]));
   });
 
+  test('the chosen node is isolated, and listed', async () => {
+    const clusterConsole = new LocalConsole();
+    clusterConsole.state.select('n2');
+    render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'cut' });
+    await fireEvent.click(button('Isolate'));
+    await screen.findByText('Isolated n2');
+    expect(clusterConsole.commands).toEqual([{ kind: 'isolate', node: 'n2' }]);
+  });
+
   test('the qualities of a link need a number, and say which', async () => {
     const clusterConsole = new LocalConsole();
     render(FaultPanel, { clusterConsole: clusterConsole.state, kind: 'quality' });

@@ -1,4 +1,4 @@
-import { keysOf, lookUp } from '../../base/table.ts';
+import { keysOf, lookUp, unorderedKeysOf } from '../../base/table.ts';
 import { type Cells, mergeCells } from '../../data/cells.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { applyLate, graceOf } from './storage.ts';
@@ -12,8 +12,8 @@ type HintAcks = readonly (readonly [key: string, hint: number])[];
 
 /**
  * Hinted handoff (hints/HintsService.java): the coordinator stores a write for a replica that missed it, unless it is
- * that replica, hints are disabled, or the replica has been down for longer than the hint window. This is best effort:
- * a hint counts towards no level but ANY, and is lost with the coordinator's disk. Returns true if a hint was stored.
+ * that replica, hints are disabled, or the hint window has passed. This is best effort: a hint counts towards no level
+ * but ANY, and is lost with the coordinator's disk. Returns true if a hint was stored.
  */
 export function storeHint(ctx: StepContext, owner: NodeId, key: string, cells: Cells): boolean {
   const { state } = ctx;
@@ -86,9 +86,12 @@ export function onHintsOk(ctx: StepContext, from: NodeId, acks: HintAcks): void 
 const DISPATCH_INTERVAL_MS = 10_000;
 const HINT_BATCH_SIZE = 64;
 
-function isInWindow({ down, knobs }: CassandraState, owner: NodeId, now: number): boolean {
-  const since = lookUp(down, owner) ?? now;
-  return knobs.maxHintWindow > 0 && now - since <= knobs.maxHintWindow;
+/** A restart forgets when a replica went down, so the oldest stored hint counts too (`shouldHint`, from 4.1 on). */
+function isInWindow({ down, durable, knobs }: CassandraState, owner: NodeId, now: number): boolean {
+  const isRecent = (since = now): boolean => now - since <= knobs.maxHintWindow;
+  if (knobs.maxHintWindow === 0 || !isRecent(lookUp(down, owner))) return false;
+  const ownerHints = lookUp(durable.hints, owner) ?? {};
+  return unorderedKeysOf(ownerHints).every((key) => isRecent(lookUp(ownerHints, key)?.since));
 }
 
 /** Drops hints older than gc_grace, which could resurrect deleted data. */

@@ -125,8 +125,10 @@ export function onProposed(
 export function onPartEnded(ctx: StepContext, work: TransactionWork, outcome: PartOutcome): void {
   if (outcome.kind === 'cells') onRow(ctx, work, outcome.cells);
   else if (outcome.kind === 'written') prepare(ctx, work);
-  else if (outcome.kind === 'write-timeout') fail(ctx, work, { ...outcome, type: 'CAS' });
-  else fail(ctx, work, outcome);
+  else if (outcome.kind !== 'write-timeout') fail(ctx, work, outcome);
+  // A serial read reports the commit's timeout as its own.
+  else if (work.write === null) failWithTimeout(ctx, work, quorumFor(ctx, work), 0);
+  else fail(ctx, work, { ...outcome, type: 'CAS' });
 }
 
 /** The `wait-<id>` timer ends the backoff in the stage `pause`. In any other stage it is a timeout. */
@@ -135,9 +137,8 @@ export function onTransactionTimer(ctx: StepContext, work: TransactionWork): voi
     prepare(ctx, work);
     return;
   }
-  // Short of a quorum, a proposal that is not safe to retry waits for all live replicas, so its timeout reports those.
-  const required =
-    work.stage === 'propose' && !isSafeToRetry(work) ? work.replicas.length : quorumFor(ctx, work);
+  // The count of answers includes rejections, so a proposal's timeout reports all live replicas as required.
+  const required = work.stage === 'propose' ? work.replicas.length : quorumFor(ctx, work);
   failWithTimeout(ctx, work, required, keysOf(work.answers).length);
 }
 
@@ -209,6 +210,8 @@ function onAccepted(ctx: StepContext, work: TransactionWork): void {
   const { asker: requester, found, proposal } = work;
   if (work.finishing && proposal !== null) {
     work.stage = 'commit';
+    // The commit has its own timeout, with its own level and counts (`beginAndRepairPaxos`).
+    cancelTimer(ctx, `wait-${work.id}`);
     const success: Reply = { kind: 'written', timestamp: work.ballot.at };
     startCommit(ctx, { kind: 'transaction', id: work.id }, work, proposal, success);
     return;

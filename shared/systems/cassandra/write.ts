@@ -62,7 +62,10 @@ export function startWrite(ctx: StepContext, requester: Requester, write: Write)
   sendWrite(ctx, requester, { ...write, proposal: null });
 }
 
-/** Commits a decided Paxos proposal. There is no availability check, because it is too late to reject it. */
+/**
+ * Commits a decided Paxos proposal (`commitPaxos`). There is no availability check, because it is too late to reject
+ * it. At ANY, it waits for no replica.
+ */
 export function startCommit(
   ctx: StepContext,
   requester: Requester,
@@ -93,14 +96,15 @@ function sendWrite(
   const replicas = targetsOf(state, key);
   const up = replicas.filter((node) => isAlive(state, node));
   const id = nextId(state);
-  const required = requiredFor(state, key, consistency);
+  const isAwaited = proposal === null || consistency !== 'ANY';
+  const required = isAwaited ? requiredFor(state, key, consistency) : 0;
   const work: WriteWork = startWork(ctx, {
     kind: 'write',
     id,
     asker: requester,
     ...write,
     required,
-    waiting: up,
+    waiting: isAwaited ? up : [],
     received: 0,
     told: false,
   });
@@ -117,8 +121,8 @@ function sendWrite(
     );
   }
   for (const node of replicas) {
-    // `storeHint` may store a hint for a down replica, but only at ANY does that count as an acknowledgement.
-    if (!up.includes(node) && storeHint(ctx, node, key, cells) && consistency === 'ANY') work.received++;
+    // Only at ANY does a hint for a down replica count as an acknowledgement.
+    if (!up.includes(node) && hintWrite(ctx, node, work) && consistency === 'ANY') work.received++;
   }
   advanceWrite(ctx, work);
 }
@@ -131,12 +135,22 @@ export function onMutated(ctx: StepContext, from: NodeId, work: WriteWork): void
   advanceWrite(ctx, work);
 }
 
-/** Tries to store a hint for each replica still in `waiting`, even if the write has already succeeded. */
+/**
+ * Tries to store a hint for each replica still in `waiting`, even if the write has already succeeded. A plain write at
+ * ANY then succeeds, whether or not a hint could be stored (`mutate`).
+ */
 export function onWriteTimeout(ctx: StepContext, work: WriteWork): void {
   const { asker: requester, type, consistency, required, received } = work;
-  for (const node of work.waiting) storeHint(ctx, node, work.key, work.cells);
-  if (!work.told) respond(ctx, requester, { kind: 'write-timeout', type, consistency, required, received });
+  for (const node of work.waiting) hintWrite(ctx, node, work);
+  const timeout: Reply = { kind: 'write-timeout', type, consistency, required, received };
+  if (!work.told)
+    respond(ctx, requester, consistency === 'ANY' && type === 'SIMPLE' ? work.success : timeout);
   endWork(ctx, work);
+}
+
+/** True if a hint was stored. A transaction stores none for an earlier proposal that it completes. */
+function hintWrite(ctx: StepContext, replica: NodeId, { asker, key, cells }: WriteWork): boolean {
+  return asker.kind !== 'transaction' && storeHint(ctx, replica, key, cells);
 }
 
 /** The nodes that receive a write: the key's replicas and pending replicas. */

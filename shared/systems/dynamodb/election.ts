@@ -13,7 +13,6 @@ import {
   sendToOthers,
 } from './group.ts';
 import { sendHeartbeat, propose } from './leader.ts';
-import { replicateAll } from './regions.ts';
 import type { Group, Item, StepContext } from './types.ts';
 
 /**
@@ -108,7 +107,6 @@ function becomeLeader(ctx: StepContext, group: Group): void {
   }
   // `hasLease` is false until everything up to this sequence number has committed.
   group.synced = group.sequence;
-  replicateAll(ctx, group);
 }
 
 function acceptedOf(ctx: StepContext, group: Group): Table<Item> {

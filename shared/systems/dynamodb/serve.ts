@@ -37,11 +37,14 @@ export function onRoutedRequest(
   }
 }
 
-/** A proposal has committed: responds to any requester, and passes a client's write to `replicateToRegions`. */
+/** A proposal has committed: responds to any requester, and passes this Region's writes to `replicateToRegions`. */
 export function onCommitted(ctx: StepContext, { group, pending }: CommittedProposal): void {
   const { asker: requester, item, key } = pending;
-  // Nobody waits for an item that a new leader inherited and proposed again.
-  if (requester === null) return;
+  // Nobody waits for an item that a new leader inherited, but its predecessor may not have replicated it.
+  if (requester === null) {
+    if (item.region === regionOfGroup(group.id)) replicateToRegions(ctx, group, key, item);
+    return;
+  }
   if (requester.kind === 'region') {
     acknowledgeReplication(ctx, group, key, requester);
     return;

@@ -102,9 +102,12 @@ export type Group = {
   pending: readonly Proposal[];
   /** For each member, the keys and sequence numbers that it has not acknowledged. */
   readonly missing: Table<Table<number>>;
-  /** For each other Region, the keys and timestamps that it has not acknowledged. */
-  readonly unshipped: Table<Table<number>>;
+  /** For each other Region, each key's versions that it has not acknowledged, oldest first. */
+  readonly unshipped: Table<Table<QueuedWrite[]>>;
 };
+
+/** A committed write, and the time from which it may be sent to another Region. */
+export type QueuedWrite = { readonly item: Item; readonly dueAt: number };
 
 /** One heartbeat: its tick, when it was sent, and the members that have acknowledged it. */
 export type HeartbeatRound = { readonly tick: number; readonly at: number; readonly acks: readonly NodeId[] };

@@ -25,13 +25,9 @@ export const END_OF_FILE = 'rpc error: code = Unavailable desc = error reading f
 
 type Output = DriverOutput<EtcdDriver>;
 
-/** Sends a request to `to`, by default the member on the client's own node. */
-export function sendRequest(
-  state: EtcdDriverState,
-  open: OpenOperation,
-  request: Request,
-  to = state.self,
-): Output {
+/** Sends a request to the operation's endpoint, by default the member on the client's own node. */
+export function sendRequest(state: EtcdDriverState, open: OpenOperation, request: Request): Output {
+  const to = open.endpoint ?? state.self;
   open.asked = request;
   open.request = ++state.requests;
   open.attempts++;
@@ -73,8 +69,7 @@ export function onDisconnected(
 ): Output[] {
   return keysOf(state.open).flatMap((id) => {
     const open = state.open[id];
-    // A move-leader request is skipped: it was first sent to the leader, which may be another member.
-    if (open === undefined || open.request === 0 || open.asked?.kind === 'move-leader') return [];
+    if (open === undefined || open.request === 0 || open.endpoint !== undefined) return [];
     if (refused === undefined) {
       return onError(state, open, { code: 'unavailable', error: END_OF_FILE }, random);
     }

@@ -41,6 +41,8 @@ export type OpenOperation = {
   harmless: boolean;
   /** The latest request, kept for retries. */
   asked: Request | null;
+  /** Where `move-leader` and its retries go. Absent for the member on the client's own node. */
+  endpoint?: NodeId;
   /** The ID of the outstanding request, or 0 during a backoff. Replies to other IDs are ignored. */
   request: number;
   /** The requests sent for this operation so far, not counting refused connections. */

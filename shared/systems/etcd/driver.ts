@@ -24,7 +24,7 @@ import { describeReply, describeRequest } from './words.ts';
 type Output = DriverOutput<EtcdDriver>;
 
 /**
- * etcd's Go client. It sends to its own node, except that `move-leader` is first sent to the leader. It retries reads
+ * etcd's Go client. It sends to its own node, except that `move-leader` goes to the leader. It retries reads
  * that fail with Unavailable, but never a write that may have been proposed, which could then be applied twice. That
  * write ends as `info` (outcome unknown). Each operation has its own connection, like a run of `etcdctl`. Cart (set)
  * updates use etcd's usual recipe: a read, then a transaction conditional on the revision read.
@@ -157,9 +157,10 @@ function onRange(state: EtcdDriverState, open: OpenOperation, reply: Reply & { k
 
 /** Only the leader can transfer leadership, so `etcdctl move-leader` finds it first (move_leader_command.go). */
 function onStatus(state: EtcdDriverState, open: OpenOperation, leader: NodeId | null): Output[] {
-  if (leader !== null)
-    return [sendRequest(state, open, { kind: 'move-leader', node: open.operation.key }, leader)];
-  return finish(state, open, { class: 'fail', error: 'no leader endpoint given at [127.0.0.1:2379]' });
+  if (leader === null)
+    return finish(state, open, { class: 'fail', error: 'no leader endpoint given at [127.0.0.1:2379]' });
+  if (leader !== state.self) open.endpoint = leader;
+  return [sendRequest(state, open, { kind: 'move-leader', node: open.operation.key })];
 }
 
 function onTimer(state: EtcdDriverState, timer: string): Output[] {

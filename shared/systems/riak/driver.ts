@@ -29,11 +29,8 @@ export type RiakDriverState = AdministratorState & {
   /** For each key, the data type values that this client has seen. They are the context for its removals. */
   readonly shown: Table<Entry['types']>;
   /** Operations in progress, by the ID of their outstanding request. */
-  readonly pending: Table<Pending>;
+  readonly pending: Table<Operation>;
 };
-
-/** In the `fetch` stage, the reply provides the context for a write that follows. In `last`, it is the result. */
-type Pending = { readonly operation: Operation; readonly stage: 'fetch' | 'last' };
 
 type Output = DriverOutput<RiakDriverShape>;
 
@@ -69,7 +66,7 @@ function step(
       return onChangeTimer(state, input.timer, now);
     case 'disconnected':
       return takeUnanswered(state.pending, input, state.self, riakDriver).flatMap(({ pending, outcome }) =>
-        finish(pending.operation, outcome),
+        finish(pending, outcome),
       );
     case 'start':
       return [];
@@ -91,7 +88,7 @@ function startOperation(state: RiakDriverState, operation: Operation): Output[] 
     return finish(operation, { class: 'fail', error });
   }
   if (needsFetch(change)) return fetch(state, operation);
-  return sendRequest(state, operation, 'last', {
+  return sendRequest(state, operation, {
     kind: 'put',
     key,
     update: { kind: 'change', change, seen: null },
@@ -101,10 +98,9 @@ function startOperation(state: RiakDriverState, operation: Operation): Output[] 
 }
 
 function onReply(state: RiakDriverState, id: number, reply: Reply): Output[] {
-  const pending = lookUp(state.pending, String(id));
-  if (pending === undefined) return [];
+  const operation = lookUp(state.pending, String(id));
+  if (operation === undefined) return [];
   delete state.pending[String(id)];
-  const { operation } = pending;
   switch (reply.kind) {
     case 'found':
       rememberContext(state, operation, reply.entry);
@@ -154,7 +150,7 @@ function rememberContext(state: RiakDriverState, { key }: Operation, { object, t
 function fetch(state: RiakDriverState, operation: Operation): Output[] {
   const { kind, key } = operation;
   const wanted = kind === 'read' ? quorumOptionsOf(operation) : {};
-  return sendRequest(state, operation, kind === 'read' ? 'last' : 'fetch', { kind: 'get', key, wanted });
+  return sendRequest(state, operation, { kind: 'get', key, wanted });
 }
 
 /**
@@ -165,7 +161,7 @@ function put(state: RiakDriverState, operation: Operation, update: Update): Outp
   const { key, kind } = operation;
   const touchesObject = update.kind === 'store' || (kind === 'delete' && typeOf(operation) === null);
   const context = touchesObject ? (lookUp(state.contexts, key) ?? {}) : {};
-  return sendRequest(state, operation, 'last', {
+  return sendRequest(state, operation, {
     kind: 'put',
     key,
     update,
@@ -174,14 +170,9 @@ function put(state: RiakDriverState, operation: Operation, update: Update): Outp
   });
 }
 
-function sendRequest(
-  state: RiakDriverState,
-  operation: Operation,
-  stage: Pending['stage'],
-  request: Request,
-): Output[] {
+function sendRequest(state: RiakDriverState, operation: Operation, request: Request): Output[] {
   const id = ++state.requests;
-  state.pending[String(id)] = { operation, stage };
+  state.pending[String(id)] = operation;
   return [{ kind: 'request', to: state.self, id, request }];
 }
 

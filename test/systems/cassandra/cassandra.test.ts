@@ -217,11 +217,9 @@ describe('the table of scenarios', () => {
     cluster.pass(3000);
     cluster.cut(left, right);
     cluster.pass(1000);
-    expect(summary(cluster.request('n5', 'write', key, { value: 'early', ...at('ANY') }))).toEqual([
-      'info',
-      'Cassandra timeout during SIMPLE write query at consistency ANY (1 replica were required but only 0 acknowledged the write)',
-      2,
-    ]);
+    const early = cluster.request('n5', 'write', key, { value: 'early', ...at('ANY') });
+    expect(summary(early)).toEqual(['ok', null, 2]);
+    expect(cluster.facts('n5')).toContainEqual(['hints for n1', key]);
     cluster.pass(25_000);
     expect(cluster.request('n5', 'write', key, { value: 'kept', ...at('ANY') }).class).toBe('ok');
     expect(cluster.request('n5', 'write', key, { value: 'x' }).error).toBe(
@@ -515,3 +513,67 @@ function isolated(knobs: object) {
 function isProposal(flight: InFlightMessage): boolean {
   return flight.body.kind === 'message' && (flight.body.message as { kind: string }).kind === 'propose';
 }
+
+test('the hint window stays closed when the coordinator restarts', () => {
+  const cluster = new RingCluster(cassandra, 2, { replicationFactor: 2, maxHintWindow: 60_000 });
+  const writeAfter = (wait: number, key: string) => {
+    cluster.pass(wait);
+    expect(cluster.request('n1', 'write', key, { value: 1 }).class).toBe('ok');
+  };
+  cluster.pass(10_000);
+  cluster.crash('n2');
+  writeAfter(40_000, 'a');
+  writeAfter(90_000, 'b');
+  cluster.crash('n1');
+  cluster.restart('n1');
+  writeAfter(30_000, 'c');
+  expect(cluster.facts('n1')).toContainEqual(['hints for n2', 'a']);
+});
+
+describe('the commit of a lightweight transaction', () => {
+  /** n1 gets a proposal accepted, and crashes before it commits it. Every message takes 10 ms. */
+  function withUnfinishedProposal() {
+    const cluster = new RingCluster(cassandra, 3);
+    cluster.pass(9000);
+    const all = { nodes: left };
+    cluster.world.apply({ kind: 'link', from: all, to: all, oneWay: false, delay: 10, jitter: 0 });
+    cluster.pass(1000);
+    cluster.start('n1', 'cas', 'k', { expected: null, value: 'a' });
+    cluster.pass(55);
+    cluster.crash('n1');
+    cluster.pass(945);
+    return cluster;
+  }
+
+  test('of an earlier proposal times out with its own level and counts, and leaves no hint', () => {
+    const cluster = withUnfinishedProposal();
+    expect(cluster.request('n2', 'cas', 'k', { expected: 'a', value: 'b', ...at('ALL') }).error).toBe(
+      'Cassandra timeout during CAS write query at consistency ALL (3 replica were required but only 2 acknowledged the write)',
+    );
+    expect(cluster.facts('n2').filter(([name]) => name.startsWith('hints'))).toEqual([]);
+  });
+
+  test('of an earlier proposal fails a serial read as a read', () => {
+    const cluster = withUnfinishedProposal();
+    const read = cluster.start('n2', 'read', 'k', at('SERIAL'));
+    cluster.pass(35);
+    cluster.crash('n3');
+    cluster.pass(5000);
+    expect([read.class, read.error]).toEqual(['fail', readTimeout(0).replace('QUORUM', 'SERIAL')]);
+  });
+
+  test('waits for no replica at ANY', () => {
+    const latencyAt = (level: string) => {
+      const cluster = new RingCluster(cassandra, 5);
+      cluster.pass(3000);
+      const cas = cluster.request('n5', 'cas', cluster.keyOf(left), {
+        expected: null,
+        value: 1,
+        ...at(level),
+      });
+      expect(cas.result?.applied).toBe(true);
+      return cas.returned! - cas.invoked;
+    };
+    expect(latencyAt('ANY')).toBeLessThan(latencyAt('ONE'));
+  });
+});

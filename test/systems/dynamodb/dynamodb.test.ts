@@ -65,6 +65,72 @@ test('a change reaches other Regions only after the replication lag', () => {
   expect(table.consistent('n4', 'order').result?.value).toBe('tea');
 });
 
+describe('replication between Regions', () => {
+  const ONE_PARTITION = { ...TWO_REGIONS, partitions: 1 };
+  const valuesOf = (table: DynamoDbCluster) =>
+    ['n2', 'n5'].map((node) => table.consistent(node, 'k').result?.value);
+
+  test('each version of a busy key arrives one lag after its write', () => {
+    const table = new DynamoDbCluster(6, { ...ONE_PARTITION, regionLagMs: 5000 });
+    const seen = Array.from({ length: 8 }, (_, version) => {
+      table.start('n1', 'write', 'k', { value: version });
+      table.pass(1800);
+      const read = table.start('n4', 'read', 'k', { options: { consistentRead: true } });
+      table.pass(200);
+      return read.result?.value;
+    });
+    expect(seen).toEqual([null, null, 0, 1, 2, 3, 4, 5]);
+  });
+
+  test('busy keys do not hold back the keys after them', () => {
+    const table = new DynamoDbCluster(6, { ...ONE_PARTITION, regionLagMs: 100 });
+    for (let version = 0; version < 8; version++) {
+      for (let key = 10; key < 70; key++) table.start('n1', 'write', `k${key}`, { value: version });
+      table.pass(500);
+    }
+    expect(table.consistent('n4', 'k69').result?.value).toBeGreaterThan(3);
+  });
+
+  test('the lag does not grow because the item came from a Region with a fast clock', () => {
+    const table = new DynamoDbCluster(6, { ...ONE_PARTITION, regionLagMs: 2000 });
+    table.skew('n4', 60_000);
+    table.pass(ELECTED);
+    table.write('n4', 'k', 'east');
+    table.pass(4000);
+    table.write('n1', 'k', 'west');
+    table.pass(4000);
+    expect(valuesOf(table)).toEqual(['west', 'west']);
+  });
+
+  test.each([250, 750, 1250])(
+    'a write survives if the receiving leader is cut from its followers (after %i ms)',
+    (wait) => {
+      const table = new DynamoDbCluster(6, ONE_PARTITION);
+      table.write('n1', 'k', 'old');
+      table.pass(3000 + wait);
+      table.cut(['n4'], ['n5', 'n6']);
+      table.write('n1', 'k', 'new');
+      table.pass(9000);
+      table.heal();
+      table.pass(ELECTED);
+      expect(valuesOf(table)).toEqual(['new', 'new']);
+    },
+  );
+
+  test.each([0, 500, 1000])('an uncommitted write does not leave its Region (after %i ms)', (wait) => {
+    const table = new DynamoDbCluster(6, ONE_PARTITION);
+    table.pass(wait);
+    table.cut(west, east);
+    table.write('n1', 'k', 'committed');
+    table.pass(5000);
+    table.heal();
+    table.cut(['n1'], ['n2', 'n3']);
+    table.start('n1', 'write', 'k', { value: 'uncommitted' });
+    table.pass(2 * ELECTED);
+    expect(valuesOf(table)).toEqual(['committed', 'committed']);
+  });
+});
+
 describe('one Region', () => {
   test('S1, S4: the majority side resumes once the lease expires, and the minority serves only stale reads', () => {
     const table = new DynamoDbCluster(3);

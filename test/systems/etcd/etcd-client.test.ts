@@ -113,6 +113,22 @@ describe('the Go client', () => {
     });
   });
 
+  test('retries move-leader at the same endpoint', () => {
+    const { start: begin, answer, fire, disconnect } = client();
+    begin({ kind: 'lead', key: 'n3' });
+    expect(answer(1, { kind: 'status', leader: 'n2' })).toMatchObject([{ to: 'n2' }]);
+    expect(disconnect()).toEqual([]);
+    answer(2, { kind: 'error', code: 'refused', error: 'connection refused' });
+    expect(fire('retry-n1-1')).toMatchObject([{ to: 'n2', request: { kind: 'move-leader', node: 'n3' } }]);
+  });
+
+  test('a broken local connection ends a move-leader that was sent over it', () => {
+    const { start: begin, answer, disconnect } = client();
+    begin({ kind: 'lead', key: 'n3' });
+    answer(1, { kind: 'status', leader: 'n1' });
+    expect(disconnect().at(-1)).toMatchObject({ kind: 'finish', outcome: { class: 'info' } });
+  });
+
   test("a broken local connection ends a write and retries a read; another node's is ignored", () => {
     const writing = client();
     writing.start({ kind: 'write', key: 'x', value: 1 });

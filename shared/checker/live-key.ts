@@ -2,14 +2,17 @@ import { canonicalText, type Operation } from './history.ts';
 
 /**
  * The verdict on one key so far. `undecided`: only the full check (linearizable.ts) can decide, as when an operation is
- * neither a read nor a write, a read cannot be matched with one retained write, or a guessed match leads to a conflict.
+ * neither a read nor a write, a read cannot be matched with one retained write, a guessed match leads to a conflict,
+ * or too many writes are unfinished.
  */
 export type LiveVerdict =
   | { readonly kind: 'ok' | 'undecided' }
   | { readonly kind: 'violated'; readonly operations: readonly Operation[] };
 
-/** The maximum number of writes, and of pending reads, kept per key. Beyond it, the oldest are evicted. */
+/** The maximum number of finished writes, and of pending reads, kept per key. Beyond it, the oldest are evicted. */
 const MAX_WRITES = 1024;
+/** An unfinished write can still take effect, so it is never evicted. A key may have this many times as many. */
+const UNFINISHED_FACTOR = 4;
 
 /** A write (null: the initial value) and its reads. Of these, `ended` returned first and `began` was called last. */
 type Zone = {
@@ -36,20 +39,24 @@ export class LiveKey {
   readonly #initial: Zone = { write: null, ret: -Infinity, version: undefined, ended: null, began: null };
   /** The zones of each value, by its canonical form. */
   readonly #zones = new Map<string, Zone[]>([[canonicalText(null), [this.#initial]]]);
-  /** The zone of every retained write, in call order. */
-  #written: Zone[] = [];
+  /** The zone of every retained write that has returned, in that order. */
+  #finished: Zone[] = [];
+  #unfinishedCount = 0;
   /** The zones in which an operation has returned, sorted by first return. */
   #byFirstReturn: Zone[] = [];
   /** The completed write that was called last. Any write that returned before that call is overwritten. */
   #latest: Operation | null = null;
   /** For each pending read, by position: the value of `#latest` when the read was called. */
   readonly #latestAt = new Map<number, Operation>();
-  #hasEvicted = false;
+  /** The last return of an evicted write, or the last call of one of their reads. Null until a write is evicted. */
+  #evictedUntil: number | null = null;
   /** True once a version was attributed to one of several writes that could have produced it. */
   #hasGuessed = false;
+  readonly #maxWrites: number;
 
-  constructor(kind: 'ok' | 'undecided') {
+  constructor(kind: 'ok' | 'undecided', maxWrites: number = MAX_WRITES) {
     this.verdict = { kind };
+    this.#maxWrites = maxWrites;
   }
 
   called(operation: Operation): void {
@@ -72,6 +79,8 @@ export class LiveKey {
       zone.ret = operation.ret;
       zone.version = version;
       if (this.#latest === null || operation.call > this.#latest.call) this.#latest = operation;
+      this.#unfinishedCount--;
+      this.#finished.push(zone);
     } else zone.version ??= operation.line.version;
     const isNew = zone.ended === null;
     zone.ended ??= operation;
@@ -80,6 +89,7 @@ export class LiveKey {
     if (isNew && zone.write === null) this.#byFirstReturn.unshift(zone);
     else if (isNew) this.#byFirstReturn.push(zone);
     this.#checkConflicts(zone);
+    if (this.#finished.length > this.#maxWrites) this.#evictOverwritten();
   }
 
   failed(operation: Operation): void {
@@ -95,7 +105,7 @@ export class LiveKey {
     this.#latestAt.set(read.at, this.#latest);
     // Reads that never return are evicted eventually. That only makes equal values harder to tell apart.
     const [oldest] = this.#latestAt.keys();
-    if (this.#latestAt.size > MAX_WRITES && oldest !== undefined) this.#latestAt.delete(oldest);
+    if (this.#latestAt.size > this.#maxWrites && oldest !== undefined) this.#latestAt.delete(oldest);
   }
 
   #addZone(write: Operation): void {
@@ -104,11 +114,10 @@ export class LiveKey {
     const others = this.#zones.get(value);
     if (others === undefined) this.#zones.set(value, [zone]);
     else others.push(zone);
-    this.#written.push(zone);
-    if (this.#written.length > MAX_WRITES) this.#evictOldest();
+    if (++this.#unfinishedCount > UNFINISHED_FACTOR * this.#maxWrites) this.#giveUp();
   }
 
-  /** The zone of a write, or null if it was evicted. */
+  /** The zone of a write, or null if it is not retained. */
   #zoneOf(write: Operation): Zone | null {
     const zones = this.#zones.get(canonicalText(write.value)) ?? [];
     return zones.find((zone) => zone.write?.at === write.at) ?? null;
@@ -119,11 +128,16 @@ export class LiveKey {
     const zones = this.#zones.get(canonicalText(read.out)) ?? [];
     const latest = this.#latestAt.get(read.at) ?? null;
     this.#latestAt.delete(read.at);
+    const since = latest?.call ?? -Infinity;
+    // The read began before the evicted writes were overwritten, so it may have seen one of them.
+    if (this.#evictedUntil !== null && since <= this.#evictedUntil) {
+      this.#giveUp();
+      return null;
+    }
     const [only] = zones;
     if (zones.length === 1 && only !== undefined) return only;
     // Prefer a write with the read's version. Failing that, take one that was not overwritten before the read began.
     const { version } = read.line;
-    const since = latest?.call ?? -Infinity;
     const possible = zones.filter(({ write, ret }) => (write === null ? latest === null : ret >= since));
     const named = zones.filter((zone) => version !== undefined && zone.version === version);
     const unversioned = possible.filter((zone) => version === undefined || zone.version === undefined);
@@ -134,7 +148,7 @@ export class LiveKey {
       this.#hasGuessed = true;
       return first;
     }
-    if (possible.length > 0 || this.#hasEvicted) this.#giveUp();
+    if (possible.length > 0 || this.#evictedUntil !== null) this.#giveUp();
     else {
       const writes = zones.flatMap(({ write, ended }) => (write === null ? [] : [ended ?? write]));
       this.#violate([...writes, ...(latest === null ? [] : [latest]), read]);
@@ -189,12 +203,23 @@ export class LiveKey {
     return low;
   }
 
-  /** Evicts the older half of the writes. A later read of a value with no zone left makes the key undecided. */
-  #evictOldest(): void {
-    this.#hasEvicted = true;
-    const dropped = this.#written.slice(0, MAX_WRITES >> 1);
-    this.#written = this.#written.slice(MAX_WRITES >> 1);
+  /**
+   * Evicts those of the older half of the finished writes that no new read may see. A later read of a value with no zone
+   * left makes the key undecided.
+   */
+  #evictOverwritten(): void {
+    const middle = this.#finished[this.#maxWrites >> 1]?.ret ?? -Infinity;
+    const horizon = Math.min(middle, this.#latest?.call ?? -Infinity);
+    const endOf = (zone: Zone): number => Math.max(zone.ret, lastCall(zone));
+    const dropped = this.#finished.filter((zone) => endOf(zone) < horizon);
+    // Evicting only a few would repeat this scan for almost every write.
+    if (dropped.length < this.#maxWrites / 8) {
+      this.#giveUp();
+      return;
+    }
+    this.#evictedUntil = Math.max(this.#evictedUntil ?? -Infinity, ...dropped.map(endOf));
     const evicted = new Set(dropped);
+    this.#finished = this.#finished.filter((zone) => !evicted.has(zone));
     for (const value of new Set(dropped.map(({ write }) => canonicalText(write?.value ?? null)))) {
       const left = (this.#zones.get(value) ?? []).filter((zone) => !evicted.has(zone));
       if (left.length > 0) this.#zones.set(value, left);
@@ -205,11 +230,10 @@ export class LiveKey {
 
   #drop(zone: Zone): void {
     const value = canonicalText(zone.write?.value ?? null);
-    this.#zones.set(
-      value,
-      (this.#zones.get(value) ?? []).filter((other) => other !== zone),
-    );
-    this.#written = this.#written.filter((other) => other !== zone);
+    const left = (this.#zones.get(value) ?? []).filter((other) => other !== zone);
+    if (left.length > 0) this.#zones.set(value, left);
+    else this.#zones.delete(value);
+    this.#unfinishedCount--;
   }
 
   /** After a guess, a different guess might have been valid, so the full check must decide. */
@@ -223,7 +247,7 @@ export class LiveKey {
     this.verdict = { kind: 'undecided' };
     this.#zones.clear();
     this.#latestAt.clear();
-    this.#written = [];
+    this.#finished = [];
     this.#byFirstReturn = [];
   }
 }

@@ -142,7 +142,7 @@ test('a write that failed must not be seen', () => {
 });
 
 test('memory per key is bounded: an evicted value is undecided, and a recent stale read is still a violation', () => {
-  const writeAll = () => {
+  const readAfterAll = (value: number) => {
     const live = new LiveCheck();
     for (let i = 1; i <= 5000; i++) {
       const write = operation('write', i, 3 * i);
@@ -150,11 +150,11 @@ test('memory per key is bounded: an evicted value is undecided, and a recent sta
       // Every third write never returns.
       if (i % 3 !== 0) expect(live.returned(write).kind).toBe('ok');
     }
-    return live;
+    const read = operation('read', value, 20_000);
+    live.called(read);
+    return live.returned(read).kind;
   };
-  expect(writeAll().returned(operation('read', 5000, 20_000)).kind).toBe('ok');
-  expect(writeAll().returned(operation('read', 4999, 20_000)).kind).toBe('violated');
-  expect(writeAll().returned(operation('read', 1, 20_000)).kind).toBe('undecided');
+  expect([5000, 4999, 1].map(readAfterAll)).toEqual(['ok', 'violated', 'undecided']);
 });
 
 test('finds a conflict between two zones that have a concurrent write between them', () => {

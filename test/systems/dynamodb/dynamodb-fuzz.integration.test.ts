@@ -26,6 +26,10 @@ describe('DynamoDB under faults', () => {
     expect(surprises.lostIncrements).toBeGreaterThan(0);
   });
 
+  test('Regions converge with a replication lag too', () => {
+    fuzzSeeds(dynamoDbFuzz({ mode: 'global-eventual', regions: 2, regionLagMs: 3000 }), 1, sweepSize(2));
+  });
+
   test('Regions with strong consistency lose nothing', () => {
     fuzzSeeds(dynamoDbFuzz({ mode: 'global-strong' }), 1, sweepSize(4));
   });

@@ -126,6 +126,17 @@ test.each([
   expect(() => check(file)).toThrow(message);
 });
 
+test('keys that look alike are named as the cause, but only if the lesson fails', () => {
+  const withKeys = (file, ...keys: string[]) => {
+    const writes = keys.map((key) => ({ at: 0, do: 'write', node: 'n1', key, value: 1 }));
+    return { ...file, script: { ...file.script, steps: [...writes, ...file.script.steps] } };
+  };
+  expect(() => check(withKeys(withRight({ ops: { class: 'fail' } }), 'caf\u00E9', 'cafe\u0301'))).toThrow(
+    /^lesson\.script\.steps\[1\]\.key: .* differs in how its accents are encoded/,
+  );
+  expect(check(withKeys(EXAMPLE, 'caf\u00E9', 'cafe\u0301')).rehearsal.answer).toBe(1);
+});
+
 test('a scene leaves out the requests that ended before its `from`', () => {
   const drawn = (from?: number) => {
     const slides = [red, question, cut, { ...reads, from }, heal, result, compare];

@@ -3,6 +3,7 @@ import { RUN_ANOMALY_KINDS } from '../../analysis/judge.ts';
 import { isDeeper } from '../../base/json.ts';
 import { keysOf } from '../../base/table.ts';
 import { describeIssue } from '../../simulate/explain.ts';
+import { findLookalikeKey } from '../../simulate/lookalike-keys.ts';
 import { checkSlides } from './check-slides.ts';
 import type { RunPredicate, OperationFilter } from '../grading/fact.ts';
 import { find, runOf, type Runs } from '../grading/facts.ts';
@@ -49,7 +50,13 @@ export function checkLesson(lesson: Lesson, onPlayed?: (rehearsal: Rehearsal) =>
   const plan = withinLimit(LESSON_LIMITS.planningWork, () => planOf(lesson));
   const rehearsal = withinLimit(LESSON_LIMITS.work, () => rehearse(plan));
   onPlayed?.(rehearsal);
-  checkRehearsal(lesson, rehearsal);
+  try {
+    checkRehearsal(lesson, rehearsal);
+  } catch (error) {
+    // Keys that only look alike are the likelier cause. They are accepted in a lesson that works regardless.
+    const lookalike = error instanceof LessonError ? findLookalikeKey(lesson.script.steps) : null;
+    throw lookalike === null ? error : new LessonError(`script.${lookalike.place}`, lookalike.problem);
+  }
   return rehearsal;
 }
 

@@ -41,7 +41,7 @@
         {#if hasPerson && i === 0}<span class="person"><SceneIcon name="client" /></span>{/if}
         <span>
           {#if request.order !== null}<span class="order">{words.ordinal(request.order)}</span>{/if}
-          {#if isNamed && i === 0}<bdi class="order">{request.sender}:</bdi>{/if}
+          {#if (isNamed && i === 0) || request.isFromOutside}<bdi class="order">{request.sender}:</bdi>{/if}
           <bdi>{request.label}</bdi>
         </span>
       </b>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { currentPrice } from '../../../../../../shared/boards/reads/auction.ts';
+  import { bidderOf, currentPrice } from '../../../../../../shared/boards/reads/auction.ts';
   import { CHOICES, rightPredictionOf } from '../../../../../../shared/boards/reads/model.ts';
   import type { RoundView } from '../../../../../../shared/wire/round.ts';
   import LiveStage from '../../../../diagrams/stage/live/LiveStage.svelte';
@@ -36,7 +36,14 @@
     {/if}
   {:else if simulation !== null}
     <div>
-      <LiveStage {simulation} trace={isNow ? live.trace : null} revision={situation} {names} {children} />
+      <LiveStage
+        {simulation}
+        trace={isNow ? live.trace : null}
+        revision={situation}
+        staging={{ outsideSender: bidderOf }}
+        {names}
+        {children}
+      />
     </div>
     {#if round.phase === 'predict' && isNow}
       <aside class="question">

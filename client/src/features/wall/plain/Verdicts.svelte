@@ -34,6 +34,13 @@
     grid-row: span 3;
     grid-template-rows: subgrid;
   }
+  /* Chrome before 117. */
+  @supports not (grid-template-rows: subgrid) {
+    section {
+      grid-template-rows: auto 1fr 1fr;
+      gap: inherit;
+    }
+  }
   h2 {
     align-self: end;
     font-size: var(--type-l);

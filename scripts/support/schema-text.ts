@@ -92,6 +92,9 @@ export class SchemaText {
 
   #pipe(steps: readonly Seen[], indent: string): string {
     const [first = { type: 'unknown', kind: 'schema' }, ...checks] = steps;
+    // Narrowing an unnamed number, as in `pipe(Whole, maxValue(5))`, gives one range.
+    if (first.pipe !== undefined && !this.#names.has(first) && first.type === 'number')
+      return this.#pipe([...first.pipe, ...checks], indent);
     const rules = new Map(checks.map((check) => [check.type, shown(check.requirement)]));
     const lowest = rules.get('min_value');
     const highest = rules.get('max_value');

@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import type { GenericSchema } from 'valibot';
 import { Premise } from '../../shared/boards/canvas/prediction.ts';
 import { CanvasRound } from '../../shared/boards/canvas/round.ts';
+import { ReadsRequest } from '../../shared/boards/reads/model.ts';
+import { ShopMove, ShopRequest } from '../../shared/boards/shop/model.ts';
 import { ClassCommand, Entry } from '../../shared/engine/command.ts';
 import { Header } from '../../shared/engine/header.ts';
 import { RequestId } from '../../shared/engine/request-id.ts';
@@ -41,6 +44,15 @@ const NAMED = {
   Value,
   Name,
   Count,
+};
+
+/** The schemas that each board checks itself, by the event that carries them. */
+const BOARD_SCHEMAS: Readonly<Record<string, Readonly<Record<string, GenericSchema>>>> = {
+  'round-request': {
+    '`request` on the board `reads`': ReadsRequest,
+    '`request` on the board `shop`': ShopRequest,
+  },
+  cue: { 'The object that is the `move` of a `round` cue on the board `shop`': ShopMove },
 };
 
 const LIVE_CLASS = `Open it with \`POST /api/classrooms\` and \`{"system": "etcd", "workload": "canvas", "overflow": "share"}\`. Each \`ref\` is a random ID, repeated only in a retry.
@@ -126,6 +138,10 @@ function clientEvent(name: string, event: ClientEvent, text: SchemaText): string
     event.text,
     ...(name === 'cue' ? [cueText()] : []),
     code(`${name} ${text.write(event.schema)}${replyLine}`),
+    ...Object.entries(BOARD_SCHEMAS[name] ?? {}).flatMap(([title, schema]) => [
+      `${title}:`,
+      code(text.write(schema).replace(/^\n/, '')),
+    ]),
   ].join('\n\n');
 }
 

@@ -5,7 +5,11 @@ import type { SlideCue } from '../../shared/wire/slides.ts';
 const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   act: 'Ends the current clusters and starts the next act with the same students, with a cluster for each of `forms`. With `grow`, the forms are repeated until every student has a node.',
   'ready-setup':
-    'Like `act`, with a ready set-up in a cluster that the server sizes for the class. Above 100 students, it has five hubs.',
+    'Like `act`, with a ready set-up in a cluster that the server sizes for the class. The canvas’s set-ups take `groups`; the default is two. Above 100 students, it has five hubs, or with more groups one for each.',
+  groups:
+    'Starts the next act with the same system, settings and students, divided evenly into `count` groups. Two groups are a minority and a majority. A canvas stays in its lobby or warm-up. It has no effect if there are that many groups already, and is refused in a lesson, in the reads round and the shop, and between a cut and its reveal.',
+  'skip-wait':
+    'In the phase `catch-up` of any board, runs simulated time up to ten times as fast until `reveal` is possible, for at most 30 simulated seconds. It is acknowledged at once, and has no effect if nothing is left to wait for. Refused while time is paused.',
   overflow:
     'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
   ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',

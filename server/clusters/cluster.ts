@@ -134,6 +134,15 @@ export class Cluster {
     this.#pacer.setLimit(limit, onLimit);
   }
 
+  get isFastForwarding(): boolean {
+    return this.#pacer.isFastForwarding;
+  }
+
+  /** Runs the next `ms` virtual milliseconds faster than the class's pace. 0 returns to that pace. */
+  fastForward(ms: number): void {
+    this.#pacer.fastForward(ms);
+  }
+
   /** Restarts the ticker when someone connects. */
   wake(): void {
     this.#ticker.wake();

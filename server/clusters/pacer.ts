@@ -17,6 +17,9 @@ const RENEW_MS = 500;
 /** Clusters that share a run advance in strides of this many real milliseconds, so that many get equal frames. */
 const SHARED_STRIDE_MS = 250;
 
+/** Virtual milliseconds per real second. Walls and consoles cannot replay much faster. */
+const FAST_FORWARD_PACE = 10_000;
+
 /** How far a step searches for the next event, and the horizon's increment meanwhile, in virtual milliseconds. */
 const STEP_REACH = 60_000;
 const STEP_STRIDE = 1000;
@@ -37,6 +40,8 @@ export class Pacer {
   /** The virtual time to stop at; null for no limit. */
   #limit: number | null = null;
   #onLimit: () => void = () => undefined;
+  /** The virtual time at which the class's own pace applies again. */
+  #fastUntil = 0;
   #isExtending = false;
   #computedMs = 0;
 
@@ -56,6 +61,15 @@ export class Pacer {
 
   get running(): boolean {
     return this.#running;
+  }
+
+  get isFastForwarding(): boolean {
+    return this.#sequencer.simulation.now < this.#fastUntil;
+  }
+
+  /** The CPU budget still applies, so a large cluster may be slower than this pace. */
+  fastForward(ms: number): void {
+    this.#fastUntil = this.#sequencer.simulation.now + ms;
   }
 
   /** Starts time, or stops it when nobody is connected. */
@@ -83,7 +97,7 @@ export class Pacer {
       this.#dueMicros = 0;
       return;
     }
-    const pace = simulation.class.pacePerMille;
+    const pace = Math.max(simulation.class.pacePerMille, this.isFastForwarding ? FAST_FORWARD_PACE : 0);
     this.#dueMicros = Math.min(this.#dueMicros + elapsed * pace, CATCH_UP_MS * pace);
     const dueUntil = simulation.now + Math.floor(this.#dueMicros / 1000);
     const limit = Math.min(simulation.class.horizon, this.#limit ?? Infinity);

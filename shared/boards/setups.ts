@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { failInvariant } from '../base/assert.ts';
+import type { GroupCount } from '../round/groups.ts';
 import { readyForm, type NodeLimits, type ReadyForm } from '../round/ready-form.ts';
 import { READY_SETUPS, type ReadySetup, type SetupId } from './boards.ts';
 
@@ -18,6 +19,10 @@ export function setupForm(
   setup: ReadySetup,
   students: number,
   limits?: NodeLimits,
+  groups?: GroupCount,
 ): ReadyForm & { readonly setup?: SetupId } {
-  return { ...readyForm(setup, students, limits), ...(setup.board !== undefined && { setup: setup.id }) };
+  return {
+    ...readyForm(setup, students, limits, groups),
+    ...(setup.board !== undefined && { setup: setup.id }),
+  };
 }

@@ -1,5 +1,6 @@
 import { keysOf } from '../base/table.ts';
-import { FULL_MEMBERS_MAX, HUBS, STUDENT_NODES_MAX } from './class-size.ts';
+import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX } from './class-size.ts';
+import { hubsFor, type GroupCount } from './groups.ts';
 
 /** The size of a cluster that opens before anybody has joined. Bots fill it up for a smaller class. */
 export const OPENING_NODES = 12;
@@ -22,6 +23,8 @@ type HubKnobs = { readonly hubs?: number };
 export type ReadyForm = ClusterKind & {
   readonly nodes: number;
   readonly spares: number;
+  /** Missing for two, which the server lays out as a minority and a majority. */
+  readonly groups?: GroupCount;
   readonly knobs: HubKnobs;
   readonly stores?: Record<string, { readonly system: string; readonly knobs: HubKnobs }>;
 };
@@ -37,11 +40,13 @@ export function readyForm(
   { system, workload, stores }: ReadyCluster,
   students: number,
   limits: NodeLimits = NO_LIMITS,
+  groups: GroupCount = 2,
 ): ReadyForm {
+  const hubs = hubsFor(groups);
   const wanted = nodesFor(students);
-  const hasHubs = wanted > FULL_MEMBERS_MAX && limits.classroom > FULL_MEMBERS_MAX + HUBS;
-  const knobs = hasHubs ? { hubs: HUBS } : {};
-  const nodes = hasHubs ? wanted + HUBS : Math.min(wanted, FULL_MEMBERS_MAX, limits.cluster);
+  const hasHubs = wanted > FULL_MEMBERS_MAX && limits.classroom > FULL_MEMBERS_MAX + hubs;
+  const knobs = hasHubs ? { hubs } : {};
+  const nodes = hasHubs ? wanted + hubs : Math.min(wanted, FULL_MEMBERS_MAX, limits.cluster);
   const further: ReadyForm['stores'] = {};
   for (const name of keysOf(stores ?? {})) further[name] = { system: stores?.[name] ?? system, knobs };
   return {
@@ -50,6 +55,7 @@ export function readyForm(
     spares: 0,
     nodes: Math.min(nodes, limits.classroom),
     knobs,
+    ...(groups > 2 && { groups }),
     ...(stores && { stores: further }),
   };
 }

@@ -5,6 +5,7 @@ import type { Headline } from '../analysis/situation.ts';
 import type { Delta } from '../base/delta.ts';
 import { RequestId } from '../engine/request-id.ts';
 import { ClusterSetup } from '../recording/cluster-setup.ts';
+import { GROUP_COUNTS } from '../round/groups.ts';
 import { Name } from '../sim/operation.ts';
 import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
@@ -34,6 +35,8 @@ export const CLUSTERS_MAX = 400;
 /** The most setups in one cue. Further clusters repeat them. */
 const FORMS_MAX = 64;
 
+const GroupCount = v.picklist(GROUP_COUNTS);
+
 /** An instructor's command to a whole classroom. */
 export const Cue = v.variant('kind', [
   /** Ends the current clusters and starts new ones with the same people, one for each setup. */
@@ -43,7 +46,11 @@ export const Cue = v.variant('kind', [
     overflow: Overflow,
   }),
   /** Like `act`, with a ready set-up in a cluster of the class's size. */
-  v.strictObject({ kind: v.literal('ready-setup'), setup: SetupIdSchema }),
+  v.strictObject({ kind: v.literal('ready-setup'), setup: SetupIdSchema, groups: v.optional(GroupCount) }),
+  /** Restarts the canvas or free play with the same people, in this many groups. */
+  v.strictObject({ kind: v.literal('groups'), count: GroupCount }),
+  /** After a heal: runs simulated time faster until the copies have caught up. */
+  v.strictObject({ kind: v.literal('skip-wait') }),
   v.strictObject({ kind: v.literal('overflow'), overflow: Overflow }),
   /** Asks everyone what will happen. Dismisses any earlier question. */
   v.strictObject({ kind: v.literal('ask'), question: Question }),

@@ -47,7 +47,7 @@ test.each([4, 13, 17, 30, 89])(
   },
 );
 
-test('A stays a minority, and nobody changes group, when most of B has left', async () => {
+test('A stays a minority when most of B has left, and only those without a node change groups', async () => {
   const painting = await lobby(30);
   const { room } = painting;
   const leavers = painting.on('B').slice(0, 12);
@@ -55,7 +55,8 @@ test('A stays a minority, and nobody changes group, when most of B has left', as
   const stayers = room.students.filter((student) => !leavers.includes(student));
   const before = stayers.map(groupOf);
   await startAct(room, 'etcd');
-  expect(stayers.map(groupOf)).toEqual(before);
+  expect(stayers.filter((student, i) => groupOf(student) !== before[i]).map(groupOf)).toEqual([...'BBBB']);
+  expect(new Set(placesOf(room)).size).toBe(18);
   expect([nodesIn(room, 'A').length, nodesIn(room, 'B').length]).toEqual([8, 10]);
 });
 

@@ -1,18 +1,26 @@
-import { READY_SETUPS, type SetupId } from '../../../shared/boards/boards.ts';
-import { setupForm } from '../../../shared/boards/setups.ts';
+import { setupForm, setupOf } from '../../../shared/boards/setups.ts';
+import { groupCountOf, type GroupCount } from '../../../shared/round/groups.ts';
 import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import type { Cue } from '../../../shared/wire/classroom.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';
 import type { Activities } from '../activities/activities.ts';
+import type { CueOf } from '../activities/activity.ts';
 import type { Acts } from '../acts/acts.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { JoinService } from '../acts/join-service.ts';
+import { regroupedForm } from '../setup/regroup.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { NOT_REVEALED } from '../teaching/round/refusals.ts';
 import type { Screens } from '../views/screens.ts';
 import type { ScreenSessions } from './screen-sessions.ts';
 
 export const CLASS_ENDED = refusal('ended', 'the classroom has ended');
+const FIXED_GROUPS = refusal(
+  'refused',
+  'groups: they can be chosen only for the canvas and free play',
+  'other-step',
+);
 
 export interface CuesDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'decisionLimit' | 'wall'>;
@@ -55,7 +63,9 @@ export class Cues {
       case 'act':
         return acts.start(cue, ref);
       case 'ready-setup':
-        return this.#startReadySetup(cue.setup, ref);
+        return this.#startReadySetup(cue, ref);
+      case 'groups':
+        return this.#regroup(cue.count, ref);
       case 'overflow':
         await stored.history.changeCurrent(() => ({ overflow: cue.overflow }));
         return { ok: true };
@@ -84,12 +94,29 @@ export class Cues {
     }
   }
 
-  #startReadySetup(id: SetupId, ref: string): Promise<RequestResult<object>> {
+  async #startReadySetup(
+    { setup: id, groups }: CueOf<'ready-setup'>,
+    ref: string,
+  ): Promise<RequestResult<object>> {
     const { stored, acts, joinService, nodesMax } = this.#deps;
+    const setup = setupOf(id);
+    if (setup.board !== undefined && groups !== undefined && groups !== 2) return FIXED_GROUPS;
     const students = stored.roster.size + joinService.waiting;
-    const forms = READY_SETUPS.filter((setup) => setup.id === id).map((setup) =>
-      setupForm(setup, students, nodesMax),
-    );
-    return acts.start({ forms, overflow: 'share' }, ref);
+    return acts.start({ forms: [setupForm(setup, students, nodesMax, groups)], overflow: 'share' }, ref);
+  }
+
+  async #regroup(count: GroupCount, ref: string): Promise<RequestResult<object>> {
+    const { stored, act, acts } = this.#deps;
+    // The second half of a double press must find the groups of the first.
+    while (acts.isChanging) await acts.settled();
+    const { lesson, setup, canvas, round, overflow } = stored.history.current;
+    if (lesson !== null || setup !== undefined) return FIXED_GROUPS;
+    const simulations = act.clusters.map(({ sequencer }) => sequencer.simulation);
+    if (simulations.every(({ world }) => groupCountOf(world) === count)) return { ok: true };
+    const phase = (canvas ?? round)?.phase;
+    if (phase === 'paint' || phase === 'catch-up') return NOT_REVEALED;
+    const forms = simulations.map((simulation) => regroupedForm(simulation, count));
+    const opensIn = phase === 'lobby' || phase === 'warm-up' ? phase : undefined;
+    return acts.start({ forms, overflow, rebalances: true, ...(canvas && { opensIn }) }, ref);
   }
 }

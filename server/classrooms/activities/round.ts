@@ -1,4 +1,5 @@
 import { OTHER_ROUND } from '../teaching/round/refusals.ts';
+import { WaitSkipper } from '../teaching/round/wait-skipper.ts';
 import { canvasView, paintingView } from '../views/canvas-view.ts';
 import { canvasVotes } from '../views/canvas-votes.ts';
 import { mergeOverview, ownMergeView } from '../views/cell-merge-view.ts';
@@ -13,14 +14,21 @@ export function roundActivity({
   act: currentAct,
   canvas,
   round: actRound,
-}: ActivityDeps): ClassActivity<CueOf<'canvas' | 'round'>> {
+}: ActivityDeps): ClassActivity<CueOf<'canvas' | 'round' | 'skip-wait'>> {
   const { rounds } = canvas;
+  const skipper = new WaitSkipper(
+    currentAct,
+    () => actRound()?.isCatchingUp ?? (rounds.current !== null && rounds.isCatchingUp),
+  );
   const reconcile = (): Promise<void> => (actRound() ?? rounds).reconcile();
   return {
-    cues: ['canvas', 'round'],
-    run: async (cue, ref) =>
-      cue.kind === 'canvas' ? canvas.run(cue, ref) : (actRound()?.run(cue) ?? OTHER_ROUND),
-    claimOf({ move }) {
+    cues: ['canvas', 'round', 'skip-wait'],
+    async run(cue, ref) {
+      if (cue.kind === 'skip-wait') return skipper.start();
+      return cue.kind === 'canvas' ? canvas.run(cue, ref) : (actRound()?.run(cue) ?? OTHER_ROUND);
+    },
+    claimOf(cue) {
+      const move = 'move' in cue ? cue.move : null;
       // The result of the round's own prediction is part of the reveal.
       const needsWall =
         move === 'reveal'
@@ -30,7 +38,10 @@ export function roundActivity({
     },
     resume: reconcile,
     partitionChanged: reconcile,
-    tick: (cluster, now) => (actRound() ?? canvas).tick(cluster, now),
+    tick(cluster, now) {
+      if (cluster === currentAct.first.cluster) skipper.stopIfDone();
+      (actRound() ?? canvas).tick(cluster, now);
+    },
     view() {
       const [onBoard, act] = [actRound(), stored.history.number];
       if (onBoard !== null) {

@@ -25,7 +25,7 @@ import { drawSeed, hasMinority, headerOf, nodesMaxFor, type ActForm } from '../s
 import { clusterOfLesson } from '../setup/setup-lesson.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
-import type { NodeAddress } from '../state/classroom-state.ts';
+import type { Act, NodeAddress } from '../state/classroom-state.ts';
 import type { LessonProgress } from '../state/lesson-progress.ts';
 import type { Roster } from '../state/roster.ts';
 
@@ -58,6 +58,9 @@ export type NextAct = Omit<ClassOptions, 'overflow' | 'setup'> & {
   readonly overflow: Overflow;
   /** A lesson deals its roles anew unless this is set. */
   readonly keepsSeats?: boolean;
+  /** Spreads the students evenly over new groups. */
+  readonly rebalances?: boolean;
+  readonly opensIn?: Act['opensIn'];
 };
 
 /**
@@ -129,7 +132,7 @@ export class Acts {
 
   async #start(next: NextAct, ref: string): Promise<RequestResult<object>> {
     const setup = next.forms[0]?.setup;
-    const { forms, overflow, lesson = null, commands = findSetup(setup)?.commands ?? [] } = next;
+    const { forms, overflow, opensIn, lesson = null, commands = findSetup(setup)?.commands ?? [] } = next;
     const { roster, history, clock, nodesMax } = this.#deps;
     if (history.number >= ACTS_MAX) {
       return refusal(
@@ -172,7 +175,13 @@ export class Acts {
     ]);
     await this.#orRemove(opened, () =>
       history.start(
-        { clusters: headers.map(({ id }) => id), overflow, ref, ...(setup && { setup }) },
+        {
+          clusters: headers.map(({ id }) => id),
+          overflow,
+          ref,
+          ...(setup && { setup }),
+          ...(opensIn && { opensIn }),
+        },
         places,
         lesson,
       ),
@@ -283,7 +292,7 @@ export class Acts {
   #deal(
     guests: readonly Guest[],
     headers: readonly Header[],
-    { forms, lesson, keepsSeats }: NextAct,
+    { forms, lesson, keepsSeats, rebalances }: NextAct,
   ): ReadonlyMap<PersonId, NodeAddress> {
     const before = this.#deps.seated().map(({ cluster }) => cluster.sequencer.simulation.header);
     const tables = headers.map((header): Table => {
@@ -295,6 +304,8 @@ export class Acts {
     if (lesson !== undefined && keepsSeats !== true) {
       const roles = rolesOf(planOf(lesson));
       dealt = dealRoles(guests, tables, roles, (person) => this.#prominenceOf(person), this.#hasMinority);
+    } else if (rebalances === true) {
+      dealt = dealInGroups(guests, tables, before.length, true);
     } else if (
       lesson === undefined &&
       forms.every((form) => hasMinority(form) && typeof form.groups !== 'object')

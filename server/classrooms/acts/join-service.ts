@@ -219,10 +219,10 @@ function identityOf({ name, studentId = '' }: Applicant): Identity {
   };
 }
 
-/** On the canvas, students keep their group when the cluster grows, so they must join in the groups' proportion. */
+/** In a ready round, students keep their group when the cluster grows, so they must join in the groups' proportion. */
 function shareableNodes(simulation: Simulation, crowdAt: (node: NodeId) => number): readonly NodeId[] {
   const { header } = simulation;
-  if (!isClassSized(header)) return header.nodes;
+  if (!isClassSized(header) && header.setup === undefined) return header.nodes;
   const nodes = studentNodesOf(header);
   const groupOf = groupsOf(simulation);
   const loads = [...new Set(nodes.map((node) => groupOf.get(node)))].map((group) => {

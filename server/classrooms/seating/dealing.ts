@@ -39,8 +39,9 @@ export function deal(guests: readonly Guest[], tables: readonly Table[], cluster
 }
 
 /**
- * Assigns seats for a canvas, where a student's group is their colour and their team. Everybody keeps their group, and
- * their node if it is still in that group. With `rebalance`, a group keeps only as many as a new class would give it.
+ * Assigns seats for a ready round, where a student's group is their colour and their team. Everybody keeps their group, and
+ * their node if it is still in that group. Only those who would share a node while another is free change groups. With
+ * `rebalance`, a group keeps only as many as a new class would give it.
  */
 export function dealInGroups(
   guests: readonly Guest[],
@@ -59,7 +60,16 @@ export function dealInGroups(
     if (isSameSeat && seats.isFree(cluster, node)) dealt.push({ person, ...seats.take(cluster, node) });
     else others.push(guest);
   }
-  for (const { person, group } of others) dealt.push({ person, ...seats.take(...seats.next(group)) });
+  const crowdedOut: Guest[] = [];
+  for (const guest of others) {
+    const seat = seats.next(guest.group);
+    if (seats.isFree(...seat)) dealt.push({ person: guest.person, ...seats.take(...seat) });
+    else crowdedOut.push(guest);
+  }
+  for (const { person, group } of crowdedOut) {
+    const elsewhere = seats.next();
+    dealt.push({ person, ...seats.take(...(seats.isFree(...elsewhere) ? elsewhere : seats.next(group))) });
+  }
   return dealt;
 }
 

@@ -58,7 +58,7 @@ export class ActHistory {
    * waits for its outcome stays on the screens, unless a lesson begins.
    */
   start(
-    act: Pick<Act, 'clusters' | 'overflow' | 'ref' | 'setup'>,
+    act: Pick<Act, 'clusters' | 'overflow' | 'ref' | 'setup' | 'opensIn'>,
     places: ReadonlyMap<PersonId, NodeAddress>,
     lesson: Lesson | null,
   ): Promise<void> {

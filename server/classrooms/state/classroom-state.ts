@@ -76,6 +76,8 @@ export type Act = {
   readonly lesson: ActLesson | null;
   /** Its ready set-up, which decides the board. Without one, the board is the canvas or the plain one. */
   readonly setup?: SetupId | undefined;
+  /** The phase in which its canvas opens, if it only changed the groups of the act before. */
+  readonly opensIn?: 'lobby' | 'warm-up' | undefined;
   /** Its latest round on any board but the canvas. */
   readonly round?: BoardRound | undefined;
   /** Its latest merge. */

@@ -100,6 +100,7 @@ const Version3 = v.strictObject({
         ...ACT,
         lesson: v.optional(ActLesson),
         setup: v.optional(SetupIdSchema),
+        opensIn: v.optional(v.picklist(['lobby', 'warm-up'])),
         round: v.optional(StoredRound),
         merge: v.optional(MergeRound),
         canvas: v.optional(CanvasRound),

@@ -29,8 +29,11 @@ export function sizingFor(groups: readonly PaintingGroup[]): Sizing {
       }),
     );
   const sizes = Array.from({ length: SIZE_MAX - SIZE_MIN + 1 }, (_, i) => SIZE_MIN + i);
+  // With more than two groups, all but one may share a copy, and their strokes must fit into it.
+  const together = active.length > 2 ? total - Math.min(...active.map(({ painters }) => painters)) : 0;
   return budgetsFor(total)
     .flatMap((budget) => sizes.map((size) => ({ size, budget })))
+    .filter(({ size, budget }) => size === SIZE_MAX || size * size >= together * budget)
     .reduce((best, sizing) => (misfitOf(sizing) < misfitOf(best) ? sizing : best));
 }
 

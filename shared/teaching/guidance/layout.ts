@@ -1,5 +1,5 @@
 import { namedSides } from '../../analysis/narrative/partition.ts';
-import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
+import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
@@ -11,15 +11,25 @@ import { layoutWords as words } from './words.ts';
 /** The running nodes on each side of a partition. */
 export type Sides = readonly [NamedGroup, NamedGroup];
 
-/** The sides of the current partition, or else the groups that **Cut** will separate. Null unless there are two. */
+/** The sides of the current partition, or else those that the large button will separate. Null unless there are two. */
 export function twoSides(simulation: Simulation, situation: ClusterStatus): Sides | null {
   const { world } = simulation;
   const isCut = world.wholeSince === null;
   const running = world.nodes.filter((node) => isRunning(world, node));
-  const [a, b, third] = isCut ? namedSides(simulation, situation) : disjointGroups(world.groups, running);
+  const [a, b, third] = isCut
+    ? namedSides(simulation, situation)
+    : firstAndRest(disjointGroups(world.groups, running));
   if (a === undefined || b === undefined || third !== undefined) return null;
   if (a.name === b.name || b.name === '') return null;
   return !isCut || areSeparated(world, [a, b]) ? [a, b] : null;
+}
+
+/** The large button cuts the first group off from all the others. */
+function firstAndRest(groups: readonly NamedGroup[]): readonly NamedGroup[] {
+  const [first, ...others] = groups;
+  if (first === undefined || others.length < 2 || others.some(({ name }) => name === '')) return groups;
+  const rest = { nodes: others.flatMap(({ nodes }) => nodes) };
+  return [first, { ...rest, name: sideName(rest, groups, [first, rest]) }];
 }
 
 /** Whether nothing at all gets from one side to the other. */

@@ -88,6 +88,10 @@ export class ActRound {
     return this.#deps.stored.history.all[this.#act - 1]?.round ?? this.#opening;
   }
 
+  get isCatchingUp(): boolean {
+    return this.#rounds.isCatchingUp;
+  }
+
   view(): RoundView {
     const round = this.#round;
     return { ...this.#info(round), hasBots: round.hasBots, content: this.#board.view(round) };

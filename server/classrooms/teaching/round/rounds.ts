@@ -35,6 +35,12 @@ export class Rounds<R extends { readonly phase: Phase }> {
     return this.#act.clusters.some(({ sequencer }) => isPartitioned(sequencer.simulation.world));
   }
 
+  /** Whether the class is waiting for the reveal after a heal. */
+  get isCatchingUp(): boolean {
+    const round = this.#afterNetwork(this.#rules.read(this.#history.current));
+    return round.phase === 'catch-up' && this.#rules.isCatchingUp(round);
+  }
+
   /** Brings the round in line with the network, however it was cut or healed. `isNew`: it has to be stored anyway. */
   async reconcile(isNew: boolean): Promise<void> {
     const round = this.#rules.read(this.#history.current);

@@ -69,6 +69,10 @@ export class CanvasRounds {
     return isPlayed ? (canvas ?? this.#opening()) : null;
   }
 
+  get isCatchingUp(): boolean {
+    return this.#rounds.isCatchingUp;
+  }
+
   get isPredictionShown(): boolean {
     return this.#deps.stored.questions.shown?.asked.question.topic?.kind === 'canvas';
   }
@@ -127,8 +131,10 @@ export class CanvasRounds {
 
   /** A class waits in the lobby once, and warms up unless it has just painted. */
   #opening(): CanvasRound {
-    const earlier = this.#deps.stored.history.all.slice(0, -1).map(({ canvas }) => canvas);
+    const { all, current } = this.#deps.stored.history;
+    const earlier = all.slice(0, -1).map(({ canvas }) => canvas);
     if (earlier.length === 0) return LOBBY;
+    if (current.opensIn === 'lobby') return earlier.at(-1) ?? LOBBY;
     const hasPainted = (earlier.at(-1) ?? LOBBY).phase !== 'lobby';
     const {
       picture,
@@ -147,7 +153,7 @@ export class CanvasRounds {
         ...(skipsMotion && { skipsMotion }),
         ...(areNamesHidden && { areNamesHidden }),
       },
-      hasPainted ? 'predict' : 'warm-up',
+      current.opensIn ?? (hasPainted ? 'predict' : 'warm-up'),
     );
   }
 

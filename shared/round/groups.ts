@@ -1,0 +1,19 @@
+import type { World } from '../engine/api.ts';
+import { HUBS } from './class-size.ts';
+
+/** How many groups a teacher can choose for the canvas and free play. The first is the default. */
+export const GROUP_COUNTS = [2, 3, 4, 5, 6] as const;
+export type GroupCount = (typeof GROUP_COUNTS)[number];
+
+/**
+ * The hubs of a large class. Two groups divide five into a minority and a majority. More groups have one each, so that
+ * they are of equal size, have equal votes, and keep their hub in any cut between groups.
+ */
+export function hubsFor(groups: number): number {
+  return groups > 2 ? groups : HUBS;
+}
+
+/** How many groups have a node. */
+export function groupCountOf({ groups }: World): number {
+  return Object.values(groups).filter((nodes) => nodes.length > 0).length;
+}

@@ -3,8 +3,7 @@ import { lookUp, unorderedKeysOf } from '../base/table.ts';
 import type { NodeId, StoredValue } from '../sim/operation.ts';
 import type { ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
-import { OPENING_BALANCE, OPENING_STOCK } from '../workloads/programs.ts';
-import type { Workload } from '../workloads/workload.ts';
+import { keepsCopies } from './empty-copy.ts';
 import type { Run } from './legacy-versions.ts';
 import { upgradeView } from './legacy-views.ts';
 
@@ -14,9 +13,6 @@ export type Copy = {
   /** Kept for a replica that is out of reach. */
   readonly isStandIn: boolean;
 };
-
-/** Roles of nodes that keep no copy of anything. */
-const WITHOUT_COPIES = ['client', 'spare', 'arbiter', 'lock service'];
 
 /** The copies of a key among the nodes whose views are given. Nodes that keep none are absent. */
 export function copiesOf(key: string, run: Run, views: ReadonlyMap<NodeId, ReplicaView>): Map<NodeId, Copy> {
@@ -34,17 +30,9 @@ export function copiesOf(key: string, run: Run, views: ReadonlyMap<NodeId, Repli
     const isStandIn = hint !== undefined && owners?.includes(node) !== true;
     if (values.length > 0) copies.set(node, { values, isStandIn });
     else if (isStandIn) copies.set(node, { values: hint.values, isStandIn });
-    else if (isOwner && !WITHOUT_COPIES.includes(view.role)) copies.set(node, { values, isStandIn: false });
+    else if (isOwner && keepsCopies(view)) copies.set(node, { values, isStandIn: false });
   }
   return copies;
-}
-
-/** The number that an application assumes under a key that nobody has written; null where it assumes none. */
-export function openingValue({ offers }: Workload, key: string): number | null {
-  const kind = offers.find(({ keys }) => keys.includes(key))?.kind;
-  if (kind === 'transfer') return OPENING_BALANCE;
-  if (kind === 'checkout') return OPENING_STOCK;
-  return kind === 'like' ? 0 : null;
 }
 
 /** The keys that any node stores for unreachable nodes: Dynamo's stand-ins, Cassandra's hints. */

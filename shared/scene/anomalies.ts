@@ -1,5 +1,5 @@
 import { fatesOf } from '../analysis/fates/fates.ts';
-import { openingValue } from '../analysis/copies.ts';
+import { openingValue } from '../analysis/empty-copy.ts';
 import { outcomeOf } from '../describe/outcome.ts';
 import type { OperationRecord, StoredValue } from '../sim/operation.ts';
 import type { SceneContext } from './subject.ts';

@@ -1,4 +1,4 @@
-import { openingValue } from '../analysis/copies.ts';
+import { openingValue } from '../analysis/empty-copy.ts';
 import type { StoredValue } from '../sim/operation.ts';
 import type { SceneValue } from './model.ts';
 import type { SceneContext } from './subject.ts';

@@ -1,4 +1,4 @@
-import { openingValue } from '../../../shared/analysis/copies.ts';
+import { openingValue } from '../../../shared/analysis/empty-copy.ts';
 import type { SceneNode } from '../../../shared/scene/model.ts';
 import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
 import { cardRef } from '../../../shared/teaching/progress/cluster-progress.ts';

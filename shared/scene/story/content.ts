@@ -1,4 +1,4 @@
-import { openingValue } from '../../analysis/copies.ts';
+import { openingValue } from '../../analysis/empty-copy.ts';
 import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { found, OK, wordOf, type MessageLabel } from '../../describe/messages/label.ts';

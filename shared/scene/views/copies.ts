@@ -1,4 +1,4 @@
-import { openingValue } from '../../analysis/copies.ts';
+import { openingValue } from '../../analysis/empty-copy.ts';
 import { keysOf, lookUp } from '../../base/table.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { amountOf, tookPlace } from '../anomalies.ts';

@@ -1,4 +1,4 @@
-import { openingValue } from '../../analysis/copies.ts';
+import { openingValue } from '../../analysis/empty-copy.ts';
 import { lookUp } from '../../base/table.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId } from '../../sim/operation.ts';

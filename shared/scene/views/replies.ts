@@ -1,4 +1,4 @@
-import { openingValue } from '../../analysis/copies.ts';
+import { openingValue } from '../../analysis/empty-copy.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { amountOf, tookPlace, valuesHeld } from '../anomalies.ts';
 import type { Note } from '../model.ts';

@@ -5,7 +5,7 @@
   import Button from '../../../ui/Button.svelte';
   import Notices from '../frame/Notices.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
-  import { isStoredElsewhere, keyValuesOf } from '../node/copy/key-values.ts';
+  import { isStoredElsewhere, openingValuesOf, withOpeningValues } from '../node/copy/key-values.ts';
   import NodeCopy from '../node/copy/NodeCopy.svelte';
   import NodeOverview from '../node/overview/NodeOverview.svelte';
   import OperationForm from '../requests/OperationForm.svelte';
@@ -25,7 +25,7 @@
 
   const { seat, merging, canOperate } = $derived(student);
   const { workload, system } = $derived(nodeView);
-  const copies = $derived(keyValuesOf(nodeView));
+  const copies = $derived(withOpeningValues(nodeView));
   const isReserved = $derived(merging.isReserved && copies.some(({ values }) => values.length > 1));
   const writes = $derived(quickWrites(nodeView));
   const quickKey = $derived(writes[0]?.key);
@@ -36,7 +36,12 @@
 
 <RoundFrame heading={aimText(workload.id)} tapKey={String(seat.changedAct)}>
   <Notices {seat} {nodeView} code={student.code} isNodeOnly />
-  <NodeCopy {copies} isElsewhere={isStoredElsewhere(nodeView)} canRead />
+  <NodeCopy
+    {copies}
+    opening={openingValuesOf(nodeView)[0]?.value}
+    isElsewhere={isStoredElsewhere(nodeView)}
+    canRead
+  />
   <NodeOverview {nodeView} />
   <LatestRequest requests={seat.pendingRequests} operations={nodeView.operations} now={seat.clock.now} />
   <div hidden={!isLive}>

@@ -7,7 +7,7 @@
   import { ownValueText } from '../../requests/request-text.ts';
   import type { LocalNode } from '../../state/seat.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
-  import { isStoredElsewhere, keyValuesOf, type KeyValues } from './key-values.ts';
+  import { isStoredElsewhere, openingValuesOf, withOpeningValues, type KeyValues } from './key-values.ts';
   import type MergeDialog from '../../merge/MergeDialog.svelte';
   import NodeCopy from './NodeCopy.svelte';
   import Term from '../../glossary/Term.svelte';
@@ -24,7 +24,7 @@
   };
   let { seat, nodeView, canMerge, isReadOnly }: Props = $props();
 
-  const keyValues = $derived(keyValuesOf(nodeView));
+  const keyValues = $derived(withOpeningValues(nodeView));
   /** A thing that belongs to this node is the student's, whose name only this page knows. */
   function shown(value: KeyValues['values'][number]): KeyValues['values'][number] {
     const isOwn = value === nodeView.id && isTakenByNodes(nodeView.workload);
@@ -63,13 +63,14 @@
 <div class="card">
   <NodeCopy
     copies={keyValues.map((copy) => ({ ...copy, values: copy.values.map(shown) }))}
+    opening={openingValuesOf(nodeView)[0]?.value}
     isElsewhere={isStoredElsewhere(nodeView)}
     canRead={!isReadOnly}
     hasNames={isTakenByNodes(nodeView.workload)}
   >
     {#snippet details({ key, values, version, fromRead })}
       <div class="v-stack contained gap-1 text-s text-soft">
-        {#if !fromRead}<p class="mono"><Term text={version} kind="version" of={key} /></p>{/if}
+        {#if version !== ''}<p class="mono"><Term text={version} kind="version" of={key} /></p>{/if}
         {#if values.length > 1}
           <p><b class="text-info">{t('siblings', { count: values.length })}</b></p>
           <p>{t('siblingsText')}</p>

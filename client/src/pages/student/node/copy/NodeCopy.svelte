@@ -8,6 +8,8 @@
   /** The node's data in colours that show across a room: a stripe per item, and a column per version. */
   type Props = {
     readonly copies: readonly KeyValues[];
+    /** What a key holds before the first write, if the application assumes a number. */
+    readonly opening?: number | undefined;
     /** Other nodes store what the student has used. */
     readonly isElsewhere?: boolean;
     /** The student may send a read. */
@@ -17,7 +19,14 @@
     /** More about each key. With it, no key or item is left out. */
     readonly details?: Snippet<[KeyValues]>;
   };
-  const { copies, isElsewhere = false, canRead = false, hasNames = false, details }: Props = $props();
+  const {
+    copies,
+    opening,
+    isElsewhere = false,
+    canRead = false,
+    hasNames = false,
+    details,
+  }: Props = $props();
 
   const SHORT_TEXT = 7;
   const shownMax = $derived(details === undefined ? 6 : Infinity);
@@ -59,7 +68,7 @@
     <div class="key">
       <h2 class="text-s text-soft">{t('copy')}</h2>
       <p class="nothing">
-        {isElsewhere ? t('elsewhere') : t('nothing')}
+        {isElsewhere ? t('elsewhere') : opening === undefined ? t('nothing') : t('unwritten', { opening })}
         {isElsewhere && canRead ? t('readHint') : ''}
       </p>
     </div>

@@ -1,5 +1,8 @@
+import { keepsCopies, openingValue } from '../../../../../../shared/analysis/empty-copy.ts';
 import { keysOf } from '../../../../../../shared/base/table.ts';
 import type { OperationRecord, Value } from '../../../../../../shared/sim/operation.ts';
+import { systemFor, type System } from '../../../../../../shared/systems/system.ts';
+import { keysOfWorkload } from '../../../../../../shared/workloads/workload.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 
 /** The known values under one key: held by this node, or seen in this student's last read of it. */
@@ -37,10 +40,35 @@ export function keyValuesOf(nodeView: Pick<OwnNodeView, 'view' | 'operations'>):
   return [...own, ...read];
 }
 
+/** Like `keyValuesOf`, with the balances, stock and counts that nobody has changed yet, as the wall shows them. */
+export function withOpeningValues(nodeView: OwnNodeView): KeyValues[] {
+  const { system, view } = nodeView;
+  const written = keyValuesOf(nodeView);
+  const opening = openingValuesOf(nodeView)
+    .filter(({ key }) => keepsCopies(view) && !isPlaced(systemFor(system, key)))
+    .map(({ key, value }): KeyValues => {
+      const copy = written.find((one) => one.key === key && one.values.some((held) => held !== null));
+      return copy ?? { key, values: [value], version: '', fromRead: false };
+    });
+  return [...opening, ...written.filter(({ key }) => !opening.some((one) => one.key === key))];
+}
+
+/** What the workload's keys hold before the first write. */
+export function openingValuesOf({ workload }: OwnNodeView): { key: string; value: number }[] {
+  return keysOfWorkload(workload).flatMap((key) => {
+    const value = openingValue(workload, key);
+    return value === null ? [] : [{ key, value }];
+  });
+}
+
 /** Explains an empty node: a request has succeeded, but the system stores each key on some nodes only. */
 export function isStoredElsewhere({ system, operations }: OwnNodeView): boolean {
-  const isPlaced = system.placement !== undefined || system.judgeKey !== undefined;
-  return isPlaced && operations.some((record) => record.class === 'ok');
+  return isPlaced(system) && operations.some((record) => record.class === 'ok');
+}
+
+/** Only some nodes store each key, and a node's view does not say which keys would be its own. */
+function isPlaced(system: System): boolean {
+  return system.placement !== undefined || system.judgeKey !== undefined;
 }
 
 /** The values that a read returned; none for anything else. */

@@ -6,6 +6,7 @@ export const t = defineMessages({
   copyOf:
     '{isFromRead, select, true {Your last read of “{key}”} other {Your copy of “{key}”}}{versions, plural, =0 {} =1 {} other {: # versions}}',
   nothing: 'Nothing on your node yet',
+  unwritten: 'No write has reached your node yet. Every value starts at {opening, number}.',
   more: '+{count}',
   elsewhere: 'This data is stored on other nodes.',
   readHint: 'Press Read to see it.',

@@ -1,5 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
+import ResultPlot from '../../client/src/features/boards/reads/ResultPlot.svelte';
 import ResultTable from '../../client/src/features/boards/reads/ResultTable.svelte';
 import { resultHeadline } from '../../client/src/features/boards/reads/texts.ts';
 import { chapterSteps } from '../../client/src/features/story/boards/reads/chapter.ts';
@@ -91,4 +92,29 @@ test('the wall counts each choice, and names the trade-off only if the partition
   expect(resultHeadline({ ...summary, blamed: { stale: 0, errors: 0 } }).text).toContain('no harm');
   expect(resultHeadline({ ...summary, control: null }).detail).toContain('unchecked');
   expect(resultHeadline(summarize([], [], [])).text).toBe('Nobody read during the partition');
+});
+
+test('the plot puts a stale read below the true price and an error below both, and has the table for screen readers', () => {
+  const dots = [
+    ['own', 'A', 60, 25],
+    ['own', 'B', 60, 40],
+    ['majority', 'A', 60, null],
+  ];
+  const plot = {
+    seconds: 40,
+    cut: [30, 90],
+    prices: [
+      [0, 20],
+      [20, 25],
+      [50, 40],
+    ],
+    dots,
+  };
+  const { container } = render(ResultPlot, { plot, summary });
+  const [stale, fresh, error] = [...container.querySelectorAll<HTMLElement>('.dot')].map(({ style }) =>
+    parseFloat(style.top),
+  );
+  expect([fresh < stale, stale < error]).toEqual([true, true]);
+  expect(container.querySelector('.area path:not(.rule)').getAttribute('d')).toContain(`H50V${fresh}`);
+  expect(rows()).toContain('Own copy | 0 | 1 | 0 | 0 ms | 0 ms');
 });

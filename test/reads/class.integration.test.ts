@@ -121,6 +121,17 @@ test.each([4, 30, 130])('%i students feel the wait, the stale answer and the err
   expect(own[3]).toBeLessThan(own[4]);
   expect(majority).toEqual(['cut', 'majority', 'error', null, own[4], 10_000, true]);
 
+  const { cut, prices, dots } = auction.round().content.plot;
+  const toldInCut = (choice: string, group: string) => [
+    ...new Set(
+      dots.filter((dot) => dot[0] === choice && dot[1] === group && dot[2] > cut[0]).map((dot) => dot[3]),
+    ),
+  ];
+  expect([toldInCut('own', 'A'), toldInCut('majority', 'A')]).toEqual([[own[3]], [null]]);
+  expect(prices.map(([, price]) => price)).toEqual(
+    expect.arrayContaining([own[4], ...toldInCut('majority', 'B')]),
+  );
+
   const stored = room.classroom.stored.history.current.round;
   expect(readsModule.story.chapters(stored)).toEqual([summary]);
   for (const student of room.students)

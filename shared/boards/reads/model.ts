@@ -69,10 +69,26 @@ const Summary = v.strictObject({
 });
 export type Summary = v.InferOutput<typeof Summary>;
 
+/** A plot's times are columns from 0 to this. Reads that coincide are one dot, which bounds a large class's plot. */
+export const PLOT_COLUMNS = 100;
+
+const Plot = v.strictObject({
+  /** The length of the time axis. */
+  seconds: Count,
+  cut: v.strictTuple([Count, Count]),
+  /** The true price from each column on. */
+  prices: v.array(v.strictTuple([Count, v.number()])),
+  /** The choice, the reader's group, the column, and the price that was told: null for an error. */
+  dots: v.array(v.strictTuple([v.picklist(CHOICES), v.string(), Count, Price])),
+});
+export type Plot = v.InferOutput<typeof Plot>;
+
 const Predictions = v.record(v.string(), Prediction);
 const Result = v.strictObject({
   round: Count,
   summary: Summary,
+  /** Null if nobody read. Missing in release 0.7.0. */
+  plot: v.optional(v.nullable(Plot)),
   /** By person. */
   reads: v.record(v.string(), v.array(JudgedRead)),
   predictions: Predictions,
@@ -100,6 +116,7 @@ export type ReadsView = {
   readonly votes: readonly number[] | null;
   readonly canReveal: boolean;
   readonly summary: Summary | null;
+  readonly plot: Plot | null;
 };
 
 export type OwnReadsView = {

@@ -7,10 +7,12 @@ import {
   type Choice,
   type OwnReadsView,
   type OwnResult,
+  type Plot,
   type ReadsData,
   type ReadsView,
   type Result,
 } from '../../../../../shared/boards/reads/model.ts';
+import { plotOf } from '../../../../../shared/boards/reads/plot.ts';
 import { READ_TIMEOUT_MS } from '../../../../../shared/boards/reads/replay.ts';
 import { countVotes, median } from '../../../../../shared/boards/reads/results.ts';
 import type { Round } from '../../../../../shared/boards/stored-round.ts';
@@ -67,7 +69,9 @@ class ReadsBoard implements ServerBoard<'reads'> {
       return { ...state, cutAt: { ...Object.fromEntries(times), ...state.cutAt } };
     }
     const result = round.phase === 'reveal' ? this.#preparedFor(round) : null;
-    return result === null ? state : { ...state, results: [...state.results, result].slice(-RESULTS_MAX) };
+    if (result === null) return state;
+    const results = [...state.results, { ...result, plot: this.#plotOf(round) }];
+    return { ...state, results: results.slice(-RESULTS_MAX) };
   }
 
   isCatchingUp(round: ReadsRound): boolean {
@@ -135,6 +139,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
       votes: stage === 'cut' ? countVotes(predictions) : null,
       canReveal: round.phase === 'catch-up' && !this.isCatchingUp(round),
       summary: resultOf(round)?.summary ?? null,
+      plot: resultOf(round)?.plot ?? null,
     };
   }
 
@@ -161,6 +166,17 @@ class ReadsBoard implements ServerBoard<'reads'> {
 
   #logsOf(round: ReadsRound): ReadLog[] {
     return this.#context.act.clusters.map((cluster) => this.#partsOf(round, cluster).log);
+  }
+
+  #plotOf(round: ReadsRound): Plot | null {
+    const { cluster } = this.#context.act.first;
+    const { simulation } = cluster.sequencer;
+    const { log } = this.#partsOf(round, cluster);
+    const reads = log.all.flatMap((read) => {
+      const operation = log.operationOf(read);
+      return operation === undefined ? [] : [{ operation, choice: read.choice }];
+    });
+    return plotOf(simulation, reads, round.state.cutAt[cluster.id] ?? simulation.now);
   }
 
   async #load(log: ReadLog): Promise<void> {

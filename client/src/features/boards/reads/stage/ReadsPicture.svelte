@@ -7,6 +7,7 @@
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
   import { t as readsText } from '../messages.ts';
   import PredictionChart from '../PredictionChart.svelte';
+  import ResultPlot from '../ResultPlot.svelte';
   import ResultTable from '../ResultTable.svelte';
   import { priceText, waitText } from '../texts.ts';
   import { t } from './messages.ts';
@@ -19,7 +20,7 @@
   };
   const { live, round, names, children }: Props = $props();
 
-  const { progress, voters, summary } = $derived(round.content);
+  const { progress, voters, summary, plot } = $derived(round.content);
   const { simulation, situation } = $derived(live.pastView ?? live);
   const price = $derived(situation && simulation && currentPrice(simulation.world));
   const isNow = $derived(live.pastView === null);
@@ -27,7 +28,9 @@
 
 <div class="picture">
   {#if summary !== null && isNow}
-    <div class="result"><ResultTable {summary} /></div>
+    <div class="result">
+      {#if plot === null}<ResultTable {summary} />{:else}<ResultPlot {plot} {summary} />{/if}
+    </div>
     {#if voters > 0}
       <aside class="votes">
         <h2>{readsText('predicted')}</h2>

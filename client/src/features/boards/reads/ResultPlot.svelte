@@ -1,0 +1,163 @@
+<script lang="ts">
+  import {
+    CHOICES,
+    PLOT_COLUMNS,
+    type Plot,
+    type Summary,
+  } from '../../../../../shared/boards/reads/model.ts';
+  import GroupShape from '../../../ui/GroupShape.svelte';
+  import { t } from './messages.ts';
+  import ResultTable from './ResultTable.svelte';
+  import { priceText, waitText } from './texts.ts';
+
+  /** For each choice: the true price over time, and what each read was told. Screen readers get the table. */
+  const { plot, summary }: { readonly plot: Plot; readonly summary: Summary } = $props();
+
+  /** Distances from the top, in percent. Errors have a row of their own below the prices. */
+  const Y = { highest: 13, lowest: 76, errorRow: 83, error: 91.5 };
+
+  const prices = $derived([
+    ...plot.prices.map(([, price]) => price),
+    ...plot.dots.flatMap(([, , , told]) => told ?? []),
+  ]);
+  const lowest = $derived(Math.min(...prices));
+  const highest = $derived(Math.max(...prices));
+  const groups = $derived(
+    [...new Set(plot.dots.map(([, group]) => group))].filter((group) => group !== '').sort(),
+  );
+  const line = $derived(
+    plot.prices
+      .map(([column, price], i) =>
+        i === 0 ? `M${xOf(column)} ${yOf(price)}` : `H${xOf(column)}V${yOf(price)}`,
+      )
+      .join(''),
+  );
+
+  function xOf(column: number): number {
+    return (100 * column) / PLOT_COLUMNS;
+  }
+
+  function yOf(price: number | null): number {
+    if (price === null) return Y.error;
+    return Y.lowest - ((Y.lowest - Y.highest) * (price - lowest)) / Math.max(1, highest - lowest);
+  }
+</script>
+
+<div class="unseen"><ResultTable {summary} /></div>
+<div class="plots tabular" aria-hidden="true">
+  <div class="axis text-soft">
+    {#each prices.length === 0 ? [] : new Set([highest, lowest]) as price (price)}
+      <span style:top="{yOf(price)}%">{priceText(price)}</span>
+    {/each}
+    <span class="text-fail text-strong" style:top="{Y.error}%">{t('plot.error')}</span>
+  </div>
+  {#each CHOICES as choice, index (choice)}
+    {@const { fresh, stale, medianMs } = summary.healthy[choice]}
+    <header style:grid-column={index + 2}>
+      <b>{t(`choice.${choice}`)}</b>
+      {#if fresh + stale > 0}<p class="text-soft">{t('plot.wait', { wait: waitText(medianMs) })}</p>{/if}
+    </header>
+    <div class="area" style:grid-column={index + 2}>
+      <div
+        class="cut tint-fail text-fail text-strong"
+        style:left="{xOf(plot.cut[0])}%"
+        style:right="{100 - xOf(plot.cut[1])}%"
+      >
+        <span>{t('stage.cut')}</span>
+      </div>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <path class="rule" d="M0 {Y.errorRow}H100" />
+        {#if line !== ''}<path d="{line}H100" />{/if}
+      </svg>
+      {#each plot.dots.filter(([one]) => one === choice) as [, group, column, told], i (i)}
+        <span class="dot" style:left="{xOf(column)}%" style:top="{yOf(told)}%">
+          <GroupShape group={group === '' ? null : group} letter={false} />
+        </span>
+      {/each}
+    </div>
+  {/each}
+  <footer class="h-stack h-wrap">
+    <span class="h-stack gap-1"><i></i>{t('plot.truth')}</span>
+    {#each groups as group (group)}
+      <span class="h-stack gap-1"><GroupShape {group} letter={false} />{t('plot.read', { group })}</span>
+    {/each}
+    <span class="time text-soft">{t('plot.time', { seconds: plot.seconds })}</span>
+  </footer>
+</div>
+
+<style>
+  .plots {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / 2.6em repeat(2, minmax(0, 1fr));
+    gap: 0.3em 0.5em;
+    line-height: 1.2;
+  }
+  header {
+    grid-row: 1;
+    text-align: center;
+  }
+  b {
+    font-size: var(--type-l);
+  }
+  .axis,
+  .area {
+    position: relative;
+    grid-row: 2;
+  }
+  .axis span {
+    position: absolute;
+    right: 0;
+    font-size: var(--type-s);
+    translate: 0 -50%;
+  }
+  .area {
+    border: solid var(--line-strong);
+    border-width: 0 0 0.08em 0.08em;
+  }
+  .cut {
+    position: absolute;
+    inset-block: 0;
+    display: flex;
+    justify-content: center;
+    font-size: var(--type-s);
+    white-space: nowrap;
+  }
+  .area > svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+  }
+  path {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 0.14em;
+    vector-effect: non-scaling-stroke;
+  }
+  .rule {
+    stroke: var(--line-strong);
+    stroke-width: 0.05em;
+    stroke-dasharray: 0.25em;
+  }
+  .dot {
+    position: absolute;
+    display: grid;
+    translate: -50% -50%;
+  }
+  .dot :global(svg),
+  footer :global(svg) {
+    width: 0.85em;
+    height: 0.85em;
+  }
+  footer {
+    grid-area: 3 / 2 / auto / -1;
+    gap: 0 1em;
+    font-size: var(--type-s);
+  }
+  i {
+    width: 1.2em;
+    border-top: 0.16em solid var(--ink);
+  }
+  .time {
+    margin-inline-start: auto;
+  }
+</style>

@@ -1,0 +1,57 @@
+import type { Simulation } from '../../engine/api.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { disjointGroups } from '../../analysis/sides.ts';
+import { isConfirmedBid } from './auction.ts';
+import { PLOT_COLUMNS, type Choice, type Plot } from './model.ts';
+import { judgeOf } from './results.ts';
+
+/** The plot begins and ends this long before and after what it shows. Virtual milliseconds. */
+const MARGIN_MS = 1500;
+
+/** Null if nobody has read. `cutAt`: the virtual time of the round's first fault. */
+export function plotOf(
+  { world, now }: Simulation,
+  reads: readonly { readonly operation: OperationRecord; readonly choice: Choice }[],
+  cutAt: number,
+): Plot | null {
+  if (reads.length === 0) return null;
+  const healedAt = world.wholeSince !== null && world.wholeSince > cutAt ? world.wholeSince : now;
+  const times = reads.map(({ operation }) => operation.invoked);
+  const from = times.reduce((first, at) => Math.min(first, at), cutAt) - MARGIN_MS;
+  const until = times.reduce((last, at) => Math.max(last, at), healedAt) + MARGIN_MS;
+  const columnOf = (at: number): number =>
+    Math.max(0, Math.round(((at - from) / (until - from)) * PLOT_COLUMNS));
+
+  const prices = new Map<number, number>();
+  for (const { value, returned } of world.operations.filter(isConfirmedBid))
+    if (typeof value === 'number' && returned !== null && returned <= until)
+      prices.set(columnOf(returned), value);
+
+  const groupOf = new Map(
+    disjointGroups(world.groups, world.nodes).flatMap(({ name, nodes }) =>
+      nodes.map((node) => [node, name] as const),
+    ),
+  );
+  const judge = judgeOf(world.operations, now);
+  const dots = new Map<string, Plot['dots'][number]>();
+  for (const { operation, choice } of reads) {
+    const { verdict, told } = judge(operation);
+    // A copy that has no price yet has no place on the price axis.
+    if (verdict !== 'error' && told === null) continue;
+    // A fresh answer may include a bid that was confirmed while the read was under way.
+    const at = verdict === 'fresh' ? (operation.returned ?? now) : operation.invoked;
+    const dot: Plot['dots'][number] = [
+      choice,
+      groupOf.get(operation.node) ?? '',
+      columnOf(Math.min(at, until)),
+      told,
+    ];
+    dots.set(dot.join(), dot);
+  }
+  return {
+    seconds: Math.round((until - from) / 1000),
+    cut: [columnOf(cutAt), columnOf(healedAt)],
+    prices: [...prices],
+    dots: [...dots.values()],
+  };
+}

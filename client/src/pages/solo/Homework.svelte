@@ -65,8 +65,10 @@
   }
 
   function onpopstate(): void {
-    const now = address.kind === 'course' ? parseAddress(location) : null;
-    if (now?.kind === 'course') playing = now.lesson;
+    const now = address.kind === 'course' && !isScormPackage ? parseAddress(location) : null;
+    // Back may only have closed an inner screen of the lesson.
+    if (now?.kind === 'course' && (now.lesson && lessonKey(now.lesson)) !== (playing && lessonKey(playing)))
+      playing = now.lesson;
   }
 
   /** A lesson that is still open would show, and store again, what another tab has deleted. */

@@ -7,6 +7,7 @@
   import StudentIdForm from '../join/StudentIdForm.svelte';
   import { t } from '../messages.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
+  import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
@@ -49,6 +50,11 @@
     open = false;
     onclass();
   }
+
+  closeOnBack(
+    () => open,
+    () => (open = false),
+  );
 </script>
 
 <Dialog bind:open title={t('menuTitle')}>

@@ -4,6 +4,7 @@
   import { valueFrom } from '../../../features/request-form/request-draft.ts';
   import { t } from '../messages.ts';
   import type { LocalNode } from '../state/seat.svelte.ts';
+  import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
@@ -51,6 +52,11 @@
     if (isSet) void merge(kept);
     else if (chosen.trim() !== '') void merge([valueFrom(chosen, items)]);
   }
+
+  closeOnBack(
+    () => open,
+    () => (open = false),
+  );
 </script>
 
 <Dialog bind:open title={t('merging.title', { key: keyValues.key })}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { PRODUCT_NAME } from '../../../text/product.ts';
+  import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
   import { groupStyle } from '../../../ui/groups.ts';
@@ -41,6 +42,19 @@
     isNodeOpen = isOpen;
     showTopOfPage();
   }
+
+  closeOnBack(
+    () => hasScreen && isNodeOpen,
+    () => showNode(false),
+  );
+  closeOnBack(
+    () => isClassOpen,
+    () => (isClassOpen = false),
+  );
+  closeOnBack(
+    () => glossary.tapped !== null,
+    () => (glossary.tapped = null),
+  );
 
   // Views are sent many times over: only a new card, round or result interrupts the student.
   const interruption = $derived(focus?.id ?? null);

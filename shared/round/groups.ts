@@ -1,3 +1,4 @@
+import { keysOf } from '../base/table.ts';
 import type { World } from '../engine/api.ts';
 import { HUBS } from './class-size.ts';
 
@@ -15,5 +16,5 @@ export function hubsFor(groups: number): number {
 
 /** How many groups have a node. */
 export function groupCountOf({ groups }: World): number {
-  return Object.values(groups).filter((nodes) => nodes.length > 0).length;
+  return keysOf(groups).filter((name) => (groups[name]?.length ?? 0) > 0).length;
 }

@@ -8,7 +8,7 @@ import { tripFor } from '../../shared/boards/shop/trip.ts';
 function consoleAt(setup: string, phase: string, students: number, content: object = { trip: null }) {
   const classroom = {
     setup,
-    summary: { students },
+    summary: { students, sharing: [] },
     startSetup: vi.fn(),
     cues: { round: vi.fn() },
     roundOn: () => ({ phase, number: 1, content }),
@@ -37,6 +37,13 @@ test.each([
     expect(crowded.classroom.cues.round).toHaveBeenCalledExactlyOnceWith(next, 1);
   },
 );
+
+test('the cluster restarts if students share a node although somebody has left theirs to a bot', () => {
+  const uneven = consoleAt('shop', 'lobby', 2);
+  uneven.classroom.summary.sharing.push({ node: 'n1' }, { node: 'n1' });
+  shopStepOf(uneven as never).press();
+  expect(uneven.classroom.startSetup).toHaveBeenCalledOnce();
+});
 
 test('the shop’s reveal is offered once the replays have ended', () => {
   const content = {

@@ -7,6 +7,7 @@ import MainButton from '../../client/src/pages/console/dashboard/MainButton.svel
 import { modeOf } from '../../client/src/pages/console/modes/modes.ts';
 import LessonDialog from '../../client/src/pages/console/presenter/LessonDialog.svelte';
 import StepButtons from '../../client/src/pages/console/presenter/StepButtons.svelte';
+import ClickerKeys from '../../client/src/pages/console/shell/ClickerKeys.svelte';
 import { connectConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
 import { setupForm, setupOf } from '../../shared/boards/setups.ts';
 import { COURSES, UNITS } from '../../shared/lessons/courses.ts';
@@ -22,12 +23,16 @@ const PAUSE_MS = { 'warm-up': 4000, paint: 20_000, reveal: 1000, compare: 1000, 
 class Teacher {
   readonly #console;
 
-  constructor(readonly tab: SoloTab) {
+  constructor(
+    readonly tab: SoloTab,
+    readonly hasClicker = false,
+  ) {
     localStorage.clear();
     sessionStorage.clear();
     useLocalTransport(portTransport(tab.post));
     this.#console = connectConsole(tab.keys.code, () => tab.keys.secret);
     render(LessonDialog, { classroom: this.classroom });
+    render(ClickerKeys, { classroom: this.classroom });
   }
 
   get classroom() {
@@ -55,7 +60,8 @@ class Teacher {
         : render(StepButtons, { classroom, ...classroom.lesson, variant: 'bar' });
     const button = [...container.querySelectorAll('button')].at(-1);
     const label = button.textContent.trim();
-    if (!stop.test(label)) button.click();
+    const pageDown = new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true });
+    if (!stop.test(label)) void (this.hasClicker ? document.body.dispatchEvent(pageDown) : button.click());
     unmount();
     return label;
   }
@@ -90,14 +96,15 @@ beforeEach(() => {
   onTestFinished(() => void vi.unstubAllGlobals().useRealTimers());
 });
 
-test('the large button alone leads one classroom through three classes, a week apart, into one gradebook', async () => {
+test('a clicker or the large button alone leads one classroom through three classes, a week apart, into one gradebook', async () => {
   const form = setupForm(setupOf('quorum-loss'), 0);
   const shown = new Map();
   let tab: SoloTab | undefined;
   for (const end of [/^Start class 2: Ask your own copy/, /^Start class 3: .*shop/, /^Another lesson$/]) {
     const date = tab && tab.clock.wall() + WEEK_MS;
     tab = await SoloTab.open(form, tab?.chunks, { date, isRehearsal: true });
-    const teacher = new Teacher(tab);
+    // The second class is given with the mouse.
+    const teacher = new Teacher(tab, !end.source.includes('class 3'));
     for (const [part, slides] of await teacher.teachUntil(end)) shown.set(part, slides);
     teacher.leave();
     expect(tab.errors).toEqual([]);

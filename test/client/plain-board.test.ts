@@ -29,7 +29,7 @@ function stepIn(phase: string, verdicts: unknown = null) {
   const roundOn = () => ({ number: 3, phase, content: { verdicts } });
   const classroom = { lesson: {}, poll: null, merge: null, cues, roundOn };
   const live = { simulation: { world: { faults: [] } }, situation: {} };
-  const step = plainStepOf({ classroom, live, commands, narrative: { current: {} } } as never);
+  const step = plainStepOf({ classroom, live, commands, groups: [], narrative: { current: {} } } as never);
   return { step, request, cues };
 }
 

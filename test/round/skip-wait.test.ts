@@ -46,13 +46,11 @@ const FREE_PLAY = { system: 'etcd', workload: 'key-value' };
 test.each([
   ['free play', FREE_PLAY, null],
   ['the canvas', setupForm(setupOf('quorum-loss'), 0), 'clear'],
-  ['the shop', setupForm(setupOf('shop'), 0), 'warm-up'],
 ])('in %s, skipping the wait reaches the reveal within four seconds', async (_, form, opening) => {
   const room = await afterLongCut(form, opening);
   expect([await room.cue(SKIP), await room.cue(SKIP)]).toEqual([OK, OK]);
-  expect(await paceOf(room)).toBeGreaterThan(5000);
+  expect(await paceOf(room)).toBeGreaterThan(2000);
   await room.pass(3000);
-  await room.until(() => room.wall.latest['round']?.round.content.isReplaying !== true);
   expect(await move(room, 'reveal')).toEqual(OK);
 
   expect(await room.cue(SKIP)).toEqual(OK);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { FULL_MEMBERS_MAX } from '../../../../shared/round/class-size.ts';
+  import { GROUP_COUNTS } from '../../../../shared/round/groups.ts';
   import { isCanvas } from '../../../../shared/workloads/canvas.ts';
   import ByHandChoice from './ByHandChoice.svelte';
   import { onCanvas, strokeRuleSentences } from './canvas-systems.ts';
@@ -88,7 +89,13 @@
       (nodes: number) => (draft.nodes = nodes)
     }
   />
-  <NumberField label={t('groups')} hint={t('groupsHint')} min={1} max={26} bind:value={draft.groups} />
+  <NumberField
+    label={t('groups')}
+    hint={t('groupsHint')}
+    min={1}
+    max={hubs > 0 ? Math.max(...GROUP_COUNTS) : 26}
+    bind:value={draft.groups}
+  />
 </div>
 {#if isCrowded}
   <p class="rule tint-info text-s">

@@ -1,4 +1,5 @@
-import { FULL_MEMBERS_MAX, HUBS, STUDENT_NODES_MAX } from '../../../../shared/round/class-size.ts';
+import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX } from '../../../../shared/round/class-size.ts';
+import { GROUP_COUNTS, hubsFor } from '../../../../shared/round/groups.ts';
 import type { ClusterSetup } from '../../../../shared/recording/cluster-setup.ts';
 import { DEFAULT_MAX_NODES } from '../../../../shared/teaching/checks/limits.ts';
 import type { Overflow } from '../../../../shared/wire/classroom.ts';
@@ -139,13 +140,16 @@ export class SetupDraft {
       return store === null || store.system === played.system ? [] : [[part, store]];
     });
     const hasHubs = nodes > FULL_MEMBERS_MAX && this.#allowsHubs(played);
+    // A group without a hub of its own would lose it in any cut.
+    const groups = hasHubs ? Math.min(this.groups, Math.max(...GROUP_COUNTS)) : this.groups;
+    const hubs = hubsFor(groups);
     return {
       ...played,
       workload: this.workload,
-      ...(hasHubs ? { nodes: nodes + HUBS, knobs: { ...played.knobs, hubs: HUBS } } : { nodes }),
+      ...(hasHubs ? { nodes: nodes + hubs, knobs: { ...played.knobs, hubs } } : { nodes }),
       spares: this.find(played)?.membersChange === true ? this.spares : 0,
       // Two groups are laid out by the server, so that a cut between them shows something.
-      ...(this.groups === 2 ? {} : { groups: this.groups }),
+      ...(groups === 2 ? {} : { groups }),
       ...(stores.length === 0 ? {} : { stores: Object.fromEntries(stores) }),
     };
   }

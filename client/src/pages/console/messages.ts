@@ -118,6 +118,7 @@ export const t = defineMessages({
   'keys.switchText':
     'Shortcuts are disabled while you type in a field. Turn them off here if you use voice control.',
   'keys.hold': 'Pause or resume time',
+  'keys.spaceText': 'Press the large button, or pause while all controls are shown',
   'keys.step': 'Next event, while time is paused',
   'keys.slower': 'Slower',
   'keys.faster': 'Faster',

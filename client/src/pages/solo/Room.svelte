@@ -2,8 +2,9 @@
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { PRODUCT_NAME } from '../../text/product.ts';
-  import { pressSlideKey } from '../console/presenter/slide-keys.ts';
+  import { pressClickerKey } from '../../features/slides/clicker-keys.ts';
   import StorageNotice from './homework/StorageNotice.svelte';
+  import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { serverPath } from '../../ui/server-path.ts';
@@ -78,6 +79,11 @@
     if (isSceneOver && kind !== 'question') wantsPhone = false;
   });
 
+  closeOnBack(
+    () => opened !== null,
+    () => (opened = null),
+  );
+
   // The presenter's button for another lesson.
   $effect(() => {
     if (classroom.overlay !== 'lessons') return;
@@ -86,7 +92,7 @@
   });
 
   function onkeydown(event: KeyboardEvent): void {
-    if (lesson !== null && page === null) pressSlideKey(event, controls, false);
+    if (lesson !== null && page === null) pressClickerKey(event, controls, false);
   }
 </script>
 

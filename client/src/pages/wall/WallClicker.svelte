@@ -1,28 +1,39 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { clickerMoveOf, relayMove } from '../../features/slides/clicker.ts';
+  import { pressClickerKey, type ClickerTarget } from '../../features/slides/clicker-keys.ts';
+  import { relayMove, type ClickerMove } from '../../features/slides/clicker.ts';
   import { enterFullScreenOnF5 } from '../../ui/full-screen.ts';
   import { t } from '../../features/wall/messages.ts';
 
   /** Forwards a clicker's keys to the console, because the wall has the focus once the teacher has clicked it. */
   let { code, hasLesson }: { readonly code: string; readonly hasLesson: boolean } = $props();
 
+  const ROUND_MOVES = ['next'] as const;
+  const LESSON_MOVES = ['next', 'back', 'playAgain', 'stepForward', 'stepBack'] as const;
   const HINT_MS = 6000;
   let isHintShown = $state(false);
   let hintTimer: ReturnType<typeof setTimeout> | undefined;
   onDestroy(() => clearTimeout(hintTimer));
 
-  async function onkeydown(event: KeyboardEvent): Promise<void> {
+  const target: ClickerTarget = $derived(
+    Object.fromEntries(
+      (hasLesson ? LESSON_MOVES : ROUND_MOVES).map((move) => [move, () => void relay(move)]),
+    ),
+  );
+
+  function onkeydown(event: KeyboardEvent): void {
     enterFullScreenOnF5(event);
-    const move = clickerMoveOf(event);
-    if (move === undefined || !hasLesson || event.repeat) return;
+    pressClickerKey(event, target, false);
+  }
+
+  async function relay(move: ClickerMove): Promise<void> {
     isHintShown = !(await relayMove(code, move));
     clearTimeout(hintTimer);
     hintTimer = setTimeout(() => (isHintShown = false), HINT_MS);
   }
 </script>
 
-<svelte:window onkeydown={(event) => void onkeydown(event)} />
+<svelte:window {onkeydown} />
 
 {#if isHintShown}<p role="status">{t('noConsole')}</p>{/if}
 

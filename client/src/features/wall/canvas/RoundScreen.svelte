@@ -4,6 +4,7 @@
   import { isRevealed } from '../../../../../shared/round/phases.ts';
   import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';
+  import { clickerMoveOf } from '../../slides/clicker.ts';
   import { t as common } from '../../../text/messages.ts';
   import { t } from './messages.ts';
   import type { PhaseProps } from './phase-props.ts';
@@ -67,11 +68,14 @@
       'key' in event
         ? event.key.toLowerCase() === SOUND_KEY
         : event.target instanceof Element && event.target.closest('button') !== null;
-    if (reveal.isPlaying && !isForSound) reveal.skip();
+    if (!reveal.isPlaying || isForSound) return;
+    reveal.skip();
+    // One press is one step: the clicker must not leave a result that the class has yet to see.
+    if ('key' in event && clickerMoveOf(event) === 'next') event.preventDefault();
   }
 </script>
 
-<svelte:window onclick={skip} onkeydown={skip} />
+<svelte:window onclick={skip} onkeydowncapture={skip} />
 
 {#snippet aside()}
   {#if showsClocks}<StrokeClocks live={wall.live} picture={canvas.picture} />{/if}

@@ -1,3 +1,4 @@
+import { isIdleAct, type ActResult } from '../../../../../shared/wire/act-result.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 
@@ -12,9 +13,15 @@ export function hasActivityStarted(
     const { ok, fail, info } = summary?.writes ?? { ok: 0, fail: 0, info: 0 };
     return ok + fail + info > 0 || (summary?.sides.length ?? 1) > 1;
   });
-  if (isElsewhere === true || (summary?.act ?? 1) > 1) return true;
-  if (simulation === null) return false;
+  if (isElsewhere === true) return true;
+  if (simulation === null) return (summary?.act ?? 1) > 1;
   const { world, header } = simulation;
+  // Choosing the groups restarts an unused cluster, and must not take the room code off the wall.
+  const isRestart = (results: readonly ActResult[]): boolean =>
+    isIdleAct(results) &&
+    results.every(({ system, workload }) => system === header.system && workload === header.workload);
+  if (summary !== null && summary.act > 1 && (summary.past.length === 0 || !summary.past.every(isRestart)))
+    return true;
   return (
     world.operations.length > 0 ||
     world.faults.length > 0 ||

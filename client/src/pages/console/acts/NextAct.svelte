@@ -3,6 +3,7 @@
   import type { SetupDraft } from '../../../features/cluster-setup/draft.svelte.ts';
   import ReadySetups from '../../../features/round/ReadySetups.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import { startInSameGroups } from '../groups/group-count.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { seatingPreviewOf, startOf } from './next-act.ts';
   import { t } from './messages.ts';
@@ -29,7 +30,7 @@
 >
   <p class="text-soft">{t('text')}</p>
   {#if summary !== null && clusterConsole.live.simulation !== null}
-    <ReadySetups onstart={(setup) => start(() => classroom.startSetup(setup))} />
+    <ReadySetups onstart={(setup) => start(() => startInSameGroups(clusterConsole, setup))} />
     <h3>{t('custom')}</h3>
     <ClusterForm
       pairs

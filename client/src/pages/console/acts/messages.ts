@@ -8,6 +8,15 @@ export const t = defineMessages({
   starting: 'Starting…',
   text: 'The class moves to a new cluster; nobody has to rejoin. This run’s recording is kept.',
 
+  'groups.open': 'Groups: {count}',
+  'groups.title': 'How many groups?',
+  'groups.count': '{count, plural, one {# group} other {# groups}}',
+  'groups.text':
+    'The cluster restarts without its data, and students are divided anew. Nobody has to rejoin.',
+  'groups.sizes': 'Two groups are a minority and a majority. Three or more are equal in size.',
+  'groups.hubs':
+    'In a class this large, each of them then has one hub: the server to which its phones connect.',
+
   'seating.nobody': 'Nobody has joined yet, so bots play every node.',
   'seating.keep': '{people, plural, one {# student keeps a node.} other {# students keep their nodes.}}',
   'seating.move':

@@ -7,10 +7,11 @@ import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import { t as savingText } from '../../../features/story/saving/messages.ts';
+import { groupsMove, startInSameGroups } from '../groups/group-count.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
-import { growCluster, lessonStep, networkStep, retryStep, revealStep } from '../round/steps.ts';
+import { growCluster, lessonStep, loadingStep, networkStep, retryStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
@@ -30,10 +31,15 @@ type Context = {
   readonly cue: (move: CanvasCue['move']) => () => unknown;
 };
 
+/** In these phases, the choice of groups is offered beside the large button. The menu has it too. */
+const BETWEEN_ROUNDS: readonly CanvasView['phase'][] = ['lobby', 'warm-up', 'predict', 'reveal'];
+
 export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
+  const { summary, canvas } = clusterConsole.classroom;
   const found = classStepOf(clusterConsole);
-  return clusterConsole.classroom.summary?.students === 0
-    ? { ...found, ...wordsAlone(clusterConsole) }
+  if (summary?.students === 0) return { ...found, ...wordsAlone(clusterConsole) };
+  return canvas !== null && BETWEEN_ROUNDS.includes(canvas.phase)
+    ? { ...found, options: [...(found.options ?? []), groupsMove(clusterConsole)] }
     : found;
 }
 
@@ -41,7 +47,7 @@ function classStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { classroom, live } = clusterConsole;
   const { canvas, poll, cues } = classroom;
   const { simulation, situation } = live;
-  if (canvas === null || simulation === null || situation === null) return revealStep('running');
+  if (canvas === null || simulation === null || situation === null) return loadingStep();
   const cue: Context['cue'] = (move) => () => cues.canvas(move, canvas.picture.number);
   const context = { clusterConsole, canvas, simulation, cue };
   const heal = networkStep(clusterConsole, 'heal', t('step.heal.hint'));
@@ -61,6 +67,7 @@ function classStepOf(clusterConsole: ClusterConsole): RoundStep {
       return heal;
     case 'catch-up':
       return revealStep(
+        clusterConsole,
         catchUpOf(simulation, situation, canvas.picture).state,
         t('step.reveal.hint'),
         cue('reveal'),
@@ -143,12 +150,12 @@ function comparisonStep(context: Context): RoundStep {
 }
 
 /** Null after the last round, and outside the ready set-ups. */
-function nextRound({ clusterConsole: { classroom }, simulation }: Context): RoundStep | null {
+function nextRound({ clusterConsole, simulation }: Context): RoundStep | null {
   const next = nextSetupAfter(simulation.header);
   if (next === null) return null;
   return {
     label: guideText('nextSetup', { title: roundName(next.id) }),
     hint: t('discuss'),
-    press: () => classroom.startSetup(next),
+    press: () => startInSameGroups(clusterConsole, next),
   };
 }

@@ -56,12 +56,12 @@
     void cues.challenge({ kind: 'challenge-run', run: point?.run ?? null, step });
   }
 
-  /** The button changes its meaning with each press, so the second half of a double click is ignored. */
-  function makeMove({ detail }: MouseEvent): void {
-    if (detail > 1) return;
+  function makeMove(): void {
     if (playback === null) void change({ cutOff: isCut ? [] : ['n4', 'n5'] });
     else play(null);
   }
+
+  $effect(() => classroom.offerLargeButton(makeMove));
 </script>
 
 {#snippet alerts()}
@@ -99,7 +99,8 @@
   {#if another !== undefined}<Button onclick={() => play(another)}>{words.another}</Button>{/if}
 {/snippet}
 {#snippet mainButton()}
-  <Button size={wall === null ? 'l' : 's'} tone="primary" onclick={makeMove}>
+  <!-- The button changes its meaning with each press, so the second half of a double click is ignored. -->
+  <Button size={wall === null ? 'l' : 's'} tone="primary" onclick={({ detail }) => detail <= 1 && makeMove()}>
     {playback !== null ? plotWords.back : isCut ? words.heal : words.cut}
   </Button>
 {/snippet}

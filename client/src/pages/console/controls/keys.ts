@@ -8,7 +8,8 @@ const STORAGE_KEY = 'shortcuts';
 /** The console's single-key shortcuts. The on/off setting is stored per browser, not per classroom. */
 export function consoleKeys(controls: Controls): Shortcuts {
   const list: Shortcut[] = [
-    { key: ' ', label: t('keys.space'), text: t('keys.hold'), run: controls.hold },
+    { key: 'p', label: 'P', text: t('keys.hold'), run: controls.hold },
+    { key: ' ', label: t('keys.space'), text: t('keys.spaceText'), run: controls.hold },
     { key: '.', label: '.', text: t('keys.step'), run: controls.step },
     { key: '[', label: '[', text: t('keys.slower'), run: controls.slower },
     { key: ']', label: ']', text: t('keys.faster'), run: controls.faster },

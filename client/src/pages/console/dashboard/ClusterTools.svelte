@@ -20,7 +20,7 @@
   const { drawer } = $derived(classroom);
 </script>
 
-<Button aria-keyshortcuts={shortcuts.labelOf(' ')} onclick={controls.hold}>
+<Button aria-keyshortcuts={shortcuts.labelOf('p')} onclick={controls.hold}>
   {clusterConsole.class?.held === true ? t('resume') : t('pause')}
 </Button>
 <Button

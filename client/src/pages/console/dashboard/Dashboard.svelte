@@ -12,6 +12,7 @@
   import CutDialog from '../dialogs/CutDialog.svelte';
   import KeysDialog from '../dialogs/KeysDialog.svelte';
   import Drawer from '../drawers/Drawer.svelte';
+  import GroupCountDialog from '../groups/GroupCountDialog.svelte';
   import { keepWallCurrent } from '../guidance/wall-effects.svelte.ts';
   import { modeOf } from '../modes/modes.ts';
   import PresentedCluster from '../one-screen/PresentedCluster.svelte';
@@ -109,5 +110,6 @@
 {/if}
 
 <CutDialog {clusterConsole} />
+<GroupCountDialog {clusterConsole} />
 <KeysDialog {clusterConsole} {shortcuts} />
 <NextAct {clusterConsole} />

@@ -15,20 +15,22 @@
   const { lesson, cues, isPresenting } = $derived(classroom);
   const move = $derived(mode.stepOf(clusterConsole));
 
-  /** The button changes its meaning with each press, so the second half of a double click is ignored. */
-  function makeMove({ detail }: MouseEvent): void {
-    if (detail > 1 || commands.isPending(CONTROL) || STEP_CUES.some((cue) => cues.isPending(cue))) return;
+  function makeMove(): void {
+    if (commands.isPending(CONTROL) || STEP_CUES.some((cue) => cues.isPending(cue))) return;
     // The wall returns to the live picture, so that the class sees the step.
     clusterConsole.rewinder.show(null);
     move.press?.();
   }
+
+  $effect(() => classroom.offerLargeButton(makeMove));
 </script>
 
+<!-- The button changes its meaning with each press, so the second half of a double click is ignored. -->
 <Button
   size={isPresenting ? 's' : 'l'}
   tone={lesson === null ? 'primary' : 'plain'}
   disabled={move.press === undefined}
-  onclick={makeMove}
+  onclick={({ detail }) => detail <= 1 && makeMove()}
 >
   {move.label}
 </Button>

@@ -65,7 +65,7 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
   if (isRevealed(round.phase)) return resultStep(clusterConsole, round, merging);
   if (round.phase === 'catch-up') {
     const state = catchUpState(simulation, situation);
-    const step = revealStep(state, t('reveal'), () => cues.round('reveal', round.number));
+    const step = revealStep(clusterConsole, state, t('reveal'), () => cues.round('reveal', round.number));
     return { ...step, ...(state !== 'done' && hint !== '' && { hint }), options: [...merging, cut] };
   }
   // A drawer covers the question's text.

@@ -90,7 +90,7 @@ export class LessonControls {
     }
   }
 
-  /** For a press that starts another lesson, whose Next appears in the same place. */
+  /** For a press outside the lesson's own moves, after which another button appears in the same place. */
   ignoreDoublePress(): void {
     this.#doublePress.start(DOUBLE_PRESS_MS);
   }

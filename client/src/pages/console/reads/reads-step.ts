@@ -3,14 +3,14 @@ import { READS_SETUP, rightPredictionOf } from '../../../../../shared/boards/rea
 import type { PhaseMove } from '../../../../../shared/round/phases.ts';
 import type { RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
-import { growCluster, lessonStep, networkStep, revealStep } from '../round/steps.ts';
+import { growCluster, lessonStep, loadingStep, networkStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 
 export function readsStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { classroom, live } = clusterConsole;
   const round = classroom.roundOn('reads');
-  if (round === null || live.simulation === null || live.situation === null) return revealStep('running');
+  if (round === null || live.simulation === null || live.situation === null) return loadingStep();
   const { phase, number, content } = round;
   const cue = (move: PhaseMove) => (): unknown => classroom.cues.round(move, number);
   if (phase === 'paint' || isPartitioned(live.simulation.world))
@@ -30,8 +30,8 @@ export function readsStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (phase === 'predict') return networkStep(clusterConsole, 'cut', t('cut.hint'));
   if (content.summary === null)
     return content.canReveal
-      ? revealStep('done', t('reveal.hint'), cue('reveal'))
-      : { ...revealStep('running'), hint: t('catchingUp.hint') };
+      ? revealStep(clusterConsole, 'done', t('reveal.hint'), cue('reveal'))
+      : { ...revealStep(clusterConsole, 'running'), hint: t('catchingUp.hint') };
 
   // A new cluster, because TCP can take as long to recover as the partition lasted.
   const again = {

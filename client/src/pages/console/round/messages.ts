@@ -4,9 +4,13 @@ import { defineMessages } from '../../../text/define-messages.ts';
 export const t = defineMessages({
   'lesson.choose': 'Choose a lesson',
   cut: 'Cut the network',
+  cutOff: 'Cut off group {group}',
   heal: 'Heal the network',
   catchingUp: 'Catching up…',
   'catchingUp.hint': 'The nodes are exchanging what they missed.',
+  skipWait: 'Skip the wait',
+  'skipWait.hint':
+    'The nodes are exchanging what they missed. After a long partition, their next retry can be half a minute away. Skipping fast-forwards simulated time.',
   reveal: 'Reveal',
   revealAnyway: 'Reveal anyway',
   'revealAnyway.hint': 'Some systems repair a copy only when somebody reads it.',

@@ -11,6 +11,7 @@
   import { isSolo } from '../../../ui/site.ts';
   import MakeLesson from '../../../features/lesson-from-run/MakeLesson.svelte';
   import { fetchRecording } from '../../../net/recordings.ts';
+  import { groupsMove } from '../groups/group-count.ts';
   import { t as presenterText } from '../presenter/messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { t } from '../messages.ts';
@@ -23,6 +24,9 @@
   const { classroom, recording } = $derived(clusterConsole);
   const { code, lesson, isPresenting } = $derived(classroom);
   const hasTimeLimits = $derived(lesson !== null || classroom.deciding !== null);
+  const canRegroup = $derived(
+    (classroom.board === 'canvas' || classroom.board === 'plain') && classroom.challengePlot === null,
+  );
 
   function leave(move: 'restart' | 'free-play'): void {
     classroom.overlay = null;
@@ -67,6 +71,7 @@
   <div class="v-stack" data-clicker-closes>
     {#if lesson === null}
       {@render opens('lessons', presenterText('menu.give'))}
+      {#if canRegroup}{@render opens('groups', groupsMove(clusterConsole).label)}{/if}
       {#if !isSolo && classroom.challengePlot === null}<Button onclick={startChallenge}
           >{presenterText('menu.challenge')}</Button
         >{/if}

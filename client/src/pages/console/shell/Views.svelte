@@ -24,7 +24,7 @@
   import ExtraTimeDialog from '../presenter/ExtraTimeDialog.svelte';
   import LessonDialog from '../presenter/LessonDialog.svelte';
   import ClassMenu from './ClassMenu.svelte';
-  import SlideKeys from '../presenter/SlideKeys.svelte';
+  import ClickerKeys from './ClickerKeys.svelte';
   import { t } from '../messages.ts';
 
   /** Shows the view that the teacher has chosen, and the dialogs that all views share. */
@@ -55,7 +55,7 @@
   $effect(() => startConsoleEffects(clusterConsole));
 </script>
 
-{#if classroom.lesson !== null}<SlideKeys {classroom} />{/if}
+{#if classroom.summary?.ended !== true}<ClickerKeys {classroom} />{/if}
 
 {#if classroom.isPresenting && wall === null}
   <!-- Nothing of the teacher's may show while the wall connects. -->

@@ -8,7 +8,7 @@ import type { PhaseMove } from '../../../../../shared/round/phases.ts';
 import { euros } from '../../../features/boards/shop/shop-text.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
-import { growCluster, lessonStep, networkStep, revealStep } from '../round/steps.ts';
+import { growCluster, lessonStep, loadingStep, networkStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 
@@ -20,7 +20,7 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { classroom, live } = clusterConsole;
   const round = classroom.roundOn('shop');
   const { simulation, situation } = live;
-  if (round === null || simulation === null || situation === null) return revealStep('running');
+  if (round === null || simulation === null || situation === null) return loadingStep();
   const { phase, content } = round;
   const cue: Cue = (move) => () => classroom.cues.round(move, round.number);
   if (phase === 'paint' || isPartitioned(simulation.world)) {
@@ -43,7 +43,7 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (phase === 'catch-up') {
     const { state } = shopCatchUpOf(simulation, content.trip);
     if (state === 'running' || !content.isReplaying)
-      return revealStep(state, t('reveal.hint'), cue('reveal'));
+      return revealStep(clusterConsole, state, t('reveal.hint'), cue('reveal'));
   }
   return resultStep(clusterConsole, content, phase === 'compare', cue);
 }

@@ -1,5 +1,6 @@
 import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
 import { LIVE_ROUNDS, roundBefore } from '../../../../../shared/lessons/courses.ts';
+import type { GroupCount } from '../../../../../shared/round/groups.ts';
 import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
@@ -16,6 +17,7 @@ export type Overlay =
   | 'join'
   | 'connection-help'
   | 'cut'
+  | 'groups'
   | 'links'
   | 'keys'
   | 'act'
@@ -57,6 +59,8 @@ export class ConsoleClassroom extends ClassroomState {
       (this.canvas ? LIVE_ROUNDS[0] : LIVE_ROUNDS.find(({ setup }) => setup === this.setup))?.id ??
       null,
   );
+  /** What the large button on screen does outside a lesson. */
+  #largeButton: (() => void) | null = null;
   #view: View = $state('presenter');
 
   constructor(code: string, connection: Connection, secret: () => string) {
@@ -100,14 +104,26 @@ export class ConsoleClassroom extends ClassroomState {
   }
 
   /** Starts the next act with a ready set-up, in one cluster of the class's size. */
-  startSetup({ id }: Pick<ReadySetup, 'id'>): Promise<boolean> {
-    return this.cues.readySetup(id);
+  startSetup({ id }: Pick<ReadySetup, 'id'>, groups: GroupCount = 2): Promise<boolean> {
+    return this.cues.readySetup(id, groups);
   }
 
   /** What follows a core lesson that is on its last slide. */
   get partAfterLesson(): CoursePart | null {
     const isOver = this.lessonControls.nextAction === 'end';
     return isOver && roundBefore(this.currentPart) !== null ? this.course.next : null;
+  }
+
+  /** Lets the clicker press this large button, until the returned function is called. */
+  offerLargeButton(press: () => void): () => void {
+    this.#largeButton = press;
+    return () => {
+      if (this.#largeButton === press) this.#largeButton = null;
+    };
+  }
+
+  pressLargeButton(): void {
+    this.#largeButton?.();
   }
 
   /** Continues the core course with the same students. */

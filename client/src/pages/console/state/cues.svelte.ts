@@ -1,4 +1,5 @@
 import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
+import type { GroupCount } from '../../../../../shared/round/groups.ts';
 import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
 import type { ChallengeCue } from '../../../../../shared/wire/challenge.ts';
 import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
@@ -34,8 +35,17 @@ export class Cues extends ControlStatuses {
   }
 
   /** Starts the next act with a ready set-up. The server sizes its cluster. */
-  readySetup(setup: ReadySetup['id']): Promise<boolean> {
-    return this.#send('act', { kind: 'ready-setup', setup });
+  readySetup(setup: ReadySetup['id'], groups: GroupCount): Promise<boolean> {
+    return this.#send('act', { kind: 'ready-setup', setup, ...(groups > 2 && { groups }) });
+  }
+
+  /** Restarts the canvas or free play in this many groups. */
+  groups(count: GroupCount): Promise<boolean> {
+    return this.#send('act', { kind: 'groups', count });
+  }
+
+  skipWait(): Promise<boolean> {
+    return this.#send('round', { kind: 'skip-wait' });
   }
 
   /** Sets how to handle students when no node is free. */
@@ -130,7 +140,7 @@ export class Cues extends ControlStatuses {
       const ref = isResend ? before.ref : newRequestId();
       const act = this.#currentAct;
       // These may have started the new act themselves, and only the reply says so.
-      const mayStartAct = cue.kind === 'act' || cue.kind === 'ready-setup' || cue.kind === 'slide';
+      const mayStartAct = ['act', 'ready-setup', 'groups', 'slide'].includes(cue.kind);
       const reply = await sendInstructorRequest(() => this.#connection.request('cue', { ref, cue }), {
         sync: this.#sync,
         isResend,

@@ -3,9 +3,11 @@
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { roundTitle } from '../../../features/round/round-title.ts';
+  import { pressClickerKey } from '../../../features/slides/clicker-keys.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
   import { t as common } from '../../../text/messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
+  import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import { language } from '../../../ui/language.svelte.ts';
@@ -43,6 +45,10 @@
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
 
   offerPaneHost({ keys, post, open: (page) => (opened = page) });
+  closeOnBack(
+    () => opened !== null,
+    () => (opened = null),
+  );
   void language.enter('reader').then(() => (hasLanguage = true));
   onDestroy(() => {
     offerPaneHost(undefined);
@@ -70,6 +76,10 @@
     homework.onresult(liveRoundResultOf(played, await fetchQuestions(keys.code, keys.tokens[0]), isFinished));
   }
 
+  function onkeydown(event: KeyboardEvent): void {
+    if (opened === null) pressClickerKey(event, { next: () => void driver.advance() }, false);
+  }
+
   async function showResults(): Promise<void> {
     await reportResult();
     homework?.onleave();
@@ -77,6 +87,7 @@
 </script>
 
 <svelte:head><title>{title} · {PRODUCT_NAME}</title></svelte:head>
+<svelte:window {onkeydown} />
 
 <div class={['live-class', { narrow: narrow.current }]} data-shown={shown}>
   <RoomHeader {title} onresults={homework && showResults} onstartover={props.onstartover}>

@@ -1,10 +1,12 @@
-import { clickerMoveOf, type ClickerMove } from '../../../features/slides/clicker.ts';
-import type { LessonControls } from './lesson-controls.svelte.ts';
+import { clickerMoveOf, type ClickerMove } from './clicker.ts';
+
+/** What the clicker's keys do on a screen. The keys of a missing move are left to the page. */
+export type ClickerTarget = { readonly [Move in ClickerMove]?: () => void };
 
 const TEXT_FIELDS =
   'input:not([type=checkbox], [type=radio], [type=range], [type=button]), textarea, [contenteditable]';
 /** Controls whose value the arrow keys change. */
-const PICKERS = 'select, input, [role=tab], [role=slider]';
+const PICKERS = 'select, input, [role=tab], [role=slider], [role=application]';
 const PRESSABLE = 'button, a[href], summary, select, input, [role=button], [role=tab]';
 
 /** A control keeps the focus after a click, but only somebody who reached it by Tab means to operate it by keyboard. */
@@ -23,25 +25,22 @@ function isKeyTaken(key: string, target: Element | null, isDashboard: boolean): 
   if (isIn(TEXT_FIELDS) || document.querySelector('dialog[open]') !== null) return true;
   if (key === ' ') return isDashboard || (!isFocusFromPointer && isIn(PRESSABLE));
   if (!key.startsWith('Arrow')) return isIn('select');
-  if (isIn(PICKERS)) return !isFocusFromPointer;
+  if (isIn(PICKERS)) return isDashboard || !isFocusFromPointer;
   const isVertical = key === 'ArrowDown' || key === 'ArrowUp';
   return isVertical && (isDashboard || (!isFocusFromPointer && isIn('[data-scrolls]')));
 }
 
 /**
- * Navigates the lesson by keyboard or clicker. On the dashboard, Up and Down scroll and Space pauses. Keys do nothing
- * while a dialog waits for an answer.
+ * Leads a lesson or a round by keyboard or clicker; a held key is one press. `isDashboard`: all controls are shown, so Up
+ * and Down scroll and Space pauses. Keys do nothing while a dialog waits for an answer.
  */
-export function pressSlideKey(
-  event: KeyboardEvent,
-  controls: Pick<LessonControls, ClickerMove>,
-  isDashboard: boolean,
-): void {
+export function pressClickerKey(event: KeyboardEvent, controls: ClickerTarget, isDashboard: boolean): void {
   const target = event.target instanceof Element ? event.target : null;
   // A held Enter key would click the focused button over and over.
   if (event.key === 'Enter' && event.repeat && target?.closest('button')) event.preventDefault();
   const move = clickerMoveOf(event);
-  if (move === undefined || event.defaultPrevented || isKeyTaken(event.key, target, isDashboard)) return;
+  if (move === undefined || controls[move] === undefined) return;
+  if (event.defaultPrevented || isKeyTaken(event.key, target, isDashboard)) return;
   if (!dismissDialogs()) return;
   event.preventDefault();
   // Otherwise Enter, which some clickers also send, would press the clicked button again.

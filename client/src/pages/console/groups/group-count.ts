@@ -1,0 +1,27 @@
+import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
+import { GROUP_COUNTS, groupCountOf } from '../../../../../shared/round/groups.ts';
+import { membersOf } from '../../../../../shared/sim/members.ts';
+import { t } from '../acts/messages.ts';
+import type { Move } from '../modes/mode.ts';
+import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+
+/** Opens the choice of groups. */
+export function groupsMove({ classroom, groups }: ClusterConsole): Move {
+  return {
+    label: t('groups.open', { count: groups.filter(({ nodes }) => nodes.length > 0).length }),
+    press: () => (classroom.overlay = 'groups'),
+  };
+}
+
+/** Starts a ready set-up. The canvas keeps the number of groups, unless a lesson or the system's Regions decided it. */
+export function startInSameGroups(
+  { classroom, live: { simulation } }: ClusterConsole,
+  setup: Pick<ReadySetup, 'id' | 'board'>,
+): Promise<boolean> {
+  if (simulation === null || classroom.lesson !== null || setup.board !== undefined)
+    return classroom.startSetup(setup);
+  const { world, header, plan } = simulation;
+  const sites = plan.system.sites?.(membersOf(header), plan.knobs).length;
+  const chosen = GROUP_COUNTS.find((count) => count === groupCountOf(world) && count !== sites);
+  return classroom.startSetup(setup, chosen);
+}

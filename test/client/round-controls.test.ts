@@ -1,0 +1,112 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { InstructorKey } from '../../client/src/net/instructor-key.ts';
+import { portTransport } from '../../client/src/net/port-transport.ts';
+import { useLocalTransport } from '../../client/src/net/transport.ts';
+import Views from '../../client/src/pages/console/shell/Views.svelte';
+import { connectConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
+import { assess } from '../../shared/analysis/situation.ts';
+import { setupForm, setupOf } from '../../shared/boards/setups.ts';
+import { SoloTab } from '../solo/solo-tab.ts';
+
+const STEP_MS = 250;
+
+beforeEach(() => {
+  localStorage.clear();
+  sessionStorage.clear();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  vi.stubGlobal('requestAnimationFrame', (draw) => setTimeout(() => draw(performance.now()), STEP_MS));
+  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+  onTestFinished(() => void vi.unstubAllGlobals().useRealTimers());
+});
+
+/** The console of a class with two students, on the real service and a virtual clock. */
+async function openConsole(form: object) {
+  const tab = await SoloTab.open({ ...form, seed: 5 }, [], { isRehearsal: true });
+  const { code, secret } = tab.keys;
+  useLocalTransport(portTransport(tab.post));
+  const connected = connectConsole(code, () => secret);
+  onTestFinished(() => (cleanup(), connected.close()));
+  async function pass(ms = 1000): Promise<void> {
+    for (let passed = 0; passed < ms; passed += STEP_MS) {
+      await tab.clock.pass(STEP_MS);
+      await vi.advanceTimersByTimeAsync(STEP_MS);
+      await vi.dynamicImportSettled();
+      flushSync();
+    }
+  }
+  await pass();
+  const props = { wall: null, key: new InstructorKey(code), secret, onrotated: () => undefined };
+  const { rerender } = render(Views, { ...props, clusterConsole: connected.clusterConsole });
+  await pass();
+  async function after(action: Promise<unknown>): Promise<void> {
+    await action;
+    await pass();
+    await rerender({ clusterConsole: connected.clusterConsole });
+  }
+  const sides = () =>
+    assess(connected.clusterConsole.live.simulation).sides.map(({ groups }) => groups.join(''));
+  return { tab, connected, classroom: connected.classroom, pass, after, sides };
+}
+
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+const click = (name: string | RegExp) => fireEvent.click(button(name));
+const key = (name: string, more = {}) => fireEvent.keyDown(document.body, { key: name, ...more });
+
+test('a clicker leads a round in the chosen groups, one step for each press, and into the next round', async () => {
+  const { classroom, after, pass, sides } = await openConsole(setupForm(setupOf('split-brain'), 0));
+  await click('Groups: 2');
+  await after(click('4 groups'));
+  expect([classroom.phase, classroom.overlay, sides()]).toEqual(['lobby', null, ['ABCD']]);
+
+  await after(key('PageDown'));
+  for (const held of ['PageDown', ' ', 'ArrowRight']) await after(key(held, { repeat: true }));
+  await after(key('PageUp'));
+  expect(classroom.phase).toBe('warm-up');
+  // `fireEvent` resolves to false if the browser's own action, a click, was prevented.
+  expect(await fireEvent.keyDown(button('Next: predict'), { key: 'Enter', repeat: true })).toBe(false);
+
+  await key('ArrowRight');
+  await pass(STEP_MS);
+  await after(key('ArrowRight'));
+  expect([classroom.phase, classroom.poll.is]).toEqual(['predict', 'open']);
+  await after(key('ArrowDown'));
+  button('Cut off group A');
+  await after(key(' '));
+  expect(sides().sort()).toEqual(['A', 'BCD']);
+
+  await pass(4000);
+  for (let presses = 0; classroom.setup === 'split-brain'; presses++) {
+    expect(presses).toBeLessThan(8);
+    await after(key('PageDown'));
+  }
+  expect([classroom.setup, sides()]).toEqual(['merge', ['ABCD']]);
+});
+
+test('in free play, the class predicts the large button’s cut among three groups, and can skip the wait', async () => {
+  const form = { system: 'last-write-wins', workload: 'key-value', nodes: 6, groups: 3 };
+  const { classroom, connected, after, pass } = await openConsole(form);
+  const write = (node: string) =>
+    connected.clusterConsole.commands.send('test', {
+      kind: 'operate',
+      node,
+      operation: { kind: 'write', key: 'colour', value: node },
+    });
+  await after(click('Put to the vote'));
+  expect(classroom.poll.text).toContain('B + C');
+  await after(click('Cut off group A'));
+  await pass(2000);
+  void Promise.all(['n1', 'n6'].map(write));
+  await pass(14_000);
+  expect(classroom.poll).toMatchObject({ is: 'graded', right: [0, 0, 1, 0] });
+
+  await after(click('Heal the network'));
+  await after(click('Skip the wait'));
+  await pass(2000);
+  button('Reveal');
+
+  await click('All controls');
+  await after(key(' '));
+  expect([classroom.phase, connected.clusterConsole.class.held]).toEqual(['catch-up', true]);
+});

@@ -1,5 +1,5 @@
-// Lint rules for components and plain JavaScript. .oxlintrc.json covers TypeScript files, and eslint.typed.config.js
-// has the rules for components that need types.
+// Lint rules for components and plain JavaScript. .oxlintrc.json covers TypeScript files, and
+// scripts/support/eslint-typed.config.js has the rules for components that need types.
 
 import js from '@eslint/js';
 import { defineConfig } from 'eslint/config';

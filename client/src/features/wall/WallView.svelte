@@ -6,6 +6,7 @@
   import { t as questionText } from '../../text/questions/messages.ts';
   import { connectionRefusalText, goneText } from '../../text/refusals/refusal-text.ts';
   import Button from '../../ui/Button.svelte';
+  import { announceShown } from '../../ui/frame.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
@@ -51,6 +52,11 @@
   const replay = $derived(status.kind === 'refused' ? (status.closed?.recording ?? null) : null);
   /** A class that cannot be resumed is refused too, with an obstacle. */
   const hasEnded = $derived(status.kind === 'refused' && status.closed?.obstacle === null);
+
+  const isLoading = $derived(stopped === null && (view === 'join' ? live.simulation : mode) === null);
+  $effect(() => {
+    if (!isLoading) announceShown();
+  });
 </script>
 
 <svelte:window onkeydown={(event) => wall.onKey(event)} onpointermove={() => wall.onPointer()} />

@@ -22,8 +22,9 @@
   /** The other two bring the console's code, which a lesson's player does not need. */
   async function loadView({ view }: ClassSpec): Promise<Component<ClassViewProps>> {
     if (view === 'lesson') return Player;
-    return (await (view === 'room' ? import('./Room.svelte') : import('./live-class/LiveClass.svelte')))
-      .default;
+    // In one expression, the build would preload the files of both.
+    if (view === 'room') return (await import('./Room.svelte')).default;
+    return (await import('./live-class/LiveClass.svelte')).default;
   }
 
   /** A resumed class keeps the lesson that it began with, so only the class knows the version. */

@@ -1,10 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { modeOf } from '../student/modes/modes.ts';
   import Student from '../student/Student.svelte';
   import { StudentState } from '../student/state/student-state.svelte.ts';
   import { SeatToken } from '../student/state/token.ts';
   import LiveRegion from '../../ui/LiveRegion.svelte';
   import Button from '../../ui/Button.svelte';
+  import { announceShown } from '../../ui/frame.ts';
   import type { PaneHost, PhoneTask } from './pane-host.ts';
   import { soloWords as t } from './words.ts';
 
@@ -28,6 +30,13 @@
 
   $effect(() => {
     if (label !== null) untrack(() => host.report)?.(index, { label, task });
+  });
+
+  const isLoading = $derived(
+    student.phase === 'seated' ? modeOf(student) === null : student.phase === 'resuming',
+  );
+  $effect(() => {
+    if (!isLoading) announceShown();
   });
 </script>
 

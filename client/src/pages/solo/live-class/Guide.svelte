@@ -14,14 +14,17 @@
   /** One prompt and the large button, in place of a teacher. */
   type Props = {
     readonly driver: LiveClassDriver;
+    /** The screens that its prompts speak of are there. */
+    readonly isReady: boolean;
     /** Null outside homework. */
     readonly onresults: (() => void) | null;
     /** A further control. */
     readonly children: Snippet;
   };
-  const { driver, onresults, children }: Props = $props();
+  const { driver, isReady, onresults, children }: Props = $props();
 
-  const { step, round } = $derived(driver);
+  const { round } = $derived(driver);
+  const step = $derived(isReady ? driver.step : null);
   const action = $derived(typeof step?.next === 'object' ? step.next : null);
   const label = $derived.by(() => {
     if (action === null) return t(step?.next === 'player' ? 'yourTurn' : 'wait');
@@ -39,13 +42,13 @@
   </p>
   <div class="buttons">
     {@render children()}
-    <div class="main v-stack gap-1" use:guardTaps={driver.prompt}>
+    <div class="main v-stack gap-1" use:guardTaps={isReady ? driver.prompt : undefined}>
       {#if step?.next !== 'finished' || round === null}
         <Button
           tone={action === null ? 'plain' : 'primary'}
           wide
           aria-disabled={action === null}
-          onclick={() => void driver.advance()}>{label}</Button
+          onclick={() => isReady && void driver.advance()}>{label}</Button
         >
       {:else if onresults === null}
         {@const following = LIVE_ROUNDS[LIVE_ROUNDS.indexOf(round) + 1]}

@@ -10,6 +10,7 @@
   import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import { whenShown } from '../../../ui/frame.ts';
   import { language } from '../../../ui/language.svelte.ts';
   import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
@@ -33,6 +34,8 @@
   let isChoosingLanguage = $state(false);
   /** The frames wait for it, because they take their language from this page. */
   let hasLanguage = $state(false);
+  let hasWall = $state(false);
+  let hasPhone = $state(false);
   /** A page that the phone has opened, such as the story. */
   let opened = $state.raw<PaneTarget | null>(null);
 
@@ -114,18 +117,21 @@
   {#if hasLanguage}
     <main class="wall">
       <h2 class="text-s text-soft">{t('wallCaption')}</h2>
-      <WallFrame code={keys.code} />
+      <WallFrame code={keys.code} onshown={() => (hasWall = true)} />
     </main>
     <aside class="phone" aria-label={t('phone')}>
       <h2 class="text-s text-soft"><Sentence parts={t.parts('phoneCaption', { node: node ?? '' })} /></h2>
-      {#key language.chosen}<iframe title={t('phone')} src={paneUrl({ kind: 'phone', index: 0 })}
+      {#key language.chosen}<iframe
+          title={t('phone')}
+          src={paneUrl({ kind: 'phone', index: 0 })}
+          {@attach whenShown(() => (hasPhone = true))}
         ></iframe>{/key}
     </aside>
     {#if opened !== null}
       {#key opened}<iframe class="page" title={t('story')} src={paneUrl(opened)}></iframe>{/key}
     {/if}
     <footer>
-      <Guide {driver} onresults={homework && showResults}>
+      <Guide {driver} isReady={hasPhone && (hasWall || narrow.current)} onresults={homework && showResults}>
         {#if narrow.current}
           <Button onclick={() => (wantsWall = !wantsWall)}>{t(wantsWall ? 'phone' : 'wall')}</Button>
         {/if}

@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { whenShown } from '../../../ui/frame.ts';
   import { language } from '../../../ui/language.svelte.ts';
   import { serverPath } from '../../../ui/server-path.ts';
   import { paneUrl } from '../pane-host.ts';
   import { t } from './messages.ts';
 
   /** The wall at a projector's size, scaled to fit. */
-  const { code }: { readonly code: string } = $props();
+  const { code, onshown }: { readonly code: string; readonly onshown: () => void } = $props();
 
   const [WIDTH, HEIGHT] = [1280, 720];
   let width = $state(0);
@@ -20,6 +21,7 @@
       width={WIDTH}
       height={HEIGHT}
       style:scale={Math.min(width / WIDTH, height / HEIGHT)}
+      {@attach whenShown(onshown)}
     ></iframe>
   {/key}
 </div>

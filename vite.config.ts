@@ -1,47 +1,34 @@
-import path from 'node:path';
-import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { defineConfig } from 'vite';
-import { chunkImports } from './scripts/support/chunk-imports.ts';
-import { loaders } from './scripts/support/loaders.ts';
-import { packageList } from './scripts/support/package-list.ts';
-import { phoneFiles } from './scripts/support/phone-files.ts';
-import { manual } from './scripts/support/manual/plugin.ts';
-import { messages } from './scripts/support/messages/plugin.ts';
-import { translationHook } from './scripts/support/translation-hook.ts';
+import { build, defineConfig, type ViteBuilder } from 'vite';
+import { compressPages } from './scripts/support/build/compress.ts';
+import { svelteCompiler } from './scripts/support/build/svelte-compiler.ts';
+import { pagesConfig, phoneConfig, reportConfig } from './scripts/support/build/client-bundles.ts';
+import { serverConfig } from './scripts/support/build/server-bundle.ts';
 
-/** The pages. Their content security policy allows files of their own origin only, so nothing may be inlined. */
-export default defineConfig({
-  root: 'client',
-  plugins: [
-    svelte({ configFile: '../svelte.config.js' }),
-    loaders(),
-    messages(),
-    translationHook(),
-    chunkImports(),
-    manual(path.join(import.meta.dirname, 'docs')),
-    packageList(),
-    phoneFiles(),
-  ],
-  build: {
-    outDir: '../dist/client',
-    emptyOutDir: true,
-    target: ['chrome107', 'firefox104', 'safari16'],
-    assetsInlineLimit: 0,
-    modulePreload: { polyfill: false },
-    // People who start the product would read which plugins took long, at every first start.
-    rolldownOptions: {
-      input: { index: 'client/index.html', solo: 'client/solo.html', pane: 'client/pane.html' },
-      checks: { bundlerTimings: false },
-    },
-  },
-  worker: { format: 'es', plugins: () => [messages({ englishOnly: true })] },
-  experimental: {
-    // The server may serve them below a path: scripts and styles find their files beside themselves, and the server
-    // knows how to change the two pages.
-    renderBuiltUrl: (_file, { hostType }) => (hostType === 'html' ? undefined : { relative: true }),
-  },
-  server: {
-    fs: { allow: ['..'] },
-    allowedHosts: ['.local', '.test'],
-  },
+/** The development server serves the pages alone. `vite build` makes all of `dist/`. */
+export default defineConfig(async ({ command }) => {
+  if (command === 'build')
+    return { ...pagesConfig(svelteCompiler()), builder: { sharedConfigBuild: true, buildApp } };
+  const { svelte } = await import('@sveltejs/vite-plugin-svelte');
+  return {
+    ...pagesConfig(svelte({ configFile: '../svelte.config.js' })),
+    server: { fs: { allow: ['..'] }, allowedHosts: ['.local', '.test'] },
+  };
 });
+
+async function buildApp(builder: ViteBuilder): Promise<void> {
+  const options = { configFile: false, logLevel: builder.config.logLevel } as const;
+
+  console.error('Step 1 of 3: building the server and the teacher’s pages …');
+  await Promise.all([
+    ...Object.values(builder.environments).map((pages) => builder.build(pages)),
+    build({ ...serverConfig(), ...options }),
+  ]);
+  // These two write into the folder that the first step empties.
+  console.error('Step 2 of 3: building the student’s page and the saved report …');
+  await Promise.all([
+    build({ ...phoneConfig(svelteCompiler()), ...options }),
+    build({ ...reportConfig(svelteCompiler()), ...options }),
+  ]);
+  console.error('Step 3 of 3: compressing the pages …');
+  await compressPages('dist/client');
+}

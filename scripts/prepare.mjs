@@ -15,7 +15,6 @@ import {
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { requireNode } from '../bin/node-version.mjs';
 
 requireNode();
@@ -72,8 +71,6 @@ function runQuietly(command, args, options = {}) {
 }
 
 const stampFile = path.join(root, 'dist/sources.sha256');
-/** In this order: the pages empty their folder first, and what else belongs there is put into it after. */
-const builds = ['vite.config.ts', 'vite.join.config.ts', 'vite.report.config.ts', 'vite.server.config.ts'];
 const builtFiles = [
   'server/main.js',
   'client/index.html',
@@ -86,6 +83,7 @@ const sourceFolders = [
   'docs',
   'server',
   'shared',
+  'scripts/support/build',
   'scripts/support/manual',
   'scripts/support/messages',
 ];
@@ -94,11 +92,8 @@ const sourceFiles = [
   'package-lock.json',
   'svelte.config.js',
   'tsconfig.json',
-  'scripts/support/chunk-imports.ts',
   'scripts/support/loaders.ts',
-  'scripts/support/package-list.ts',
-  'scripts/support/translation-hook.ts',
-  ...builds,
+  'vite.config.ts',
 ];
 
 /** Builds page and server unless the last build was made from the sources as they are now. */
@@ -121,18 +116,13 @@ export function builtProgram(file) {
 }
 
 export function build() {
-  console.error('Building the client and the server …');
   // Taken before the build: what is edited meanwhile makes the build stale, not the stamp wrong.
   const stamp = sourcesStamp();
   keepEarlierAssets();
   rmSync(stampFile, { force: true });
   const vite = path.join(root, 'node_modules/vite/bin/vite.js');
   const env = { ...process.env, NODE_ENV: 'production' };
-  for (const config of builds) {
-    const args = [vite, 'build', '--config', config, '--logLevel', 'warn'];
-    if (runQuietly(process.execPath, args, { env }) !== 0) return false;
-  }
-  compressPages(path.join(root, 'dist/client'));
+  if (runQuietly(process.execPath, [vite, 'build', '--logLevel', 'warn'], { env }) !== 0) return false;
   mkdirSync(path.dirname(stampFile), { recursive: true });
   writeFileSync(stampFile, stamp);
   return true;
@@ -146,21 +136,6 @@ function keepEarlierAssets() {
   const earlier = path.join(root, 'dist/earlier');
   rmSync(earlier, { recursive: true, force: true });
   cpSync(assets, path.join(earlier, 'assets'), { recursive: true });
-}
-
-/** Beside each text file of the pages the same one as browsers like it best, so that the server has no work with it. */
-function compressPages(folder) {
-  for (const entry of readdirSync(folder, { withFileTypes: true, recursive: true })) {
-    if (!/\.(js|css|svg|wasm)$/.test(entry.name)) continue;
-    const file = path.join(entry.parentPath, entry.name);
-    const content = readFileSync(file);
-    writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));
-    // The highest quality saves a tenth more, but takes many times as long, and the first start waits for it.
-    writeFileSync(
-      `${file}.br`,
-      brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
-    );
-  }
 }
 
 /** Names, sizes and times instead of contents: a start has to find out in milliseconds that there is nothing to do. */

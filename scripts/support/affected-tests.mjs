@@ -18,7 +18,7 @@ const QUOTED_PATH = /['"`]([#\w./-]+)(['"`?]|\$\{)/g;
 const PATH_CALL = /\b(path\.join|path\.resolve|readdirSync)\(/;
 
 /** What a test depends on without naming it, if it starts a process or opens the built pages. */
-const PROGRAM_SOURCES = ['bin', 'server', 'shared', 'vite.server.config.ts'];
+const PROGRAM_SOURCES = ['bin', 'server', 'shared', 'scripts/support/build/server-bundle.ts'];
 const PAGE_SOURCES = [...PROGRAM_SOURCES, 'client', 'docs', 'scripts/prepare.mjs'];
 
 /** The test files that the changes since a commit can affect, committed or not. Throws if Git fails. */

@@ -14,6 +14,7 @@ import { lecture } from './lecture.ts';
 import { lessonFiles } from './lesson-files.ts';
 import { longRuns } from './long-runs.ts';
 import { onRedis } from './on-redis.ts';
+import { pages } from './pages.ts';
 import { picture } from './picture.ts';
 import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
@@ -46,6 +47,7 @@ const BENCHES: readonly Bench[] = [
   onRedis,
   picture,
   spacetime,
+  pages,
   solo,
   handIns,
 ];

@@ -1,4 +1,5 @@
-import App from './App.svelte';
+// First, so that the global styles precede those of all components.
 import { startPage } from './page.ts';
+import App from './App.svelte';
 
 startPage(App);

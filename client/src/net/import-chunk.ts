@@ -11,7 +11,7 @@ let freshUrls = 0;
 /** A part of the page did not load because the server cannot be reached at all. */
 export class OfflineError extends Error {}
 
-/** The build turns every lazy import into a call of this global: see `scripts/support/chunk-imports.ts`. */
+/** The build turns every lazy import into a call of this global: see `scripts/support/build/chunk-imports.ts`. */
 export function installChunkLoader(): void {
   trackFailedStylesheets();
   Object.assign(globalThis, { quorumCallImport: importChunk });

@@ -24,7 +24,7 @@ export function supportTranslation(root: Element): void {
   });
 }
 
-/** The build wraps each of Svelte's DOM operations in this: see `scripts/support/translation-hook.ts`. */
+/** The build wraps each of Svelte's DOM operations in this: see `scripts/support/build/translation-hook.ts`. */
 export function withOriginalNodes<T>(node: Node | null | undefined, operation: () => T): T {
   const changes = observer?.takeRecords();
   if (changes?.length) recordOriginals(changes);

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import MessageFormat from '@messageformat/core';
 import compileModule from '@messageformat/core/lib/compile-module.js';
@@ -22,6 +23,10 @@ const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
 const LANGUAGES_ID = /\/client\/src\/text\/languages\.ts$/;
 /** A virtual module with a whole language. Its name becomes that of its chunk. */
 const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)\.compiled$/;
+
+/** The bundles of a build share most catalogues. These spare the later ones the work. */
+const validMessages = new Set<string>();
+const compiledCatalogues = new Map<string, { readonly source: string; readonly code: string }>();
 
 /**
  * Compiles each `messages.ts` to plain functions, and each language to one chunk.
@@ -58,7 +63,7 @@ export function messages({ englishOnly = false } = {}): Plugin {
         const language = TRANSLATION_ID.exec(id)?.[1];
         if (language === undefined) {
           this.addWatchFile(id);
-          return catalogueModule(id);
+          return cachedCatalogueModule(id);
         }
         const client = path.join(id, '../../..');
         const catalogues = cataloguesIn(client);
@@ -68,6 +73,14 @@ export function messages({ englishOnly = false } = {}): Plugin {
       },
     },
   };
+}
+
+function cachedCatalogueModule(file: string): string {
+  const source = readFileSync(file, 'utf8');
+  const cached = compiledCatalogues.get(file);
+  const code = cached?.source === source ? cached.code : catalogueModule(file);
+  compiledCatalogues.set(file, { source, code });
+  return code;
 }
 
 function catalogueModule(file: string): string {
@@ -139,8 +152,10 @@ function propertiesOf(node: AnyNode): Property[] {
 function checked(file: string, sources: Messages, language: string): Messages {
   const compiler = new MessageFormat(language);
   for (const [key, message] of Object.entries(sources)) {
+    if (validMessages.has(`${language} ${message}`)) continue;
     try {
       compiler.compile(message);
+      validMessages.add(`${language} ${message}`);
     } catch (cause) {
       throw new Error(`${file}: the message "${key}" is not valid ICU MessageFormat: ${String(cause)}`, {
         cause,

@@ -36,11 +36,14 @@ export async function withServer<T>(
 export class Server {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'quorum-call-bench-'));
   readonly #settings: Settings;
+  readonly #checkout: string;
   readonly #consoles: Instructor[] = [];
   #process: ChildProcess | null = null;
   #port = 0;
 
-  constructor(settings: Settings) {
+  /** `checkout`: the folder whose build runs. */
+  constructor(settings: Settings, checkout = '.') {
+    this.#checkout = checkout;
     this.#settings = settings;
   }
 
@@ -75,6 +78,7 @@ export class Server {
     const own = { PORT: String(this.#port), HOST: '127.0.0.1', DATA_DIR: this.folder, LOG_LEVEL: 'error' };
     const profiling = PROFILE_FOLDER === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${PROFILE_FOLDER}`];
     const started = spawn(process.execPath, [...profiling, 'dist/server/main.js'], {
+      cwd: this.#checkout,
       env: { ...process.env, ...own, ...this.#settings },
       stdio: ['ignore', 'pipe', 'inherit'],
     });

@@ -73,7 +73,7 @@ export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
   return () => void (isStopped = true);
 }
 
-/** `scripts/support/phone-files.ts` writes this list. */
+/** `scripts/support/build/phone-files.ts` writes this list. */
 async function phoneFiles(): Promise<string[]> {
   const script = import.meta.url;
   const names = (await (await fetch(`${new URL(script).pathname}.json`)).json()) as string[];

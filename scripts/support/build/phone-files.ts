@@ -1,5 +1,6 @@
 import path from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
+import { filesOf } from './chunk-files.ts';
 
 const PAGE = /pages\/student\/join\/JoinPage\.svelte$/;
 const READER = /pages\/student\/prefetch\.ts$/;
@@ -45,15 +46,4 @@ function byUrgency(one: Rolldown.OutputChunk, other: Rolldown.OutputChunk): numb
   const isSystem = ({ facadeModuleId }: Rolldown.OutputChunk): number =>
     Number(SYSTEM.test(facadeModuleId ?? ''));
   return isSystem(one) - isSystem(other) || one.code.length - other.code.length;
-}
-
-/** A chunk with everything that it imports at once, styles included. */
-function filesOf(chunk: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): string[] {
-  const files = new Set([chunk.fileName]);
-  for (const name of files) {
-    const file = bundle[name];
-    if (file?.type !== 'chunk') continue;
-    for (const needed of [...file.imports, ...(file.viteMetadata?.importedCss ?? [])]) files.add(needed);
-  }
-  return [...files];
 }

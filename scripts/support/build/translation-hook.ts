@@ -4,7 +4,7 @@ import { full } from 'acorn-walk';
 import { normalizePath, type Plugin } from 'vite';
 
 const SVELTE_RUNTIME = /\/svelte\/src\/internal\/client\/.+\.js$/;
-const HOOK = normalizePath(path.join(import.meta.dirname, '../../client/src/ui/translation.ts'));
+const HOOK = normalizePath(path.join(import.meta.dirname, '../../../client/src/ui/translation.ts'));
 
 const METHODS = ['after', 'append', 'appendChild', 'before', 'remove', 'replaceWith'];
 const SETTERS = ['innerHTML', 'nodeValue', 'textContent'];

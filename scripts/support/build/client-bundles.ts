@@ -1,0 +1,97 @@
+// The three bundles for browsers. Paths are relative to the project's root.
+
+import path from 'node:path';
+import { mergeConfig, type PluginOption, type UserConfig } from 'vite';
+import { loaders } from '../loaders.ts';
+import { manual } from '../manual/plugin.ts';
+import { messages } from '../messages/plugin.ts';
+import { chunkImports } from './chunk-imports.ts';
+import { packageList } from './package-list.ts';
+import { pageChunks } from './page-chunks.ts';
+import { PHONE_CHUNKS } from './phone-chunks.ts';
+import { phoneFiles } from './phone-files.ts';
+import { translationHook } from './translation-hook.ts';
+import { withoutDocs } from './without-docs.ts';
+
+const BROWSERS = ['chrome107', 'firefox104', 'safari16'];
+/** On a slow computer, the bundler would warn about how long its plugins took. */
+const checks = { bundlerTimings: false };
+
+/** Every page but the student's. */
+export function pagesConfig(svelte: PluginOption): UserConfig {
+  return mergeConfig(clientConfig(svelte), {
+    plugins: [pageChunks(), manual(path.join(import.meta.dirname, '../../../docs')), packageList()],
+    build: {
+      emptyOutDir: true,
+      // The simulator is one file. `test/browser/page-loads.test.ts` limits what each page downloads.
+      chunkSizeWarningLimit: 1500,
+      rolldownOptions: {
+        input: { index: 'client/index.html', solo: 'client/solo.html', pane: 'client/pane.html' },
+      },
+    },
+  } satisfies UserConfig);
+}
+
+/** The student's page is built apart, so that a phone gets nothing that only a console uses, not even of a library. */
+export function phoneConfig(svelte: PluginOption): UserConfig {
+  return mergeConfig(clientConfig(svelte), {
+    plugins: [withoutDocs()],
+    build: {
+      emptyOutDir: false,
+      copyPublicDir: false,
+      rolldownOptions: { input: 'client/join.html', output: { codeSplitting: { groups: PHONE_CHUNKS } } },
+      modulePreload: {
+        // A list of what each system's file asks for next would cost every phone more than the one that needs it gains.
+        resolveDependencies: (_file, needed, { hostType }) =>
+          hostType === 'html' ? needed : needed.filter((name) => name.endsWith('.css')),
+      },
+    },
+  } satisfies UserConfig);
+}
+
+/** The pages' content security policy allows files of their own origin only, so nothing may be inlined. */
+function clientConfig(svelte: PluginOption): UserConfig {
+  return {
+    root: 'client',
+    plugins: [svelte, loaders(), messages(), translationHook(), chunkImports(), phoneFiles()],
+    build: {
+      outDir: '../dist/client',
+      target: BROWSERS,
+      assetsInlineLimit: 0,
+      modulePreload: { polyfill: false },
+      reportCompressedSize: false,
+      rolldownOptions: { checks },
+    },
+    worker: { format: 'es', plugins: () => [messages({ englishOnly: true })], rolldownOptions: { checks } },
+    experimental: {
+      // The server may serve them below a path: scripts and styles find their files beside themselves, and the server
+      // knows how to change the pages.
+      renderBuiltUrl: (_file, { hostType }) => (hostType === 'html' ? undefined : { relative: true }),
+    },
+  };
+}
+
+/** The replay as one script and one style sheet without imports: a saved report has both inside. */
+export function reportConfig(svelte: PluginOption): UserConfig {
+  return {
+    plugins: [svelte, messages({ englishOnly: true }), translationHook()],
+    publicDir: false,
+    build: {
+      outDir: 'dist/client/report',
+      emptyOutDir: true,
+      target: BROWSERS,
+      assetsInlineLimit: Number.MAX_SAFE_INTEGER,
+      cssCodeSplit: false,
+      reportCompressedSize: false,
+      rolldownOptions: { checks },
+      lib: {
+        entry: 'client/src/entries/embedded.ts',
+        formats: ['iife'],
+        name: 'report',
+        fileName: () => 'replay.js',
+        cssFileName: 'replay',
+      },
+    },
+    define: { 'process.env.NODE_ENV': '"production"' },
+  };
+}

@@ -1,0 +1,69 @@
+import type { Plugin, Rolldown } from 'vite';
+import { planChunks, type ModuleGraph, type Parts } from './chunk-plan.ts';
+
+const SHELL = /\/entries\/main\.ts$/;
+const SOLO = /\/entries\/solo\.ts$/;
+const PANE = /\/entries\/pane\.ts$/;
+const HOME = /\/pages\/home\/(Home|Demo)\.svelte$/;
+const WALL = /\/pages\/wall\/WallScreen\.svelte$/;
+
+/**
+ * What each page needs for its usual work, given by its entry and the modules that it loads lazily. Everything that those import
+ * follows from the import graph. Rare and large things, such as the challenge's editor, are left to the bundler.
+ */
+const PAGES = {
+  shell: [SHELL],
+  home: [SHELL, HOME],
+  lessons: [SHELL, HOME, /\/lesson-picker\/catalogue\.ts$/],
+  wall: [SHELL, WALL],
+  'wall-canvas': [SHELL, WALL, /\/wall\/modes\/canvas\.ts$/],
+  'wall-modes': [SHELL, WALL, /\/wall\/modes\/(?!challenge)/],
+  console: [SHELL, /\/pages\/console\/(Console\.svelte$|modes\/(?!challenge))/],
+  alone: [SOLO, /\/live-class\/LiveClass\.svelte$/],
+  homework: [SOLO, /\/homework\/(Overview\.svelte|assignment\.ts)$/],
+  phone: [PANE, /\/pages\/student\/modes\/(?!challenge)/],
+  // These do without the simulator.
+  story: [SHELL, /\/pages\/replay\/Replay\.svelte$/],
+  light: [SHELL, /\/pages\/(check\/Check|revision\/Revision)\.svelte$/],
+} satisfies Parts;
+
+/** What one request less is worth, in characters of source. That is about 35 kB once minified and compressed. */
+const MAX_WASTE = 220_000;
+
+/** Entries start a page when they run, and the revision sheet's `@page` rule would change how every page prints. */
+const KEPT_APART = /\/entries\/(main|solo|pane)\.ts$|\/Revision\.svelte\b/;
+const STYLES = /\.css$/;
+
+/** Groups the modules of the pages into a few files each, and their styles into one. */
+export function pageChunks(): Plugin {
+  let chunks = new Map<string, string>();
+  return {
+    name: 'page-chunks',
+    apply: 'build',
+    buildEnd(error) {
+      if (error !== undefined) return;
+      chunks = planChunks(moduleGraph(this), PAGES, MAX_WASTE);
+      for (const id of chunks.keys()) {
+        if (KEPT_APART.test(id)) chunks.delete(id);
+        else if (STYLES.test(id)) chunks.set(id, 'styles');
+      }
+    },
+    outputOptions: (options) => ({
+      ...options,
+      codeSplitting: {
+        // The plan already covers every import of a module that it places.
+        includeDependenciesRecursively: false,
+        groups: [{ debugName: 'pages', name: (id) => chunks.get(id) ?? null }],
+      },
+    }),
+  };
+}
+
+function moduleGraph(context: Rolldown.PluginContext): ModuleGraph {
+  return new Map(
+    [...context.getModuleIds()].map((id) => {
+      const info = context.getModuleInfo(id);
+      return [id, { imports: info?.importedIds ?? [], size: info?.code?.length ?? 0 }];
+    }),
+  );
+}

@@ -1,0 +1,29 @@
+import type { Rolldown } from 'vite';
+
+/** How the student's page is split. `test/browser/student-page.test.ts` limits its files and their size. */
+export const PHONE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  // What the page shares with its lazy parts would otherwise be split into many small files.
+  { name: 'common', tags: ['$initial'] },
+  // Most systems use these few lines, and those of the live class use hubs.
+  {
+    name: 'replica-support',
+    test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol)\.ts$/,
+  },
+  // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
+  {
+    name: 'node-panel',
+    test: /pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
+  },
+  {
+    name: 'canvas-support',
+    test: /(features.boards.canvas.(prediction.texts|vote-texts|own-result.result-text|comparison.comparison-text)|shared.boards.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
+  },
+  {
+    name: 'node-screen',
+    test: /(pages.student.(frame.NodeScreen|node.overview.NodeOverview)\.svelte|stage.parts.value-colours\.ts)$/,
+  },
+  // What its closing screens share with it would otherwise be one more file.
+  { name: 'canvas', test: /pages.student.modes.canvas\.ts$/ },
+  // Only for a challenge, whose screen would otherwise be one very large file.
+  { name: 'codemirror', test: /@codemirror|@lezer/ },
+];

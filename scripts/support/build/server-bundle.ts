@@ -1,0 +1,37 @@
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import type { UserConfig } from 'vite';
+
+export function serverConfig(): UserConfig {
+  return {
+    publicDir: false,
+    build: {
+      ssr: true,
+      outDir: 'dist/server',
+      emptyOutDir: true,
+      target: 'node20',
+      sourcemap: true,
+      minify: false,
+      rolldownOptions: {
+        checks: { bundlerTimings: false },
+        input: {
+          main: 'server/main.ts',
+          'job-worker': 'server/jobs/node-worker.ts',
+          'sandbox-worker': 'server/sandbox/thread-worker.ts',
+          ...commandLinePrograms(),
+        },
+        output: { entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
+      },
+    },
+    ssr: { external: true },
+  };
+}
+
+/** Every command line program becomes an entry of its own: server/cli/simulate.ts → dist/server/cli/simulate.js. */
+function commandLinePrograms(): Record<string, string> {
+  const folder = path.join(import.meta.dirname, '../../../server/cli');
+  const files = readdirSync(folder).filter((file) => file.endsWith('.ts'));
+  return Object.fromEntries(
+    files.map((file) => [`cli/${path.basename(file, '.ts')}`, path.join(folder, file)]),
+  );
+}

@@ -1,0 +1,39 @@
+import { launchBrowser } from '../support/chromium.ts';
+import { loadPage, VISITS, type Load } from '../support/page-loads.ts';
+import type { Bench, Row } from './report.ts';
+import { Server } from './support/server.ts';
+
+const RUNS = Number(process.env['RUNS'] ?? 3);
+const LATENCY_MS = Number(process.env['LATENCY_MS'] ?? 100);
+/** Another built checkout to measure, such as an earlier release. */
+const CHECKOUT = process.env['CHECKOUT'];
+
+export const pages: Bench = {
+  name: 'pages',
+  text: `Opening each page with an empty cache, when every request takes ${LATENCY_MS} ms longer`,
+  async run() {
+    const browser = await launchBrowser();
+    const server = new Server({}, CHECKOUT);
+    try {
+      await server.start();
+      const port = Number(new URL(server.url).port);
+      const rows: Row[] = [];
+      for (const [name, visit] of Object.entries(VISITS)) {
+        const loads: Load[] = [];
+        for (let run = 0; run < RUNS; run++) loads.push(await loadPage(browser, port, visit, LATENCY_MS));
+        loads.sort((a, b) => a.ms - b.ms);
+        const { ms, requests, bytes } = loads[Math.floor(RUNS / 2)];
+        rows.push({
+          figure: `${name}: usable after`,
+          value: Math.round(ms),
+          unit: 'ms',
+          note: `median of ${RUNS}; ${requests.length} requests, ${Math.round(bytes / 1000)} kB with gzip`,
+        });
+      }
+      return rows;
+    } finally {
+      await browser.close();
+      await server.remove();
+    }
+  },
+};

@@ -1,0 +1,52 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Route } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { Stage } from '../support/browser.ts';
+import { expectNow } from '../support/browser-now.ts';
+import { loadPage, VISITS } from '../support/page-loads.ts';
+
+const stage = new Stage();
+
+// scripts/support/build/page-chunks.ts decides which files a page needs.
+test.each([
+  ['start page', 30, 684],
+  ['console', 30, 982],
+  ['wall', 30, 557],
+  ['Play it alone', 50, 1547],
+] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {
+  const { requests, bytes } = await loadPage(stage.browser, stage.server.port, VISITS[name]);
+  expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(maxRequests);
+  expect(bytes / 1000).toBeLessThanOrEqual(maxKb);
+  expect(bytes / 1000).toBeGreaterThan(maxKb / 2);
+});
+
+test('Play it alone offers its button only when the wall and the phone show something', async () => {
+  const page = await stage.browser.newPage({ viewport: { width: 1366, height: 768 } });
+  const heldFrames: Route[] = [];
+  await page.route('**/pane.html*', (route) => void heldFrames.push(route));
+  await page.goto(`http://127.0.0.1:${stage.server.port}${VISITS['Play it alone'].address()}`, {
+    waitUntil: 'commit',
+  });
+  await page.getByRole('heading', { name: /Your phone: node n\d/ }).waitFor();
+  await expect.poll(() => heldFrames.length).toBe(2);
+  const button = page.getByRole('region', { name: 'What to do next' }).getByRole('button');
+
+  for (const route of heldFrames) {
+    await expectNow(button.innerText()).toBe('One moment…');
+    await route.continue();
+    await route
+      .request()
+      .frame()
+      .getByText(/^(You|Get ready to paint)$/)
+      .first()
+      .waitFor();
+  }
+  await VISITS['Play it alone'].ready(page);
+  await page.close();
+});
+
+test('the styles that all pages share do not change how a page prints', () => {
+  const shared = readdirSync('dist/client/assets').filter((file) => /^styles-.*\.css$/.test(file));
+  expect(shared).toHaveLength(1);
+  expect(readFileSync(`dist/client/assets/${shared[0]}`, 'utf8').includes('@page')).toBe(false);
+});

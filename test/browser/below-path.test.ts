@@ -40,7 +40,6 @@ describe('below a path of another server', () => {
     await home.waitForURL(`${url}/replay/${room.id}`);
     await home.getByRole('link', { name: 'Analyse' }).click();
     await home.getByText('As seen by').waitFor();
-    expect(opened.errors).toEqual([]);
-    await opened.close();
+    expect(stage.networkErrors).toEqual([]);
   });
 });

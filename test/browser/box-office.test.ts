@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { teach } from '../support/browser-teacher.ts';
 import { PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -11,21 +11,12 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   const room = await stage.open({ lesson: '31-box-office' });
   const phone = await room.student('Zoe', { ...PHONE, viewport: { width: 320, height: 568 } });
   const wall = await room.wall();
-  const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
-  const view = () => teacher.all('slide').at(-1);
-  const cue = (cue: object) => teacher.request('cue', { ref: newRef(), cue } as never);
+  const { view, cue, next } = await teach(stage, room);
   const button = (name: string) => phone.getByRole('button', { name });
-
-  async function next() {
-    await stage.until('the end of the slide', () => view()?.notes.next.does === 'slide');
-    const from = view().slide.index;
-    await cue({ kind: 'slide', move: 'next', act: view().notes.act, from });
-    await stage.until('the next slide', () => view().slide.index > from);
-  }
 
   async function decide(title: RegExp, option: string) {
     await phone.getByRole('heading', { name: title }).waitFor();
-    await button(option).click();
+    await stage.clock.request(() => button(option).click());
   }
 
   await cue({ kind: 'decision-limit', seconds: null });
@@ -72,7 +63,7 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   await wall.getByText('All copies agree on who keeps 2A').waitFor();
   await next();
   await button('If all five agree').click();
-  await stage.until('the vote', () => view().slide.content.question.answered === 1);
+  await expect.poll(() => view().slide.content.question.answered).toBe(1);
   await next();
   await phone.getByRole('main').getByText('Your team’s rule: sell if all nodes agree.').waitFor();
   await wall.getByText('If all five agree').waitFor();
@@ -87,6 +78,4 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
     .filter({ hasText: /Right answer:\s*Neither/ })
     .waitFor();
   await expectAccessible(wall);
-  expect(room.errors).toEqual([]);
-  await room.close();
 });

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
+import { teach } from '../support/browser-teacher.ts';
 import { PHONE } from '../support/browser.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
@@ -11,18 +11,13 @@ const stage = new SteppedStage();
 const PORTRAIT = { width: 390, height: 664 };
 
 async function openClass() {
+  stage.keepTapGuard();
   const opened = await stage.open({ system: 'last-write-wins', workload: 'canvas', nodes: 5 });
-  onTestFinished(() => opened.close());
   const phone = await opened.student('Ada', { ...PHONE, viewport: PORTRAIT, hasTouch: true });
-  const teacher = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
-  async function send(event: 'cue' | 'command', content: object): Promise<void> {
-    const reply = teacher.raw(event, { ref: newRef(), [event]: content });
-    expect(await stage.clock.during(event, reply)).toMatchObject({ ok: true });
-    await stage.clock.pass(400);
-  }
+  const teacher = await teach(stage, opened);
   const move = (move: string) =>
-    send('cue', { kind: 'canvas', move, picture: teacher.all('canvas').at(-1)?.canvas.picture.number ?? 0 });
-  return { opened, phone, send, move };
+    teacher.cue({ kind: 'canvas', move, picture: teacher.line.all('canvas').at(-1).canvas.picture.number });
+  return { phone, command: teacher.command, move };
 }
 
 /** Sideways, everything is in view at once. With a font twice as large, nothing is wider than the screen. */
@@ -40,7 +35,7 @@ async function expectToFit(phone: Page): Promise<void> {
 }
 
 test('a round fits a phone that is sideways or has large text, and nothing moves or appears under a finger', async () => {
-  const { opened, phone, send, move } = await openClass();
+  const { phone, command, move } = await openClass();
   await move('remove-bots');
   await move('clear');
   const free = phone.getByRole('button', { name: /free to paint/ });
@@ -69,7 +64,7 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   await expectNow(phone.locator('body').getAttribute('data-hits-choice')).toBe('false');
   await expectToFit(phone);
 
-  await send('command', { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+  await command({ kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
   await free.first().waitFor();
   const picture = phone.getByRole('group', { name: /copy of the picture/ });
   const place = await picture.boundingBox();
@@ -82,12 +77,11 @@ test('a round fits a phone that is sideways or has large text, and nothing moves
   await expectAccessible(phone);
   await expectToFit(phone);
 
-  await send('command', { kind: 'heal', between: null });
+  await command({ kind: 'heal', between: null });
   await stage.clock.pass(4000);
   await move('reveal');
   await phone.getByRole('heading', { name: 'You kept it.' }).waitFor();
   await expectToFit(phone);
-  expect(opened.errors).toEqual([]);
 
   const before = await phone.locator('main').boundingBox();
   await phone.context().setOffline(true);

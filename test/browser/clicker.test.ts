@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { nextButton } from '../support/browser-next.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -10,7 +10,6 @@ const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce'
 
 test('a clicker moves the lesson whatever has the focus', async () => {
   const opened = await stage.open({ system: 'etcd', nodes: 2 });
-  onTestFinished(() => opened.close());
   const consolePage = await opened.page('/', LAPTOP);
   const button = (name: string) => consolePage.getByRole('button', { name, exact: true });
   await consolePage
@@ -23,7 +22,7 @@ test('a clicker moves the lesson whatever has the focus', async () => {
   await wall.goto(wallUrl);
 
   const showsSlide = (index: number) => wall.locator(`main[data-slide="${index}"]`).waitFor();
-  const isReady = () => stage.until('Next to be enabled', () => nextButton(consolePage).isEnabled());
+  const isReady = () => expect.poll(() => nextButton(consolePage).isEnabled()).toBe(true);
   async function press(page: Page, key: string, slide: number): Promise<void> {
     await isReady();
     await page.keyboard.press(key);
@@ -56,5 +55,4 @@ test('a clicker moves the lesson whatever has the focus', async () => {
   await consolePage.close();
   await wall.keyboard.press('PageDown');
   await wall.getByText('To use the clicker').waitFor();
-  expect(opened.errors).toEqual([]);
 });

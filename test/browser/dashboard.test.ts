@@ -1,11 +1,11 @@
 import type { Locator, Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { t } from '../../client/src/features/cluster-setup/messages.ts';
 import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { type BrowserClass, join as joinOnPhone, PHONE } from '../support/browser.ts';
+import { join as joinOnPhone, PHONE } from '../support/browser.ts';
 import { join, newRef, type Seated } from '../support/browser-line.ts';
-import { nextButton, pressNextUnless } from '../support/browser-next.ts';
+import { nextButton, pressNextUntil } from '../support/browser-next.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import {
@@ -17,22 +17,24 @@ import {
   healNetwork,
   showAllControls,
 } from '../support/dashboard.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const TABLET = { viewport: { width: 1024, height: 768 }, reducedMotion: 'reduce', hasTouch: true } as const;
 
+/** After a heal, messages wait for their retransmission. */
+const CATCH_UP_MS = 10_000;
+const CLASSES = [
+  [12, { ...LAPTOP, hasTouch: true }],
+  [100, TABLET],
+];
+
 const button = (page: Page, name: string | RegExp): Locator =>
   page.getByRole('button', { name, exact: true });
 const says = (page: Page, text: string): Promise<void> =>
   page.getByRole('region', { name: 'Cluster status' }).getByText(text).first().waitFor();
-
-async function open(form: object): Promise<BrowserClass> {
-  const opened = await stage.open(form);
-  onTestFinished(() => opened.close());
-  return opened;
-}
 
 async function changeSystem(page: Page, title: string, workload?: string): Promise<void> {
   await showAllControls(page);
@@ -48,18 +50,14 @@ async function changeSystem(page: Page, title: string, workload?: string): Promi
   await button(page, 'All controls').click();
 }
 
-test.each([
-  ['a finger', 12, { ...LAPTOP, hasTouch: true }],
-  ['a finger', 100, TABLET],
-])(
-  'with %s and %i students, the colour and the cart show all three outcomes',
-  async (_name, size, device) => {
-    const opened = await open({ system: 'etcd', nodes: size, overflow: 'share' });
+test.each(sweepCases(CLASSES, ([size]) => size === 12))(
+  'with a finger and %i students, the colour and the cart show all three outcomes',
+  async (size, device) => {
+    const opened = await stage.open({ system: 'etcd', nodes: size, overflow: 'share' });
     const page = await opened.page(opened.room.consoleUrl, device);
     const teacher = await Teacher.at(page);
     const { code } = opened.room;
-    const students: Seated[] = await stage.clock.during(
-      'the class to join',
+    const students: Seated[] = await stage.clock.together(() =>
       Promise.all(
         Array.from({ length: size - 1 }, (_, i) =>
           join(opened.origin, code, `${['Ada', 'Ben', 'Cem'][i % 3]} ${i}`),
@@ -78,15 +76,14 @@ test.each([
       await button(page, 'Heal the network').waitFor();
       await phone.getByRole('region', { name: 'Your copy' }).getByText('Nothing on your node yet').waitFor();
       // A write during an election may time out.
+      await stage.clock.pass(4000);
       await wall
         .getByText(/B can write\.|SPLIT BRAIN/)
         .first()
         .waitFor();
       for (const [i, group] of ['A', 'B'].entries()) {
-        // B writes later than A.
-        await stage.clock.pass(200);
         if (await phone.getByRole('banner').getByText(`Group ${group}`).isVisible()) {
-          await button(phone, new RegExp(`^${kind} ${values[i]}`, 'i')).tap();
+          await stage.clock.request(() => button(phone, new RegExp(`^${kind} ${values[i]}`, 'i')).tap());
           await phone
             .getByText(/was saved|was added|Waiting|We don’t know/)
             .first()
@@ -103,6 +100,11 @@ test.each([
       await expectFewControls(page);
     }
 
+    async function heal(): Promise<void> {
+      await stage.clock.request(() => teacher.tapCut());
+      await stage.clock.pass(CATCH_UP_MS);
+    }
+
     await cutAndSend('write', 'colour', ['blue', 'green']);
     await says(page, 'NO QUORUM');
     await page.locator('[data-stage]').getByText('OK').filter({ visible: true }).waitFor();
@@ -113,7 +115,7 @@ test.each([
     await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
     // The banner says so from the cut onwards, but the guide only once both sides have written.
     await page.getByRole('region', { name: 'Guide' }).getByText('Split brain: A confirmed').waitFor();
-    await teacher.tapCut();
+    await heal();
     await teacher.press(button(page, 'Show what was replaced'));
     await wall.getByText(/blue\s+n\d+ wrote it and was told OK/).waitFor();
     await phone.getByRole('region', { name: 'Your copy' }).getByText('green').waitFor();
@@ -121,20 +123,22 @@ test.each([
     await changeSystem(page, 'Textbook: vector clocks', 'Shopping cart');
     await cutAndSend('add', 'cart', ['bread', 'cheese']);
     await page.getByRole('img', { name: /bread[^]*cheese/ }).waitFor();
-    await teacher.tapCut();
+    await heal();
     await says(page, 'CONFLICTS');
-    await stage.until('every node to hold both carts', async () => {
-      return (await page.getByRole('button', { name: /holds 2 conflicting versions/ }).count()) === size;
-    });
+    await expect
+      .poll(() => page.getByRole('button', { name: /holds 2 conflicting versions/ }).count())
+      .toBe(size);
     await phone.getByText('The class will merge it together.').waitFor();
 
     await teacher.press(button(page, 'Merge together'));
     await phone.getByRole('checkbox', { name: /^bread/ }).tap();
     await button(phone, 'Propose this').tap();
     await phone.getByText('Proposed.').waitFor();
-    await Promise.all(
-      students.map(({ line }, i) =>
-        line.request('propose', { merge: 1, keep: i % 4 === 0 ? ['bread', 'cheese'] : ['bread'] }),
+    await stage.clock.together(() =>
+      Promise.all(
+        students.map(({ line }, i) =>
+          line.request('propose', { merge: 1, keep: i % 4 === 0 ? ['bread', 'cheese'] : ['bread'] }),
+        ),
       ),
     );
     await wall.getByText(`${size} of ${size} proposed`).waitFor();
@@ -162,16 +166,14 @@ test.each([
     await button(phone, 'Back to your copy').tap();
     await button(phone, 'Add cheese').waitFor();
     expect(teacher.presses).toBe(9);
-    expect(opened.errors).toEqual([]);
   },
 );
 
 test('the guide tells, asks, grades and leads on, and the wall looks back while the class plays on', async () => {
-  const opened = await open({ system: 'last-write-wins', workload: 'key-value', nodes: 12 });
+  const opened = await stage.open({ system: 'last-write-wins', workload: 'key-value', nodes: 12 });
   const [page, wall] = [await opened.page(opened.room.consoleUrl, LAPTOP), await opened.wall()];
   await page.getByText('Open the wall, and let the students join.').waitFor();
-  const students = await stage.clock.during(
-    'the class to join',
+  const students = await stage.clock.together(() =>
     Promise.all(['Ada', 'Ben', 'Cem'].map((name) => join(opened.origin, opened.room.code, name))),
   );
   const guideSays = (text: string | RegExp) =>
@@ -188,7 +190,8 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await vote(1, [2, 2, 0]);
   await cutNetwork(page);
   await wall.locator('[data-partition]').waitFor();
-  await button(page, 'Write on both sides').click();
+  await stage.clock.request(() => button(page, 'Write on both sides').click());
+  await stage.clock.pass(4000);
   await guideSays('Those on both sides: 2 of 3 predicted it.');
   await wall.getByRole('heading', { name: 'Those on both sides' }).waitFor();
   await wall.getByText('So neither side needs the other').waitFor();
@@ -202,6 +205,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await guideSays(SPLIT);
   await vote(2, [1, 0, 0]);
   await healNetwork(page);
+  await stage.clock.pass(CATCH_UP_MS);
   await guideSays('One side overwrites what the other confirmed: 1 of 3 predicted it.');
   await guideSays(/“Write green” from B replaced “Write red” from A/);
 
@@ -231,17 +235,17 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await button(page, 'Write on both sides').click();
   await guideSays(/^Split brain: A confirmed 1 write to cart/);
   await healNetwork(page);
+  await stage.clock.pass(CATCH_UP_MS);
   await button(page, 'Reveal').click();
   await guideSays(/^Start a merge: /);
   await button(page, 'Compare other systems').click();
   await wall.getByRole('heading', { name: 'The same requests on 3 systems' }).waitFor();
   await button(page, 'Another round').click();
   await button(page, 'Cut the network').waitFor();
-  expect(opened.errors).toEqual([]);
 });
 
 test('a finger drags, crashes and cuts off single nodes, and Undo takes each back', async () => {
-  const opened = await open({ system: 'etcd', nodes: 5 });
+  const opened = await stage.open({ system: 'etcd', nodes: 5 });
   await opened.student('Zelda');
   const page = await opened.page(opened.room.consoleUrl, {
     ...TABLET,
@@ -279,17 +283,14 @@ test('a finger drags, crashes and cuts off single nodes, and Undo takes each bac
   await teacher.node('n1').waitFor();
   await page.getByText(opened.room.code).waitFor();
   await expectNow(page.content()).not.toMatch(new RegExp(`Zelda|${opened.room.secret}`));
-  expect(opened.errors).toEqual([]);
 });
 
 test('in a lesson, a what-if shows on the wall and leaves the slide and the vote as they were', async () => {
-  const opened = await open({ lesson: '05-both-said-yes' });
+  const opened = await stage.open({ lesson: '05-both-said-yes' });
   const [page, wall] = [await opened.page(opened.room.consoleUrl, LAPTOP), await opened.wall()];
-  const ana = await stage.clock.during('Ana to join', join(opened.origin, opened.room.code, 'Ana'));
+  const ana = await join(opened.origin, opened.room.code, 'Ana');
   const teacher = await Teacher.at(page);
-  const playUntil = (label: RegExp) =>
-    stage.until(`Next to read ${label}`, async () => label.test(await pressNextUnless(page, [label])));
-  await playUntil(/^Close the vote/);
+  await pressNextUntil(page, /^Close the vote/);
   await ana.line.request('answer', { question: 1, choice: 3 });
   await wall.getByText('1 of 1 answered').waitFor();
 
@@ -311,20 +312,19 @@ test('in a lesson, a what-if shows on the wall and leaves the slide and the vote
   const recording = await (await fetch(`${opened.origin}/api/recordings/${opened.room.id}`)).text();
   expect(recording).toContain('"kind":"operate"');
   expect(recording).not.toMatch(/"kind":"(cut|heal|crash)"/);
-  await playUntil(/^Next: show the answer/);
-  await playUntil(/^(Another lesson|Start class 3)/);
+  await pressNextUntil(page, /^Next: show the answer/);
+  await pressNextUntil(page, /^(Another lesson|Start class 3)/);
   const graded = ana.line.all('question').find(({ question }) => question?.is === 'graded');
   expect(graded?.question).toMatchObject({ text: bothSaidYes.question, mine: 3, right: [0, 0, 0, 1] });
-  expect(opened.errors).toEqual([]);
 });
 
 test('one screen has the wall’s text in free play, a lesson and a challenge, and takes gestures and keys', async () => {
-  const opened = await open({ system: 'last-write-wins', workload: 'key-value', nodes: 5 });
+  const opened = await stage.open({ system: 'last-write-wins', workload: 'key-value', nodes: 5 });
   const [page, wall] = [
     await opened.page(opened.room.consoleUrl, LAPTOP),
     await opened.page(opened.room.screenUrl, LAPTOP),
   ];
-  const ana = await stage.clock.during('Ana to join', join(opened.origin, opened.room.code, 'Ana'));
+  const ana = await join(opened.origin, opened.room.code, 'Ana');
   const teacher = await Teacher.at(page);
   async function check(screen: string, text: string | RegExp): Promise<void> {
     await wall.getByText(text).first().waitFor();
@@ -368,9 +368,7 @@ test('one screen has the wall’s text in free play, a lesson and a challenge, a
   await fromMenu(page, 'Give a lesson');
   await button(page, /^Writing on both sides/).click();
   await check('lesson’s lobby', 'already in');
-  await stage.until('the question', async () =>
-    (await pressNextUnless(page, [/^Close the vote/])).startsWith('Close the vote'),
-  );
+  await pressNextUntil(page, /^Close the vote/);
   await ana.line.request('answer', { question: ana.line.all('question').at(-1).question.number, choice: 3 });
   await check('lesson’s question', '1 of 1 answered');
   await fromMenu(page, 'What if we cut here?');
@@ -386,5 +384,4 @@ test('one screen has the wall’s text in free play, a lesson and a challenge, a
   await expectSameAsWall(page, wall, 'ending');
   await button(page, 'Presenter view').click();
   await page.getByRole('link', { name: 'Results, export and deletion' }).waitFor();
-  expect(opened.errors).toEqual([]);
 });

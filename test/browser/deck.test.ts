@@ -1,5 +1,5 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fileFragment, lessonInFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
@@ -17,13 +17,7 @@ beforeAll(async () => {
 afterAll(() => host.close());
 
 async function open(url: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const page = await stage.browser.newPage(options);
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  onTestFinished(async () => {
-    await page.close();
-    expect(errors).toEqual([]);
-  });
+  const page = await stage.newPage({ reducedMotion: 'no-preference', ...options });
   await page.goto(url);
   return page;
 }
@@ -96,6 +90,9 @@ test('a slide of a teacher’s own lesson plays in a page on another site, witho
 
   await course.setContent(code.replace('<iframe', '<iframe sandbox="allow-scripts"'));
   await frame.getByText(/sandbox must include allow-scripts and allow-same-origin/).waitFor();
+  await course.close();
+  // The sandboxed frame may not load its scripts.
+  expect(stage.takeErrors().filter((error) => !error.includes('CORS'))).toEqual([]);
 });
 
 test('a slide opens although its # was escaped, and prints in colour on one page', async () => {

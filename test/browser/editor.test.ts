@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { latestOperation, operate, type BrowserClass } from '../support/browser.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
-import { pressNextUnless } from '../support/browser-next.ts';
+import { pressNextUntil } from '../support/browser-next.ts';
 import { cutNetwork, fromMenu, openTab } from '../support/dashboard.ts';
 
 const stage = new SteppedStage();
@@ -18,11 +18,9 @@ const button = (root: Page | Locator, name: string | RegExp) =>
 const field = (root: Page | Locator, label: string) => root.getByLabel(label, { exact: true });
 const status = (page: Page, text: string) => page.getByRole('status').filter({ hasText: text }).waitFor();
 
-async function open(): Promise<BrowserClass> {
+function open(): Promise<BrowserClass> {
   // Not localhost: a school's plain HTTP has fewer browser features.
-  const opened = await stage.open({ system: 'last-write-wins', nodes: 3 }, 'classroom.test');
-  onTestFinished(() => opened.close());
-  return opened;
+  return stage.open({ system: 'last-write-wins', nodes: 3 }, 'classroom.test');
 }
 
 async function rewriteChoice(
@@ -36,13 +34,6 @@ async function rewriteChoice(
   await choice.getByText('True if').click();
   await field(choice, 'Condition').first().selectOption({ label: condition });
   return choice;
-}
-
-/** Presses Next, which has bots play the cards, until Next has the label. */
-async function playUntil(consolePage: Page, label: RegExp): Promise<void> {
-  await stage.until(`Next to read ${label}`, async () =>
-    label.test(await pressNextUnless(consolePage, [label])),
-  );
 }
 
 test('a free-play run becomes a lesson, which is given to a class and graded', async () => {
@@ -63,7 +54,6 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
     consolePage.context().waitForEvent('page'),
     consolePage.getByRole('link', { name: 'Open in the editor' }).click(),
   ]);
-  opened.watch(editor);
   await consolePage.close();
   await status(editor, 'Ready to teach');
   await editor.getByText('All of them: comes true').waitFor();
@@ -110,15 +100,14 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
     await button(phone, 'Join').click();
     await phone.getByText('You’re in.').waitFor();
   }
-  await playUntil(editor, /^Close the vote/);
+  await pressNextUntil(editor, /^Close the vote/);
   await button(phones[0], /They agree/).click();
   await button(phones[1], /They differ/).click();
   await editor.getByText('2 of 2 answered').first().waitFor();
-  await playUntil(editor, /^Next: show the answer/);
+  await pressNextUntil(editor, /^Next: show the answer/);
   await button(editor, /^Next: show the answer/).click();
   await phones[0].getByRole('heading', { name: 'Not this time.' }).waitFor();
   await phones[1].getByRole('heading', { name: 'You called it.' }).waitFor();
-  expect(opened.errors).toEqual([]);
 });
 
 test('a draft says when it is open twice, and when the browser will not store it', async () => {
@@ -158,7 +147,6 @@ test('a draft says when it is open twice, and when the browser will not store it
   });
   await blocked.getByRole('alert').filter({ hasText: 'blocks storage' }).waitFor();
   await status(blocked, 'Ready to teach');
-  expect(opened.errors).toEqual([]);
 });
 
 test('ordinary gestures change nothing else without a word', async () => {
@@ -216,5 +204,4 @@ test('ordinary gestures change nothing else without a word', async () => {
   await etcd.mouse.wheel(0, 100);
   await etcd.waitForFunction((before) => scrollY > before, top);
   await expectNow(setting.inputValue()).toBe(firstSetting);
-  expect(opened.errors).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { teach } from '../support/browser-teacher.ts';
 import { PHONE } from '../support/browser.ts';
 
 const stage = new SteppedStage();
@@ -9,18 +9,9 @@ const stage = new SteppedStage();
 test('a small phone enters a design, keeps it through a reload, and sees its own outcome', async () => {
   const room = await stage.open({ lesson: '34-quorums-by-hand' });
   const phone = await room.student('Ada', { ...PHONE, viewport: { width: 320, height: 568 } });
-  const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
-  const view = () => teacher.all('slide').at(-1);
-  async function goTo(index: number) {
-    await stage.until('a slide', () => view() !== undefined);
-    for (let from = view().slide.index; from < index; from++) {
-      await stage.until('the end of the slide', () => view().notes.next.does === 'slide');
-      const cue = { kind: 'slide', move: 'next', act: view().notes.act, from };
-      await teacher.request('cue', { ref: newRef(), cue } as never);
-      await stage.until('the next slide', () => view().slide.index > from);
-    }
-  }
-  const see = (text: string) => stage.until(text, () => phone.getByText(text).first().isVisible());
+  const teacher = await teach(stage, room);
+  const goTo = (index: number) => teacher.nextUntil(() => teacher.view().slide.index === index);
+  const see = (text: string) => phone.getByText(text).first().waitFor();
   async function tap(...names: RegExp[]) {
     for (const name of names) await phone.getByRole('button', { name }).click();
     await see('Your answer is in');

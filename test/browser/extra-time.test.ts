@@ -1,9 +1,9 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { test } from 'vitest';
 import { CARD_TIMEOUT_MS } from '../../shared/teaching/progress/next-action.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { teach } from '../support/browser-teacher.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
 
@@ -11,28 +11,11 @@ const stage = new SteppedStage();
 
 async function openLobby() {
   const room = await stage.open({ lesson: '05-both-said-yes' });
-  onTestFinished(() => room.close());
   const consolePage = await room.page(room.room.consoleUrl, LAPTOP);
   const dialog = consolePage.getByRole('dialog');
   const dialogButton = (name) => dialog.getByRole('button', { name, exact: true });
   const openMenu = () => consolePage.getByRole('button', { name: 'Menu' }).click();
   return { room, consolePage, dialog, dialogButton, openMenu };
-}
-
-/** Advances the lesson from a second console. */
-async function advanceToFirstTurn(room) {
-  const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
-  const view = () => teacher.all('slide').at(-1);
-  for (;;) {
-    await stage.until('a turn or the end of the slide', () =>
-      /^(slide|skip-cards)$/.test(view()?.notes.next.does),
-    );
-    const { slide, notes } = view();
-    if (notes.next.does === 'skip-cards') return;
-    const cue = { kind: 'slide', move: 'next', act: notes.act, from: slide.index };
-    await teacher.request('cue', { ref: newRef(), cue } as never);
-    await stage.until('the next slide', () => view().slide.index > slide.index);
-  }
 }
 
 test('more time given in the lobby keeps a turn open, and can be taken back', async () => {
@@ -49,7 +32,8 @@ test('more time given in the lobby keeps a turn open, and can be taken back', as
   await dialog.getByRole('group', { name: 'Ada' }).waitFor();
   await expectAccessible(consolePage);
 
-  await advanceToFirstTurn(room);
+  const teacher = await teach(stage, room);
+  await teacher.nextUntil(teacher.isWaiting);
   const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button');
   await card.waitFor();
   await stage.clock.pass(2 * CARD_TIMEOUT_MS);
@@ -64,13 +48,10 @@ test('more time given in the lobby keeps a turn open, and can be taken back', as
   await dialogButton('Give more time').click();
   await dialogButton('Take back').click();
   await students.getByRole('option', { name: 'Ada' }).waitFor({ state: 'attached' });
-  expect(room.errors).toEqual([]);
-});
 
-test('a console that is on the projector does not offer the list of students', async () => {
-  const { dialogButton, openMenu } = await openLobby();
+  // A console that is on the projector does not offer the list of students.
+  await consolePage.keyboard.press('Escape');
   await openMenu();
-  await dialogButton('Give more time').waitFor();
   await dialogButton('Present on this screen').click();
   await openMenu();
   await dialogButton('Presenter view').waitFor();

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { join, PHONE } from '../support/browser.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -10,7 +10,6 @@ const SMALL_PHONE = { ...PHONE, viewport: { width: 320, height: 568 } };
 
 test('a vote that is over leaves a small phone its buttons, and gives the wall to a merge', async () => {
   const opened = await stage.open({ system: 'vector-clock', workload: 'cart', nodes: 4 });
-  onTestFinished(() => opened.close());
   const [teacher, wall] = [await opened.console(), await opened.wall()];
   const phone = await opened.page(`/j/${opened.room.code}`, SMALL_PHONE);
   await join(phone, 'Zoe');
@@ -27,7 +26,8 @@ test('a vote that is over leaves a small phone its buttons, and gives the wall t
   await cutNetwork(teacher);
   await phone.getByText('Your answer: Those on both sides').waitFor();
   await expectButtonsInView();
-  await press('Write on both sides');
+  await stage.clock.request(() => press('Write on both sides'));
+  await stage.clock.pass(4000);
   await phone.locator('summary').getByText('You called it.').waitFor();
   await expectButtonsInView();
   await expectAccessible(phone);
@@ -36,9 +36,9 @@ test('a vote that is over leaves a small phone its buttons, and gives the wall t
   await press('Put to the vote');
   await wall.getByText('0 of 1 answered').waitFor();
   await healNetwork(teacher);
+  await stage.clock.pass(10_000);
   await phone.locator('summary').getByText('The result:').waitFor();
   await press('Merge together');
   await wall.getByText('0 of 1 proposed').waitFor();
   await phone.getByRole('button', { name: 'Propose this' }).waitFor();
-  expect(opened.errors).toEqual([]);
 });

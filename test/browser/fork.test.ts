@@ -6,7 +6,7 @@ import { HomeworkPage } from '../upgrade/homework-page.ts';
 const stage = new Stage();
 
 test('homework plays the chosen branch, keeps it through a reload, and does not grade the choice', async () => {
-  const page = await stage.browser.newPage({ ...PHONE, reducedMotion: 'reduce' });
+  const page = await stage.newPage({ ...PHONE, reducedMotion: 'reduce' });
   await page.goto(`http://127.0.0.1:${stage.server.port}/solo.html#homework&lesson=13-press-pay-again`);
   const player = new HomeworkPage(page);
   const option = page.getByRole('button', { name: 'Never retry' });

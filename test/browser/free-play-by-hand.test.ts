@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { test } from 'vitest';
 import { operate } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -14,14 +14,13 @@ test('in free play the wall and the console say whose decision the time is pause
     nodes: 5,
     knobs: { byHand: true },
   });
-  onTestFinished(() => room.close());
   const consolePage = await room.console();
   const phone = await room.student('Zoe');
   const wall = await room.wall();
   await consolePage.getByLabel('Time per decision').selectOption('No limit');
   await cutNetwork(consolePage);
 
-  await operate(phone, 'Reserve');
+  await stage.clock.request(() => operate(phone, 'Reserve'));
   await phone.getByText('n3, n4, and n5 don’t answer.', { exact: true }).waitFor();
   await consolePage.getByText('Deciding: Zoe (n1)').waitFor();
   const pause = wall.getByText('Time is paused while n1 decides.');
@@ -29,7 +28,6 @@ test('in free play the wall and the console say whose decision the time is pause
   await phone.getByRole('button', { name: 'Sell it' }).click();
   await pause.waitFor({ state: 'detached' });
   await consolePage.getByText('Nobody is deciding at the moment.').waitFor();
-  expect(room.errors).toEqual([]);
 });
 
 test('a tap anywhere brings back a student who missed two decisions', async () => {
@@ -39,7 +37,6 @@ test('a tap anywhere brings back a student who missed two decisions', async () =
     nodes: 3,
     knobs: { byHand: true },
   });
-  onTestFinished(() => room.close());
   const phone = await room.student('Zoe');
   const line = await connectInstructor(room.origin, room.room.code, room.room.secret);
   for (const seat of ['1A', '1B']) {
@@ -51,5 +48,4 @@ test('a tap anywhere brings back a student who missed two decisions', async () =
   await back.waitFor();
   await phone.mouse.click(2, 200);
   await back.waitFor({ state: 'detached' });
-  expect(room.errors).toEqual([]);
 });

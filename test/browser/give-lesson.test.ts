@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { whoMayWrite as words } from '../../shared/lessons/english/01-who-may-write.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
@@ -16,12 +16,6 @@ const LESSON = '01-who-may-write';
 
 const button = (root: Page | Locator, name: string | RegExp): Locator =>
   root.getByRole('button', { name, exact: true });
-
-async function open(form: object): Promise<BrowserClass> {
-  const opened = await stage.open(form);
-  onTestFinished(() => opened.close());
-  return opened;
-}
 
 async function joinAs(opened: BrowserClass, code: string, name: string): Promise<Page> {
   const phone = await opened.page(`/j/${code}`);
@@ -45,23 +39,24 @@ async function doubleClick(target: Locator): Promise<void> {
 /** Presses Next, and has students tap their cards, until Next has the label. Returns the number of cards tapped. */
 async function playUntil(consolePage: Page, phones: readonly Page[], label: RegExp): Promise<number> {
   let cards = 0;
-  await stage.until(`Next to read ${label}`, async () => {
+  const step = async () => {
     for (const phone of phones) {
       const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button', { disabled: false });
       if ((await card.count()) === 0) continue;
-      await card.click();
+      await stage.clock.request(() => card.click());
       cards++;
     }
     const text = await pressNextUnless(consolePage, phones.length === 0 ? [label] : [label, /without them/]);
     if (label.test(text)) return true;
     await expectFewControls(consolePage);
     return false;
-  });
+  };
+  await expect.poll(step, { interval: 100 }).toBe(true);
   return cards;
 }
 
 test('a whole lesson, from the start page to the grades, with a teacher who presses too much', async () => {
-  const opened = await open({ system: 'etcd', nodes: 2 });
+  const opened = await stage.open({ system: 'etcd', nodes: 2 });
   const consolePage = await opened.page('/', LAPTOP);
   const addresses: string[] = [];
   consolePage.on('framenavigated', (frame) => addresses.push(frame.url()));
@@ -168,11 +163,10 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   await expect.poll(() => steps.innerText()).toMatch(/^Step (\d) of \1/);
   await button(steps, 'Previous step').click();
   await expectAccessible(replay);
-  expect(opened.errors).toEqual([]);
 });
 
 test('from a phone: a lesson for a class without one, a restart, a bad file, and free play', async () => {
-  const opened = await open({ system: 'etcd', nodes: 3 });
+  const opened = await stage.open({ system: 'etcd', nodes: 3 });
   const consolePage = await opened.page(opened.room.consoleUrl, {
     ...PHONE,
     viewport: { width: 320, height: 568 },
@@ -213,11 +207,10 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await expectAccessible(consolePage);
   await fromMenu(consolePage, 'Free play');
   await button(consolePage, 'Cut the network').waitFor();
-  expect(opened.errors.filter((complaint) => !complaint.includes('status of 400'))).toEqual([]);
 });
 
 test('a lesson file can be dropped on the start page, and its mistakes are shown in view', async () => {
-  const opened = await open({ system: 'etcd', nodes: 2 });
+  const opened = await stage.open({ system: 'etcd', nodes: 2 });
   const page = await opened.page('/', LAPTOP);
   const text = await (await fetch(`${opened.origin}/api/lessons/${LESSON}`)).text();
   const drop = async (file: string): Promise<void> => {
@@ -237,7 +230,7 @@ test('a lesson file can be dropped on the start page, and its mistakes are shown
 });
 
 test('the private link of an ended class gives another browser its key', async () => {
-  const opened = await open({ system: 'etcd', nodes: 2 });
+  const opened = await stage.open({ system: 'etcd', nodes: 2 });
   const consolePage = await opened.console();
   await endClass(consolePage);
   await consolePage.getByRole('heading', { name: 'The class has ended' }).waitFor();

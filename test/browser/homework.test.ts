@@ -1,12 +1,12 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { homeworkLink } from '../../client/src/features/lesson-picker/links.ts';
 import { exportSite } from '../../server/cli/support/static-site.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
-import { launchBrowser, limitFrameRate } from '../support/chromium.ts';
+import { BrowserSession } from '../support/browser-session.ts';
 import { hostFolder, type FolderHost } from '../support/folder-host.ts';
 import { SHORT_LESSON } from '../support/short-lesson.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
@@ -14,30 +14,15 @@ import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 /* Two exported sites on one host that redirects and drops queries. */
 
 let host: FolderHost;
-let browser: Browser;
+const session = new BrowserSession();
 
 beforeAll(async () => {
-  [host, browser] = await Promise.all([hostFolder({ cleanUrls: true }), launchBrowser()]);
+  host = await hostFolder({ cleanUrls: true });
   for (const site of ['spring', 'autumn']) exportSite('dist/client', path.join(host.folder, site));
 });
-afterAll(async () => {
-  await browser.close();
-  host.close();
-});
+afterAll(() => host.close());
 
-async function newPage(options: BrowserContextOptions = {}): Promise<Page> {
-  const context = await browser.newContext({ ...SMALL_LAPTOP, ...options });
-  const errors: string[] = [];
-  await limitFrameRate(context);
-  context.setDefaultTimeout(90_000);
-  context.on('weberror', (error) => errors.push(error.error().message));
-  onTestFinished(async () => {
-    await context.close();
-    expect(errors).toEqual([]);
-  });
-  return context.newPage();
-}
-
+const newPage = (options: BrowserContextOptions = {}) => session.newPage({ ...SMALL_LAPTOP, ...options });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const homeworkAt = (site: string) => `${host.origin}/${site}${homeworkLink(SHORT_LESSON)}`;
 

@@ -23,8 +23,8 @@ test('one press leads from a finding to what the node saw, and What if leaves th
       { at: 3000, do: 'heal' },
     ],
   });
-  const context = await stage.browser.newContext({ viewport: { width: 1440, height: 900 } });
-  const page = await context.newPage();
+  const page = await stage.newPage({ viewport: { width: 1440, height: 900 } });
+
   await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
   const buffer = Buffer.from(recordingText({ ...run, until }));
   await page
@@ -44,5 +44,4 @@ test('one press leads from a finding to what the node saw, and What if leaves th
   await page.getByText('Figures and verdicts').click();
   const anomalies = page.getByRole('row', { name: /^Anomalies/ });
   await expect.poll(() => anomalies.innerText()).toMatch(/[1-9]\s+0$/);
-  await context.close();
 });

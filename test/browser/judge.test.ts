@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { ClientPayload } from '../../shared/wire/events.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
@@ -13,9 +13,8 @@ describe('the judge', () => {
   const stage = new SteppedStage();
 
   async function go(path: string): Promise<Page> {
-    const context = await stage.browser.newContext({ viewport: { width: 1440, height: 900 } });
-    onTestFinished(() => context.close());
-    const page = await context.newPage();
+    const page = await stage.newPage({ viewport: { width: 1440, height: 900 } });
+
     await page.goto(`http://127.0.0.1:${stage.server.port}${path}`);
     return page;
   }
@@ -144,7 +143,7 @@ describe('the judge', () => {
     const line = await connectInstructor(origin, room.code, room.secret);
     const give = async (command: Command): Promise<void> => {
       expect(await line.request('command', { ref: newRef(), command })).toMatchObject({ ok: true });
-      if (command.kind !== 'end') await stage.clock.during('300 ms in the cluster', line.timePasses(300));
+      await stage.clock.settled();
     };
     const write = (node: string, value: string): Command => {
       return { kind: 'operate', node, operation: { kind: 'write', key: 'colour', value } };

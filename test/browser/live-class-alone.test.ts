@@ -4,20 +4,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite } from '../support/static-host.ts';
+import { sweepRow } from '../support/sweep.ts';
 import { Visitor } from './playing-alone.ts';
 
 const stage = new SteppedStage();
 
 async function open(address: string, options: BrowserContextOptions): Promise<Page> {
-  const context = await stage.browser.newContext({ reducedMotion: 'reduce', ...options });
-  const errors: string[] = [];
-  context.on('weberror', (error) => errors.push(error.error().message));
-  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
-  onTestFinished(async () => {
-    await context.close();
-    expect(errors).toEqual([]);
-  });
-  const page = await context.newPage();
+  stage.keepTapGuard();
+  const page = await stage.newPage(options);
   await page.goto(address);
   return page;
 }
@@ -27,7 +21,7 @@ async function downloadedBy(page: Page, press: () => Promise<void>): Promise<str
   return readFile(await download.path(), 'utf8');
 }
 
-test('a visitor plays the live class beside the wall, saves their story and opens a classroom', async () => {
+async function playAsVisitor(): Promise<void> {
   const page = await open(`http://127.0.0.1:${stage.server.port}/`, {
     viewport: { width: 1366, height: 768 },
   });
@@ -51,9 +45,9 @@ test('a visitor plays the live class beside the wall, saves their story and open
   await page.goBack();
   await page.getByRole('button', { name: 'Start the live class' }).waitFor();
   expect(new URL(page.url()).hash).toBe('');
-});
+}
 
-test('a student makes up the live class on a small phone without a server, and hands in its marks', async () => {
+async function playAsHomework(): Promise<void> {
   const site = await hostExportedSite();
   onTestFinished(() => site.close());
   const page = await open(`${site.url}solo.html?homework#course=core-live`, {
@@ -61,6 +55,8 @@ test('a student makes up the live class on a small phone without a server, and h
   });
   await page.getByRole('button', { name: 'Start: The live class' }).click();
   const visitor = new Visitor(page, async (step) => {
+    if (step === 'reveal 1') await expectAccessible(page);
+    if (step === 'partition 2') await page.reload();
     // The phone comes back by itself for the next turn.
     if (step === 'reveal 1') await visitor.guide.getByRole('button', { name: 'Wall' }).click();
   });
@@ -77,7 +73,14 @@ test('a student makes up the live class on a small phone without a server, and h
     },
   ]);
   expect(site.missing).toEqual([]);
-});
+}
+
+const WAYS = [
+  ['as homework on a small phone without a server, and its marks are handed in', playAsHomework],
+  ['from the start page beside the wall, and leads to a saved story and a classroom', playAsVisitor],
+] as const;
+
+test.each(sweepRow(WAYS, 0))('the live class is played alone %s', (_, play) => play());
 
 test('a visitor without a server plays the choice of reads, goes on to the shop, and saves its story', async () => {
   const site = await hostExportedSite();

@@ -1,5 +1,5 @@
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
 import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
@@ -10,6 +10,8 @@ import { Teacher } from '../support/teacher.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const WALL = { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' } as const;
+
+const CATCH_UP_MS = 8000;
 
 type Options = {
   /** Including the one whose phone is a page. */
@@ -58,16 +60,20 @@ export class LiveClass {
     return page.getByText(this.text(text)).first().waitFor();
   }
 
-  /** Unlike a click, a tap does not let server time pass while it waits. */
-  async tap(target: Locator): Promise<void> {
-    await target.waitFor();
-    await target.tap();
+  /** The student taps something that sends a request. */
+  tap(target: Locator): Promise<void> {
+    return this.stage.clock.request(() => target.tap());
   }
 
   /** The teacher presses a button on the console. */
   async press(name: string): Promise<void> {
-    await this.button(this.console, name).waitFor();
-    await this.teacher.press(this.button(this.console, name));
+    await this.button(this.console, name).click();
+  }
+
+  /** Heals, and gives the copies time to catch up. */
+  async heal(gesture = () => this.press('Heal the network')): Promise<void> {
+    await this.stage.clock.request(gesture);
+    await this.stage.clock.pass(CATCH_UP_MS);
   }
 
   /** Presses a button behind “All controls”, and leaves them closed. `then` answers a dialog that it opens. */
@@ -93,16 +99,13 @@ export class LiveClass {
   /** The other students answer the open question with these choices in turn. */
   async othersVote(...choices: number[]): Promise<void> {
     const questionOf = ({ line }: Seated) => line.all('question').at(-1)?.question;
-    await this.stage.until('the question', () =>
-      this.students.every((one) => questionOf(one)?.is === 'open'),
-    );
-    const votes = this.students.map((student, i) =>
+    await expect.poll(() => this.students.every((one) => questionOf(one)?.is === 'open')).toBe(true);
+    const vote = (student: Seated, i: number) =>
       student.line.request('answer', {
         question: questionOf(student).number,
         choice: choices[i % choices.length],
-      }),
-    );
-    await this.stage.clock.during('the votes', Promise.all(votes));
+      });
+    await this.stage.clock.together(() => Promise.all(this.students.map(vote)));
   }
 
   /** The other students finish their stencils at random, as far as their strokes go. B begins with `wanted`. */
@@ -115,30 +118,27 @@ export class LiveClass {
       ]),
     );
     const first = { A: [], B: [...wanted] };
-    for (let stroke = 0; stroke < budget; stroke++)
-      for (const [i, { line }] of this.students.entries()) {
+    const paintOnce = async () => {
+      for (const { line } of this.students) {
         const { group } = line.all('class').at(-1);
         const cells = first[group].length > 0 ? first[group] : left[group];
         const [cell] = cells.splice(randomBelow(randomAt(3, this.#draws++), Math.max(1, cells.length)), 1);
         if (cell !== undefined)
           expect(await line.request('paint', { picture: picture.number, cell })).toEqual({ ok: true });
-        if (i % 10 === 0) await this.stage.clock.pass(100);
       }
-    await this.stage.clock.pass(500);
+    };
+    for (let stroke = 0; stroke < budget; stroke++) await this.stage.clock.together(paintOnce);
   }
 
   async #open(stage: SteppedStage, { students, phone, isPseudoLanguage = false }: Options): Promise<void> {
     const opened = await stage.open({ system: 'single-copy', nodes: 2 });
-    onTestFinished(() => opened.close());
     [this.stage, this.opened, this.#isPseudoLanguage] = [stage, opened, isPseudoLanguage];
     const open = (address: string, context: BrowserContextOptions) =>
       opened.page(isPseudoLanguage ? inPseudoLanguage(address) : address, context);
     this.console = await open('/', LAPTOP);
     this.teacher = await Teacher.at(this.console);
     // The start page is in English only.
-    const start = this.console.getByRole('button', { name: 'Start the live class' });
-    await start.waitFor();
-    await this.teacher.press(start);
+    await this.console.getByRole('button', { name: 'Start the live class' }).click();
     await this.shows(this.console, 'Students join at');
     const code = /console\/([^#/?]+)/.exec(this.console.url())[1];
     // The first to join is in A, the minority.
@@ -146,8 +146,7 @@ export class LiveClass {
     await this.phone.getByLabel(this.text('Your name')).fill('Student 0');
     await this.button(this.phone, 'Join').click();
     await this.heading(this.phone, 'Get ready to paint');
-    this.students = await stage.clock.during(
-      'the class to join',
+    this.students = await stage.clock.together(() =>
       Promise.all(
         Array.from({ length: students - 1 }, (_, i) => join(opened.origin, code, `Student ${i + 1}`)),
       ),

@@ -1,28 +1,18 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { BrowserClass, join, WAIT_TIMEOUT_MS } from '../support/browser.ts';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { type BrowserClass, join } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
-import { stepWhileLocatorsWait } from '../support/browser-waits.ts';
 import { editorOf } from '../support/challenge-page.ts';
-import { launchBrowser } from '../support/chromium.ts';
 
 /** The challenge page's own script imports this one. */
 const EDITOR_CHUNK = /(?:Workbench|workspace\.svelte)-.*\.js/;
 
-const stage = new SteppedStage();
-/** Remembers a failed import, as Safari does, and Chromium before version 156. */
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launchBrowser(['--disable-features=ModuleMapDoNotCacheFailedFetch']);
-  browser.on('context', (context) => context.setDefaultTimeout(WAIT_TIMEOUT_MS));
-  return stepWhileLocatorsWait(browser, stage.clock);
-});
-afterAll(() => browser.close());
+// The browser remembers a failed import, as Safari does, and Chromium before version 156.
+const stage = new SteppedStage({}, ['--disable-features=ModuleMapDoNotCacheFailedFetch']);
 
 async function open(lesson: string): Promise<{ room: BrowserClass; page: Page }> {
-  const room = await BrowserClass.open(browser, stage.server, { lesson });
-  onTestFinished(() => room.close());
+  const room = await stage.open({ lesson });
   return { room, page: await room.page('/icon.svg') };
 }
 
@@ -116,4 +106,5 @@ test('a phone stays open while it cannot reach the server, and loads the part af
   await menu.click();
   await phone.getByRole('dialog').waitFor();
   expect(counts.loads).toBe(0);
+  expect(stage.takeErrors()).toEqual([expect.stringContaining('Content Security Policy')]);
 });

@@ -1,14 +1,13 @@
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { test } from 'vitest';
 import { positionOf } from '../../shared/boards/canvas/picture.ts';
 import { stencilCells } from '../../shared/boards/canvas/stencils.ts';
 import { expectAccessible } from '../support/axe.ts';
+import { teach } from '../support/browser-teacher.ts';
 import { join, PHONE } from '../support/browser.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { CUT } from '../support/guided-run.ts';
-import { Teacher } from '../support/teacher.ts';
 
 const stage = new SteppedStage();
 
@@ -17,26 +16,20 @@ const heading = (page: Page, name: string) => page.getByRole('heading', { name }
 
 test('two rivals both say “mine”, and the rule that they then vote for makes one of them pay', async () => {
   const opened = await stage.open({ system: 'vector-clock', workload: 'canvas', nodes: 2 });
-  onTestFinished(() => opened.close());
-  const { code, secret, joinUrl, screenUrl, consoleUrl } = opened.room;
+  const { joinUrl, screenUrl, consoleUrl } = opened.room;
   const [ada, ben] = [await opened.page(joinUrl, PHONE), await opened.page(joinUrl, PHONE)];
   await join(ada, 'Ada');
   await join(ben, 'Ben');
-  const line = await connectInstructor(opened.origin, code, secret);
-  await stage.clock.during('the cut', line.request('command', { ref: newRef(), command: CUT }));
-  const { size } = (
-    await stage.clock.during(
-      'the round',
-      line.next('canvas', ({ canvas }) => canvas.phase === 'paint'),
-    )
-  ).canvas.picture;
+  const { line, command } = await teach(stage, opened);
+  await command(CUT);
+  const { size } = line.all('canvas').at(-1).canvas.picture;
   line.close();
+
   const cell = stencilCells('house', size).find((one) => stencilCells('heart', size).includes(one));
   const { row, column } = positionOf(cell, size);
   for (const phone of [ada, ben]) {
     await button(phone, `Row ${row + 1}, column ${column + 1}: free to paint`).click();
     await button(phone, /confirmed as yours/).waitFor();
-    await stage.clock.pass(500);
   }
   const page = await opened.page(consoleUrl, {
     viewport: { width: 1366, height: 768 },
@@ -46,12 +39,10 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
     viewport: { width: 1280, height: 720 },
     reducedMotion: 'reduce',
   });
-  const teacher = await Teacher.at(page);
-  async function press(name: string): Promise<void> {
-    await button(page, name).waitFor();
-    await teacher.press(button(page, name));
-  }
-  for (const name of ['Heal the network', 'Reveal', 'Merge together']) await press(name);
+  const press = (name: string) => stage.clock.request(() => button(page, name).click());
+  await press('Heal the network');
+  await stage.clock.pass(5000);
+  for (const name of ['Reveal', 'Merge together']) await press(name);
 
   await heading(ada, 'You and Ben both own this cell');
   await ben.getByText(/Ada painted [\d.]+ s before you/).waitFor();
@@ -78,5 +69,4 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
   await heading(wall, 'Merged: 1 promise had to be broken.');
   await expectAccessible(wall);
   await button(page, 'Compare three systems').waitFor();
-  expect(opened.errors).toEqual([]);
 });

@@ -1,5 +1,5 @@
-import { expect, onTestFinished, test } from 'vitest';
-import { pressNextUnless } from '../support/browser-next.ts';
+import { test } from 'vitest';
+import { pressNextUntil } from '../support/browser-next.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 const stage = new SteppedStage();
@@ -10,13 +10,10 @@ test.each([
   ['a sequence chart', '13-press-pay-again'],
 ])('the teacher steps through %s, and the wall follows', async (_picture, lesson) => {
   const opened = await stage.open({ lesson });
-  onTestFinished(() => opened.close());
   const page = await opened.page(opened.room.consoleUrl, LAPTOP);
   const wall = await opened.page(`/screen/${opened.room.code}`, LAPTOP);
   const question = /ask the question/;
-  await stage.until('the last slide of the set-up', async () =>
-    question.test(await pressNextUnless(page, [question])),
-  );
+  await pressNextUntil(page, question);
   const outcomes = [wall, page].map((screen) =>
     screen.locator('[data-moving]').getByText('OK', { exact: true }).filter({ visible: true }),
   );
@@ -30,5 +27,4 @@ test.each([
   await page.keyboard.press('a');
   for (const outcome of outcomes) await outcome.waitFor();
   await page.getByRole('button', { name: question }).waitFor();
-  expect(opened.errors).toEqual([]);
 });

@@ -1,9 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
+import { PSEUDO_LANGUAGE } from '../../scripts/support/messages/pseudo-language.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
+import { pseudo } from '../support/pseudo-language.ts';
 import type { LiveClass } from './live-class.ts';
 
 const ROUNDS = ['Round 1: Losing the quorum', 'Round 2: Split brain', 'Round 3: Merging a conflict'];
@@ -12,10 +14,17 @@ const OWN_RESULTS = [
   'You were promised 2 cells. You lost 2.',
   'You were promised 2 cells. Somebody else owns 2 too.',
 ];
-const MARKUP_NAME = '<img src=x onerror=f()>';
+export const MARKUP_NAME = '<img src=x onerror=f()>';
+
+function switchLanguage(page: Page, language: string): Promise<unknown> {
+  const url = new URL(page.url());
+  url.searchParams.set('lang', language);
+  return page.goto(url.href);
+}
 
 /** While the class compares the systems, the phone's student saves their file and reads it offline, without scripts. */
 export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<void> {
+  await switchLanguage(phone, 'en');
   await phone.getByRole('button', { name: 'Menu' }).click();
   await phone.getByLabel('Your name').fill(MARKUP_NAME);
   await phone.getByRole('button', { name: 'Rename' }).click();
@@ -35,8 +44,7 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
   await phone.getByRole('button', { name: 'Save my class' }).dblclick();
   await phone.getByRole('dialog', { name: 'Check your downloads' }).waitFor();
   await expect.poll(() => downloads.length).toBe(1);
-  await phone.keyboard.press('Escape');
-
+  await switchLanguage(phone, PSEUDO_LANGUAGE);
   const file = `${await downloads[0].path()}.html`;
   await downloads[0].saveAs(file);
   const html = await readFile(file, 'utf8');
@@ -47,13 +55,12 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
   expect(html).not.toMatch(/<script|<img|Student \d|https?:/);
   expect(html).not.toContain(tokens[0][1]);
 
-  const context = await stage.browser.newContext({
+  const page = await stage.newPage({
     offline: true,
     javaScriptEnabled: false,
     viewport: { width: 320, height: 568 },
   });
-  onTestFinished(() => context.close());
-  const page = await context.newPage();
+
   await page.goto(pathToFileURL(file).href);
   await page.getByText(MARKUP_NAME).waitFor();
   await expectNow(page.getByRole('heading', { level: 2 }).allInnerTexts()).toEqual([
@@ -82,7 +89,7 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
 }
 
 /** Presses the large button to the end of a story, and returns each step's heading. */
-export async function readStory(page: Page, atStep: (step: string) => Promise<void>): Promise<string[]> {
+async function readStory(page: Page, atStep: (step: string) => Promise<void>): Promise<string[]> {
   const headings: string[] = [];
   for (;;) {
     const step = await page.locator('main[data-step]').getAttribute('data-step');
@@ -98,25 +105,32 @@ export async function readStory(page: Page, atStep: (step: string) => Promise<vo
 }
 
 /** The phone's student comes back through the start page. The wall follows the public link. */
-export async function replayAfterClass({ phone, wall, opened }: LiveClass): Promise<void> {
+export async function replayAfterClass(
+  { phone, wall, opened }: LiveClass,
+  atStep: (step: string) => Promise<void>,
+): Promise<void> {
   await phone.goto(opened.origin);
   await phone.getByRole('link', { name: 'Watch my class' }).click();
   const audited = new Set<string>();
   const own = await readStory(phone, async (step) => {
+    await atStep(step);
     if (step === 'cut' || step === 'result')
       await expect.poll(() => phone.locator('[data-own]').count()).toBe(2);
     if (['result', 'answer', 'comparison'].includes(step) && !audited.has(step))
       await expectAccessible(phone);
     audited.add(step);
   });
-  expect(own).toEqual(expect.arrayContaining([...OWN_RESULTS, 'The CAP theorem']));
+  for (const heading of [...OWN_RESULTS, 'The CAP theorem'])
+    expect(own).toContainEqual(expect.stringMatching(pseudo(heading)));
 
+  await switchLanguage(wall, 'en');
   await wall.getByRole('link', { name: 'Watch it again' }).click();
   const everybody = await readStory(wall, () => expectNow(wall.locator('[data-own], .mine').count()).toBe(0));
   expect(everybody).toHaveLength(own.length);
   expect(everybody.join()).toMatch(/No cell was promised twice.*confirmed, then lost.*versions were kept/);
 
   // The tools open at the step's moment, on the picture that the class was painting then.
+  await switchLanguage(phone, 'en');
   await phone.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: ROUNDS[1] });
   await phone.getByRole('link', { name: 'Analyse' }).click();
   await phone.getByRole('heading', { name: ROUNDS[1] }).waitFor();
@@ -132,5 +146,4 @@ export async function replayAfterClass({ phone, wall, opened }: LiveClass): Prom
   await expectNow(phone.getByRole('main').textContent()).not.toMatch(/pic\d|\b[AB] p\d/);
   await phone.getByRole('link', { name: /Back to the class/ }).click();
   await phone.locator('main[data-step=cut]').waitFor();
-  expect(opened.errors).toEqual([]);
 }

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { test } from 'vitest';
 import { UNITS } from '../../shared/lessons/courses.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -15,7 +15,8 @@ test('the live class leads to the first lesson with the same students, also afte
     await live.press(name);
   await live.heading(phone, 'Paint the house');
   await live.othersPaint([]);
-  for (const name of ['Heal the network', 'Reveal', 'Compare three systems']) await live.press(name);
+  await live.heal();
+  for (const name of ['Reveal', 'Compare three systems']) await live.press(name);
   for (const use of ['concert seats', 'shared drawing']) {
     await live.press(`Vote: ${use}`);
     await live.press('Show the votes');
@@ -39,12 +40,10 @@ test('the live class leads to the first lesson with the same students, also afte
   await live.button(page, `Next lesson: ${english[UNITS.core[1]].title}`).waitFor();
   await live.press('The live class: Teach');
   for (const screen of [page, wall, phone]) await live.shows(screen, 'Round 1: Losing the quorum');
-  expect(live.opened.errors.filter((error) => !error.includes('ERR_FAILED'))).toEqual([]);
 });
 
 test('without students, the console prompts no class, states the rule, and offers to play alone', async () => {
   const opened = await stage.open({ system: 'etcd', workload: 'canvas', nodes: 5 });
-  onTestFinished(() => opened.close());
   const page = await opened.page(opened.room.consoleUrl, { viewport: { width: 1366, height: 768 } });
   const guide = page.getByRole('region', { name: 'Guide' });
   const rounds = ['Begin the round', 'Cut the network', 'Heal the network', 'Reveal', 'Switch nodes off'];
@@ -54,8 +53,7 @@ test('without students, the console prompts no class, states the rule, and offer
     await expectNow(guide.getByRole('link').getAttribute('href')).toBe('/solo.html#play&lesson=live-class');
     await expectFewControls(page, name);
     if (name === 'Cut the network') await guide.getByText('a majority of all nodes').waitFor();
-    if (name === 'Heal the network') await stage.clock.pass(5000);
-    await page.getByRole('button', { name, exact: true }).click();
+    await stage.clock.request(() => page.getByRole('button', { name, exact: true }).click());
+    await stage.clock.pass(5000);
   }
-  expect(opened.errors).toEqual([]);
 });

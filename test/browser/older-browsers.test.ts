@@ -79,8 +79,6 @@ describe('the oldest browsers that the build is for', () => {
       age,
     );
     await replay.getByRole('slider').first().waitFor();
-    expect(lesson.errors).toEqual([]);
-    await lesson.close();
   });
 
   test('one that is older is told so, on every page', async () => {
@@ -91,7 +89,6 @@ describe('the oldest browsers that the build is for', () => {
       );
       await page.getByText(/this browser is too old for Quorum Call.*Safari 16/s).waitFor();
     }
-    await lesson.close();
   });
 
   test('the join page’s styles work without :has() and color-mix()', () => {

@@ -21,7 +21,7 @@ test.each([
 });
 
 test('Play it alone offers its button only when the wall and the phone show something', async () => {
-  const page = await stage.browser.newPage({ viewport: { width: 1366, height: 768 } });
+  const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
   const heldFrames: Route[] = [];
   await page.route('**/pane.html*', (route) => void heldFrames.push(route));
   await page.goto(`http://127.0.0.1:${stage.server.port}${VISITS['Play it alone'].address()}`, {
@@ -42,7 +42,6 @@ test('Play it alone offers its button only when the wall and the phone show some
       .waitFor();
   }
   await VISITS['Play it alone'].ready(page);
-  await page.close();
 });
 
 test('the styles that all pages share do not change how a page prints', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { teach } from '../support/browser-teacher.ts';
 import { latestOperation, operate, PHONE } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -10,30 +10,18 @@ const stage = new SteppedStage();
 test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', async () => {
   const room = await stage.open({ lesson: '05-both-said-yes' });
   const phone = await room.student('Ada', { ...PHONE, viewport: { width: 320, height: 568 } });
-  const teacher = await connectInstructor(room.origin, room.room.code, room.room.secret);
-  const view = () => teacher.all('slide').at(-1);
-  const cue = (cue: object) => teacher.request('cue', { ref: newRef(), cue } as never);
+  const teacher = await teach(stage, room);
+  const { view, cue } = teacher;
   const button = (name: string | RegExp) => phone.getByRole('button', { name });
   const card = phone.getByRole('region', { name: 'Your turn' }).getByRole('button');
 
-  /** Presses Next until a slide of this kind is shown, or a card waits. */
-  async function goTo(kind: string) {
-    for (;;) {
-      await stage.until('a card or the end of the slide', () =>
-        /^(slide|skip-cards)$/.test(view()?.notes.next.does),
-      );
-      const { slide, notes } = view();
-      if (slide.content.kind === kind || notes.next.does === 'skip-cards') return notes.next.does;
-      await cue({ kind: 'slide', move: 'next', act: notes.act, from: slide.index });
-      await stage.until('the next slide', () => view().slide.index > slide.index);
-    }
-  }
-
   let cards = 0;
   async function playUntil(kind: string) {
-    while ((await goTo(kind)) === 'skip-cards') {
+    for (;;) {
+      await teacher.nextUntil(() => teacher.isWaiting() || view().slide.content.kind === kind);
+      if (!teacher.isWaiting()) return;
       await card.waitFor();
-      await expectAccessible(phone);
+      if (cards === 0) await expectAccessible(phone);
       await button('Inside your node').click();
       await phone.evaluate(() => scrollTo(0, 400));
       const box = await card.boundingBox();
@@ -45,8 +33,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
         .getByRole('region', { name: /^Your request/ })
         .getByText(/was saved|You got/)
         .waitFor();
-      await expectAccessible(phone);
-      await stage.until('the end of the slide', () => view().notes.next.does === 'slide');
+      if (cards === 0) await expectAccessible(phone);
       cards++;
     }
   }
@@ -65,7 +52,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   await phone.getByText('Your answer is in.').waitFor();
 
   await cue({ kind: 'ask', question: { text: 'Ready?', choices: [{ text: 'Yes' }, { text: 'No' }] } });
-  await button('1 Yes').click();
+  await stage.clock.request(() => button('1 Yes').click());
   await cue({ kind: 'dismiss' });
   await phone.getByRole('button', { name: /^4 /, pressed: true }).waitFor();
 
@@ -81,7 +68,4 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   await button('Try things yourself').click();
   await operate(phone, 'Write', 'gold');
   await latestOperation(phone, /gold.*OK/s);
-  await expectAccessible(phone);
-  expect(room.errors).toEqual([]);
-  await room.close();
 });

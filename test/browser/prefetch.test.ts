@@ -1,7 +1,7 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
@@ -12,7 +12,6 @@ const PREFETCH_TIMEOUT_MS = 90_000;
 /** A student who has waited in the lobby, and the scripts and styles that their phone downloads from then on. */
 async function joinEarly(form: object) {
   const opened = await stage.open(form);
-  onTestFinished(() => opened.close());
   const phone = await opened.page(opened.room.joinUrl, PHONE);
   // Shortens the pauses between downloads.
   await phone.evaluate(() => {
@@ -47,14 +46,7 @@ async function joinEarly(form: object) {
 
 async function playToQuestion(opened: BrowserClass): Promise<void> {
   const teacher = await teach(stage, opened);
-  await teacher.canGoOn();
-  while (teacher.view().slide.content.kind !== 'question') {
-    const { notes, slide } = teacher.view();
-    const move = notes.next.does === 'skip-cards' ? 'skip-cards' : 'next';
-    await teacher.cue({ kind: 'slide', move, act: notes.act, from: slide.index });
-    await stage.clock.pass(500);
-    await teacher.canGoOn();
-  }
+  await teacher.nextUntil(() => teacher.view().slide.content.kind === 'question');
 }
 
 test('three rounds, a lesson on another system and the ending make a phone download nothing', async () => {
@@ -63,17 +55,12 @@ test('three rounds, a lesson on another system and the ending make a phone downl
     workload: 'canvas',
     nodes: 3,
   });
-  const teacher = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
-  async function cue(cue: object): Promise<void> {
-    const reply = await stage.clock.during('the cue', teacher.raw('cue', { ref: newRef(), cue }));
-    expect(reply).toMatchObject({ ok: true });
-    await stage.clock.pass(1000);
-  }
+  const { line, cue, everywhere } = await teach(stage, opened);
   for (const [round, { system, workload }] of CANVAS_SETUPS.entries()) {
     const forms = [{ system, workload, nodes: 3, spares: 0, knobs: {} }];
     if (round > 0) await cue({ kind: 'act', forms, overflow: 'share' });
     for (const move of ['remove-bots', 'clear'])
-      await cue({ kind: 'canvas', move, picture: teacher.all('canvas').at(-1).canvas.picture.number });
+      await cue({ kind: 'canvas', move, picture: line.all('canvas').at(-1).canvas.picture.number });
     await phone.getByRole('button', { name: 'Pick for me' }).click();
     await phone.getByText('1 cell confirmed as yours.').first().waitFor();
   }
@@ -83,14 +70,12 @@ test('three rounds, a lesson on another system and the ending make a phone downl
     headers: { 'content-type': 'application/json', authorization: `Bearer ${opened.room.secret}` },
     body: JSON.stringify({ lesson: '07-apples-are-back', ref: newRef() }),
   });
-  expect((await stage.clock.during('the lesson', lesson)).status).toBeLessThan(300);
+  expect((await lesson).status).toBeLessThan(300);
   await playToQuestion(opened);
   await phone.getByRole('button', { name: /Only bread/ }).waitFor();
-  const ending = teacher.raw('everywhere', { ref: newRef(), command: { kind: 'end' } });
-  expect(await stage.clock.during('the ending', ending)).toMatchObject({ ok: true });
+  await everywhere({ kind: 'end' });
   await phone.getByRole('button', { name: 'Save my class' }).waitFor();
   await expectNow(downloaded()).toEqual([]);
-  expect(opened.errors).toEqual([]);
   expect(files.filter((name) => /^(?:translation|codemirror)-/.test(name))).toEqual([]);
 });
 
@@ -100,5 +85,4 @@ test('a lesson’s first steps make a phone download nothing', async () => {
   await phone.getByRole('button', { name: /^4 / }).waitFor();
   await phone.getByRole('button', { name: 'Inside your node' }).click();
   await expectNow(downloaded()).toEqual([]);
-  expect(opened.errors).toEqual([]);
 });

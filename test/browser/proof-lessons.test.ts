@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { expectAccessible } from '../support/axe.ts';
@@ -7,21 +7,12 @@ import { PHONE, Stage } from '../support/browser.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
 const stage = new Stage();
-const errors: string[] = [];
-
-afterEach(async () => {
-  for (const context of stage.browser.contexts()) await context.close();
-  expect(errors.splice(0)).toEqual([]);
-});
-
 async function openHomework(id: string) {
-  const context = await stage.browser.newContext({
+  const page = await stage.newPage({
     ...PHONE,
     viewport: { width: 320, height: 568 },
     hasTouch: true,
   });
-  context.on('weberror', (error) => errors.push(error.error().message));
-  const page = await context.newPage();
   const lesson = BUILT_IN.find((file) => file.id === id);
   await page.goto(`http://127.0.0.1:${stage.server.port}/solo.html?homework${fileFragment(lesson)}`);
   const player = new HomeworkPage(page);

@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { join, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
@@ -20,7 +20,6 @@ const button = (page: Page, name: string): Locator =>
 
 test('free play has no text outside the catalogues on the wall or the console', async () => {
   const opened = await stage.open({ system: 'vector-clock', workload: 'cart', nodes: 5 });
-  onTestFinished(() => opened.close());
   const { code, consoleUrl } = opened.room;
   const page = await opened.page(inPseudoLanguage(consoleUrl), LAPTOP);
   const wall = await opened.page(inPseudoLanguage(`/screen/${code}`), WALL);
@@ -35,8 +34,7 @@ test('free play has no text outside the catalogues on the wall or the console', 
   await shows(page, 'let the students join');
   await shows(wall, 'Scan the QR code');
   await check('lobby');
-  const students = await stage.clock.during(
-    'the class to join',
+  const students = await stage.clock.together(() =>
     Promise.all(Array.from({ length: 5 }, (_, i) => join(opened.origin, code, `Ada ${i}`))),
   );
 
@@ -78,7 +76,8 @@ test('free play has no text outside the catalogues on the wall or the console', 
   exempt.push(text, ...choices);
   await check('question');
   await button(page, 'Close the vote').click();
-  await button(page, 'Heal the network').click();
+  await stage.clock.request(() => button(page, 'Heal the network').click());
+  await stage.clock.pass(10_000);
   await button(page, 'Back to the cluster').click();
   await button(page, 'Merge together').click();
   await Promise.all([shows(wall, 'of 5 proposed'), shows(page, 'of 5 proposed')]);

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import {
@@ -26,7 +26,6 @@ const translationsOf = (page: Page) =>
 
 async function openClass() {
   const opened = await stage.open({ system: 'etcd', workload: 'canvas', nodes: 3 });
-  onTestFinished(() => opened.close());
   return opened;
 }
 
@@ -53,7 +52,7 @@ test('a small phone joins, votes, uses its menu and sees the class end, with no 
   const teacher = await connectInstructor(opened.origin, opened.room.code, opened.room.secret);
   async function instruct(event: 'cue' | 'command', instruction: object): Promise<void> {
     const reply = teacher.raw(event, { ref: newRef(), [event]: instruction });
-    expect(await stage.clock.during('the reply', reply)).toMatchObject({ ok: true });
+    expect(await reply).toMatchObject({ ok: true });
   }
   await instruct('cue', { kind: 'ask', question: QUESTION });
   await check('question', 'Tap an answer');
@@ -85,7 +84,6 @@ test('a small phone joins, votes, uses its menu and sees the class end, with no 
   await check('ended', 'Your answer:');
   await phone.reload();
   await check('ended and reloaded', 'Your answer:');
-  expect(opened.errors).toEqual([]);
 });
 
 test('English, also as the substitute for an unknown language, downloads no translation', async () => {
@@ -107,8 +105,7 @@ test('a page whose translation does not arrive works in English', async () => {
 });
 
 test('the inspection finds unmarked text and overflow, and skips what is exempt', async () => {
-  const page = await stage.browser.newPage(SMALL_PHONE);
-  onTestFinished(() => page.close());
+  const page = await stage.newPage(SMALL_PHONE);
   await page.setContent(`<html lang="en-XA"><title>Missed title</title>
     <p>[Jóóíín] 12 n3 Ada A K7M-2QD</p> <p>[Páíínt thé house]</p> <button aria-label="Missed label"></button>
     <p translate="no">name</p> <p lang="en">engine</p> <p hidden>hidden</p>

@@ -48,8 +48,6 @@ describe('the pages around a class', () => {
     await teacher.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
     await teacher.getByRole('status').filter({ hasText: 'CS 425 was deleted' }).waitFor();
     expect((await fetch(`${opened.origin}/api/recordings/${id}`)).status).toBe(404);
-    expect(opened.errors).toEqual([]);
-    await opened.close();
   });
 
   test('a file dropped on the list is played', async () => {
@@ -64,7 +62,6 @@ describe('the pages around a class', () => {
     await page.locator('main').dispatchEvent('drop', { dataTransfer: files });
     await page.getByText('All recorded digests match.').waitFor();
     expect(new URL(page.url()).pathname).toBe('/replay');
-    await opened.close();
   });
 
   test.each(['/', '/j', '/check', '/recordings', '/replay'])(
@@ -74,8 +71,6 @@ describe('the pages around a class', () => {
       const page = await opened.page(path);
       await page.getByRole('heading', { level: 1 }).waitFor();
       await expectAccessible(page);
-      expect(opened.errors).toEqual([]);
-      await opened.close();
     },
   );
 });

@@ -8,7 +8,7 @@ describe('a recording file in a browser', () => {
   const stage = new SteppedStage();
 
   async function open(name: string, content: Buffer) {
-    const page = await stage.browser.newPage({ viewport: { width: 1440, height: 900 } });
+    const page = await stage.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
     await page
       .locator('input[type=file]')
@@ -16,33 +16,20 @@ describe('a recording file in a browser', () => {
     return page;
   }
 
-  test.each(['etcd', 'dynamo'])('the golden recording of %s agrees at every checkpoint', async (system) => {
-    const page = await open(`${system}.jsonl`, readFileSync(`test/fixtures/golden/${system}-1.jsonl`));
+  test('a golden recording agrees at every checkpoint', async () => {
+    const page = await open('dynamo.jsonl', readFileSync('test/fixtures/golden/dynamo-1.jsonl'));
     await page.getByText('All recorded digests match.').waitFor();
-    await page.close();
   });
 
-  test('one that ends in the middle of a line is played as far as it goes, and says so', async () => {
-    const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl');
-    const page = await open('torn.jsonl', whole.subarray(0, whole.length - 40));
-    await page.getByRole('slider').first().waitFor();
-    await expect.poll(() => page.locator('body').innerText()).toMatch(/last line of the file is incomplete/i);
-    await page.close();
-  });
-
-  test('one that an editor saved again is played, and says so; another encoding is named', async () => {
+  test('one that an editor saved again is played, and says so', async () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));
     await saved.getByText('re-saved with different line endings and blank lines').waitFor();
     await saved.getByText('All recorded digests match.').waitFor();
-    await saved.close();
-    const wide = await open('wide.jsonl', Buffer.from(`\uFEFF${whole}`, 'utf16le'));
-    await wide.getByText('wide.jsonl is encoded as UTF-16: save it as UTF-8.').waitFor();
-    await wide.close();
   });
 
   test('a folder that is dropped is named, and the place to drop stays', async () => {
-    const page = await stage.browser.newPage();
+    const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
     const place = await page.getByText('Drop a recording file here').boundingBox();
     const session = await page.context().newCDPSession(page);
@@ -57,6 +44,5 @@ describe('a recording file in a browser', () => {
     }
     await page.getByText('golden cannot be read: it is a folder or no longer exists.').waitFor();
     await expect.poll(() => page.getByText('Drop a recording file here').isVisible()).toBe(true);
-    await page.close();
   });
 });

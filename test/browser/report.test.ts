@@ -12,7 +12,7 @@ describe('a saved report', () => {
   const stage = new SteppedStage();
 
   test('opens from the disk with scorecard, pictures and a replay that can be moved through', async () => {
-    const page = await stage.browser.newPage({ viewport: { width: 1440, height: 900 } });
+    const page = await stage.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
     const buffer = readFileSync('test/fixtures/golden/etcd-1.jsonl');
     await page
@@ -26,14 +26,9 @@ describe('a saved report', () => {
     await download.saveAs(file);
     await page.close();
 
-    const context = await stage.browser.newContext({ offline: true, viewport: { width: 1280, height: 900 } });
-    const report = await context.newPage();
-    const errors: string[] = [];
+    const report = await stage.newPage({ offline: true, viewport: { width: 1280, height: 900 } });
+
     const asked: string[] = [];
-    report.on('pageerror', (error) => errors.push(error.message));
-    report.on('console', (message) => {
-      if (message.type() === 'error') errors.push(message.text());
-    });
     report.on('request', (request) => {
       if (!/^(file|data|blob):/.test(request.url())) asked.push(request.url());
     });
@@ -55,8 +50,7 @@ describe('a saved report', () => {
     await report.getByText('All recorded digests match.').waitFor();
     await report.getByRole('link', { name: /Back to the report/ }).click();
     await report.getByRole('heading', { name: 'Scorecard' }).waitFor();
-    expect(errors).toEqual([]);
+
     expect(asked).toEqual([]);
-    await context.close();
   });
 });

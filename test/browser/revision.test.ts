@@ -7,8 +7,7 @@ import { hostExportedSite } from '../support/static-host.ts';
 const stage = new SteppedStage();
 
 test('a student tests themselves on a small phone, and the page then prints on two sides', async () => {
-  const page = await stage.browser.newPage({ viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
-  onTestFinished(() => page.close());
+  const page = await stage.newPage({ viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
   await page.goto(`http://127.0.0.1:${stage.server.port}/revision`);
   const first = page.getByRole('group', { name: STATEMENTS[0].claim });
   const reason = page.getByText(STATEMENTS[0].reason).filter({ visible: true });
@@ -33,12 +32,8 @@ test('a student tests themselves on a small phone, and the page then prints on t
 
 test('an exported site has the page, and its links open a run and the manual', async () => {
   const host = await hostExportedSite();
-  const context = await stage.browser.newContext({ reducedMotion: 'reduce' });
-  onTestFinished(async () => {
-    await context.close();
-    host.close();
-  });
-  const page = await context.newPage();
+  onTestFinished(() => host.close());
+  const page = await stage.newPage();
   await page.goto(host.url);
   await page.getByRole('link', { name: 'Revision page', exact: true }).click();
   for (const [link, text] of [
@@ -46,7 +41,7 @@ test('an exported site has the page, and its links open a run and the manual', a
     ['See the results: Voldemort', 'Behaviour under faults'],
   ] as const) {
     const [tab] = await Promise.all([
-      context.waitForEvent('page'),
+      page.context().waitForEvent('page'),
       page.getByRole('link', { name: link }).click(),
     ]);
     await tab.getByText(text).first().waitFor();

@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { unzipSync } from 'fflate';
 import type { BrowserContext, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { exportScorm } from '../../server/cli/support/scorm-export.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -36,17 +36,10 @@ beforeAll(async () => {
 });
 afterAll(() => host.close());
 
-async function newBrowser(): Promise<BrowserContext> {
-  const context = await stage.browser.newContext(SMALL_LAPTOP);
-  const errors: string[] = [];
-  context.on('weberror', (error) => errors.push(error.error().message));
-  context.on('response', (response) => response.status() === 404 && errors.push(response.url()));
-  onTestFinished(async () => {
-    await context.close();
-    expect(errors).toEqual([]);
-  });
-  return context;
-}
+const newBrowser = (): Promise<BrowserContext> => stage.browser.newContext(SMALL_LAPTOP);
+
+// A package must hold every file that its pages ask for.
+afterEach(() => expect(stage.networkErrors.filter((error) => error.includes('404'))).toEqual([]));
 
 /** Unpacks a package as a course site does, and returns its title and the address of its launch page. */
 async function upload(page: Page, zip: string, name: string) {

@@ -1,21 +1,16 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
 import { request } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { BrowserClass, join, WAIT_TIMEOUT_MS } from '../support/browser.ts';
+import { BrowserSession } from '../support/browser-session.ts';
+import { BrowserClass, join } from '../support/browser.ts';
 import { expectNow } from '../support/browser-now.ts';
-import { launchBrowser } from '../support/chromium.ts';
 import { fromMenu } from '../support/dashboard.ts';
 import { LOG, SHARED_HOST, startEdge, startShareableApp } from '../support/tunnel.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launchBrowser();
-  browser.on('context', (context) => context.setDefaultTimeout(WAIT_TIMEOUT_MS));
-});
-afterAll(() => browser.close());
+const session = new BrowserSession();
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
@@ -24,8 +19,7 @@ async function openEmptyLobby(form: object, host: string) {
   // The page's clock jumps, which must not look like a lost connection.
   const server = await startShareableApp({ env: { PING_INTERVAL_MS: '60000', PING_TIMEOUT_MS: '60000' } });
   const { body: room } = await server.wait(request(server.url, 'POST /api/classrooms', null, form));
-  const local = new BrowserClass(browser, server.url.replace('127.0.0.1', host), room);
-  onTestFinished(() => local.close());
+  const local = new BrowserClass(session.browser, server.url.replace('127.0.0.1', host), room);
   const page = await local.page(room.consoleUrl, LAPTOP, (context) => context.clock.install());
   await server.wait(
     page
@@ -36,11 +30,11 @@ async function openEmptyLobby(form: object, host: string) {
   await expectNow(button(page, 'Help phones connect').count()).toBe(0);
   await page.clock.fastForward(60_000);
   await button(page, 'Help phones connect').click();
-  return { server, room, local, page };
+  return { server, room, page };
 }
 
 test("a teacher shares from a lesson's empty lobby, a student joins there, and the console reports a lost address", async () => {
-  const { server, room, local, page } = await openEmptyLobby({ lesson: '05-both-said-yes' }, '127.0.0.1');
+  const { server, room, page } = await openEmptyLobby({ lesson: '05-both-said-yes' }, '127.0.0.1');
   await page.getByText('Traffic passes through Cloudflare').waitFor();
   await button(page, 'Share through Cloudflare').click();
   await server.log(await server.nextRun(), LOG.offline);
@@ -56,8 +50,7 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   await page.getByText('The link above works only until sharing stops.').waitFor();
   await page.keyboard.press('Escape');
 
-  const remote = new BrowserClass(browser, await startEdge(run.target), room);
-  onTestFinished(() => remote.close());
+  const remote = new BrowserClass(session.browser, await startEdge(run.target), room);
   const phone = await remote.page(`/replay/${room.id}`);
   await phone.getByText(/only for its own students/).waitFor();
   await phone.goto(remote.origin + room.joinUrl);
@@ -65,7 +58,7 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   const download = phone.waitForResponse((response) => response.url().endsWith('?whole') && response.ok());
   await phone.goto(`${remote.origin}/replay/${room.id}?tools`);
   await server.wait(download);
-  await remote.close();
+  await phone.close();
 
   server.probe.mockResolvedValue('unreachable');
   await server.clock.until('the outage', () => server.tunnel.status.state === 'failed');
@@ -90,7 +83,6 @@ test("a teacher shares from a lesson's empty lobby, a student joins there, and t
   await button(page, 'Stop and disconnect').click();
   await second.ended();
   expect(server.tunnel.status.state).toBe('off');
-  expect(local.errors).toEqual([]);
 });
 
 test("free play's empty lobby offers help too, but no sharing to a console on another computer", async () => {

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
 import type { Design } from '../../shared/boards/shop/design.ts';
 import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
 import { PRODUCTS } from '../../shared/boards/shop/trip.ts';
@@ -11,36 +11,34 @@ import type { SteppedStage } from '../support/browser-stepped.ts';
 /** A class in the shop: the console, the wall and one phone in group A are pages, and the other students sockets. */
 export async function openShop(stage: SteppedStage, size: number) {
   const opened = await stage.open({ ...setupForm(SHOP_SETUP, size), overflow: 'share' });
-  onTestFinished(() => opened.close());
   const phone = await opened.student('Ada', {
     ...PHONE,
     viewport: { width: 390, height: 664 },
     hasTouch: true,
   });
-  const joining = Array.from({ length: size - 1 }, () => join(opened.origin, opened.room.code));
-  const others = await stage.clock.during('the class to join', Promise.all(joining));
+  const others = await stage.clock.together(() =>
+    Promise.all(Array.from({ length: size - 1 }, () => join(opened.origin, opened.room.code))),
+  );
   const laptop = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
   const [console, wall] = [await opened.page(opened.room.consoleUrl, laptop), await opened.wall()];
 
   /** Each of the others sends the request that is made for their place and their view. */
   async function othersSend(phase: string, requestOf: (place: number, view) => object): Promise<void> {
-    await stage.until(phase, () =>
-      others.every(({ line }) => line.all('own-round').at(-1)?.round.phase === phase),
-    );
-    for (const [place, { line }] of others.entries()) {
-      const { act, round } = line.all('own-round').at(-1);
-      const reply = line.request('round-request', {
-        act,
-        round: round.number,
-        request: requestOf(place, round.content),
-      });
-      expect(await stage.clock.during('a request', reply)).toEqual({ ok: true });
-      if (place % Math.ceil(size / 15) === 0) await stage.clock.pass(100);
-    }
+    await expect
+      .poll(() => others.every(({ line }) => line.all('own-round').at(-1)?.round.phase === phase))
+      .toBe(true);
+    await stage.clock.together(async () => {
+      for (const [place, { line }] of others.entries()) {
+        const { act, round } = line.all('own-round').at(-1);
+        const request = requestOf(place, round.content);
+        expect(await line.request('round-request', { act, round: round.number, request })).toEqual({
+          ok: true,
+        });
+      }
+    });
   }
 
   return {
-    opened,
     phone,
     console,
     wall,
@@ -60,11 +58,7 @@ export async function openShop(stage: SteppedStage, size: number) {
           attempt: 1,
         }));
     },
-    /** Waits until the button can be pressed, while server time passes. */
-    async press(page: Page, name: string | RegExp): Promise<void> {
-      const button = page.getByRole('button', { name, exact: true, disabled: false }).last();
-      await button.waitFor();
-      await button.click();
-    },
+    press: (page: Page, name: string | RegExp) =>
+      page.getByRole('button', { name, exact: true, disabled: false }).last().click(),
   };
 }

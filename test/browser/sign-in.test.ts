@@ -31,7 +31,6 @@ describe('a server with an instructor password', () => {
     await page.getByLabel('Instructor password').press('Escape');
     await page.getByRole('button', { name: 'Try again' }).waitFor();
     await expectNow(page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
-    await opened.close();
   });
 
   test('signing out offers to forget the private links', async () => {
@@ -53,13 +52,12 @@ describe('a server with an instructor password', () => {
     }
     await page.goto(`${opened.origin}/console/${code}`);
     await page.getByRole('button', { name: 'Recover the private link' }).waitFor();
-    await opened.close();
   });
 
   test('a student replays their own class without a password, and a stranger cannot', async () => {
     const opened = await open();
     const { id, code } = opened.room;
-    const { token, line } = await stage.clock.during('a student to join', join(opened.origin, code));
+    const { token, line } = await join(opened.origin, code);
     line.close();
     const student = await opened.page(`/recordings?class=${id}`, DESKTOP, (context) =>
       context.addInitScript(
@@ -72,7 +70,6 @@ describe('a server with an instructor password', () => {
     const stranger = await opened.page(`/replay/${id}`, DESKTOP);
     await stranger.getByLabel('Instructor password').press('Escape');
     await stranger.getByText('only for its own students').waitFor();
-    await opened.close();
   });
 
   test('a teacher without the private link signs in and gets the console back', async () => {
@@ -83,6 +80,5 @@ describe('a server with an instructor password', () => {
     await signIn(page);
     await page.getByRole('button', { name: 'All controls' }).waitFor();
     await expectNow(page.getByRole('button', { name: 'Recover the private link' }).count()).toBe(0);
-    await opened.close();
   });
 });

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -8,17 +8,8 @@ import { EXAMPLE } from '../teaching/example.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
 const stage = new Stage();
-const errors: string[] = [];
-
-afterEach(async () => {
-  for (const context of stage.browser.contexts()) await context.close();
-  expect(errors.splice(0)).toEqual([]);
-});
-
 async function open(address: string): Promise<Page> {
-  const context = await stage.browser.newContext({ ...PHONE, viewport: { width: 390, height: 664 } });
-  context.on('weberror', (error) => errors.push(error.error().message));
-  const page = await context.newPage();
+  const page = await stage.newPage({ ...PHONE, viewport: { width: 390, height: 664 } });
   await page.goto(`http://127.0.0.1:${stage.server.port}${address}`);
   return page;
 }

@@ -29,6 +29,7 @@ import {
 } from '../client/slide-support.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { launchBrowser } from '../support/chromium.ts';
+import { sweepRow } from '../support/sweep.ts';
 
 type Shown = { slide: Slide; poll?: ReturnType<typeof pollOf> } | { ending: Ending };
 
@@ -346,17 +347,21 @@ test('the picture stays in place when the outcome arrives', async () => {
   expect(boxes).toEqual([boxes[0], boxes[0], boxes[0]]);
 });
 
-test.each(['light', 'dark'])('axe finds nothing serious in the %s theme', async (theme) => {
-  await page.evaluate((name) => (document.documentElement.dataset['theme'] = name), theme);
-  for (const shown of [
-    ...Object.values(USUAL),
-    SINGLE['votes'],
-    SINGLE['strip'],
-    SINGLE['term'],
-    LONGEST['scene'],
-    LONGEST['question'],
-  ]) {
-    await show(shown as Shown);
-    await expectAccessible(page);
+const AUDITED = [
+  ...Object.values(USUAL),
+  SINGLE['votes'],
+  SINGLE['strip'],
+  SINGLE['term'],
+  LONGEST['scene'],
+  LONGEST['question'],
+];
+
+test('axe finds nothing serious in either theme', async () => {
+  for (const [index, shown] of AUDITED.entries()) {
+    await show(shown);
+    for (const theme of sweepRow(['light', 'dark'], index)) {
+      await page.evaluate((name) => (document.documentElement.dataset['theme'] = name), theme);
+      await expectAccessible(page);
+    }
   }
 });

@@ -15,21 +15,10 @@ const LAPTOP: BrowserContextOptions = { viewport: { width: 1366, height: 768 }, 
 
 const stage = new SteppedStage();
 let site: StaticHost;
-const errors: string[] = [];
 
 beforeAll(async () => void (site = await hostExportedSite()));
 afterAll(() => site.close());
-afterEach(async () => {
-  for (const context of stage.browser.contexts()) await context.close();
-  expect([...errors.splice(0), ...site.missing.splice(0)]).toEqual([]);
-});
-
-async function newPage(options: BrowserContextOptions): Promise<Page> {
-  const context = await stage.browser.newContext(options);
-  context.on('weberror', (error) => errors.push(error.error().message));
-  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
-  return context.newPage();
-}
+afterEach(() => expect(site.missing.splice(0)).toEqual([]));
 
 const wall = (page: Page) => page.getByRole('region', { name: 'Wall' });
 const waitedFor = (page: Page) => page.locator('iframe.waited-for:visible').first();
@@ -55,7 +44,7 @@ async function play(page: Page, isDone: () => Promise<boolean>): Promise<void> {
 }
 
 test('homework embedded from the exported site survives a reload in mid-step, and reaches the teacher', async () => {
-  const page = await newPage(PHONE);
+  const page = await stage.newPage(PHONE);
   const course = `http://127.0.0.1:${site.port}/course`;
   const frame = `<iframe src="${site.url}solo.html?homework&lesson=${LESSON}" width="370" height="800"></iframe>`;
   await page.route(course, (route) =>
@@ -94,7 +83,7 @@ test('homework embedded from the exported site survives a reload in mid-step, an
 });
 
 test('a second tab waits until it is asked to take over, and then has the same step', async () => {
-  const first = await newPage(LAPTOP);
+  const first = await stage.newPage(LAPTOP);
   await first.goto(`${site.url}solo.html?lesson=${LESSON}`);
   await play(first, async () => (await waitedFor(first).count()) > 0);
   const card = await turn(first).innerText();
@@ -118,7 +107,7 @@ test.each([
     `IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }`,
   ],
 ])('a browser that says "%s" still plays the lesson', async (message, script) => {
-  const page = await newPage(PHONE);
+  const page = await stage.newPage(PHONE);
   await page.addInitScript(script);
   await page.goto(`${site.url}solo.html?homework&lesson=${LESSON}`);
   await page.getByRole('alert').filter({ hasText: message }).waitFor();
@@ -128,7 +117,7 @@ test.each([
 });
 
 test('free play on the product’s server shows a split brain and its replay, and leaves nothing there', async () => {
-  const page = await newPage(LAPTOP);
+  const page = await stage.newPage(LAPTOP);
   const origin = `http://127.0.0.1:${stage.server.port}`;
   const stored = readdirSync(stage.server.dataDir, { recursive: true });
   const asked: string[] = [];
@@ -163,7 +152,7 @@ test('free play on the product’s server shows a split brain and its replay, an
 });
 
 test('a file that needs too much work is refused in one tab, by a nested worker, and in the editor', async () => {
-  const page = await newPage(LAPTOP);
+  const page = await stage.newPage(LAPTOP);
   const workers: string[] = [];
   page.on('worker', (worker) => workers.push(worker.url()));
   const problem = 'needs more computation than the limit allows';

@@ -9,8 +9,11 @@ const stage = new SteppedStage();
 
 test('a visitor on a small phone sees a split brain, finds a lesson and previews it', async () => {
   const opened = await stage.open({ system: 'single-copy', nodes: 2 }, 'classroom.test');
-  onTestFinished(() => opened.close());
-  const page = await opened.page('/', { viewport: { width: 320, height: 568 }, colorScheme: 'dark' });
+  const page = await opened.page('/', {
+    viewport: { width: 320, height: 568 },
+    colorScheme: 'dark',
+    reducedMotion: 'no-preference',
+  });
   const width = () => page.evaluate(() => document.documentElement.scrollWidth);
 
   await page.getByText('cells are promised to two people.').waitFor();
@@ -35,12 +38,10 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await page.emulateMedia({ media: 'print' });
   await expect.poll(() => page.getByRole('button').count()).toBe(0);
   await answer.waitFor();
-  expect(opened.errors).toEqual([]);
 });
 
 test('a laptop’s first screen has one main action, the course and every other way in', async () => {
-  const page = await stage.browser.newPage({ viewport: { width: 1366, height: 768 } });
-  onTestFinished(() => page.close());
+  const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
   await page.goto(`http://127.0.0.1:${stage.server.port}/`);
   await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
   await page.getByRole('button', { name: 'The live class: Teach' }).waitFor();
@@ -57,11 +58,8 @@ test('a laptop’s first screen has one main action, the course and every other 
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {
   const host = await hostExportedSite();
-  const page = await stage.browser.newPage({ reducedMotion: 'reduce' });
-  onTestFinished(async () => {
-    await page.close();
-    host.close();
-  });
+  const page = await stage.newPage({ reducedMotion: 'reduce' });
+  onTestFinished(() => host.close());
   await page.goto(host.url);
   await page.getByRole('heading', { name: 'Joining and teaching need a server' }).waitFor();
   const preview = page.getByRole('link', { name: 'A database with a single copy: Preview' });

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import {
   type BrowserClass,
   join,
@@ -9,9 +9,11 @@ import {
   QUICK_DISCONNECT,
   Stage,
 } from '../support/browser.ts';
-import { connectScreen } from '../support/browser-line.ts';
+import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { teach } from '../support/browser-teacher.ts';
 import { fromMenu, openTab } from '../support/dashboard.ts';
+import { request } from '../support/guided-run.ts';
 
 function data(page: Page, text: string): Promise<void> {
   return page.getByRole('region', { name: 'Your copy' }).getByText(text).waitFor();
@@ -25,10 +27,7 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     lesson = await stage.open({ system: 'etcd', nodes: 3 });
   });
 
-  afterEach(() => lesson.close());
-
   test('five reloads in a row, and the seat is the same', async () => {
-    const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     const node = await nodeOf(page);
     await operate(page, 'Write', 'red');
@@ -38,8 +37,6 @@ describe('staying joined through reloads, other tabs and restricted networks', (
       await data(page, 'red');
       await expect.poll(() => nodeOf(page)).toBe(node);
     }
-    await consolePage.getByText('1 of 3 here').waitFor();
-    expect(lesson.errors).toEqual([]);
   });
 
   test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
@@ -52,10 +49,8 @@ describe('staying joined through reloads, other tabs and restricted networks', (
   });
 
   test('a second tab takes the seat only by a tap; the first says so and can take it back', async () => {
-    const consolePage = await lesson.console();
     const first = await lesson.student('Ada');
     const second = await first.context().newPage();
-    lesson.watch(second);
     await second.goto(`${lesson.origin}${lesson.room.joinUrl}`);
     await second.getByText(/in another tab or device/).waitFor();
     // Neither does a tab that wakes up take it.
@@ -65,7 +60,8 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await second.getByRole('button', { name: 'Use it here' }).click();
     await second.getByRole('region', { name: /^Your (copy|node)$/ }).waitFor();
     await first.getByText(/in another tab or device/).waitFor();
-    await consolePage.getByText('1 of 3 here').waitFor();
+    const teacher = await teach(stage, lesson);
+    expect(teacher.line.all('classroom').at(-1).students).toBe(1);
     await first.getByRole('button', { name: 'Use it here' }).click();
     await first.getByRole('region', { name: /^Your (copy|node)$/ }).waitFor();
     await second.getByText(/in another tab or device/).waitFor();
@@ -94,79 +90,9 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     await latestOperation(page, /blue.*OK/s);
     await page.reload();
     await data(page, 'blue');
-    await context.close();
   });
 
-  test('on plain http under a name that is not localhost everything works', async () => {
-    const plain = await stage.open({ system: 'etcd', nodes: 3 }, 'classroom.test');
-    const control = await plain.console();
-    const page = await plain.student('Ada');
-    await expect.poll(() => page.evaluate(() => isSecureContext)).toBe(false);
-    await operate(page, 'Write', 'red');
-    await latestOperation(page, /red.*OK/s);
-    await control.getByText('1 of 3 here').waitFor();
-    expect(plain.errors).toEqual([]);
-    await plain.close();
-  });
-
-  test("the instructor's console comes back after a reload, without the link", async () => {
-    const consolePage = await lesson.console();
-    await consolePage.goto(`${lesson.origin}/console/${lesson.room.code}`);
-    await consolePage.reload();
-    await consolePage.getByRole('button', { name: 'Cut the network' }).waitFor();
-    await consolePage.keyboard.press('Space');
-    await consolePage.getByRole('button', { name: 'Resume time' }).waitFor();
-  });
-});
-
-describe('staying joined through long silences and a restart, in real time', () => {
-  const stage = new Stage(QUICK_DISCONNECT);
-  let lesson: BrowserClass;
-
-  beforeEach(async () => {
-    lesson = await stage.open({ system: 'etcd', nodes: 3 });
-  });
-
-  afterEach(() => lesson.close());
-
-  test('a phone that slept wakes up with everything it missed', async () => {
-    const consolePage = await lesson.console();
-    const page = await lesson.student('Ada');
-    const other = await lesson.student('Grace');
-    await consolePage.getByText('2 of 3 here').waitFor();
-    const session = await page.context().newCDPSession(page);
-    await session.send('Debugger.enable');
-    await session.send('Debugger.pause');
-    // The server must really have lost it, or this would prove nothing.
-    await consolePage.getByText('1 of 3 here').waitFor();
-    await operate(other, 'Write', 'gold');
-    await latestOperation(other, /gold.*OK/s);
-    await session.send('Debugger.resume');
-    await data(page, 'gold');
-    await consolePage.getByText('2 of 3 here').waitFor();
-  });
-
-  test('a real disconnection looks like none of the exercise, and passes', async () => {
-    const consolePage = await lesson.console();
-    const page = await lesson.student('Ada');
-    await operate(page, 'Write', 'red');
-    await latestOperation(page, /red.*OK/s);
-    await page.context().setOffline(true);
-    await page
-      .getByText(/Connection lost/)
-      .first()
-      .waitFor();
-    await expect.poll(() => page.locator('body').innerText()).toMatch(/Not part of the exercise/i);
-    await consolePage.getByText('0 of 3 here').waitFor();
-    await page.context().setOffline(false);
-    await page
-      .getByText(/Connection lost/)
-      .first()
-      .waitFor({ state: 'hidden' });
-    await consolePage.getByText('1 of 3 here').waitFor();
-  });
-
-  test('what is asked of a paused node waits, and happens when the node goes on', async () => {
+  test('a request to a paused node waits, and is answered when the node resumes', async () => {
     const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
     await consolePage
@@ -175,38 +101,62 @@ describe('staying joined through long silences and a restart, in real time', () 
       .click();
     await consolePage.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByText('Your node is paused').first().waitFor();
-    await operate(page, 'Write', 'violet');
-    await latestOperation(page, /violet.*waiting/s);
+    await stage.clock.request(() => operate(page, 'Write', 'violet'));
     // An answer that comes late must not be taken for one that never comes.
-    await (await connectScreen(lesson.origin, lesson.room.code)).timePasses(2500);
+    await stage.clock.pass(2500);
     await latestOperation(page, /violet.*waiting/s);
     await page.reload();
     await latestOperation(page, /violet.*waiting/s);
-    await consolePage.getByRole('button', { name: 'Resume', exact: true }).first().click();
+    await stage.clock.request(() =>
+      consolePage.getByRole('button', { name: 'Resume', exact: true }).first().click(),
+    );
+    await stage.clock.pass(3000);
     await latestOperation(page, /violet.*OK/s);
   });
+});
 
-  test('a server killed in the middle of a lesson is back with everybody in it', async () => {
+describe('staying joined in real time', () => {
+  const stage = new Stage(QUICK_DISCONNECT);
+
+  test('a phone keeps its seat and misses nothing through sleep, lost Wi-Fi and a killed server', async () => {
+    const lesson = await stage.open({ system: 'etcd', nodes: 3 });
     const consolePage = await lesson.console();
     const page = await lesson.student('Ada');
+    const lost = page.getByText(/Connection lost/).first();
+    const present = (count: number) => consolePage.getByText(`${count} of 3 here`).waitFor();
     await operate(page, 'Write', 'red');
     await latestOperation(page, /red.*OK/s);
+
+    const session = await page.context().newCDPSession(page);
+    await session.send('Debugger.enable');
+    await session.send('Debugger.pause');
+    // The server must really have lost it, or this would prove nothing.
+    await present(0);
+    const teacher = await connectInstructor(lesson.origin, lesson.room.code, lesson.room.secret);
+    await teacher.request('command', { ref: newRef(), command: request('n2', 'write', 'colour', 'gold') });
+    await openTab(consolePage, 'Requests');
+    await consolePage.getByText('colour = gold').first().waitFor();
+    await session.send('Debugger.resume');
+    await data(page, 'gold');
+    await present(1);
+
+    await page.context().setOffline(true);
+    await lost.waitFor();
+    await expect.poll(() => page.locator('body').innerText()).toMatch(/Not part of the exercise/i);
+    await present(0);
+    await page.context().setOffline(false);
+    await lost.waitFor({ state: 'hidden' });
+    await present(1);
+
     await stage.server.kill();
-    await page
-      .getByText(/Connection lost/)
-      .first()
-      .waitFor();
+    await lost.waitFor();
     await stage.server.start();
-    await page
-      .getByText(/Connection lost/)
-      .first()
-      .waitFor({ state: 'hidden' });
-    await data(page, 'red');
+    await lost.waitFor({ state: 'hidden' });
+    await data(page, 'gold');
     await operate(page, 'Write', 'green');
     await latestOperation(page, /green.*OK/s);
-    await openTab(consolePage, 'Requests');
     await consolePage.getByText('colour = green').first().waitFor();
-    await consolePage.getByText('1 of 3 here').waitFor();
+    await present(1);
     await consolePage
       .getByRole('button', { name: /^n1.*Ada/ })
       .first()

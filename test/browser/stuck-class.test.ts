@@ -42,7 +42,5 @@ describe('a class that cannot go on', () => {
     await latestOperation(phone, /red.*OK/s);
     await consolePage.getByText('1 of 3 here').waitFor();
     await wall.getByRole('heading', { name: 'Everybody can write.' }).waitFor();
-    expect(lesson.errors).toEqual([]);
-    await lesson.close();
   });
 });

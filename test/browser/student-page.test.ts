@@ -47,7 +47,6 @@ describe('the student’s page', () => {
     expect(scripts.filter((name) => name.startsWith('/assets/')).length).toBeLessThan(10);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
     expect(sum).toBeLessThan(SCRIPTS_MAX);
-    await lesson.close();
   });
 
   test('is little larger for the shop', async () => {
@@ -57,7 +56,6 @@ describe('the student’s page', () => {
     const sum = (await scriptsOf(student)).reduce((all, name) => all + bytesOf(name), 0);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
     expect(sum).toBeLessThan(SHOP_SCRIPTS_MAX);
-    await shop.close();
   });
 
   test('has one small file for each language', () => {
@@ -74,12 +72,11 @@ describe('the student’s page', () => {
   });
 
   test('leads to other pages by loading them, and they lead back', async () => {
-    const page = await stage.browser.newPage();
+    const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/j`);
     await page.getByRole('link', { name: 'Quorum Call' }).first().click();
     await page.getByRole('heading', { name: 'Give a lesson' }).waitFor();
     await page.goBack();
     await page.getByRole('button', { name: 'Join' }).waitFor();
-    await page.close();
   });
 });

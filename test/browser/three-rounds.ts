@@ -3,6 +3,9 @@ import { positionOf } from '../../shared/boards/canvas/picture.ts';
 import { stencilCells } from '../../shared/boards/canvas/stencils.ts';
 import type { LiveClass } from './live-class.ts';
 
+/** Longer than a stroke waits for etcd's answer. */
+const TIMEOUT_MS = 8000;
+
 /** Called whenever the class has reached a screen that is worth checking. */
 export type Checkpoint = (name: string) => Promise<void>;
 
@@ -14,7 +17,6 @@ export async function playThreeRounds(live: LiveClass, reached: Checkpoint): Pro
   await splitBrain(live, reached);
   await merge(live, reached);
   await compare(live, reached);
-  expect(live.opened.errors).toEqual([]);
 }
 
 async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
@@ -63,8 +65,9 @@ async function predictCutAndPaint(
     .filter(({ cell, row, column }) => heart.includes(cell) && offered.includes(`${row + 1},${column + 1}`))
     .slice(0, 2);
   for (const { row, column } of contested)
-    await phone.getByRole('button', { name: live.text(`Row ${row + 1}, column ${column + 1}:`) }).dblclick();
-  await stage.clock.pass(500);
+    await stage.clock.request(() =>
+      phone.getByRole('button', { name: live.text(`Row ${row + 1}, column ${column + 1}:`) }).dblclick(),
+    );
   await live.othersPaint(contested.map(({ cell }) => cell));
 }
 
@@ -74,9 +77,10 @@ async function loseTheQuorum(live: LiveClass, reached: Checkpoint): Promise<void
   await predictCutAndPaint(live, reached, 1);
   await live.heading(wall, 'B can paint. A cannot.');
   await reached('partition 1');
+  await live.stage.clock.pass(TIMEOUT_MS);
   await live.shows(phone, '2 strokes got an error');
   await wall.locator('[data-totals=A] [data-total=waiting]').waitFor({ state: 'detached' });
-  await live.press('Heal the network');
+  await live.heal();
   await live.press('Reveal');
   await live.heading(phone, 'The system turned away your 2 strokes.');
   await live.shows(phone, 'You predicted it.');
@@ -96,20 +100,23 @@ async function dropOut(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.heading(wall, 'How many nodes can we switch off?');
   const nodes = Number(await wall.getByRole('meter').getAttribute('aria-valuemax'));
   const spare = nodes - Math.floor(nodes / 2) - 1;
-  const switches = students.slice(0, spare).map(({ line }) => line.request('switch-node', { isOn: false }));
-  await stage.clock.during('the switches', Promise.all(switches));
+  const switches = await stage.clock.together(() =>
+    Promise.all(students.slice(0, spare).map(({ line }) => line.request('switch-node', { isOn: false }))),
+  );
   for (let off = switches.length; off < spare; off++) {
     await live.press('Switch a bot off');
     await wall.locator(`[role=meter][aria-valuenow="${nodes - off - 1}"]`).waitFor();
   }
+  await stage.clock.pass(4000);
   await live.heading(wall, `${spare} nodes are off. Painting goes on.`);
-  await stage.clock.pass(3000);
   await reached('just enough nodes');
-  await live.button(phone, 'Switch my node off').dblclick();
+  await stage.clock.request(() => live.button(phone, 'Switch my node off').dblclick());
+  await stage.clock.pass(3000);
   await live.heading(wall, 'Painting has stopped.');
   await live.heading(phone, 'Your node is switched off');
   await reached('too few nodes');
   await live.tap(live.button(phone, 'Switch my node on'));
+  await stage.clock.pass(5000);
   await live.heading(wall, 'Painting goes on.');
 }
 
@@ -119,7 +126,7 @@ async function splitBrain(live: LiveClass, reached: Checkpoint): Promise<void> {
   await predictCutAndPaint(live, reached, 2, () => live.console.keyboard.press('c'));
   await live.heading(wall, 'cells are promised to two');
   await reached('partition 2');
-  await teacher.tapCut();
+  await live.heal(() => teacher.tapCut());
   await live.press('Reveal');
   await Promise.all([phone.reload(), wall.reload()]);
   await live.heading(phone, 'You were promised 2 cells. You lost 2.');
@@ -135,8 +142,8 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.heading(wall, 'neither stroke saw the other');
   await reached('partition 3');
   // Long enough for strokes to time out when the comparison replays this round on etcd.
-  await stage.clock.pass(8000);
-  await live.press('Heal the network');
+  await stage.clock.pass(TIMEOUT_MS);
+  await live.heal();
   await live.press('Reveal');
   await live.heading(phone, 'Somebody else owns 2 too.');
   await live.heading(wall, 'versions were kept');
@@ -145,14 +152,14 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.heading(phone, 'own this cell');
   await reached('rivals');
   await live.tap(live.button(phone, 'I keep it'));
-  const choices = students.flatMap(({ line }) => {
+  const keepOwn = ({ line }) => {
     const { picture, merge: task, painter } = line.all('painting').at(-1).painting;
     const keep = task?.versions.find((version) => version.endsWith(` ${painter}`));
     return keep === undefined
       ? []
       : line.request('merge-cell', { picture: picture.number, cell: task.cell, keep });
-  });
-  await stage.clock.during('the choices', Promise.all(choices));
+  };
+  await stage.clock.together(() => Promise.all(students.flatMap(keepOwn)));
   await live.heading(phone, 'said “mine”');
   await reached('mine twice');
   await live.press('Vote on a rule');

@@ -77,7 +77,5 @@ describe('a class of version 0.1 that is open while the server is updated', () =
       performance.getEntriesByType('resource').map(({ name }) => name),
     );
     expect(loaded.some((name) => name.includes(`/engines/${ENGINE}.js`))).toBe(ENGINE !== ENGINE_NUMBER);
-    expect(lesson.errors).toEqual([]);
-    await lesson.close();
   });
 });

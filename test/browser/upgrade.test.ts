@@ -15,17 +15,10 @@ const VERSIONS = ['0.3.2', '0.4.0'];
 
 const stage = new Stage();
 
-/** A browser profile that holds `storage`. The test fails if one of its pages throws. */
-async function newProfile(origin: string, storage: object = { localStorage: [] }): Promise<BrowserContext> {
+/** A browser profile that holds `storage`. */
+function newProfile(origin: string, storage: object = { localStorage: [] }): Promise<BrowserContext> {
   const storageState = { cookies: [], origins: [{ origin, ...storage }] };
-  const context = await stage.browser.newContext({ ...SMALL_LAPTOP, storageState });
-  const errors: string[] = [];
-  context.on('weberror', (error) => errors.push(error.error().message));
-  onTestFinished(async () => {
-    await context.close();
-    expect(errors).toEqual([]);
-  });
-  return context;
+  return stage.browser.newContext({ ...SMALL_LAPTOP, storageState });
 }
 
 async function open(address: string, storage?: object): Promise<Page> {

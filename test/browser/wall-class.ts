@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
 import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
 import { readyForm } from '../../shared/round/ready-form.ts';
@@ -27,11 +27,9 @@ export class WallClass {
       ...readyForm({ system, workload: 'canvas' }, names.length),
       overflow: 'share',
     });
-    onTestFinished(() => opened.close());
     const { code, secret } = opened.room;
-    const teacher = await stage.clock.during('the teacher', connectInstructor(opened.origin, code, secret));
-    const students = await stage.clock.during(
-      'the class to join',
+    const teacher = await connectInstructor(opened.origin, code, secret);
+    const students = await stage.clock.together(() =>
       Promise.all(names.map((name) => join(opened.origin, code, name))),
     );
     return new WallClass(stage, opened, teacher, students, await opened.wall('no-preference'));
@@ -42,9 +40,9 @@ export class WallClass {
   }
 
   async send(event: string, payload: object): Promise<void> {
-    const reply = await this.stage.clock.during(event, this.teacher.raw(event, payload));
+    const reply = await this.teacher.raw(event, payload);
     expect(reply).toMatchObject({ ok: true });
-    await this.stage.clock.pass(300);
+    await this.stage.clock.settled();
   }
 
   cue(cue: object): Promise<void> {
@@ -54,7 +52,7 @@ export class WallClass {
   async move(move: string): Promise<void> {
     const before = this.round;
     await this.cue({ kind: 'canvas', move, picture: before.picture.number });
-    await this.stage.until('the round to change', () => this.round !== before);
+    await this.stage.clock.until('the round to change', () => this.round !== before);
   }
 
   command(command: object): Promise<void> {
@@ -63,16 +61,15 @@ export class WallClass {
 
   async cut(command: object = CUT): Promise<void> {
     await this.command(command);
-    await this.stage.until('painting to open', () => this.round.phase === 'paint');
+    await this.stage.clock.until('painting to open', () => this.round.phase === 'paint');
   }
 
   /** The students vote for these choices in turn. */
   async vote(...choices: number[]): Promise<void> {
     const question = this.teacher.all('question').at(-1).question.number;
-    const votes = this.students.map(({ line }, i) =>
-      line.request('answer', { question, choice: choices[i % choices.length] }),
-    );
-    await this.stage.clock.during('the votes', Promise.all(votes));
+    const vote = ({ line }: Seated, i: number) =>
+      line.request('answer', { question, choice: choices[i % choices.length] });
+    await this.stage.clock.together(() => Promise.all(this.students.map(vote)));
   }
 
   /** Every student taps so many times, on cells of their stencil that their side has not tapped yet. */
@@ -82,16 +79,16 @@ export class WallClass {
       ['A', 'B'].map((group) => [group, stencilCells(stencilOf(group), picture.size)]),
     );
     this.#strokeGroups = [];
-    for (let tap = 0; tap < taps; tap++)
-      for (const [i, { line }] of this.students.entries()) {
+    const paintOnce = async () => {
+      for (const { line } of this.students) {
         const { group } = line.all('class').at(-1);
         const cells = left[group];
         const [cell] = cells.splice(randomBelow(randomAt(3, this.#draws++), Math.max(1, cells.length)), 1);
         if (cell !== undefined && (await line.request('paint', { picture: picture.number, cell })).ok)
           this.#strokeGroups.push(group);
-        if (i % 10 === 0) await this.stage.clock.pass(100);
       }
-    await this.stage.clock.pass(500);
+    };
+    for (let tap = 0; tap < taps; tap++) await this.stage.clock.together(paintOnce);
   }
 
   paintedBy(group: string): number {

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
 
 export function nextButton(consolePage: Page): Locator {
   return consolePage.getByRole('group', { name: 'Lesson controls' }).getByRole('button').last();
@@ -18,4 +19,9 @@ export function pressNextUnless(consolePage: Page, stopAt: readonly RegExp[]): P
     }
     return label;
   }, stopAt);
+}
+
+/** Presses Next, which has bots play the cards, until it has the label. */
+export async function pressNextUntil(consolePage: Page, label: RegExp): Promise<void> {
+  await expect.poll(() => pressNextUnless(consolePage, [label]), { interval: 100 }).toMatch(label);
 }

@@ -4,14 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect } from 'vitest';
-import type { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
+import { afterAll, beforeAll } from 'vitest';
 import type { Seated } from './browser-line.ts';
-import { launchBrowser, limitFrameRate } from './chromium.ts';
+import { BrowserSession } from './browser-session.ts';
 import { showAllControls } from './dashboard.ts';
 
-/** How long a test waits for a page, in real time. Only a failing test reaches it. */
-export const WAIT_TIMEOUT_MS = 90_000;
 /** The seed of every simulation that does not bring its own. */
 export const SEED = 7;
 
@@ -21,12 +18,6 @@ export interface TestServer {
   start(): Promise<void>;
   stop(): Promise<void>;
 }
-
-/** The ports of servers that a test has killed or stopped. */
-const interruptedPorts = new Set<number>();
-/** Chromium's errors for a request whose server ends. Which one it reports depends on how far the request had come. */
-const LOST_CONNECTION =
-  /net::ERR_(CONNECTION_(ABORTED|CLOSED|RESET)|SOCKET_NOT_CONNECTED|EMPTY_RESPONSE|CONTENT_LENGTH_MISMATCH|INCOMPLETE_CHUNKED_ENCODING)/;
 
 /** A real server process, started as `npm start` starts it. */
 export class ServerProcess implements TestServer {
@@ -88,7 +79,7 @@ export class ServerProcess implements TestServer {
     const child = this.#process;
     if (child === null || child.exitCode !== null) return;
     const gone = once(child, 'exit');
-    interruptedPorts.add(this.#port);
+
     child.kill(signal);
     await gone;
     this.#process = null;
@@ -99,29 +90,14 @@ export class ServerProcess implements TestServer {
 export const QUICK_DISCONNECT = { PING_INTERVAL_MS: '1000', PING_TIMEOUT_MS: '3000' };
 
 /** A server and a browser that start before the first test of a file or suite, and stop after the last. */
-export abstract class BaseStage<Server extends TestServer> {
+export abstract class BaseStage<Server extends TestServer> extends BrowserSession {
   readonly server: Server;
-  #browser: Browser | null = null;
 
-  constructor(server: Server) {
+  constructor(server: Server, browserArgs: readonly string[] = []) {
+    super(browserArgs);
     this.server = server;
-    beforeAll(async () => {
-      await this.server.start();
-      this.#browser = await launchBrowser();
-      this.#browser.on('context', (context) => {
-        context.setDefaultTimeout(WAIT_TIMEOUT_MS);
-        void limitFrameRate(context);
-      });
-    });
-    afterAll(async () => {
-      await this.#browser?.close();
-      await this.server.stop();
-    });
-  }
-
-  get browser(): Browser {
-    if (this.#browser === null) throw new Error('the browser is there while tests run, not before');
-    return this.#browser;
+    beforeAll(() => server.start());
+    afterAll(() => server.stop());
   }
 
   /** A classroom that this server has already. */
@@ -173,8 +149,6 @@ export class BrowserClass {
   readonly origin: string;
   readonly room: Room;
   readonly #browser: Browser;
-  readonly #errors: string[] = [];
-  readonly #contexts: BrowserContext[] = [];
 
   constructor(browser: Browser, origin: string, room: Room) {
     this.#browser = browser;
@@ -197,56 +171,18 @@ export class BrowserClass {
     return new BrowserClass(browser, `http://${host}:${server.port}`, (await response.json()) as Room);
   }
 
-  /** Errors that any page wrote to its console, or that it met: there must be none. */
-  get errors(): readonly string[] {
-    return this.#errors;
-  }
-
   /** `prepare` has the first word: before anything is loaded. */
   async page(
     pathname: string,
     options: BrowserContextOptions = PHONE,
     prepare: (context: BrowserContext) => Promise<void> = () => Promise.resolve(),
   ): Promise<Page> {
-    const context = await this.#browser.newContext(options);
-    this.#contexts.push(context);
+    const context = await this.#browser.newContext({ reducedMotion: 'reduce', ...options });
     await prepare(context);
     const page = await context.newPage();
-    this.watch(page);
+
     await page.goto(this.origin + pathname);
     return page;
-  }
-
-  watch(page: Page): void {
-    page.on('pageerror', (error) => this.#errors.push(`${page.url()}: ${error.message}`));
-    page.on('console', (message) => {
-      // A server that is down on purpose cannot be reached: that is not the page's mistake.
-      const isLostServer = /ERR_CONNECTION_REFUSED|ERR_INTERNET_DISCONNECTED|WebSocket connection/.test(
-        message.text(),
-      );
-      // Nor is a polled connection that the server has given up meanwhile: the page opens another one.
-      const isForgotten =
-        /status of 400/.test(message.text()) && /\/socket\.io\//.test(message.location().url);
-      // Phones cache files in the background, and a download may be under way when a test stops its server.
-      const isInterrupted =
-        /ERR_CONNECTION_RESET|ERR_EMPTY_RESPONSE|status of 50[23]/.test(message.text()) &&
-        /\/assets\//.test(message.location().url);
-      const isCutOff =
-        interruptedPorts.has(Number(new URL(this.origin).port)) && LOST_CONNECTION.test(message.text());
-      if (message.type() === 'error' && !isLostServer && !isForgotten && !isInterrupted && !isCutOff) {
-        this.#errors.push(`${page.url()}: ${message.text()}`);
-      }
-    });
-    page.on('request', (request) => {
-      const url = new URL(request.url());
-      const isOurs = url.origin === new URL(this.origin).origin || ['data:', 'blob:'].includes(url.protocol);
-      if (!isOurs) this.#errors.push(`${page.url()} asks ${url.host}`);
-    });
-  }
-
-  /** Closes every page: pages left open would go on drawing beside the next test. */
-  async close(): Promise<void> {
-    for (const context of this.#contexts.splice(0)) await context.close();
   }
 
   /** The dashboard, with all its controls shown. */
@@ -318,15 +254,4 @@ function latest(page: Page): Locator {
 export async function latestOperation(page: Page, text: RegExp): Promise<void> {
   await openNode(page);
   await latest(page).filter({ hasText: text }).waitFor();
-}
-
-/** Reads again until the answer matches: after a heal, replicas catch up one by one. */
-export async function readUntil(clock: SteppedClock, page: Page, text: RegExp): Promise<void> {
-  const answer = async (): Promise<string> => {
-    await operate(page, 'Read');
-    await clock.pass(1000);
-    await latestOperation(page, /read .*OK/s);
-    return (await latest(page).textContent()) ?? '';
-  };
-  await expect.poll(answer).toMatch(text);
 }

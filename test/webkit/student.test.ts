@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
-import { ServerProcess, WAIT_TIMEOUT_MS, type Room } from '../support/browser.ts';
+import { ServerProcess, type Room } from '../support/browser.ts';
+import { WAIT_TIMEOUT_MS } from '../support/browser-session.ts';
 import { WebKit } from './webkit.ts';
 
 /** As narrow as WebKitGTK gets, and as high as the visible part of an iPhone's screen. */

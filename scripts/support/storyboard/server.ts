@@ -1,4 +1,5 @@
 import { mkdtemp, rm } from 'node:fs/promises';
+import type { Server as HttpServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createApp } from '../../../server/app.ts';
@@ -11,6 +12,7 @@ import { SteppedClock } from './stepped-clock.ts';
 
 export type Server = {
   readonly origin: string;
+  readonly http: HttpServer;
   readonly dataDir: string;
   readonly clock: SteppedClock;
   readonly registry: Registry;
@@ -45,6 +47,7 @@ export async function startServer(
   });
   return {
     origin: `http://127.0.0.1:${await app.listen()}`,
+    http: app.http,
     dataDir: folder,
     clock,
     registry: app.registry,

@@ -1,0 +1,96 @@
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import { TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
+import { launchBrowser, limitFrameRate } from './chromium.ts';
+
+/** How long a test waits for a page, in real time. Only a failing test reaches it. */
+export const WAIT_TIMEOUT_MS = 90_000;
+
+/** How Chromium reports a request that failed. */
+const NETWORK_ERROR = /^(Failed to load resource|WebSocket connection to)/;
+const OWN_HOSTS = ['127.0.0.1', 'classroom.test'];
+
+const SKIP_TAP_GUARD = `{
+  const { setTimeout } = window;
+  window.setTimeout = (task, ms, ...args) => setTimeout(task, ms === ${TAP_GUARD_MS} ? 0 : ms, ...args);
+}`;
+
+/**
+ * A browser for the tests of one file or suite. After each test it closes every page, and fails the test if one of them
+ * threw, logged an error, violated the content security policy or asked another host.
+ */
+export class BrowserSession {
+  /** The failed requests of the current test. Only tests about the network assert on them. */
+  readonly networkErrors: string[] = [];
+  readonly #errors: string[] = [];
+  #browser: Browser | null = null;
+  #keepsTapGuard = false;
+
+  constructor(browserArgs: readonly string[] = []) {
+    beforeAll(async () => {
+      this.#browser = await launchBrowser(browserArgs);
+      this.#browser.on('context', (context) => this.#prepare(context));
+    });
+    afterEach(async ({ task }) => {
+      if (task.result?.state === 'fail') for (const page of this.pages) console.error(await describe(page));
+      for (const context of this.browser.contexts()) await context.close();
+      this.#keepsTapGuard = false;
+      this.networkErrors.length = 0;
+      expect(this.takeErrors()).toEqual([]);
+    });
+    afterAll(async () => {
+      const browser = this.#browser;
+      this.#browser = null;
+      await browser?.close();
+    });
+  }
+
+  get browser(): Browser {
+    if (this.#browser === null) throw new Error('the browser is there while tests run, not before');
+    return this.#browser;
+  }
+
+  get pages(): Page[] {
+    return this.#browser?.contexts().flatMap((context) => context.pages()) ?? [];
+  }
+
+  /** A page in a context of its own. Motion is off unless asked for: drawing it in software takes most of a core. */
+  newPage(options: BrowserContextOptions = {}): Promise<Page> {
+    return this.browser.newContext({ reducedMotion: 'reduce', ...options }).then((one) => one.newPage());
+  }
+
+  /** The pages that this test opens from now on ignore taps on what has just appeared, as they do for users. */
+  keepTapGuard(): void {
+    this.#keepsTapGuard = true;
+  }
+
+  /** For a test that provokes errors: returns them, so that they do not fail it. */
+  takeErrors(): string[] {
+    return this.#errors.splice(0);
+  }
+
+  #prepare(context: BrowserContext): void {
+    context.setDefaultTimeout(WAIT_TIMEOUT_MS);
+    void limitFrameRate(context);
+    if (!this.#keepsTapGuard) void context.addInitScript(SKIP_TAP_GUARD);
+    context.on('weberror', (error) => this.#errors.push(`${error.page()?.url()}: ${error.error().message}`));
+    context.on('console', (message) => {
+      if (message.type() !== 'error') return;
+      const list = NETWORK_ERROR.test(message.text()) ? this.networkErrors : this.#errors;
+      list.push(`${message.location().url}: ${message.text()}`);
+    });
+    context.on('request', (request) => {
+      const { protocol, hostname } = new URL(request.url());
+      if (protocol.startsWith('http') && !OWN_HOSTS.includes(hostname))
+        this.#errors.push(`a page asks ${request.url()}`);
+    });
+  }
+}
+
+async function describe(page: Page): Promise<string> {
+  const text = await page
+    .locator('body')
+    .innerText({ timeout: 5000 })
+    .catch(() => 'nothing');
+  return `${page.url()} says: ${text.replace(/\s+/g, ' ')}`;
+}

@@ -1,3 +1,4 @@
+import { zonesIn } from './network/partitions.ts';
 import { canonical } from '../base/json.ts';
 import type { StableInterval } from '../checker/scorecard.ts';
 import type { Entry } from '../engine/command.ts';
@@ -23,7 +24,7 @@ const WRONG_CLOCKS: readonly Entry['command']['kind'][] = ['skew', 'jump'];
 /** When the first fault of a run came, virtual milliseconds; infinite when there was none. */
 export function firstFault(entries: readonly Entry[], intervals: readonly StableInterval[]): number {
   const nodes = Math.max(0, ...intervals.map(({ sides }) => sides.flatMap((side) => side.nodes).length));
-  const broken = intervals.find(({ sides }) => sides.length !== 1 || sides[0]?.nodes.length !== nodes);
+  const broken = intervals.find((interval) => zonesIn(interval)[0]?.length !== nodes);
   const wrong = entries.find(({ command }) => WRONG_CLOCKS.includes(command.kind));
   return Math.min(broken?.from ?? Infinity, wrong?.at ?? Infinity);
 }
@@ -90,9 +91,10 @@ function keysAsked(entries: readonly Entry[]): string[] {
 function periodsOf(intervals: readonly StableInterval[], since: number): Period[] {
   const periods: (Period & { until: number })[] = [];
   let before = '';
-  for (const { from, until, sides: stood } of intervals) {
+  for (const interval of intervals) {
+    const { from, until } = interval;
     if (until <= since) continue;
-    const sides = stood.map(({ nodes }) => nodes);
+    const sides = zonesIn(interval);
     const text = canonical(sides);
     const last = periods.at(-1);
     if (last !== undefined && text === before) last.until = until;

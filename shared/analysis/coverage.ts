@@ -1,7 +1,6 @@
+import { partitionsIn, type PastPartition } from './network/partitions.ts';
 import type { StableInterval } from '../checker/scorecard.ts';
-import type { Cut } from '../checker/story.ts';
 import { isWrite, type OperationKind, type OperationRecord } from '../sim/operation.ts';
-import { cutsOf } from './observation.ts';
 
 /** Why finding nothing wrong with a run proves little. */
 export type CoverageGap = 'no-reads' | 'no-reads-across-partition';
@@ -14,9 +13,9 @@ export function coverageGapOf(
   operations: readonly OperationRecord[],
   intervals: readonly StableInterval[],
 ): CoverageGap | null {
-  const cuts = cutsOf(intervals).filter(({ from, until }) =>
+  const cuts = partitionsIn(intervals).filter(({ from, until }) =>
     operations.some(
-      (one) => isWrite(one) && one.class === 'ok' && one.invoked >= from && one.invoked < (until ?? Infinity),
+      (one) => isWrite(one) && one.class === 'ok' && one.invoked >= from && one.invoked < until,
     ),
   );
   if (!operations.some(({ kind, class: outcome }) => OBSERVING.includes(kind) && outcome === 'ok'))
@@ -27,9 +26,12 @@ export function coverageGapOf(
 }
 
 /** Whether one side tried to read a key after another side had written it. */
-function wasReadAcross({ from, until, sides }: Cut, operations: readonly OperationRecord[]): boolean {
-  const during = operations.filter(({ invoked }) => invoked >= from && invoked <= (until ?? Infinity));
-  return sides.some((side) => {
+function wasReadAcross(
+  { from, until, zones }: PastPartition,
+  operations: readonly OperationRecord[],
+): boolean {
+  const during = operations.filter(({ invoked }) => invoked >= from && invoked <= until);
+  return zones.some((side) => {
     const writtenAt = new Map<string, number>();
     return during.some((operation) => {
       const { node, key, kind, invoked, returned } = operation;

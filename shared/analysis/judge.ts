@@ -1,3 +1,4 @@
+import { partitionsIn, zonesIn } from './network/partitions.ts';
 import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
@@ -19,7 +20,6 @@ import { describeDamage, type Damage } from './damage.ts';
 import { coverageGapOf, type CoverageGap } from './coverage.ts';
 import { idsWith, type Fates } from './fates/model.ts';
 import { fateText } from './fates/words.ts';
-import { cutsOf } from './observation.ts';
 import { planOf } from '../engine/engines.ts';
 import type { Header } from '../engine/header.ts';
 import { judgeableOf, type Judgeable } from '../histories/judgeable.ts';
@@ -209,16 +209,16 @@ function verdictOf(
   consistency: Consistency,
 ): ConsistencyVerdict {
   const operations = dataOperations(run.operations);
-  const judgement = checkParts(parts, consistency, { ...options, cuts: cutsOf(run.intervals) });
+  const judgement = checkParts(parts, consistency, { ...options, cuts: partitionsIn(run.intervals) });
   const { verdict, reason, story = null, witness = [] } = judgement;
   const at = verdict === 'violated' ? timeOf(judgement) : null;
   const named = witness.flatMap((operation) => operations[operation.at]?.id ?? []);
   return { consistency, verdict, reason, at, story, witness: named };
 }
 
-/** Since when all running nodes have been on one side and have held the same; infinite where they do not yet. */
+/** Since when all running nodes have been connected and have held the same; infinite where they do not yet. */
 function settledSince(intervals: readonly StableInterval[]): number {
-  const last = intervals.findLastIndex(({ sides, diverged }) => sides.length > 1 || diverged > 0);
+  const last = intervals.findLastIndex((one) => zonesIn(one).length > 1 || one.diverged > 0);
   return last === -1 ? -Infinity : (intervals[last + 1]?.from ?? Infinity);
 }
 

@@ -1,7 +1,6 @@
 import { canonical, type Json } from '../base/json.ts';
 import { keysOf, lookUp, type Table } from '../base/table.ts';
 import type { ScoredSide, StableInterval } from '../checker/scorecard.ts';
-import type { Cut } from '../checker/story.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Simulation } from '../engine/api.ts';
 import type { Header } from '../engine/header.ts';
@@ -16,20 +15,21 @@ export class Observation {
   #last = '';
 
   /** The cluster as it stands now. Times never go back. */
-  look(at: number, { sides, isSplit, diverged, conflicts }: ClusterStatus): void {
+  look(at: number, { sides, zones, isSplit, diverged, conflicts }: ClusterStatus): void {
     const seen: readonly ScoredSide[] = sides.map((side) => ({
       nodes: side.nodes,
       groups: side.parts,
       acceptsWrites: acceptsWrites(side),
     }));
-    const text = canonical([seen, isSplit, diverged, conflicts]);
+    const partial = zones.length > sides.length ? { zones } : {};
+    const text = canonical([seen, partial, isSplit, diverged, conflicts]);
     const current = this.#intervals.at(-1);
     if (current !== undefined) current.until = at;
     if (text === this.#last) return;
     this.#last = text;
     // A state of zero duration gets no interval.
     if (current !== undefined && current.from === at) this.#intervals.pop();
-    this.#intervals.push({ from: at, until: at, sides: seen, isSplit, diverged, conflicts });
+    this.#intervals.push({ from: at, until: at, sides: seen, ...partial, isSplit, diverged, conflicts });
   }
 
   /** Everything so far, in order. */
@@ -62,21 +62,6 @@ export function observe(
     progress(end === 0 ? 1 : at / end);
   }
   return { simulation: replay.simulation, observation };
-}
-
-/** The times during which there was more than one side, for a story to mention. */
-export function cutsOf(intervals: readonly StableInterval[]): Cut[] {
-  const cuts: { from: number; until: number | null; sides: readonly (readonly string[])[] }[] = [];
-  let last = '';
-  for (const { from, until, sides } of intervals) {
-    const nodes = sides.map((side) => side.nodes);
-    const text = canonical(nodes);
-    const current = cuts.at(-1);
-    if (current !== undefined && text === last && nodes.length > 1) current.until = until;
-    else if (nodes.length > 1) cuts.push({ from, until, sides: nodes });
-    last = text;
-  }
-  return cuts;
 }
 
 /** The values of each key that replicas hold at the end, each value once. */

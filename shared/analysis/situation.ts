@@ -1,4 +1,4 @@
-import { componentsOf, cutLayoutOf } from './network/cuts.ts';
+import { componentsOf, cutLayoutOf, isPartitioned } from './network/cuts.ts';
 import { equal } from '../base/json.ts';
 import { memoizeLast } from '../base/memoize.ts';
 import { keysOf, lookUp, unorderedKeysOf, type Table } from '../base/table.ts';
@@ -45,6 +45,8 @@ export type Headline =
 export type ClusterStatus = {
   readonly headline: Headline;
   readonly sides: readonly SideReport[];
+  /** While links are cut: the running nodes by how the cuts treat them, largest first. Otherwise none. */
+  readonly zones: readonly (readonly NodeId[])[];
   /**
    * More than one side accepts writes: to the same key, where availability is by key. The headline's rule and
    * the scorecard's.
@@ -123,6 +125,10 @@ export function assess(simulation: Simulation): ClusterStatus {
   return {
     headline,
     sides,
+    zones: (isPartitioned(world) ? cutLayoutOf(world).zones : [])
+      .map((nodes) => nodes.filter((node) => views.has(node)))
+      .filter(({ length }) => length > 0)
+      .sort((a, b) => b.length - a.length),
     isSplit: rivals > 1,
     rivals,
     leaders,
@@ -134,17 +140,21 @@ export function assess(simulation: Simulation): ClusterStatus {
 }
 
 export function votesOn(
-  { header, plan }: Simulation,
+  simulation: Simulation,
   members: readonly SideMember[],
   { state }: SideStatus,
 ): Votes | null {
-  const { system, knobs } = plan;
+  const { system } = simulation.plan;
   if (system.family !== 'majority' || system.judgeKey !== undefined) return null;
-  const initial = membersOf(header);
-  const voters = latestVoters(members, system.voters?.(initial, knobs) ?? initial);
-  const here = members.filter(({ node }) => voters.includes(node)).length;
+  const votes = countVotes(simulation, members);
   // A system may count otherwise, as during a change of members.
-  if (2 * here > voters.length === (state === 'no-quorum')) return null;
+  return 2 * votes.here > votes.of === (state === 'no-quorum') ? null : votes;
+}
+
+export function countVotes({ header, plan }: Simulation, members: readonly SideMember[]): Votes {
+  const initial = membersOf(header);
+  const voters = latestVoters(members, plan.system.voters?.(initial, plan.knobs) ?? initial);
+  const here = members.filter(({ node }) => voters.includes(node)).length;
   return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
 }
 

@@ -1,3 +1,4 @@
+import { accountOf } from './network/account.ts';
 import type { Json } from '../base/json.ts';
 import { lookUp } from '../base/table.ts';
 import { isCorrectRefusal } from '../describe/outcome.ts';
@@ -44,11 +45,11 @@ const SHOWN_MAX = 16;
 /** `lost`: the number of lost writes, where it is known. Finding it takes far longer than the rest. */
 export function summarize(simulation: Simulation, lost = countLost(simulation)): ClusterSummary {
   const situation = assess(simulation);
-  const { headline, conflicts, sides } = situation;
+  const { headline, conflicts, sides, rivals } = accountOf(simulation, situation);
   const key = keysOfWorkload(simulation.plan.workload)[0];
   return {
     headline,
-    text: englishText(situation),
+    text: englishText({ ...situation, headline, rivals }),
     conflicts,
     sides: sides.map(({ groups, nodes, state }) => {
       return {

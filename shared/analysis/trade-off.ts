@@ -1,10 +1,10 @@
+import { partitionsIn, type PastPartition } from './network/partitions.ts';
+import { witnessOf, type WitnessRequest } from './review/witness.ts';
 import type { StableInterval } from '../checker/scorecard.ts';
-import type { Cut } from '../checker/story.ts';
 import { failureOf } from '../describe/failure.ts';
 import { dataOperations, isWrite, type OperationRecord } from '../sim/operation.ts';
 import { PATIENT, type RunJudgement } from './judge.ts';
 import { ANSWERS } from './narrative/partition.ts';
-import { cutsOf } from './observation.ts';
 
 export type GuaranteeResult = 'kept' | 'given-up' | 'untested';
 
@@ -19,6 +19,8 @@ export type TradeOff = {
   readonly stale: number;
   readonly lost: number;
   readonly conflicts: number;
+  /** Only if consistency was given up and these three counts are 0: the requests that prove it. */
+  readonly witness?: readonly WitnessRequest[] | undefined;
 };
 
 /** Which of the CAP theorem's choices some runs have shown. */
@@ -35,30 +37,69 @@ const IN_FLIGHT_MS = 1000;
 
 /** Null if the run had no partition, or tested neither guarantee. */
 export function tradeOffOf(run: JudgedRun): TradeOff | null {
-  const { availability, requests, unserved } = serviceOf(run);
+  const { served, unserved, isTested } = serviceOf(run);
+  const [availability, requests] = [resultOf(unserved.length > 0, isTested), served.length + unserved.length];
   const { verdicts, gap, scorecard } = run.judgement;
   const { stale, lost } = scorecard.everybody;
   const conflicts = scorecard.conflicts.opened;
-  const verdict = verdicts.find((one) => one.consistency === 'linearizable')?.verdict;
+  const { verdict, witness = [] } = verdicts.find((one) => one.consistency === 'linearizable') ?? {};
   const consistency = resultOf(
     verdict === 'violated' || stale + lost + conflicts > 0,
     // After a split brain, a clean history is luck.
     verdict === 'ok' && gap === null && scorecard.splitBrain.length === 0,
   );
   if (requests === 0 || (availability === 'untested' && consistency === 'untested')) return null;
-  return { availability, requests, unserved: unserved.length, consistency, stale, lost, conflicts };
+  const proof = verdict === 'violated' &&
+    stale + lost + conflicts === 0 && { witness: witnessOf(witness, run.operations) };
+  return { availability, requests, unserved: unserved.length, consistency, stale, lost, conflicts, ...proof };
 }
 
-/** The requests during a run's partitions, and the IDs of those that were not served. `isExcused`: it does not count. */
-export function serviceOf(
-  run: JudgedRun,
-  isExcused: (id: string) => boolean = () => false,
-): { availability: GuaranteeResult; requests: number; unserved: string[] } {
-  const cuts = cutsOf(run.intervals).map((cut) => serviceDuring(cut, run));
-  const unserved = cuts.flatMap((cut) => cut.unserved).filter((id) => !isExcused(id));
-  const isTested = cuts.some((cut) => cut.hasEverySideWritten);
-  const requests = cuts.reduce((sum, cut) => sum + cut.served, unserved.length);
-  return { availability: resultOf(unserved.length > 0, isTested), requests, unserved };
+/** The requests at running nodes during a run's partitions: the IDs of those that were served, and of the others. */
+export function serviceOf(run: JudgedRun): { served: string[]; unserved: string[]; isTested: boolean } {
+  const partitions = partitionsIn(run.intervals);
+  const [down, failed] = [new Set(run.judgement.down), unservedIn(run)];
+  const counted = dataOperations(run.operations).filter(({ id, kind, invoked, returned }) => {
+    const healedAt = healAfter(invoked, partitions);
+    if (healedAt === null || down.has(id)) return false;
+    return (
+      (returned ?? Infinity) <= healedAt || (healedAt - invoked >= IN_FLIGHT_MS && !PATIENT.includes(kind))
+    );
+  });
+  const served = counted.filter(({ id }) => !failed.has(id));
+  const hasEveryZoneWritten = ({ from, until, zones }: PastPartition): boolean => {
+    const writes = served.filter((one) => isWrite(one) && one.invoked >= from && one.invoked < until);
+    const writers = new Set(writes.map(({ node }) => node));
+    return zones.every((zone) => zone.some((node) => writers.has(node)));
+  };
+  return {
+    served: served.map(({ id }) => id),
+    unserved: counted.flatMap(({ id }) => (failed.has(id) ? id : [])),
+    isTested: partitions.some(hasEveryZoneWritten),
+  };
+}
+
+/** The IDs of all requests that got an error, no answer, a very late one, or one only after they had waited for a heal. */
+export function unservedIn({ operations, intervals, judgement }: JudgedRun): Set<string> {
+  const partitions = partitionsIn(intervals);
+  const late = new Set(judgement.late);
+  const end = intervals.at(-1)?.until ?? 0;
+  const unserved = dataOperations(operations).filter((operation) => {
+    const { id, kind, invoked, returned } = operation;
+    if (late.has(id) || (returned !== null && !isAnswered(operation))) return true;
+    const waitedUntil = returned === null ? end : (healAfter(invoked, partitions) ?? invoked);
+    return (
+      (returned ?? Infinity) > waitedUntil && waitedUntil - invoked >= IN_FLIGHT_MS && !PATIENT.includes(kind)
+    );
+  });
+  return new Set(unserved.map(({ id }) => id));
+}
+
+/** When the network was next whole, however the cuts changed until then. Null if it was whole at that moment. */
+function healAfter(at: number, partitions: readonly PastPartition[]): number | null {
+  let healedAt: number | null = null;
+  for (const { from, until } of partitions)
+    if (healedAt === null ? from <= at && at < until : from === healedAt) healedAt = until;
+  return healedAt;
 }
 
 /** Null unless some run kept one guarantee and gave up the other, and none kept both. */
@@ -73,28 +114,6 @@ export function capEvidenceOf(runs: readonly TradeOff[]): CapEvidence | null {
 export function resultOf(isViolated: boolean, isTested: boolean): GuaranteeResult {
   if (isViolated) return 'given-up';
   return isTested ? 'kept' : 'untested';
-}
-
-function serviceDuring(
-  { from, until, sides }: Cut,
-  { operations, judgement }: JudgedRun,
-): { served: number; unserved: string[]; hasEverySideWritten: boolean } {
-  const end = until ?? Infinity;
-  const down = new Set(judgement.down);
-  const late = new Set(judgement.late);
-  const counted = dataOperations(operations).filter(({ id, kind, invoked, returned }) => {
-    if (invoked < from || invoked >= end || down.has(id)) return false;
-    return (returned ?? Infinity) <= end || (end - invoked >= IN_FLIGHT_MS && !PATIENT.includes(kind));
-  });
-  const isServed = (one: OperationRecord): boolean =>
-    (one.returned ?? Infinity) <= end && !late.has(one.id) && isAnswered(one);
-  const served = counted.filter(isServed);
-  const writers = new Set(served.filter(isWrite).map(({ node }) => node));
-  return {
-    served: served.length,
-    unserved: counted.filter((one) => !isServed(one)).map(({ id }) => id),
-    hasEverySideWritten: sides.every((side) => side.some((node) => writers.has(String(node)))),
-  };
 }
 
 export function isAnswered({ class: outcome, error }: OperationRecord): boolean {

@@ -11,6 +11,8 @@ export type Round<B extends RoundBoardId = RoundBoardId> = {
   readonly phase: Phase;
   /** Bots act at the nodes that have no student. */
   readonly hasBots: boolean;
+  /** A node was down during the warm-up, which can therefore be revealed without a cut. */
+  readonly hadCrash?: boolean | undefined;
   readonly state: Boards[B]['state'];
 };
 
@@ -21,6 +23,7 @@ export const StoredRound: v.GenericSchema<unknown, Round> = v.union(
       number: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
       phase: v.picklist(BOARDS[board].phases),
       hasBots: v.boolean(),
+      hadCrash: v.optional(v.boolean()),
       state: BOARDS[board].State,
     }),
   ),

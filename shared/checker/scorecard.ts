@@ -30,6 +30,8 @@ export type StableInterval = {
   readonly from: number;
   readonly until: number;
   readonly sides: readonly ScoredSide[];
+  /** Only while cuts divide the nodes otherwise than `sides`, as a partial partition does: how they divide them. */
+  readonly zones?: readonly (readonly string[])[];
   /** True when the same data could be written on more than one side. */
   readonly isSplit: boolean;
   /** The number of keys on which replicas differ, and of keys with concurrent values. */

@@ -5,7 +5,7 @@ const INTERVAL_MIN = 100;
 const SAMPLES_MAX = 2000;
 
 /** The times at which to sample a run: periodically, and at every command other than a request or a program's output. */
-export function sampleTimes(entries: readonly Entry[], end: number): number[] {
+export function sampleTimes(entries: readonly Pick<Entry, 'at' | 'command'>[], end: number): number[] {
   const interval = Math.max(INTERVAL_MIN, Math.ceil(end / SAMPLES_MAX));
   const times = new Set([0, end]);
   for (let at = interval; at < end; at += interval) times.add(at);

@@ -1,3 +1,4 @@
+import type { Finding, Reason } from '../analysis/review/model.ts';
 import type { Fact } from '../analysis/narrative/facts.ts';
 import type { Phase } from '../analysis/narrative/model.ts';
 import type { TradeOff } from '../analysis/trade-off.ts';
@@ -72,6 +73,8 @@ export type Round = Omit<RoundResult, 'strokes'> & {
   readonly picture: Picture;
   readonly isHidden: boolean;
   readonly cut: RoundCut;
+  /** What its faults were and did. Missing in a round that release 0.7.0 or earlier stored. */
+  readonly finding?: Finding;
   readonly strokes: readonly PublicStroke[];
   /** For each group, how many of its cells were promised to somebody else too. */
   readonly promisedTwice: readonly number[];
@@ -187,6 +190,8 @@ export type OwnPart = {
   readonly merge?: OwnMerge;
   /** In a round on etcd, unless release 0.6.0 or earlier stored it. */
   readonly part?: NodePart;
+  /** In a round, and after a reveal in free play: why their requests fared as they did. */
+  readonly reasons?: readonly Reason[];
   /** In a comparison: each stroke's outcome on each system. */
   readonly outcomes?: readonly {
     readonly cell: number;

@@ -1,3 +1,4 @@
+import { reasonsFor } from '../analysis/review/model.ts';
 import { pairOf } from '../boards/canvas/merge/choices.ts';
 import { painterOf } from '../boards/canvas/merge/disputes.ts';
 import type { CellMerge, Dispute } from '../boards/canvas/merge/model.ts';
@@ -21,12 +22,13 @@ type Stroke = ReturnType<typeof strokeOf>;
 /** A round without its painters. */
 export function publicRound(source: RoundSource): Round {
   const { record, isHidden } = source;
-  const { picture, cut, result } = record;
+  const { picture, cut, result, review } = record;
   const rivals = [...promisesIn(result).values()].filter(({ length }) => length > 1);
   return {
     ...result,
     picture,
     cut,
+    ...(review && { finding: review.finding }),
     isHidden,
     colours: isHidden ? [] : result.colours,
     strokes: result.strokes.map(([cell, group, answer, fate, waitedMs]): PublicStroke => {
@@ -42,8 +44,8 @@ export function publicRound(source: RoundSource): Round {
 /** Indexes a round by painter. The result says what one painter's node did, and what became of their strokes. */
 export function indexRound(
   source: RoundSource,
-): (painter: string, node: NodeId) => Pick<OwnPart, 'strokes' | 'merge' | 'part'> {
-  const { result, merge, quorum } = source.record;
+): (painter: string, node: NodeId) => Pick<OwnPart, 'strokes' | 'merge' | 'part' | 'reasons'> {
+  const { result, merge, quorum, review } = source.record;
   const parts = quorum && nodePartsOf(quorum);
   const promises = promisesIn(result);
   const numbered = result.strokes.map((recorded, index) => ({ ...strokeOf(recorded), index }));
@@ -57,12 +59,16 @@ export function indexRound(
 
   return (painter, node) => {
     const part = parts?.get(node);
+    const explained = {
+      ...(part && { part }),
+      ...(review && { reasons: reasonsFor(review, painter, node) }),
+    };
     const strokes = (strokesBy.get(painter) ?? []).map(({ index, cell, answer, fate, waitedMs }) => {
       const rivals = (promises.get(cell) ?? []).filter((other) => other.painter !== painter);
       const rival = (rivals.find((other) => other.fate === 'kept') ?? rivals[0])?.group ?? null;
       return { index, cell, answer, fate, waitedMs, rival, versions: [] };
     });
-    if (merge === undefined) return { strokes, ...(part && { part }) };
+    if (merge === undefined) return { strokes, ...explained };
     const cost = { kept: 0, lost: 0, open: 0 };
     for (const { cell } of strokes.filter(({ fate }) => fate === 'conflicting')) {
       const winner = winners.get(cell);
@@ -75,7 +81,7 @@ export function indexRound(
     );
     const settled = authorOf(pair?.kept ?? '').painter === painter ? 'kept' : 'gave';
     const ending = pair?.stage === 'settled' ? settled : pair?.stage === 'conflict' ? 'conflict' : null;
-    return { strokes, ...(part && { part }), merge: { ...cost, keptCells, pair: ending } };
+    return { strokes, ...explained, merge: { ...cost, keptCells, pair: ending } };
   };
 }
 

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Finding } from '../analysis/review/model.ts';
 import type { Comparison } from '../boards/canvas/comparison.ts';
 import type { CanvasRound } from '../boards/canvas/round.ts';
 import type { CanvasVote } from '../boards/canvas/votes.ts';
@@ -44,6 +45,8 @@ export type CanvasView = CanvasRound & {
   readonly votes: readonly CanvasVote[];
   /** Null unless the class is merging. */
   readonly cellMerge: MergeOverview | null;
+  /** After the reveal: by cluster, what the faults did, once the round's replays have ended. */
+  readonly findings?: Readonly<Record<string, Finding>>;
   /** In the phase `compare`, once its replays have ended. */
   readonly comparison: Comparison | 'failed' | null;
 };

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Reason } from '../analysis/review/model.ts';
 import type { Fate } from '../analysis/fates/model.ts';
 import type { OwnComparison } from '../boards/canvas/comparison.ts';
 import type { CanvasRound } from '../boards/canvas/round.ts';
@@ -26,6 +27,8 @@ export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'i
   readonly painter: string;
   /** Null until the reveal. */
   readonly results: readonly OwnStroke[] | null;
+  /** After the reveal, once the round's replays have ended: why the strokes fared as they did. */
+  readonly reasons?: readonly Reason[];
   readonly merge: MergeTask | null;
   /** Null unless the class is merging. */
   readonly cellMerge: OwnMerge | null;

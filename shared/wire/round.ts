@@ -16,6 +16,8 @@ export type RoundCue = v.InferOutput<typeof RoundCue>;
 
 export type RoundView<B extends RoundBoardId = RoundBoardId> = RoundInfo<B> & {
   readonly hasBots: boolean;
+  /** A node was down during the warm-up, which can therefore be revealed without a cut. */
+  readonly hadCrash?: true;
   readonly content: Boards[B]['view'];
 };
 

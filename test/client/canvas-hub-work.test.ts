@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { workText } from '../../client/src/pages/student/canvas/node/work-text.ts';
-import { whyText } from '../../client/src/pages/student/canvas/result-text.ts';
 import { CanvasCluster, type CanvasPhone } from './canvas-phone-support.ts';
 
 /** One phone at each hub: n6 at n1, n7 at n2, and so on. */
@@ -11,8 +10,6 @@ const SHAPE = {
 };
 const crash = (node: string) => ({ kind: 'crash', node, disk: 'kept' }) as const;
 const sentenceOf = ({ strip }: CanvasPhone) => workText(strip, [], '', false);
-const whyOf = ({ memory }: CanvasPhone) =>
-  JSON.stringify(whyText({ work: memory.workDuringPartition, hasLed: false, canMerge: false }, []));
 
 test('a watch cache talks to one member, counts no quorum, and moves when that member crashes', async () => {
   const cluster = new CanvasCluster('etcd', SHAPE);
@@ -38,7 +35,7 @@ test('a watch cache talks to one member, counts no quorum, and moves when that m
   expect(phone.strip.hub).toMatchObject({ id: expect.not.stringMatching('n1'), state: 'answering' });
 });
 
-test('in a cut, a cache says whether its member has a leader, and remembers that afterwards', async () => {
+test('in a cut, a cache says whether its member has a leader', async () => {
   const cluster = new CanvasCluster('etcd', SHAPE);
   const [inA, inB] = [await cluster.phone('n6'), await cluster.phone('n8')];
   cluster.cut();
@@ -51,8 +48,6 @@ test('in a cut, a cache says whether its member has a leader, and remembers that
   cluster.heal();
   cluster.pass(4000);
   expect(inA.strip.hub.state).toBe('answering');
-  expect(whyOf(inA)).toMatch('member had no leader');
-  expect(whyOf(inB)).toMatch('still had a leader');
 });
 
 test.each(['last-write-wins', 'vector-clock'])(

@@ -23,7 +23,7 @@ describe('with etcd', () => {
     });
   });
 
-  test('a leader in the minority loses its crown, never counts the other side, and remembers why', async () => {
+  test('a leader in the minority loses its crown, and never counts the other side', async () => {
     const cluster = new CanvasCluster('etcd');
     const phone = await cluster.phone('n1');
     cluster.crown('n1');
@@ -43,11 +43,6 @@ describe('with etcd', () => {
     cluster.heal();
     cluster.pass(3000);
     expect(phone.strip).toMatchObject({ role: 'follower', told: { kind: 'error', seconds: 7 } });
-    expect(phone.memory.hasLed).toBe(true);
-    expect(phone.memory.workDuringPartition.quorum).toMatchObject({ answering: 3, needed: 4, voters: 7 });
-    phone.show({ phase: 'predict', picture: { number: 2, size: 7 } });
-    cluster.pass(200);
-    expect(phone.memory).toMatchObject({ workDuringPartition: null, hasLed: false });
   });
 });
 

@@ -46,8 +46,14 @@ test('gaining and losing the lead are events, and the reveal explains the wait b
   cluster.pass(2000);
   expect(await pageText()).not.toMatch(/3 of 7|Tap a dotted cell/);
   expect(screen.getByRole('heading', { name: 'The network is back' })).toBeDefined();
-  phone.show({ phase: 'reveal', results: [{ ...KEPT, waitedMs: 5200 }] });
-  expect(await pageText()).toContain('You led until the cut left you with 3 of 7 nodes.');
+  phone.show({
+    phase: 'reveal',
+    results: [{ ...KEPT, waitedMs: 5200 }],
+    reasons: [
+      { kind: 'no-majority', cause: 'cuts', hasLed: true, votes: { here: 3, of: 7, areAllNodes: true } },
+    ],
+  });
+  expect(await pageText()).toContain('Your node had been the leader. Your node reached only 3 of 7 nodes.');
   expect(screen.getByRole('heading', { name: 'You waited 5 s for an answer.' }).className).toContain('fail');
 });
 
@@ -85,10 +91,14 @@ test('the reveal gives a wrong prediction the right answer, and leaves the reaso
   const graded = { is: 'graded', mine: 1, isRight: false, right: [0, 0, 1, 0], why: 'stored text' } as const;
   phone.connection.say('prediction', { question: QUESTION.number, prediction });
   phone.connection.say('question', { question: { ...QUESTION, ...graded } });
-  phone.show({ phase: 'reveal', results: [{ ...KEPT, fate: 'lost', rival: 'B' }] });
+  phone.show({
+    phase: 'reveal',
+    results: [{ ...KEPT, fate: 'lost', rival: 'B' }],
+    reasons: [{ kind: 'overwritten', cause: 'cuts', isAlone: true }],
+  });
   const text = await pageText();
   expect(text).toContain('You were promised 1 cell. You lost 1.');
-  expect(text).toContain('When the copies met, the later stroke won.');
+  expect(text).toContain('When the copies met, a version without your write won.');
   expect(text).toMatch(/Not as you predicted\. It was “.+”\./);
   expect(text).not.toContain('4 cells were promised twice');
 });

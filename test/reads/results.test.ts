@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JudgedRead } from '../../shared/boards/reads/model.ts';
-import { isBlamed, judgeOf, summarize } from '../../shared/boards/reads/results.ts';
+import { judgeOf, summarize, harmToRead, isAsHarmed } from '../../shared/boards/reads/results.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 
 const operation = (fields: object) => ({ key: 'price', class: 'ok', ...fields }) as OperationRecord;
@@ -30,15 +30,17 @@ test('a read that never ends is an error', () => {
 
 test('a fault is blamed only for harm that the replay lacks, and never for replication lag', () => {
   const [behind, lagging] = [judge(read(20, 8000, 8000)), judge(read(20, 4100, 4100))];
-  expect(isBlamed(behind, 'fresh')).toBe(true);
-  expect(isBlamed(behind, 'lagging')).toBe(true);
-  expect(isBlamed(behind, 'stale')).toBe(false);
-  expect(isBlamed(lagging, 'fresh')).toBe(false);
-  const failed = { ...behind, verdict: 'error' } as const;
-  expect([isBlamed(failed, 'fresh'), isBlamed(failed, 'error'), isBlamed(failed, undefined)]).toEqual([
+  expect(['fresh', 'lagging', 'stale'].map((control) => isAsHarmed(behind, control))).toEqual([
+    false,
+    false,
     true,
+  ]);
+  expect([harmToRead(behind), harmToRead(lagging)]).toEqual(['stale', null]);
+  const failed = { ...behind, verdict: 'error' } as const;
+  expect(['fresh', 'error', undefined].map((control) => isAsHarmed(failed, control))).toEqual([
     false,
-    false,
+    true,
+    true,
   ]);
 });
 

@@ -4,7 +4,7 @@ import { freePlaySteps } from '../../client/src/features/story/run-steps.ts';
 import { chaptersOf } from '../../server/classrooms/views/story/class-story.ts';
 import { judgeScript } from '../../shared/analysis/analysed-run.ts';
 import { NOTHING_PROMISED } from '../../shared/analysis/targets.ts';
-import { tradeOffOf } from '../../shared/analysis/trade-off.ts';
+import { tradeOffOf, unservedIn } from '../../shared/analysis/trade-off.ts';
 import { currentEngine } from '../../shared/engine/engines.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { reviewRun } from '../../shared/story/review-run.ts';
@@ -49,7 +49,7 @@ test.each(sweepEvery(3, CASES))(
     const found = tradeOffOf(judged);
     const harm = verdict.unserved + verdict.stale + verdict.lost + verdict.conflicts;
     expect(harm + verdict.unrelated).toBe(
-      (found?.unserved ?? 0) + stale.length + lost.length + scorecard.conflicts.opened,
+      unservedIn(judged).size + stale.length + lost.length + scorecard.conflicts.opened,
     );
     for (const guarantee of ['consistency', 'availability'])
       if (verdict[guarantee] === 'given-up') expect(found[guarantee]).toBe('given-up');

@@ -193,7 +193,7 @@ test('a retried errand counts once in each replay, and minutes of talk are not r
   const steps = shopStepsOf(shop.entries, shop.trip);
   expect(steps.map(({ at }) => at / 1000)).toEqual([5, 10, 10, 22, 34]);
   const cardsOn = (choice) =>
-    replayErrands({ header: shop.header, trip: shop.trip, choice, steps }).totals.card;
+    replayErrands({ header: shop.header, trip: shop.trip, choice, steps, control: null }).totals.card;
   expect(cardsOn('cp')).toEqual(shop.judge().result.totals.card);
   expect(cardsOn('cp')).toMatchObject({ errands: 2, errors: 1, anomalies: 0 });
   expect(cardsOn('ap')).toMatchObject({ errands: 2, confirmed: 2, refused: 0, anomalies: 1 });

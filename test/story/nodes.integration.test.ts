@@ -38,15 +38,15 @@ test('a story says what each student’s node did on etcd, and why', async () =>
     [
       first,
       'was the leader until the cut',
-      'had 2 of the 5 nodes. A quorum is 3, so it could confirm nothing',
+      'reached only 2 of 5 nodes. Without a majority of 3, nothing could be confirmed',
     ],
-    [stranded, 'the cut left it without a leader', 'had 2 of the 5 nodes'],
+    [stranded, 'the cut left it without a leader', 'reached only 2 of 5 nodes'],
     [
       second,
       'was elected leader during the cut',
-      'had 3 of the 5 nodes. A quorum is 3, so it could confirm strokes',
+      'reached 3 of 5 nodes, a majority, so it could confirm writes',
     ],
-    [follower, `a follower: the leader, ${second},`, 'had 3 of the 5 nodes'],
+    [follower, `a follower: the leader, ${second},`, `could still reach a leader, ${second},`],
   ]) {
     const story = await served.read(room.at(node).token);
     expect(stepText(story, 'cut')).toContain(role);
@@ -62,7 +62,7 @@ test('a story says what each student’s node did on etcd, and why', async () =>
     const state = parseClassroomFile(text, room.classroom.id);
     const acts = state.acts.map((act) => ({
       ...act,
-      rounds: act.rounds.map((round) => ({ ...round, quorum: undefined })),
+      rounds: act.rounds.map((round) => ({ ...round, quorum: undefined, review: undefined })),
     }));
     files.set(name, serializeClassroomFile({ ...state, acts }));
   });
@@ -80,11 +80,14 @@ test('in a hall, a phone is a watch cache, and the quorum counts members', async
   const painters = await painting.paintOnBothSides(7);
   await painting.room.pass(8000);
   await painting.healAndReveal();
+  await painting.room.pass(500);
   const served = await ServedClass.of(painting.room);
   for (const student of painters) {
     const story = await served.read(student.token);
     expect(stepText(story, 'cut')).toContain('a watch cache');
-    expect(stepText(story, 'result')).toContain(`${groupOf(student) === 'A' ? 2 : 3} of the 5 members`);
+    expect(stepText(story, 'result')).toContain(
+      groupOf(student) === 'A' ? '2 of 5 voting nodes' : 'could still reach a leader',
+    );
   }
 });
 

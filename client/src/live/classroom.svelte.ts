@@ -110,7 +110,7 @@ export class ClassroomState {
 
   /** What the class sees on the wall, or on a console that stands in for it. */
   wallForeground({ pastView, situation }: LiveCluster): Foreground {
-    const isPartitioned = (situation?.sides.length ?? 1) > 1;
+    const isPartitioned = (situation?.zones.length ?? 0) > 1;
     return foregroundOf(this.activities, { role: 'screen', isLookingBack: pastView !== null, isPartitioned });
   }
 

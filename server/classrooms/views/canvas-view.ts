@@ -1,3 +1,4 @@
+import { reasonsFor } from '../../../shared/analysis/review/model.ts';
 import type { PictureResult } from '../../../shared/boards/canvas/results.ts';
 import { isRevealed } from '../../../shared/round/phases.ts';
 import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
@@ -10,27 +11,30 @@ import type { StudentViewer } from './viewer.ts';
 
 /** Consoles and walls compute the picture themselves, from the recording. */
 export function canvasView(
-  { rounds, comparisons }: ClassCanvas,
+  { rounds, comparisons, reviews }: ClassCanvas,
   round: CanvasRound,
   parts: Pick<CanvasView, 'votes' | 'cellMerge'>,
 ): CanvasView {
   const comparison = round.phase === 'compare' ? comparisons.of(round.picture) : null;
-  return { ...round, isPredictionShown: rounds.isPredictionShown, ...parts, comparison };
+  const findings = isRevealed(round.phase) && { findings: reviews.findingsOf(round.picture) };
+  return { ...round, isPredictionShown: rounds.isPredictionShown, ...parts, comparison, ...findings };
 }
 
 /** Before the reveal, a phone knows only what its node has told it. */
 export function paintingView(
   canvas: ClassCanvas,
   round: CanvasRound,
-  { cluster, person }: StudentViewer,
+  { cluster, person, node }: StudentViewer,
   parts: Pick<PaintingView, 'votes' | 'merge' | 'cellMerge'>,
 ): PaintingView {
   const { phase, picture, budget, isHidden } = round;
   const view = { phase, picture, budget, isHidden, painter: person, results: null, ...parts };
   if (!isRevealed(phase)) return view;
   const { result } = canvas.pictureIn(cluster, round);
+  const review = canvas.reviews.of(cluster.id, picture);
   return {
     ...view,
+    ...(review && { reasons: reasonsFor(review, person, node) }),
     results: strokesByPainter(result, cluster.sequencer.simulation.now).get(person) ?? [],
   };
 }

@@ -1,5 +1,6 @@
+import { watchRound } from '../../../shared/analysis/control/watch-round.ts';
 import { BOARD_JOBS } from '../../../shared/boards/boards.ts';
-import { replayStrokes } from '../../../shared/boards/canvas/replay-strokes.ts';
+import { replayStrokes, harmedStrokes } from '../../../shared/boards/canvas/replay-strokes.ts';
 import { reviewRun } from '../../../shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';
@@ -21,7 +22,9 @@ export const TASKS = {
   summarizeRecording,
   countLostAt,
   scoreTranscript,
+  watchRound,
   replayStrokes,
+  harmedStrokes,
   reviewRun,
   ...BOARD_JOBS,
 };

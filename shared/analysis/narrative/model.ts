@@ -31,6 +31,8 @@ export type Partition = {
   readonly key: string | null;
   /** Several sides have confirmed writes of that key. */
   readonly isSplitBrain: boolean;
+  /** Its sides are still connected, through other nodes or at times, and only one of them can write on its own. */
+  readonly isBridged?: true;
   /** When the copies of that key first agreed again, even if on conflicting versions. */
   readonly convergedAt: number | null;
 };

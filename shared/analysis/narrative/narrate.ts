@@ -28,7 +28,7 @@ type Cluster = {
 export function narrate(before: Narrative, simulation: Simulation, assessed: ClusterStatus): Narrative {
   const { now, world } = simulation;
   const situation = accountOf(simulation, assessed);
-  if (world.wholeSince === null || situation.sides.length > 1) {
+  if (situation.fault.partition !== null) {
     const from = before.partition?.until === null ? before.partition.from : null;
     const lostBefore = from === null ? lostSince(simulation, []).map(({ id }) => id) : before.lostBefore;
     const { partition, ...statement } = describePartition(simulation, situation, from);

@@ -1,3 +1,4 @@
+import type { NetworkAccount } from '../network/account.ts';
 import { groupBy } from '../../checker/history.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { FailureCause } from '../../describe/failure.ts';
@@ -27,14 +28,17 @@ type Side = Omit<PartitionSide, 'values'>;
 /** A partition that still lasts, and the main fact about it. `knownFrom`: its start, if it was seen before. */
 export function describePartition(
   simulation: Simulation,
-  situation: SituationView,
+  situation: NetworkAccount,
   knownFrom: number | null,
 ): Statement & { readonly partition: Partition } {
   const named = namedSides(simulation, situation);
   const { from, countedFrom } = periodOf(simulation, knownFrom);
   const writes = writesIn(simulation, countedFrom, null);
   const confirmed = writes.filter(isConfirmed);
-  const contested = contestedKeys(simulation, named, confirmed);
+  // Over links that remain or come back, sides that confirm writes may well be talking to the same nodes.
+  const isBridged =
+    (situation.fault.partition === 'partial' || situation.fault.isFlapping) && !situation.isSplit;
+  const contested = isBridged ? [] : contestedKeys(simulation, named, confirmed);
   const refused = writes.findLast(
     (write) => isUnserved(write, simulation.now) && !canWrite(sideOf(write, named)),
   );
@@ -51,6 +55,7 @@ export function describePartition(
     key,
     isSplitBrain: contested.length > 0,
     convergedAt: null,
+    ...(isBridged && { isBridged }),
   };
   if (partition.isSplitBrain)
     return { partition, phase: 'diverged', fact: splitBrainFact(simulation, sides, contested, confirmed) };
@@ -65,7 +70,8 @@ export function endPartition(simulation: Simulation, partition: Partition, until
   const confirmed = writesIn(simulation, partition.countedFrom, until).filter(
     (write) => isConfirmed(write) && (write.returned ?? Infinity) <= until,
   );
-  const [contested] = contestedKeys(simulation, partition.sides, confirmed);
+  const [contested] =
+    partition.isBridged === true ? [] : contestedKeys(simulation, partition.sides, confirmed);
   const key = contested ?? partition.key ?? writesIn(simulation, partition.from, until).at(-1)?.key ?? null;
   return { ...partition, until, key, isSplitBrain: contested !== undefined };
 }

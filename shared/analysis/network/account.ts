@@ -1,3 +1,4 @@
+import type { PARTITION_KINDS } from './kinds.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { hubsIn } from '../hubs.ts';
@@ -7,11 +8,6 @@ import { componentsOf, cutLayoutOf, isPartitioned } from './cuts.ts';
 import { linksOf, type GroupLink } from './links.ts';
 import { servedSidesOf, type Obstacle, type ServedSide } from './service.ts';
 
-/**
- * `complete`: the nodes fall into sides between which nothing passes. `one-way`: some link works in one direction only.
- * `partial`: links are cut, but every node is still connected to every other through a third.
- */
-export const PARTITION_KINDS = ['partial', 'one-way', 'complete'] as const;
 export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
 /** A cluster's faults. A partition and crashes may come together, and a slow or lossy link is neither. */
@@ -77,7 +73,23 @@ export function accountOf(
     };
   });
   const down = world.nodes.filter((node) => !sideOf.has(node));
-  const account = { ...status, sides, groups, down, fault: faultKindOf(world), links: linksOf(world) };
+  // Where a leader needs no majority, a partial partition is enough for two of them.
+  const { family } = simulation.plan.system;
+  const rivals =
+    family === 'textbook'
+      ? new Set(sides.flatMap((side) => (side.obstacle === null ? (side.leader ?? []) : []))).size
+      : 0;
+  const split =
+    rivals > Math.max(1, status.rivals) && ({ headline: 'split-brain', isSplit: true, rivals } as const);
+  const account = {
+    ...status,
+    ...split,
+    sides,
+    groups,
+    down,
+    fault: faultKindOf(world),
+    links: linksOf(world),
+  };
   accounts.set(status, account);
   return account;
 }

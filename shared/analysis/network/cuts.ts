@@ -102,3 +102,35 @@ export function componentsOf<T>(items: readonly T[], areLinked: (one: T, other: 
   }
   return components;
 }
+
+/** Whether a cut stops messages between two nodes, in either direction and at least at times. */
+export function areSeparated(world: World, one: NodeId, other: NodeId): boolean {
+  const { zoneOf, blockage } = cutLayoutOf(world);
+  const [from, to] = [zoneOf.get(one) ?? 0, zoneOf.get(other) ?? 0];
+  return blockage(from, to) !== 'none' || blockage(to, from) !== 'none';
+}
+
+/** Whether no message gets from the speakers to the listeners, and every message the other way. */
+export function isOneWay(world: World, speakers: readonly NodeId[], listeners: readonly NodeId[]): boolean {
+  const { zoneOf, blockage } = cutLayoutOf(world);
+  const zonesOf = (nodes: readonly NodeId[]): number[] => [
+    ...new Set(nodes.map((node) => zoneOf.get(node) ?? 0)),
+  ];
+  const others = zonesOf(listeners);
+  return zonesOf(speakers).every((from) =>
+    others.every((to) => blockage(from, to) === 'cut' && blockage(to, from) === 'none'),
+  );
+}
+
+/** The nodes whose messages cannot get to every other node before a heal, not even by way of third ones. */
+export const unheardNodesOf = cachedByFaults((world): readonly NodeId[] => {
+  const { zones, blockage } = cutLayoutOf(world);
+  return zones.flatMap((nodes, origin) => {
+    const reached = new Set([origin]);
+    for (const from of reached) {
+      if (reached.size === zones.length) break;
+      for (const to of zones.keys()) if (blockage(from, to) !== 'cut') reached.add(to);
+    }
+    return reached.size < zones.length ? nodes : [];
+  });
+});

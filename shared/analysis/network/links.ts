@@ -1,3 +1,4 @@
+import type { LINK_STATES } from './kinds.ts';
 import { lookUp } from '../../base/table.ts';
 import type { World } from '../../engine/api.ts';
 import type { Side } from '../../sim/command.ts';
@@ -5,8 +6,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { disjointGroups, type NamedGroup } from '../sides.ts';
 import { cachedByFaults, cutLayoutOf } from './cuts.ts';
 
-/** `partly-cut`: only between some of the nodes, or only for one kind of message. */
-export type LinkState = 'up' | 'cut' | 'partly-cut' | 'flapping' | 'lossy' | 'slow';
+export type LinkState = (typeof LINK_STATES)[number];
 
 /** The messages from one group to another. `state` is the worst that applies, so a cut link may also have a delay. */
 export type LinkDirection = {

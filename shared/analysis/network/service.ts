@@ -1,3 +1,4 @@
+import type { OBSTACLES } from './kinds.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
@@ -6,18 +7,9 @@ import type { NodeId } from '../../sim/operation.ts';
 import type { KeyService, SideMember, SideStatus, System } from '../../systems/system.ts';
 import { hubsIn } from '../hubs.ts';
 import type { SideView } from '../sides.ts';
-import { votesOn, type ClusterStatus, type SideReport } from '../situation.ts';
+import { votesOn, countVotes, type ClusterStatus, type SideReport } from '../situation.ts';
 import { cutLayoutOf } from './cuts.ts';
 
-/** Why requests at a node are not served, or not all of them. */
-export const OBSTACLES = [
-  'down',
-  'no-majority',
-  'no-route-to-leader',
-  'no-route-to-owner',
-  'too-few-replicas',
-  'electing',
-] as const;
 export type Obstacle = (typeof OBSTACLES)[number];
 
 /** `obstacle` is null if it serves every request. */
@@ -30,12 +22,12 @@ type Service = Pick<ServedSide, 'state' | 'leader' | 'keys' | 'votes' | 'obstacl
  * `ClusterStatus`, but no system passes requests on that way, so a partial partition can divide such a side further.
  */
 export function servedSidesOf(simulation: Simulation, { sides, leaders }: ClusterStatus): ServedSide[] {
-  const { world, plan } = simulation;
+  const { world } = simulation;
   const { zoneOf } = cutLayoutOf(world);
   return sides.flatMap((side) => {
     const isWhole = side.nodes.every((node) => zoneOf.get(node) === zoneOf.get(side.nodes[0] ?? ''));
     return isWhole
-      ? [{ ...side, obstacle: obstacleOf(side, plan.system) }]
+      ? [withObstacle(side, () => side.nodes.map((node) => ({ node, view: world.view(node) })), simulation)]
       : divide(side, leaders, simulation);
   });
 }
@@ -118,16 +110,28 @@ function serviceAmong(
   const status = system.judge(members, initial, knobs);
   const byKey: Table<KeyService> = {};
   for (const key of keys) byKey[key] = system.judgeKey?.(key, members, initial, knobs) ?? 'none';
-  return {
-    state: status.state,
-    leader: status.leader,
-    keys: byKey,
-    votes: votesOn(simulation, members, status),
-    obstacle: obstacleOf(status, system),
-  };
+  const { state, leader } = status;
+  const service = { state, leader, keys: byKey, votes: votesOn(simulation, members, status) };
+  return withObstacle(service, () => members, simulation);
 }
 
-function obstacleOf({ state, leader }: SideStatus, { family, hasLeader }: System): Obstacle | null {
+function withObstacle<T extends Pick<SideView, 'state' | 'leader' | 'votes'>>(
+  side: T,
+  membersHere: () => readonly SideMember[],
+  simulation: Simulation,
+): T & Pick<ServedSide, 'obstacle'> {
+  const { system } = simulation.plan;
+  if (side.state !== 'partly' || side.leader !== null || !system.hasLeader || system.family !== 'majority')
+    return { ...side, obstacle: obstacleOf(side, system) };
+  // Of several stores, the one that needs a leader has none. Only its votes tell whether it can elect one.
+  const votes = countVotes(simulation, membersHere());
+  return { ...side, votes, obstacle: 2 * votes.here > votes.of ? 'electing' : 'no-majority' };
+}
+
+function obstacleOf(
+  { state, leader }: Pick<SideStatus, 'state' | 'leader'>,
+  { family, hasLeader }: System,
+): Obstacle | null {
   switch (state) {
     case 'quorum':
     case 'serving':

@@ -23,11 +23,14 @@ const SystemRun = v.strictObject({
 });
 export type SystemRun = v.InferOutput<typeof SystemRun>;
 
-/** One picture's strokes and faults on several systems. `control`: the same strokes without any fault. */
+/**
+ * One picture's strokes and faults on several systems. `control`: the same strokes without cuts or crashes.
+ * `withoutCuts`: with the crashes alone; missing if there were none.
+ */
 export const Comparison = v.strictObject({
   picture: v.strictObject({ number: v.number(), size: v.number() }),
   strokes: v.number(),
-  runs: v.array(v.strictObject({ ...SystemRun.entries, control: Costs })),
+  runs: v.array(v.strictObject({ ...SystemRun.entries, control: Costs, withoutCuts: v.optional(Costs) })),
 });
 export type Comparison = v.InferOutput<typeof Comparison>;
 
@@ -66,8 +69,9 @@ export type OwnComparison = {
   }[];
 };
 
-/** What a system gave up because of the faults. Harm that the control has too does not count. */
-export function sacrificeOf({ costs, control }: Comparison['runs'][number]): Sacrifice {
+/** What a system gave up because of the cuts. Harm that it has without them does not count. */
+export function sacrificeOf(run: Comparison['runs'][number]): Sacrifice {
+  const { costs, withoutCuts: control = run.control } = run;
   if (costs.promisedTwice > control.promisedTwice) return 'consistency';
   return costs.errors + costs.delayed > control.errors + control.delayed ? 'availability' : null;
 }

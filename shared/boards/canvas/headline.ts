@@ -1,11 +1,12 @@
+import { lookUp, type Table } from '../../base/table.ts';
+import type { Finding } from '../../analysis/review/model.ts';
 import { accountOf } from '../../analysis/network/account.ts';
-import { isPartitioned } from '../../analysis/network/cuts.ts';
+import { isPartitioned, areSeparated, isOneWay } from '../../analysis/network/cuts.ts';
 import { hubsIn, type Hubs } from '../../analysis/hubs.ts';
 import { namedSides } from '../../analysis/narrative/partition.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { canHear } from './panels.ts';
 import { catchUpOf, resultOf, type CatchUp } from './results.ts';
 import { isMerging, type CanvasRound } from './round.ts';
 import { isRevealed } from '../../round/phases.ts';
@@ -44,6 +45,7 @@ export type CanvasHeadline =
       readonly able: readonly string[];
       readonly sides: number;
       readonly lacksQuorum: boolean;
+      readonly lacksLeader: boolean;
       /** Those on the first blocked side, if it lacks a majority of them. */
       readonly members: MemberCount | null;
       readonly oneWay: OneWayCut | null;
@@ -51,11 +53,16 @@ export type CanvasHeadline =
   | ({ readonly kind: 'failing' } & Unanswered)
   | { readonly kind: 'cut-again'; readonly isMerging: boolean }
   | ({ readonly kind: 'healed' } & CatchUp)
-  | RoundVerdict;
+  /** `finding` is missing until the round's replays have ended. */
+  | (RoundVerdict & { readonly finding?: Finding | undefined });
 
 /** What the wall and the console say about a round. Until the reveal, it does not say whose strokes are kept. */
 export function canvasHeadline(
-  { phase, picture }: Pick<CanvasRound, 'phase' | 'picture'>,
+  {
+    phase,
+    picture,
+    findings,
+  }: Pick<CanvasRound, 'phase' | 'picture'> & { readonly findings?: Readonly<Table<Finding>> },
   simulation: Simulation,
   situation: ClusterStatus,
 ): CanvasHeadline {
@@ -65,7 +72,10 @@ export function canvasHeadline(
     return isRevealed(phase) && strokes.length > 0
       ? { kind: 'cut-again', isMerging: isMerging(phase) }
       : duringPartition(strokes, simulation, situation);
-  if (isRevealed(phase)) return verdictOn(resultOf(simulation, picture), simulation);
+  if (isRevealed(phase)) {
+    const finding = lookUp(findings ?? {}, simulation.header.id);
+    return { ...verdictOn(resultOf(simulation, picture), simulation), ...(finding && { finding }) };
+  }
   if (phase === 'catch-up' || (phase === 'paint' && strokes.length > 0))
     return { kind: 'healed', ...catchUpOf(simulation, situation, picture) };
   if (phase === 'lobby') return { kind: 'lobby' };
@@ -94,9 +104,10 @@ function duringPartition(
   situation: ClusterStatus,
 ): CanvasHeadline {
   const { world, now } = simulation;
-  const sides = namedSides(simulation, accountOf(simulation, situation));
+  const account = accountOf(simulation, situation);
+  const sides = namedSides(simulation, account);
   const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
-  const oneWay = situation.sides.length === 2 ? oneWayCutBetween(sides, world) : null;
+  const oneWay = account.fault.partition === 'one-way' ? oneWayCutBetween(sides, world) : null;
 
   const tracksCausality = strokeRuleOf(simulation.plan)?.heal === 'replaces-seen';
   const partition = { sides: sides.length, oneWay, tracksCausality };
@@ -105,8 +116,13 @@ function duringPartition(
   // A node that is down is on no side, so its group stands for it.
   const sideOfStroke = ({ operation, group }: Stroke): Side | string =>
     sideOf.get(operation.node) ?? sides.find(({ name }) => name === group) ?? group;
-  const across = rivals.filter((owners) => new Set(owners.map(sideOfStroke)).size > 1);
-  if (sides.length > 1 && across.length > 0)
+  const areApart = (one: Stroke, other: Stroke): boolean =>
+    (sides.length > 1 && sideOfStroke(one) !== sideOfStroke(other)) ||
+    areSeparated(world, one.operation.node, other.operation.node);
+  const across = rivals.filter((owners) =>
+    owners.some((one) => owners.some((other) => areApart(one, other))),
+  );
+  if (across.length > 0)
     return {
       kind: 'promised-twice',
       ...rivalryOf(across),
@@ -134,8 +150,11 @@ function duringPartition(
       blocked: blocked.map(({ name }) => name),
       able: able.map(({ name }) => name),
       sides: sides.length,
+      lacksLeader: blocked.every(({ nodes }) =>
+        account.sides.some((side) => side.nodes === nodes && side.obstacle === 'no-route-to-leader'),
+      ),
       lacksQuorum: blocked.every(({ lacksQuorum }) => lacksQuorum),
-      members: membersAmong(blocked[0]?.nodes ?? [], simulation),
+      members: blocked[0]?.lacksQuorum === true ? membersAmong(blocked[0].nodes, simulation) : null,
       oneWay,
     };
   }
@@ -148,6 +167,6 @@ function duringPartition(
 function oneWayCutBetween(sides: readonly Side[], world: World): OneWayCut | null {
   const [one, other] = sides;
   if (one === undefined || other === undefined || sides.length > 2) return null;
-  if (canHear(world, one.nodes, other.nodes)) return { listener: other.name, speaker: one.name };
-  return canHear(world, other.nodes, one.nodes) ? { listener: one.name, speaker: other.name } : null;
+  if (isOneWay(world, one.nodes, other.nodes)) return { listener: other.name, speaker: one.name };
+  return isOneWay(world, other.nodes, one.nodes) ? { listener: one.name, speaker: other.name } : null;
 }

@@ -1,56 +1,59 @@
+import type { Table } from '../../base/table.ts';
+import type { Harm } from '../../analysis/review/reasons.ts';
+import {
+  applyIfValid,
+  condense,
+  isRequest,
+  PAUSE_MAX_MS,
+  playScript,
+  requestsScript,
+  type RecordedRound,
+  type Step,
+} from '../../analysis/control/script.ts';
+import { repairsFor, type Control } from '../../analysis/control/controls.ts';
 import { assess } from '../../analysis/situation.ts';
-import type { Simulation } from '../../engine/api.ts';
-import { ClassCommand, type Command, type Entry } from '../../engine/command.ts';
+import { isClassCommand, type Entry } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
 import type { StrokeOutcome, SystemRun } from './comparison.ts';
 import { authorOf, cellOf, type Picture } from './picture.ts';
 import { catchUpOf, lostStrokes, resultOf, type JudgedStroke } from './results.ts';
-import { hasError, isDelayed, promisedTwice } from './strokes.ts';
+import { hasError, isDelayed, promisedTwice, harmToStroke } from './strokes.ts';
 
-export type TimedCommand = Pick<Entry, 'at' | 'command'>;
-
-/** Long enough for an election, and for every stroke to time out. Virtual milliseconds. */
-const LEAD_MS = 5000;
-const TAIL_MS = 12_000;
+/** Virtual milliseconds. */
 const CHECK_EVERY_MS = 2000;
+/** Without a cut, a stroke is answered and on every copy within this time, or it has had to wait. */
+const SETTLE_MS = 3000;
 
-const CLASS_COMMANDS: ReadonlySet<string> = new Set(
-  ClassCommand.options.map(({ entries }) => entries.kind.literal),
-);
-
-export function isClassCommand({ kind }: Command): boolean {
-  return CLASS_COMMANDS.has(kind);
-}
-
-export function isStroke({ command }: TimedCommand): boolean {
-  return command.kind === 'operate';
-}
-
-/**
- * A picture's strokes and the faults around them, for a fresh cluster. Their timing is kept, but not the time in which
- * the class only talked: earlier faults come just before the first stroke, and the heal soon after the last.
- */
-export function stepsOf(entries: readonly Entry[], picture: Picture): TimedCommand[] {
+/** A picture's strokes and the faults around them, for a fresh cluster. The heal comes soon after the last stroke. */
+export function stepsOf(entries: readonly Entry[], picture: Picture): Step[] {
   const relevant = entries.filter(({ command }) =>
     command.kind === 'operate'
       ? command.operation.kind === 'reserve' && cellOf(command.operation.key, picture) !== null
       : !isClassCommand(command),
   );
-  const start = (relevant.find(isStroke)?.at ?? 0) - LEAD_MS;
-  const end = (relevant.findLast(isStroke)?.at ?? 0) + TAIL_MS;
-  const heal: TimedCommand = { at: end, command: { kind: 'heal', between: null } };
-  return [...relevant.filter(({ at }) => at < end), heal].map(({ at, command }) => ({
-    at: LEAD_MS + Math.max(0, at - start),
-    command,
-  }));
+  const end = (relevant.findLast(isRequest)?.at ?? 0) + PAUSE_MAX_MS;
+  const heal: Step = { at: end, command: { kind: 'heal', between: null }, ref: null };
+  return condense([...relevant.filter(({ at }) => at < end), heal]);
+}
+
+/** The strokes that come to harm in a control of the round as the class played it, by operation ID. */
+export function harmedStrokes(input: RecordedRound & { control: Control; picture: Picture }): Table<Harm> {
+  const simulation = playScript(requestsScript(input, SETTLE_MS), input);
+  const harms: Table<Harm> = {};
+  for (const stroke of resultOf(simulation, input.picture).strokes) {
+    const harm = harmToStroke(stroke, isDelayed(stroke, simulation.now));
+    if (harm !== null) harms[stroke.operation.id] = harm;
+  }
+  return harms;
 }
 
 export type StrokeReplay = {
   readonly header: Header;
   readonly system: string;
   readonly picture: Picture;
-  readonly steps: readonly TimedCommand[];
+  readonly steps: readonly Step[];
+  readonly control: Control | null;
 };
 
 export type ReplayedStroke = {
@@ -60,7 +63,7 @@ export type ReplayedStroke = {
 };
 
 /** Plays the steps on the same nodes and hubs with another system in its default settings, until the copies agree. */
-export function replayStrokes({ header, system, picture, steps }: StrokeReplay): {
+export function replayStrokes({ header, system, picture, steps, control }: StrokeReplay): {
   run: SystemRun;
   strokes: ReplayedStroke[];
 } {
@@ -71,14 +74,8 @@ export function replayStrokes({ header, system, picture, steps }: StrokeReplay):
     system,
     knobs: hubs === 0 ? {} : { hubs, minorityNodes },
   });
-  for (const { at, command } of steps) {
-    simulation.advance(at);
-    applyIfValid(simulation, command);
-  }
-  for (const node of header.nodes) {
-    const { up, paused } = simulation.world.node(node);
-    if (!up || paused) applyIfValid(simulation, { kind: up ? 'resume' : 'restart', node });
-  }
+  playScript({ simulation, steps, end: steps.at(-1)?.at ?? 0 }, { control });
+  for (const repair of repairsFor('no-faults', simulation)) applyIfValid(simulation, repair);
   do simulation.advance(simulation.now + CHECK_EVERY_MS);
   while (catchUpOf(simulation, assess(simulation), picture).state === 'running');
 
@@ -114,10 +111,4 @@ function outcomeOf(stroke: JudgedStroke, now: number): StrokeOutcome {
   if (isDelayed(stroke, now)) return 'waited';
   if (answer === 'taken') return 'taken';
   return fate === 'kept' ? 'kept' : 'unclear';
-}
-
-/** A fault that names the leader, for example, means nothing to a system without one. */
-export function applyIfValid(simulation: Simulation, command: Command): void {
-  if (simulation.refuse(command) === null)
-    simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
 }

@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { cutLayoutOf } from '../../analysis/network/cuts.ts';
+import { RoundReview } from '../../analysis/review/model.ts';
 import { FATES } from '../../analysis/fates/model.ts';
 import { disjointGroups } from '../../analysis/sides.ts';
 import { findSides, isRunning } from '../../analysis/situation.ts';
@@ -57,7 +59,7 @@ const RoundMerge = v.strictObject({ at: Whole, winners: v.array(v.strictTuple([W
 export type RoundMerge = v.InferOutput<typeof RoundMerge>;
 
 /**
- * One picture that a cluster painted during a partition. It follows from the recording, and is stored because replaying
+ * One picture that a cluster painted during a partition or crashes. It follows from the recording, and is stored because replaying
  * a large class takes longer than a student would wait.
  */
 export const RoundRecord = v.strictObject({
@@ -68,6 +70,8 @@ export const RoundRecord = v.strictObject({
   quorum: v.optional(RoundQuorum),
   /** Missing until the reveal. */
   result: v.optional(RoundResult),
+  /** Missing until the replays after the reveal have ended. Release 0.7.0 did not store it. */
+  review: v.optional(RoundReview),
   merge: v.optional(RoundMerge),
 });
 export type RoundRecord = v.InferOutput<typeof RoundRecord>;
@@ -98,7 +102,9 @@ export function roundQuorumOf(
   const { leader } = world;
   const witness = leader ?? sides[0]?.[0];
   const voters = witness === undefined ? undefined : world.view(witness).members?.voters;
-  if (sides.length < 2 || voters === undefined) return undefined;
+  // In a partial partition, the nodes of one side do not share a leader.
+  if (sides.length < 2 || sides.length < cutLayoutOf(world).zones.length || voters === undefined)
+    return undefined;
   const isLed = (nodes: readonly string[]): boolean =>
     nodes.includes(leader ?? '') &&
     2 * voters.filter((voter) => nodes.includes(voter)).length > voters.length;

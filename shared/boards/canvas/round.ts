@@ -26,6 +26,8 @@ export const CanvasRound = v.strictObject({
   areNamesHidden: v.optional(v.boolean()),
   /** The wall shows results at once. */
   skipsMotion: v.optional(v.boolean()),
+  /** A node was down during the warm-up, which can therefore be revealed without a cut. */
+  hadCrash: v.optional(v.boolean()),
   /** The phase `drop-out` is over, but its nodes have yet to be switched on again. */
   needsRestart: v.optional(v.boolean()),
 });

@@ -1,3 +1,4 @@
+import { keysOf } from '../../base/table.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Stroke } from './strokes.ts';
 
@@ -18,5 +19,7 @@ export function wasCutBetweenGroups(
     const group = operation && groupOf.get(operation);
     return group === undefined || side === null ? [] : [firstNodes.get(group) === side.first];
   });
-  return matches.length > 0 && matches.every(Boolean);
+  // The first group's node is also the first of a side that includes other groups, unless those show otherwise.
+  const isEveryGroupSeen = firstNodes.size >= keysOf(world.groups).length || keysOf(world.groups).length <= 2;
+  return matches.length > 0 && matches.every(Boolean) && isEveryGroupSeen;
 }

@@ -1,3 +1,5 @@
+import type { Harm } from '../../analysis/review/reasons.ts';
+import type { Fate } from '../../analysis/fates/model.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { authorOf, parseKey, type Picture } from './picture.ts';
@@ -71,6 +73,15 @@ export function hasWaited({ answer, waitedMs }: Pick<Stroke, 'answer' | 'waitedM
 /** It got no error, but had to wait or is still waiting. `now`: virtual time. */
 export function isDelayed(stroke: Stroke, now: number): boolean {
   return stroke.answer === 'waiting' ? now - stroke.operation.invoked > DELAY_MS : hasWaited(stroke);
+}
+
+/** The worst that a stroke suffered, if anything. */
+export function harmToStroke(
+  stroke: Pick<Stroke, 'answer'> & { readonly fate: Fate },
+  wasDelayed: boolean,
+): Harm | null {
+  if (stroke.fate === 'lost' || stroke.fate === 'conflicting') return stroke.fate;
+  return hasError(stroke) || wasDelayed ? 'unserved' : null;
 }
 
 export function longestWaitInSeconds(strokes: readonly { readonly waitedMs: number }[]): number {

@@ -1,126 +1,125 @@
-import { coverageGapOf } from '../../analysis/coverage.ts';
-import { examine, type AnalysedRun, type RunJudgement } from '../../analysis/judge.ts';
-import { NOTHING_PROMISED } from '../../analysis/targets.ts';
-import { isAnswered, resultOf, serviceOf } from '../../analysis/trade-off.ts';
+import { harmIn, HARMS, observeScript, scriptOn, type RoundHarm } from './round-harm.ts';
+import { harmOf } from './verdict.ts';
+import { witnessOf } from '../../analysis/review/witness.ts';
+import { reviewRound, type JudgedRequest } from '../../analysis/review/review.ts';
+import { reasonsFor } from '../../analysis/review/model.ts';
+import { FaultLogger } from '../../analysis/network/fault-log.ts';
+import { copyOf, playedScript, recordingOf, type RecordedRound } from '../../analysis/control/script.ts';
+import { causeOf, controlsFor, type Controls } from '../../analysis/control/controls.ts';
+import { resultOf, serviceOf } from '../../analysis/trade-off.ts';
 import { groupBy } from '../../checker/history.ts';
-import { readRecording } from '../../recording/read.ts';
-import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
-import type { JudgedRound, RequestTruth, Tally, Truth } from './model.ts';
-import { playedScript, playWithControl, scriptOn } from './replay-round.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import type { JudgedRound, RequestTruth, Tally, Truth, Verdict } from './model.ts';
 import { truthsIn } from './truths.ts';
 
 /** A phone lists this many of its node's requests: those that came to harm, and then the latest. */
 const TRUTHS_MAX = 12;
 
-export type RoundToJudge = {
-  /** The cluster's recording. */
-  readonly text: string;
-  /** The virtual time at which the round began, and the cluster at its reveal. */
-  readonly from: number;
-  readonly until: { readonly seq: number; readonly now: number };
-  /** Null for the system that the class played. */
-  readonly system: string | null;
-};
+/** `from`: where the last round was revealed. `system` is null for the one that the class played. */
+export type RoundToJudge = RecordedRound & { readonly system: string | null };
 
-/** Judges a round, and blames its partitions for whatever a replay without them lacks. Null if it cannot be read. */
-export function judgeRound({ text, from, until, system }: RoundToJudge): JudgedRound | null {
-  const { recording: whole } = readRecording(text);
-  if (whole === null || whole.entries.length < until.seq) return null;
-  const recording = {
-    header: whole.header,
-    entries: whole.entries.slice(0, until.seq),
-    checkpoints: whole.checkpoints.filter(({ seq, at }) => seq <= until.seq && at <= until.now),
-  };
-  const script =
-    system === null ? playedScript(recording, from, until.now) : scriptOn(system, recording, from);
-  const runs = playWithControl(script);
-  const [actual, control] = [harmIn(runs.actual, script.from), harmIn(runs.control, script.from)];
+/** Judges a round against its controls. Null if the recording cannot be read. */
+export function judgeRound(round: RoundToJudge): JudgedRound | null {
+  const recording = recordingOf(round);
+  if (recording === null) return null;
+  const { script, from } =
+    round.system === null
+      ? { script: playedScript(recording, round.from, round.until.now), from: round.from }
+      : scriptOn(round.system, recording, round.from);
+  const played = copyOf(script);
+  const logger = new FaultLogger(played.simulation);
+  const actual = harmIn(observeScript(played, from, null, logger), from);
+  const { log } = logger;
+  const controls: Controls<RoundHarm> = {};
+  for (const control of controlsFor(log))
+    controls[control] = harmIn(observeScript(copyOf(script), from, control), from);
 
-  const failsAnyway = new Set(control.requests.filter((one) => !isAnswered(one)).map(({ id }) => id));
-  const judged = { ...runs.actual, judgement: actual.judgement };
-  const { availability, requests, unserved } = serviceOf(judged, (id) => failsAnyway.has(id));
-  const blamed = (harm: 'stale' | 'lost'): number =>
-    [...actual[harm]].filter((id) => !control[harm].has(id)).length;
-  const [stale, lost] = [blamed('stale'), blamed('lost')];
-  // Crossing writes open a key's conflict in both runs, but only a cut may have left it open.
-  const isDisputed = ({ fates }: AnalysedRun, id: string): boolean => fates.get(id)?.fate === 'conflicting';
-  const disputed = actual.requests.filter(
-    ({ id }) => isDisputed(runs.actual, id) && !isDisputed(runs.control, id),
+  const withoutCuts = controls['no-cuts'] ?? actual;
+  const judged = actual.requests.map((operation): JudgedRequest => {
+    const kind = HARMS.find((harm) => actual[harm].has(operation.id));
+    const cause = causeOf(controls, (control) => kind !== undefined && control[kind].has(operation.id));
+    return { operation, sender: operation.node, harm: kind === undefined ? null : { kind, cause } };
+  });
+  const counts = countsOf(actual, withoutCuts);
+  const needsProof =
+    actual.isViolated && !withoutCuts.isViolated && counts.stale + counts.lost + counts.conflicts === 0;
+  const witnesses = new Set(needsProof ? actual.witness : []);
+  const review = reviewRound(
+    log,
+    judged.map((one) =>
+      one.harm === null && witnesses.has(one.operation.id)
+        ? { ...one, harm: { kind: 'contradicted', cause: 'cuts' } }
+        : one,
+    ),
   );
-  const keys = new Set(disputed.map(({ key }) => key)).size;
-  const conflicts = Math.max(actual.conflicts - control.conflicts, Math.min(actual.conflicts, keys));
-  const [caused, all] = [stale + lost + conflicts, actual.stale.size + actual.lost.size + actual.conflicts];
-  const consistency = resultOf(
-    caused > 0 || (actual.isViolated && !control.isViolated),
-    all === 0 && actual.isClean,
-  );
-  const unrelated = all - caused + serviceOf(judged).unserved.length - unserved.length;
 
-  const truthOf = truthsIn(runs.actual.operations, actual.judgement);
-  const unservedIds = new Set(unserved);
+  const truthOf = truthsIn(actual.run.operations, actual.run.judgement);
   const nodes: JudgedRound['nodes'] = {};
   for (const [node, own] of groupBy(actual.requests, (one) => one.node)) {
-    const truths = own.map((one): RequestTruth => ({
-      ...truthOf(one),
-      ...(unservedIds.has(one.id) && { isUnserved: true }),
-    }));
-    nodes[node] = { tally: tallyOf(truths), truths: system === null ? mostTelling(truths) : [] };
+    const truths = own.map((one): RequestTruth => {
+      const cause = actual.unserved.has(one.id) && causeOf(controls, ({ unserved }) => unserved.has(one.id));
+      return {
+        ...truthOf(one),
+        ...(cause === 'cuts' && { isUnserved: true }),
+        ...(cause === 'crashes' && { isUnservedByCrash: true }),
+        ...(witnesses.has(one.id) && { isContradicted: true }),
+      };
+    });
+    const tally = tallyOf(truths);
+    nodes[node] =
+      round.system === null
+        ? { tally, truths: mostTelling(truths), reasons: [...reasonsFor(review, node, node)] }
+        : { tally, truths: [] };
   }
-  const counts = { requests, unserved: unserved.length, stale, lost, conflicts, unrelated };
   const { id, title } = script.simulation.plan.system;
-  return { verdict: { system: id, title, availability, consistency, ...counts }, nodes };
+  const proof = needsProof && { witness: witnessOf(actual.witness, actual.run.operations) };
+  return { verdict: { system: id, title, ...counts, ...proof, finding: review.finding }, nodes };
 }
 
-type Harm = {
-  readonly judgement: RunJudgement;
-  readonly requests: readonly OperationRecord[];
-  readonly stale: ReadonlySet<string>;
-  readonly lost: ReadonlySet<string>;
-  readonly conflicts: number;
-  /** No single copy explains the answers, and this round is the first to show it. */
-  readonly isViolated: boolean;
-  /** A single copy explains them, although they could have shown otherwise. */
-  readonly isClean: boolean;
-};
-
-/** What went wrong with the requests from the virtual time `from` on. */
-function harmIn(run: AnalysedRun, from: number): Harm {
-  const { counted, verdictOn } = examine(run, NOTHING_PROMISED, { findsEarliest: from > 0 });
-  const linearizable = verdictOn('linearizable');
-  const requests = dataOperations(run.operations).filter(({ invoked }) => invoked >= from);
-  const ids = new Set(requests.map(({ id }) => id));
-  const { conflicts, splitBrain } = counted.scorecard;
+/** What the cuts cost, and what they cannot be blamed for. */
+function countsOf(actual: RoundHarm, withoutCuts: RoundHarm): Omit<Verdict, 'system' | 'title'> {
+  const blamed = (harm: (typeof HARMS)[number]): OperationRecord[] =>
+    actual.requests.filter(({ id }) => actual[harm].has(id) && !withoutCuts[harm].has(id));
+  const [unserved, stale, lost] = [blamed('unserved').length, blamed('stale').length, blamed('lost').length];
+  // Crossing writes open a key's conflict in both runs, but only a cut may have left it open.
+  const keys = new Set(blamed('conflicting').map(({ key }) => key)).size;
+  const conflicts = Math.max(actual.conflicts - withoutCuts.conflicts, Math.min(actual.conflicts, keys));
+  const [caused, all] = [stale + lost + conflicts, actual.stale.size + actual.lost.size + actual.conflicts];
+  const { served, isTested } = serviceOf(actual.run);
   return {
-    judgement: { ...counted, verdicts: [linearizable] },
-    requests,
-    stale: new Set(counted.stale.filter((id) => ids.has(id))),
-    lost: new Set(counted.lost.filter((id) => ids.has(id))),
-    conflicts: conflicts.opened - (run.intervals[0]?.conflicts ?? 0),
-    isViolated: linearizable.verdict === 'violated' && (linearizable.at ?? from) >= from,
-    // After a split brain, a clean history is luck.
-    isClean:
-      linearizable.verdict === 'ok' &&
-      splitBrain.length === 0 &&
-      coverageGapOf(requests, run.intervals) === null,
+    availability: resultOf(unserved > 0, isTested),
+    requests: served.length + unserved,
+    unserved,
+    consistency: resultOf(
+      caused > 0 || (actual.isViolated && !withoutCuts.isViolated),
+      all === 0 && actual.isClean,
+    ),
+    stale,
+    lost,
+    conflicts,
+    unrelated: all - caused + actual.unserved.size - unserved,
   };
 }
 
 function tallyOf(truths: readonly RequestTruth[]): Tally {
   const count = (wanted: Truth): number => truths.filter(({ truth }) => truth === wanted).length;
   const unserved = truths.filter(({ isUnserved }) => isUnserved).length;
+  const unservedByCrash = truths.filter(({ isUnservedByCrash }) => isUnservedByCrash).length;
+  const contradicted = truths.filter(({ isContradicted }) => isContradicted).length;
   return {
     requests: truths.length,
     unserved,
     stale: count('stale'),
     lost: count('lost'),
     conflicting: count('conflicting'),
+    ...(unservedByCrash > 0 && { unservedByCrash }),
+    ...(contradicted > 0 && { contradicted }),
   };
 }
 
 /** In their order. */
 function mostTelling(truths: readonly RequestTruth[]): RequestTruth[] {
-  const rank = ({ truth, isUnserved }: RequestTruth): number =>
-    truth === 'lost' ? 2 : Number(truth === 'stale' || truth === 'conflicting' || isUnserved === true);
+  const rank = (one: RequestTruth): number => (one.truth === 'lost' ? 2 : Number(harmOf(one) !== null));
   const chosen = new Set(truths.toSorted((a, b) => rank(a) - rank(b)).slice(-TRUTHS_MAX));
   return truths.filter((truth) => chosen.has(truth));
 }

@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { WitnessRequest } from '../../analysis/review/witness.ts';
+import { Finding, Reason } from '../../analysis/review/model.ts';
 import { FATES } from '../../analysis/fates/model.ts';
 import { Request } from '../../sim/operation.ts';
 import type { Board } from '../board.ts';
@@ -18,8 +20,12 @@ const Verdict = v.strictObject({
   stale: Count,
   lost: Count,
   conflicts: Count,
-  /** Errors, stale reads, lost writes and conflicts that the round would have had anyway. */
+  /** Errors, stale reads, lost writes and conflicts that the round would have had without its cuts. */
   unrelated: Count,
+  /** Only if consistency was given up without a stale read, lost write or conflict: the requests that prove it. */
+  witness: v.optional(v.array(WitnessRequest)),
+  /** Release 0.7.0 did not store it. */
+  finding: v.optional(Finding),
 });
 export type Verdict = v.InferOutput<typeof Verdict>;
 
@@ -35,6 +41,10 @@ const RequestTruth = v.strictObject({
   cause: v.optional(v.strictObject({ node: v.string(), request: Request })),
   /** Because of a partition, it got an error or had to wait for the heal. */
   isUnserved: v.optional(v.literal(true)),
+  /** The same, because of crashed nodes. */
+  isUnservedByCrash: v.optional(v.literal(true)),
+  /** Because of a partition, no single copy could have given both its answer and those to the verdict's other witnesses. */
+  isContradicted: v.optional(v.literal(true)),
 });
 export type RequestTruth = v.InferOutput<typeof RequestTruth>;
 
@@ -45,13 +55,19 @@ const Tally = v.strictObject({
   stale: Count,
   lost: Count,
   conflicting: Count,
+  /** Only if there are any. */
+  unservedByCrash: v.optional(Count),
+  contradicted: v.optional(Count),
 });
 export type Tally = v.InferOutput<typeof Tally>;
 
-/** One cluster's round on one system. A node has its `truths` only on the system that the class played. */
+/** One cluster's round on one system. A node has its `truths` and `reasons` only on the system that the class played. */
 const JudgedRound = v.strictObject({
   verdict: Verdict,
-  nodes: v.record(v.string(), v.strictObject({ tally: Tally, truths: v.array(RequestTruth) })),
+  nodes: v.record(
+    v.string(),
+    v.strictObject({ tally: Tally, truths: v.array(RequestTruth), reasons: v.optional(v.array(Reason)) }),
+  ),
 });
 export type JudgedRound = v.InferOutput<typeof JudgedRound>;
 
@@ -82,6 +98,8 @@ export type PlainData = {
   /** In `reveal`, the student's own cluster. `tally` is null where the class compares another. */
   readonly ownView: {
     readonly truths: readonly RequestTruth[];
+    /** Why the node's requests fared as they did. Missing until the reveal, and if it sent none. */
+    readonly reasons?: readonly Reason[];
     readonly runs: Replayed<readonly { readonly verdict: Verdict; readonly tally: Tally | null }[]>;
   };
   readonly chapter: never;

@@ -1,3 +1,4 @@
+import { requestOf } from '../../analysis/review/witness.ts';
 import type { RunJudgement } from '../../analysis/judge.ts';
 import { isAnswered } from '../../analysis/trade-off.ts';
 import { valuesOf } from '../../describe/values.ts';
@@ -44,9 +45,5 @@ function missedBy(
 }
 
 function causeOf(write: OperationRecord | undefined): Pick<RequestTruth, 'cause'> {
-  if (write === undefined) return {};
-  const { node, kind, key, value, to, items } = write;
-  return {
-    cause: { node, request: { kind, key, value, ...(to !== undefined && { to }), ...(items && { items }) } },
-  };
+  return write === undefined ? {} : { cause: { node: write.node, request: requestOf(write) } };
 }

@@ -1,5 +1,6 @@
+import { combineFindings } from '../../analysis/review/model.ts';
 import type { GuaranteeResult } from '../../analysis/trade-off.ts';
-import type { Verdict } from './model.ts';
+import type { Verdict, RequestTruth } from './model.ts';
 
 /** What a system gave up. `untested`: the requests did not make it choose. */
 export function sacrificeOf(verdict: Verdict): 'consistency' | 'availability' | 'both' | 'untested' {
@@ -14,6 +15,8 @@ export function bySystem(verdicts: readonly Verdict[]): Verdict[] {
     .filter(({ system }, i) => verdicts.findIndex((one) => one.system === system) === i)
     .map(({ system, title }) => {
       const own = verdicts.filter((one) => one.system === system);
+      const witness = own.find((one) => one.witness !== undefined)?.witness;
+      const finding = combineFindings(own.flatMap((one) => one.finding ?? []));
       const sum = (field: 'requests' | 'unserved' | 'stale' | 'lost' | 'conflicts' | 'unrelated'): number =>
         own.reduce((total, one) => total + one[field], 0);
       const worst = (field: 'availability' | 'consistency'): GuaranteeResult =>
@@ -30,6 +33,32 @@ export function bySystem(verdicts: readonly Verdict[]): Verdict[] {
         lost: sum('lost'),
         conflicts: sum('conflicts'),
         unrelated: sum('unrelated'),
+        ...(witness && { witness }),
+        ...(finding && { finding }),
       };
     });
+}
+
+/** What a request can suffer, from the worst to the mildest. */
+export const REQUEST_HARMS = [
+  'lost',
+  'stale',
+  'unserved',
+  'unservedByCrash',
+  'conflicting',
+  'contradicted',
+] as const;
+export type RequestHarm = (typeof REQUEST_HARMS)[number];
+
+export function harmOf({
+  truth,
+  isUnserved,
+  isUnservedByCrash,
+  isContradicted,
+}: RequestTruth): RequestHarm | null {
+  if (truth === 'lost' || truth === 'stale') return truth;
+  if (isUnserved === true) return 'unserved';
+  if (isUnservedByCrash === true) return 'unservedByCrash';
+  if (truth === 'conflicting') return truth;
+  return isContradicted === true ? 'contradicted' : null;
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { Finding, Reason } from '../../analysis/review/model.ts';
 import type { Phase } from '../../round/phases.ts';
 import type { Board, Setup } from '../board.ts';
 
@@ -41,7 +42,7 @@ const JudgedRead = v.strictTuple([
   Count,
   v.boolean(),
 ]);
-/** A tuple, because a large class stores thousands. `isBlamed`: it would have been fresh without faults. */
+/** A tuple, because a large class stores thousands. `isBlamed`: it would have been fresh without the cuts. */
 export type JudgedRead = [
   stage: Stage,
   choice: Choice,
@@ -62,8 +63,10 @@ const Summary = v.strictObject({
   cut: Tallies,
   /** The reads of the cut, replayed without faults. Null if the replay failed. */
   control: v.nullable(Harm),
-  /** Stale own copies and failed majority reads that the faults caused. */
+  /** Stale own copies and failed majority reads that the cuts caused. */
   blamed: Harm,
+  /** Missing if the replays failed. Release 0.7.0 did not store it. */
+  finding: v.optional(Finding),
   /** By prediction. */
   votes: v.array(Count),
 });
@@ -92,6 +95,8 @@ const Result = v.strictObject({
   /** By person. */
   reads: v.record(v.string(), v.array(JudgedRead)),
   predictions: Predictions,
+  /** By person, where the summary has a finding. */
+  reasons: v.optional(v.record(v.string(), v.array(Reason))),
 });
 export type Result = v.InferOutput<typeof Result>;
 
@@ -103,7 +108,11 @@ const State = v.strictObject({
   results: v.array(Result),
 });
 
-export type OwnResult = { readonly reads: readonly JudgedRead[]; readonly prediction: Prediction | null };
+export type OwnResult = {
+  readonly reads: readonly JudgedRead[];
+  readonly prediction: Prediction | null;
+  readonly reasons?: readonly Reason[];
+};
 
 export type ReadsView = {
   readonly price: number | null;

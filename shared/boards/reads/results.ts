@@ -61,11 +61,16 @@ export function outcomeOf({ verdict, behindMs }: Judgement): Outcome {
   return verdict === 'stale' && behindMs <= REPLICATION_MS ? 'lagging' : verdict;
 }
 
-/** `control`: the same read's outcome without faults. Lag depends on where the leader is, so it is never blamed. */
-export function isBlamed(judgement: Judgement, control: Outcome | undefined): boolean {
+/** Null for a fresh answer. Lag depends on where the leader is, so it is no harm. */
+export function harmToRead(judgement: Judgement): 'stale' | 'unserved' | null {
   const outcome = outcomeOf(judgement);
-  const isHarm = outcome === 'stale' || outcome === 'error';
-  return isHarm && control !== undefined && control !== outcome && control !== 'error';
+  if (outcome === 'error') return 'unserved';
+  return outcome === 'stale' ? outcome : null;
+}
+
+/** Whether a read is no better off in a control, where it has this outcome. */
+export function isAsHarmed(judgement: Judgement, control: Outcome | undefined): boolean {
+  return control === undefined || control === 'error' || control === outcomeOf(judgement);
 }
 
 export function median(values: readonly number[]): number {

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { RoundReview, type Finding, type Reason } from '../../analysis/review/model.ts';
 import type { Board, Setup } from '../board.ts';
 import { Cost, Costs, HARM_KINDS, ShopComparison } from './costs.ts';
 import { byFeature, Choice, Design, DESIGNS, Feature, FeatureTally, type ByFeature } from './design.ts';
@@ -49,8 +50,18 @@ const ShopRecord = v.strictObject({
   result: ShopResult,
   /** By person. */
   receipts: v.record(v.string(), v.array(ReceiptLine)),
-  /** Null if the replays failed. `harmedWithoutCut`: errands, by `errandId`. */
-  replays: v.nullable(v.strictObject({ comparison: ShopComparison, harmedWithoutCut: v.array(v.string()) })),
+  /** Null if the replays failed. Errands are named by `errandId`. Release 0.7.0 stored only the first two fields. */
+  replays: v.nullable(
+    v.strictObject({
+      comparison: ShopComparison,
+      harmedWithoutCut: v.array(v.string()),
+      /** Those of them that are unharmed once the crashes go too. */
+      harmedByCrashes: v.optional(v.array(v.string())),
+      /** The `truth` without the cuts, for shelves and cards that the cuts only made worse. */
+      truthsWithoutCut: v.optional(v.record(v.string(), Whole)),
+      review: v.optional(RoundReview),
+    }),
+  ),
 });
 export type ShopRecord = v.InferOutput<typeof ShopRecord>;
 
@@ -77,11 +88,19 @@ export type ShopView = DesignVote & {
   /** Null until the reveal. */
   readonly result: ShopResult | null;
   readonly comparison: ShopComparison | 'failed' | null;
+  /** What the faults did. Missing until the reveal, and if the replays failed. */
+  readonly finding?: Finding;
   readonly costs: Costs;
 };
 
-/** `isDueToCut`: the errand was harmed, and is not in a replay without faults. Null if that replay failed. */
-export type OwnReceiptLine = ReceiptLine & { readonly isDueToCut: boolean | null };
+export type OwnReceiptLine = ReceiptLine & {
+  /** The errand was harmed, and is not, or less, in a replay without the cuts. Null if that replay failed. */
+  readonly isDueToCut: boolean | null;
+  /** It is spared only in a replay without the crashes too. */
+  readonly isDueToCrash?: true;
+  /** The `truth` without the cuts, if its shelf or card is overdrawn there too, but by less. */
+  readonly truthWithoutCut?: number;
+};
 
 /** Before the reveal, it has only what the student's own node knows. */
 export type OwnShopView = {
@@ -95,6 +114,8 @@ export type OwnShopView = {
   readonly errands: ByFeature<OwnErrand | null>;
   /** Null until the reveal. It has a line for each errand that the student began, in the order of `FEATURES`. */
   readonly receipt: readonly OwnReceiptLine[] | null;
+  /** With the receipt, unless the replays failed: why the errands fared as they did. */
+  readonly reasons?: readonly Reason[];
   /** In the phase `compare`, unless the replays failed. Score designs with `scoresOf`. */
   readonly comparison: { readonly harms: ShopComparison; readonly costs: Costs } | null;
 };
@@ -104,10 +125,15 @@ export type ShopChapter = DesignVote & {
   readonly trip: Trip;
   readonly result: ShopResult;
   readonly comparison: ShopComparison | null;
+  readonly finding?: Finding;
   readonly costs: Costs;
 };
 
-export type OwnShopChapter = { readonly design: Design | null; readonly receipt: readonly OwnReceiptLine[] };
+export type OwnShopChapter = {
+  readonly design: Design | null;
+  readonly receipt: readonly OwnReceiptLine[];
+  readonly reasons?: readonly Reason[];
+};
 
 export type ShopData = {
   readonly state: ShopState;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { OperationRecord } from '../../sim/operation.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { copyAt, witnessAmong, type Copy } from './copies.ts';
@@ -60,6 +61,7 @@ export type ShopResult = v.InferOutput<typeof ShopResult>;
 export type JudgedErrand = {
   readonly shopper: string;
   readonly feature: Feature;
+  readonly operation: OperationRecord;
   readonly line: ReceiptLine;
 };
 
@@ -79,24 +81,28 @@ type Facts = {
   readonly trip: Trip;
   readonly copy: Copy;
   readonly droppedAt: number | null;
-  readonly healedAt: number;
+  readonly wasUnheard: (operation: OperationRecord) => boolean;
 };
 
 /** The errands on one key. `excess`: the items or coins that were confirmed beyond what there was. */
 type KeyResult = { readonly judged: readonly JudgedErrand[]; readonly excess: number };
 
-/** Compares what each shopper was told with what was true. Call it once the copies have caught up. */
+/**
+ * Compares what each shopper was told with what was true. Call it once the copies have caught up.
+ * `wasUnheard`: whether a cut kept a request's node from some of the others. By default, any cut did.
+ */
 export function judgeErrands(
   simulation: Simulation,
   trip: Trip,
   errands: readonly Errand[],
+  wasUnheard: Facts['wasUnheard'] = ({ invoked }) => invoked < (simulation.world.wholeSince ?? Infinity),
 ): { readonly result: ShopResult; readonly judged: readonly JudgedErrand[] } {
   const { world } = simulation;
   const facts: Facts = {
     trip,
     copy: copyAt(simulation, world.leader ?? witnessAmong(simulation, world.nodes)),
     droppedAt: priceDroppedAt(world.operations, trip),
-    healedAt: world.wholeSince ?? Infinity,
+    wasUnheard,
   };
   const keys = [...groupBy(errands, ({ operation }) => operation.key)].map(([key, own]) =>
     judgeKey(key, own, facts),
@@ -130,7 +136,7 @@ export function judgeErrands(
 }
 
 function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyResult {
-  const { trip, copy, droppedAt, healedAt } = facts;
+  const { trip, copy, droppedAt, wasUnheard } = facts;
   const feature = errands[0]?.feature ?? 'price';
   const confirmed = errands.filter(({ operation }) => answerTo(operation) === 'ok');
   const [supply, each] = feature === 'card' ? [CARD_COINS, PURCHASE_COINS] : [trip.stock, 1];
@@ -152,7 +158,7 @@ function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyRes
   const judged = errands.map(({ shopper, operation, attempts }): JudgedErrand => {
     const { order, answer, value, waitedMs } = ownErrandOf(trip, feature, operation, attempts.length);
     const isStale = droppedAt !== null && operation.invoked > droppedAt && value !== SALE_PRICE;
-    const isLate = trip.design.review === 'ap' && operation.invoked < healedAt;
+    const isLate = trip.design.review === 'ap' && wasUnheard(operation);
     const isAnomaly = { price: isStale, review: isLate, stock: excess > 0, card: excess > 0 }[feature];
     let verdict: Verdict;
     if (answer === 'ok') verdict = isAnomaly ? 'anomaly' : 'correct';
@@ -170,7 +176,7 @@ function judgeKey(key: string, errands: readonly Errand[], facts: Facts): KeyRes
       ...(waitedMs > DELAY_MS && { waitedSeconds: Math.round(waitedMs / 1000) }),
       ...(attempts.length > 1 && { retries: attempts.length - 1 }),
     };
-    return { shopper, feature, line };
+    return { shopper, feature, operation, line };
   });
   return { judged, excess };
 }

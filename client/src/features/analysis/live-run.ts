@@ -1,6 +1,6 @@
+import { partitionsIn } from '../../../../shared/analysis/network/partitions.ts';
 import { idsWith } from '../../../../shared/analysis/fates/model.ts';
 import { equal } from '../../../../shared/base/json.ts';
-import { cutsOf } from '../../../../shared/analysis/observation.ts';
 import type { ServiceTargets, StableInterval } from '../../../../shared/checker/scorecard.ts';
 import { describeWitness } from '../../../../shared/checker/describe-witness.ts';
 import { planOf } from '../../../../shared/engine/engines.ts';
@@ -123,7 +123,7 @@ export class LiveRun {
         return { ...base, verdict: 'unknown', reason: verdictReasons.needsFullHistory };
       case 'violated': {
         const { at, operations } = finding;
-        const story = describeWitness('kv', operations, cutsOf(intervals));
+        const story = describeWitness('kv', operations, partitionsIn(intervals));
         const witness = operations.flatMap((operation) => this.#operations[operation.at]?.id ?? []);
         return {
           ...base,

@@ -1,4 +1,4 @@
-import { cutsOf } from '../../../../shared/analysis/observation.ts';
+import { partitionsIn } from '../../../../shared/analysis/network/partitions.ts';
 import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
 import type { OperationRecord } from '../../../../shared/sim/operation.ts';
 import { timelineOf } from '../../../../shared/scene/timeline/timeline.ts';
@@ -13,10 +13,7 @@ export function witnessesOf(
   name: CanvasNamer,
 ): DrawWitness {
   const byId = new Map(operations.map((operation) => [operation.id, operation]));
-  const faults = cutsOf(intervals).map((cut) => ({
-    ...cut,
-    sides: cut.sides.map((side) => side.map(String)),
-  }));
+  const faults = partitionsIn(intervals).map(({ from, until, sides }) => ({ from, until, sides }));
   return (ids, hasSingleCopy) => {
     const shown = ids.flatMap((id) => byId.get(id) ?? []);
     const keys = new Set(shown.map(({ key }) => key));

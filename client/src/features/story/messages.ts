@@ -143,4 +143,5 @@ export const t = defineMessages({
     'This class is only for its own students and its teacher. Open it in the browser that you joined with.',
   'failure.unreachable': 'Couldn’t load the class. Check your connection, then try again.',
   retry: 'Try again',
+  'cut.crashes': 'Nodes crash, but no link is cut.',
 });

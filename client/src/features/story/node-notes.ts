@@ -1,16 +1,27 @@
+import type { Reason } from '../../../../shared/analysis/review/model.ts';
+import { whyParts } from '../boards/review/reason-text.ts';
 import type { OwnPart, RoundChapter } from '../../../../shared/story/model.ts';
 import type { MessagePart } from '../../text/message-types.ts';
 import { t } from './messages.ts';
 import type { Note } from './step.ts';
 
 /** What the reader's node did during the cut. Nothing where that is unknown, as in a round that 0.6.0 stored. */
-export function roleNotes({ setup }: RoundChapter, { part }: OwnPart): Note[] {
+export function roleNotes({ setup, round }: RoundChapter, { part }: OwnPart): Note[] {
+  // A role holds for the whole round only if the cut was clean, and no node went down.
+  const { finding } = round ?? {};
+  if (finding !== undefined && (finding.partition !== 'complete' || finding.isFlapping || finding.hasCrashes))
+    return [];
   if (part !== undefined) return ownNote(t.parts(`role.${part.role}`, { leader: part.leader ?? '' }));
   return setup === 'split-brain' || setup === 'merge' ? ownNote(t.parts('role.alone')) : [];
 }
 
-/** Explains the reader's result by what their node could reach. */
-export function whyNotes({ setup }: RoundChapter, { part, strokes = [] }: OwnPart): Note[] {
+export function reasonNotes(reasons: readonly Reason[] = []): Note[] {
+  return reasons.length === 0 ? [] : ownNote(whyParts(reasons));
+}
+
+/** Explains the reader's result. A round that has no review is explained by the node's side. */
+export function whyNotes({ setup }: RoundChapter, { part, reasons, strokes = [] }: OwnPart): Note[] {
+  if (reasons !== undefined) return reasonNotes(reasons);
   if (part !== undefined) {
     const { role, reached, voters } = part;
     const needed = Math.floor(voters / 2) + 1;

@@ -25,7 +25,7 @@ export function roundSteps(
   const others = questions.filter(
     (one) => one !== prediction && (round.merge === null || !mergeVotes.includes(one)),
   );
-  const { text, detail } = headlineText(round.verdict);
+  const { text, detail } = headlineText({ ...round.verdict, finding: round.finding });
   const result = resultStep(chapter, round, own);
   const last = prediction === undefined ? result : { ...answerStep(prediction), at: round.revealedAt };
   return {
@@ -68,9 +68,11 @@ function cutStep(
         ? t(`system.${chapter.setup}`)
         : t('system', { system: shortTitle(chapter.system) }),
     heading:
-      blocked.length > 0
-        ? t('cut.blocked', { blocked: formatList(blocked) })
-        : t(isServed ? 'cut.confirmed' : 'cut.heading'),
+      round.finding?.partition === null
+        ? t('cut.crashes')
+        : blocked.length > 0
+          ? t('cut.blocked', { blocked: formatList(blocked) })
+          : t(isServed ? 'cut.confirmed' : 'cut.heading'),
     figure: { kind: 'cut', round, own },
     notes: [
       ...(own === null ? [] : ownCutNotes(round, own, roleNotes(chapter, own))),
@@ -106,7 +108,7 @@ function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] 
 
 /** What became of the strokes, and why. */
 function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): StoryStep {
-  const headline = headlineText(round.verdict);
+  const headline = headlineText({ ...round.verdict, finding: round.finding });
   const strokes = own?.strokes ?? [];
   const verdict = strokes.length === 0 ? headline : verdictOn(strokes);
   const statuses = byStatus(strokes);
@@ -114,7 +116,7 @@ function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): S
   return {
     key: 'result',
     entrance: 'heal',
-    label: t('result.label'),
+    ...(round.finding?.partition !== null && { label: t('result.label') }),
     heading: verdict.text,
     tone: verdict.tone,
     figure: { kind: 'result', round, own },
@@ -144,8 +146,9 @@ const SACRIFICES = {
   waited: 'availability',
 } as const satisfies Record<Round['verdict']['kind'], string | null>;
 
-function takeawayNotes({ verdict }: Round): Note[] {
-  const sacrifice = SACRIFICES[verdict.kind];
+function takeawayNotes({ verdict, finding }: Round): Note[] {
+  const isBlameless = finding?.harmed.cuts === 0 && finding.harmed.crashes + finding.harmed.neither > 0;
+  const sacrifice = isBlameless ? null : SACRIFICES[verdict.kind];
   return sacrifice === null ? [] : [{ kind: 'takeaway', text: t.parts(`takeaway.${sacrifice}`) }];
 }
 

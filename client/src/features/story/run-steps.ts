@@ -1,3 +1,4 @@
+import { reasonNotes } from './node-notes.ts';
 import type { FreePlayChapter, Moment, OwnPart } from '../../../../shared/story/model.ts';
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
@@ -30,7 +31,7 @@ export function freePlaySteps(
     key: 'result',
     entrance: 'result',
     heading: t('freePlay.result'),
-    notes: [...outcome, ...requestNotes(own)],
+    notes: [...outcome, ...reasonNotes(own?.reasons), ...requestNotes(own)],
     questions,
     at: moments.at(-1)?.at,
   };

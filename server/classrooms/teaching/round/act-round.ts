@@ -94,7 +94,13 @@ export class ActRound {
 
   view(): RoundView {
     const round = this.#round;
-    return { ...this.#info(round), hasBots: round.hasBots, content: this.#board.view(round) };
+    const { hasBots, hadCrash } = round;
+    return {
+      ...this.#info(round),
+      hasBots,
+      ...(hadCrash === true && { hadCrash }),
+      content: this.#board.view(round),
+    };
   }
 
   ownView(student: Student): OwnRoundView {

@@ -1,3 +1,4 @@
+import { faultKindOf } from '../../../../shared/analysis/network/account.ts';
 import { isPartitioned } from '../../../../shared/analysis/network/cuts.ts';
 import { isRevealed, PHASES, type Phase, type PhaseMove } from '../../../../shared/round/phases.ts';
 import type { Refusal } from '../../../../shared/wire/refusals.ts';
@@ -7,8 +8,10 @@ import type { ActHistory } from '../../state/act-history.ts';
 import type { Act } from '../../state/classroom-state.ts';
 import { CATCHING_UP, NOT_REVEALED, OTHER_ACT, ROUND_NOT_PLAYED, STILL_PARTITIONED } from './refusals.ts';
 
+type PhasedRound = { readonly phase: Phase; readonly hadCrash?: boolean | undefined };
+
 /** How a board's rounds are stored, and what the table of phases leaves to it. */
-export interface RoundRules<R extends { readonly phase: Phase }> {
+export interface RoundRules<R extends PhasedRound> {
   /** The act's round, or the one with which it opens. */
   read(act: Act): R;
   write(round: R, before: R): Partial<Act>;
@@ -20,7 +23,7 @@ export interface RoundRules<R extends { readonly phase: Phase }> {
 }
 
 /** Owns the phase of a class's round, on any board. Asynchronous methods throw StoreError. */
-export class Rounds<R extends { readonly phase: Phase }> {
+export class Rounds<R extends PhasedRound> {
   readonly #history: ActHistory;
   readonly #act: CurrentAct;
   readonly #rules: RoundRules<R>;
@@ -49,12 +52,15 @@ export class Rounds<R extends { readonly phase: Phase }> {
 
   afterMove(round: R, move: PhaseMove & R['phase']): R | Refusal {
     if (move === 'reveal' && isRevealed(round.phase)) return round;
-    const { phase } = move === 'reveal' ? this.#afterNetwork(round) : round;
+    const { phase, hadCrash } = move === 'reveal' ? this.#afterNetwork(round) : round;
+    // No heal ends a round of crashes alone, so this move does. It may have to be repeated after the catch-up.
+    if (move === 'reveal' && phase === 'warm-up' && hadCrash === true)
+      return { ...round, hadCrash, phase: this.#rules.isCatchingUp(round) ? 'catch-up' : move };
     if (!PHASES[phase].moves.includes(move)) return move === 'reveal' ? ROUND_NOT_PLAYED : NOT_REVEALED;
     if (move === 'reveal' && this.#rules.isCatchingUp(round)) return CATCHING_UP;
     if (isRevealed(move)) return { ...round, phase: move };
-    if (!this.isCut) return this.#rules.begin(round, move);
-    return move === 'warm-up' ? this.#rules.begin(round, 'paint') : STILL_PARTITIONED;
+    if (!this.isCut) return this.#rules.begin(withoutCrash(round), move);
+    return move === 'warm-up' ? this.#rules.begin(withoutCrash(round), 'paint') : STILL_PARTITIONED;
   }
 
   /** Runs inside the file's write queue, so whatever is acknowledged is also stored. */
@@ -73,8 +79,17 @@ export class Rounds<R extends { readonly phase: Phase }> {
 
   #afterNetwork(round: R): R {
     const { isCut } = this;
-    if (isCut && this.#rules.beginsAtCut(round)) return this.#rules.begin(round, 'paint');
+    if (isCut && this.#rules.beginsAtCut(round)) return this.#rules.begin(withoutCrash(round), 'paint');
     const phase = PHASES[round.phase][isCut ? 'afterCut' : 'afterHeal'];
-    return phase === undefined ? round : { ...round, phase };
+    if (phase !== undefined) return { ...withoutCrash(round), phase };
+    const isFirstCrash =
+      round.phase === 'warm-up' &&
+      round.hadCrash !== true &&
+      this.#act.clusters.some(({ sequencer }) => faultKindOf(sequencer.simulation.world).hasCrashes);
+    return isFirstCrash ? { ...round, hadCrash: true } : round;
   }
+}
+
+function withoutCrash<R extends PhasedRound>({ hadCrash: _, ...round }: R): R {
+  return round as R;
 }

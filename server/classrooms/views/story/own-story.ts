@@ -150,8 +150,11 @@ function replayedPart(
 ): OwnPart {
   const { state, system, workload, moments, tradeOff, verdicts = [] } = freePlayChapter(run, null, round);
   const requests = run.review?.requests.filter(({ operation }) => operation.node === place.node) ?? [];
+  const results = round?.board === 'plain' ? (round as Round<'plain'>).state.results : null;
+  const reasons = results?.[place.cluster]?.nodes[place.node]?.reasons;
   return {
     ...seatIn(chapter, place),
+    ...(reasons && { reasons }),
     ...(run.recording !== chapter.recording && {
       cluster: { state, system, workload, moments, tradeOff, verdicts },
     }),

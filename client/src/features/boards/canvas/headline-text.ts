@@ -1,11 +1,28 @@
+import { harmText, joinSentences, sparedText } from '../review/finding-text.ts';
 import type { CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
 import type { HeadlineText } from '../../round/headline.ts';
+import { t as reviewText } from '../review/messages.ts';
 import { t } from './messages.ts';
 
 type Fact<Kind> = CanvasHeadline & { readonly kind: Kind };
 
 /** Words a round's headline, for every screen that shows one. */
 export function headlineText(fact: CanvasHeadline): HeadlineText {
+  const headline = factText(fact);
+  const finding = 'finding' in fact ? fact.finding : undefined;
+  if (finding === undefined || fact.kind === 'nobody-painted') return headline;
+  const { term: _, ...blameless } = headline;
+  if (fact.kind === 'no-harm')
+    return { ...headline, detail: joinSentences(headline.detail, sparedText(finding)) };
+  if (finding.harmed.cuts > 0)
+    return { ...headline, detail: joinSentences(headline.detail, harmText(finding)) };
+  // The system gave nothing up to a partition.
+  const cause =
+    finding.harmed.crashes > 0 ? harmText(finding) : finding.harmed.neither > 0 && reviewText('anyway');
+  return cause === false ? headline : { ...blameless, detail: joinSentences(headline.detail, cause) };
+}
+
+function factText(fact: CanvasHeadline): HeadlineText {
   switch (fact.kind) {
     case 'lobby':
     case 'blank':
@@ -104,14 +121,17 @@ function promisedTwiceText(fact: Fact<'promised-twice'>): HeadlineText {
 
 /** Several sides are counted, because a side's name may itself be a list. */
 function blockedText(fact: Fact<'blocked'>): HeadlineText {
-  const { blocked: names, able, sides, lacksQuorum, members, oneWay } = fact;
+  const { blocked: names, able, sides, lacksQuorum, lacksLeader, members, oneWay } = fact;
   const [blocked = '', count] = [names[0], names.length];
   const common = { tone: 'fail', term: t(lacksQuorum ? 'term.noQuorum' : 'term.unavailable') } as const;
   if (count === sides) return { ...common, text: t('nobodyCanPaint'), detail: t('blocked.all') };
   const reason =
     members !== null && count === 1
       ? t('blocked.members', { blocked, ...members })
-      : t(lacksQuorum ? 'blocked.quorum' : 'blocked.owners', { count, blocked });
+      : t(lacksQuorum ? 'blocked.quorum' : lacksLeader ? 'blocked.leader' : 'blocked.owners', {
+          count,
+          blocked,
+        });
   const detail = oneWay === null ? reason : t('oneWay', oneWay);
   if (count > 1) return { ...common, text: t('blocked.several', { count, sides }), detail };
   const text =

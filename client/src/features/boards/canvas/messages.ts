@@ -91,4 +91,6 @@ export const t = defineMessages({
   'concurrent.why': 'Each stroke carries what its node had seen.',
 
   price: 'The price: {cost}',
+  'blocked.leader':
+    '{count, plural, one {{blocked} cannot} other {They cannot}} reach the leader, which decides who gets a cell.',
 });

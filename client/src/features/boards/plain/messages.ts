@@ -48,4 +48,9 @@ export const t = defineMessages({
   'cause.conflicting': 'Its rival is “{request}” at {node}.',
   'cause.other': '“{request}” at {node} took its place.',
   'cause.merge': 'The merge undid it.',
+  'evidence.noCut': 'No link was cut.',
+  'witness.told': '{node}: “{request}” gave {told}.',
+  'witness.ok': '{node}: “{request}” was confirmed.',
+  'witness.fail': '{node}: “{request}” failed.',
+  'witness.info': '{node}: “{request}” was never confirmed.',
 });

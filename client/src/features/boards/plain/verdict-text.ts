@@ -1,3 +1,5 @@
+import type { WitnessRequest } from '../../../../../shared/analysis/review/witness.ts';
+import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
 import type { GuaranteeResult, TradeOff } from '../../../../../shared/analysis/trade-off.ts';
 import type { Replayed, RequestTruth, Verdict } from '../../../../../shared/boards/plain/model.ts';
 import { sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
@@ -6,6 +8,8 @@ import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { operationText } from '../../../text/operations.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
+
+type JudgedRun = TradeOff & Partial<Pick<Verdict, 'finding' | 'unrelated'>>;
 
 type GuaranteeLine = { readonly result: GuaranteeResult; readonly title: string; readonly evidence: string };
 
@@ -26,14 +30,24 @@ export function resultHeadline(phase: Phase, verdicts: Replayed<readonly Verdict
 
 /** What one system gave up, and how the round shows it. */
 export function verdictHeadline(verdict: Verdict): HeadlineText {
+  const { finding } = verdict;
   const sacrifice = sacrificeOf(verdict);
-  const evidence = [
+  const unrelated = verdict.unrelated - (finding?.harmed.crashes ?? 0);
+  const uncounted = unrelated > 0 && t('unrelated', { unrelated });
+  const harmless = sacrifice === 'untested' ? harmlessCutHeadline(finding) : null;
+  // A complete partition forces a choice, so no harm only means that nobody put it to the test.
+  if (
+    harmless !== null &&
+    (harmless.tone === 'fail' || finding?.partition !== 'complete' || finding.isFlapping)
+  )
+    return { ...harmless, detail: joinSentences(harmless.detail, uncounted) };
+  const detail = joinSentences(
     verdict.consistency === 'given-up' && consistencyText(verdict).replaceAll('\n', ' '),
     verdict.availability === 'given-up' && t('unserved', verdict),
+    sacrifice !== 'untested' && harmText(finding),
     sacrifice === 'untested' && verdict.unrelated === 0 && t('howToTest'),
-    verdict.unrelated > 0 && t('unrelated', verdict),
-  ];
-  const detail = evidence.filter((sentence) => sentence !== false).join(' ');
+    uncounted,
+  );
   return { text: t(`gaveUp.${sacrifice}`), tone: sacrifice === 'untested' ? 'info' : 'fail', detail };
 }
 
@@ -52,7 +66,7 @@ export function truthText(
 }
 
 /** A run's consistency and availability. */
-export function guaranteeLines(run: TradeOff): GuaranteeLine[] {
+export function guaranteeLines(run: JudgedRun): GuaranteeLine[] {
   const { consistency, availability } = run;
   return [
     { result: consistency, title: t(`consistency.${consistency}`), evidence: consistencyText(run) },
@@ -64,13 +78,17 @@ function consistencyText(run: TradeOff): string {
   if (run.consistency === 'kept') return t('evidence.oneCopy');
   if (run.consistency === 'untested') return t('evidence.unsettled');
   const costs = (['lost', 'stale', 'conflicts'] as const).filter((cost) => run[cost] > 0);
-  return costs.length === 0
-    ? t('evidence.noSingleCopy')
-    : costs.map((cost) => t(`evidence.${cost}`, run)).join('\n');
+  if (costs.length > 0) return costs.map((cost) => t(`evidence.${cost}`, run)).join('\n');
+  return [t('evidence.noSingleCopy'), ...(run.witness ?? []).map(witnessText)].join('\n');
 }
 
-function availabilityText({ availability, requests, unserved }: TradeOff): string {
-  return availability === 'untested'
-    ? t('evidence.untried')
-    : t('evidence.served', { served: requests - unserved, requests });
+function witnessText({ node, request, outcome, told }: WitnessRequest): string {
+  const values = { node, request: operationText(request) };
+  return told === undefined ? t(`witness.${outcome}`, values) : t('witness.told', { ...values, told });
+}
+
+function availabilityText({ availability, requests, unserved, finding, unrelated = 0 }: JudgedRun): string {
+  if (availability !== 'untested') return t('evidence.served', { served: requests - unserved, requests });
+  if (finding?.partition === null) return t('evidence.noCut');
+  return t(unrelated > 0 ? 'evidence.unsettled' : 'evidence.untried');
 }

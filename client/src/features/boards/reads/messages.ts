@@ -56,4 +56,5 @@ export const t = defineMessages({
     'Your own copy answers at once, but may be stale (a serializable read). A majority is never stale (a linearizable read), but you wait for it, and a node that is cut off from it gets an error.',
   'story.setting':
     'The class followed the rising price in an auction. For each read, a student asked their own copy or a majority.',
+  'own.crashes': 'A crash cost you a fresh answer',
 });

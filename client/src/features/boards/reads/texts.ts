@@ -1,3 +1,4 @@
+import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
 import {
   PREDICTIONS,
   rightPredictionOf,
@@ -20,22 +21,30 @@ export function predictionTexts(): string[] {
 }
 
 export function resultHeadline(summary: Summary): HeadlineText {
-  const { cut, control, blamed } = summary;
+  const { cut, control, blamed, finding } = summary;
+  const harmless = harmlessCutHeadline(finding);
+  if (harmless !== null && (harmless.tone === 'fail' || finding?.partition !== 'complete')) return harmless;
   if ([cut.own, cut.majority].every(({ fresh, stale, errors }) => fresh + stale + errors === 0))
     return { text: t('result.noReads'), detail: t('result.untested'), tone: 'info' };
   const text = t('result.harm', { stale: cut.own.stale, errors: cut.majority.errors });
   if (control === null) return { text, detail: t('result.noControl'), tone: 'info' };
-  if (blamed.stale + blamed.errors === 0)
+  if (blamed.stale + blamed.errors + (finding?.harmed.cuts ?? 0) === 0)
     return { text: t('result.noHarm'), detail: t('result.untested'), tone: 'info' };
   const term = rightPredictionOf(summary) === null ? (blamed.stale > 0 ? 'stale' : 'errors') : 'both';
-  return { text, term: t(`term.${term}`), detail: t('result.control', control), tone: 'fail' };
+  const detail = joinSentences(t('result.control', control), harmText(finding));
+  return { text, term: t(`term.${term}`), detail, tone: 'fail' };
 }
 
 /** What the partition meant for one student. */
-export function ownHeadline({ reads }: OwnResult): { text: string; tone: 'ok' | 'fail' | 'plain' } {
+export function ownHeadline({ reads, reasons = [] }: OwnResult): {
+  text: string;
+  tone: 'ok' | 'fail' | 'plain';
+} {
   const verdicts = reads.filter(([stage]) => stage === 'cut').map(([, , verdict]) => verdict);
   const stale = verdicts.filter((verdict) => verdict === 'stale').length;
   const errors = verdicts.filter((verdict) => verdict === 'error').length;
+  if (stale + errors === 0 && reasons.some(({ cause }) => cause === 'crashes'))
+    return { text: t('own.crashes'), tone: 'fail' };
   if (verdicts.length === 0) return { text: t('own.noReads'), tone: 'plain' };
   return stale + errors === 0
     ? { text: t('own.fresh'), tone: 'ok' }

@@ -1,13 +1,26 @@
 <script lang="ts">
+  import { isBrokenPromise, type Reason } from '../../../../../shared/analysis/review/model.ts';
   import type { OwnReceiptLine } from '../../../../../shared/boards/shop/model.ts';
   import { isHarmed } from '../../../../../shared/boards/shop/receipts.ts';
   import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
+  import { whyParts } from '../review/reason-text.ts';
   import FeatureTitle from './FeatureTitle.svelte';
   import { t } from './messages.ts';
-  import { reasonsOf, toldText, truthText } from './receipt-text.ts';
+  import { blameText, choiceTexts, toldText, truthText } from './receipt-text.ts';
 
   /** What one shopper was told, and what was true. */
-  const { receipt, trip }: { readonly receipt: readonly OwnReceiptLine[]; readonly trip: Trip } = $props();
+  type Props = {
+    readonly receipt: readonly OwnReceiptLine[];
+    readonly trip: Trip;
+    readonly reasons?: readonly Reason[] | undefined;
+  };
+  const { receipt, trip, reasons = [] }: Props = $props();
+
+  /** The lines and the two choices explain everything but the errors. */
+  const errorReasons = $derived(
+    reasons.filter(({ kind, cause }) => cause !== undefined && !isBrokenPromise(kind)),
+  );
 
   function toneOf(line: OwnReceiptLine): string {
     if (!isHarmed(line)) return 'text-ok';
@@ -30,14 +43,15 @@
           <dt>{t('receipt.truth')}</dt>
           <dd>
             <b class={toneOf(line)}>{truthText(line, trip)}</b>
-            {#if isHarmed(line) && line.isDueToCut === false}{t('receipt.anyway')}{/if}
+            {blameText(line)}
           </dd>
         </dl>
       </li>
     {/each}
   </ul>
 {/if}
-{#each reasonsOf(receipt, trip.design) as reason (reason)}<p class="text-soft">{reason}</p>{/each}
+{#if errorReasons.length > 0}<p class="text-soft"><Sentence parts={whyParts(errorReasons)} /></p>{/if}
+{#each choiceTexts(receipt, trip.design) as text (text)}<p class="text-soft">{text}</p>{/each}
 
 <style>
   ul {

@@ -54,7 +54,7 @@ export const t = defineMessages({
   'receipt.errors': 'You were turned away {count, plural, one {once} other {# times}}.',
   'receipt.true': 'Everything you were told was true.',
   'why.ap': 'AP: your node answered from its own copy, without hearing the other side.',
-  'why.cp.refused': 'CP: without a majority, your node gave an error rather than risk a wrong answer.',
+  'why.cp.refused': 'CP gives an error rather than risk a wrong answer.',
   'why.cp.served': 'CP: your node reached a majority, so it could answer safely.',
   'harm.errors': '<b>{count, number}</b> turned away',
   'harm.price': '<b>{count, number}</b> {count, plural, one {stale price} other {stale prices}}',
@@ -108,4 +108,6 @@ export const t = defineMessages({
   takeaway: 'Choose CP where a wrong answer costs more than no answer, and AP elsewhere.',
   'story.class': 'The class’s shop: {choices}',
   'story.own': 'Your design: {choices}',
+  'receipt.without': 'Without the cut, it would have been {count, number}.',
+  'receipt.crash': 'A crash caused this.',
 });

@@ -1,7 +1,7 @@
 import type { Design } from '../../../../../shared/boards/shop/design.ts';
 import type { Answer } from '../../../../../shared/boards/shop/errands.ts';
 import type { OwnReceiptLine } from '../../../../../shared/boards/shop/model.ts';
-import { isUnserved, type Verdict } from '../../../../../shared/boards/shop/receipts.ts';
+import { isUnserved, isHarmed, type Verdict } from '../../../../../shared/boards/shop/receipts.ts';
 import { CARD_COINS, type Order, type Trip } from '../../../../../shared/boards/shop/trip.ts';
 import { formatList } from '../../../text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
@@ -70,13 +70,23 @@ export function receiptHeadline(receipt: readonly OwnReceiptLine[]): Pick<Headli
     : { text: t('receipt.true'), tone: 'ok' };
 }
 
-/** Why the two choices treated this shopper as they did, each reason once. */
-export function reasonsOf(receipt: readonly OwnReceiptLine[], design: Design): string[] {
-  const reasons = receipt.flatMap(({ order, verdict, isDueToCut }) => {
+/** What a harmed errand would have met without the cut, where that is not simply nothing. */
+export function blameText(line: OwnReceiptLine): string {
+  if (line.truthWithoutCut !== undefined) return t('receipt.without', { count: line.truthWithoutCut });
+  if (!isHarmed(line) || line.isDueToCut !== false) return '';
+  return t(line.isDueToCrash === true ? 'receipt.crash' : 'receipt.anyway');
+}
+
+/** Why AP gave this shopper a wrong answer, and why CP served them or did not. */
+export function choiceTexts(receipt: readonly OwnReceiptLine[], design: Design): string[] {
+  const texts = receipt.flatMap(({ order, verdict, isDueToCut }) => {
     if (design[order.feature] === 'ap')
       return verdict === 'anomaly' && isDueToCut === true ? t('why.ap') : [];
-    if (isUnserved(verdict)) return isDueToCut === true ? t('why.cp.refused') : [];
     return verdict === 'correct' ? t('why.cp.served') : [];
   });
-  return [...new Set(reasons)];
+  const wasRefused = receipt.some(
+    ({ order, verdict, isDueToCut }) =>
+      design[order.feature] === 'cp' && isUnserved(verdict) && isDueToCut === true,
+  );
+  return [...new Set(texts), ...(wasRefused ? [t('why.cp.refused')] : [])];
 }

@@ -1,3 +1,5 @@
+import type { Finding } from '../../../../../shared/analysis/review/model.ts';
+import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
 import type { ShopComparison } from '../../../../../shared/boards/shop/costs.ts';
 import { FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
 import { revealHeadline } from '../../../../../shared/boards/shop/headline.ts';
@@ -12,6 +14,7 @@ export function revealText(
   result: ShopResult,
   design: Design,
   comparison: ShopComparison | null,
+  finding?: Finding,
 ): HeadlineText {
   const { totals } = result;
   const { kind, inconsistent, unavailable } = revealHeadline(result, design, comparison);
@@ -19,13 +22,19 @@ export function revealText(
   const errors = FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0);
   const wrong = ANOMALY_ORDER.filter((feature) => totals[feature].anomalies > 0);
   if (kind === 'unharmed') {
-    const detail = t(errors + wrong.length > 0 ? 'reveal.harmAnyway' : 'best.untested');
+    const harmless = harmlessCutHeadline(finding);
+    if (harmless?.tone === 'fail') return harmless;
+    const anyway = errors + wrong.length > 0 && t('reveal.harmAnyway');
+    if (harmless !== null && finding?.partition !== 'complete')
+      return { ...harmless, detail: joinSentences(harmless.detail, anyway) };
+    const detail = anyway || t('best.untested');
     return { text: t('reveal.unharmed'), tone: 'ok', detail };
   }
-  const detail = [
-    ...(inconsistent.length > 0 ? [t('reveal.consistency', { features: featureList(inconsistent) })] : []),
-    ...(unavailable.length > 0 ? [t('reveal.availability', { features: featureList(unavailable) })] : []),
-  ].join(' ');
+  const detail = joinSentences(
+    inconsistent.length > 0 && t('reveal.consistency', { features: featureList(inconsistent) }),
+    unavailable.length > 0 && t('reveal.availability', { features: featureList(unavailable) }),
+    harmText(finding),
+  );
   const lead = wrong.find((feature) => comparison === null || inconsistent.includes(feature));
   if (lead !== undefined)
     return { text: t(`reveal.${lead}`, { count: totals[lead].anomalies }), tone: 'fail', detail };

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withCrashReveal } from '../round/steps.ts';
   import Button from '../../../ui/Button.svelte';
   import { CONTROL } from '../controls/controls.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
@@ -13,7 +14,7 @@
 
   const { classroom, commands } = $derived(clusterConsole);
   const { lesson, cues, isPresenting } = $derived(classroom);
-  const move = $derived(mode.stepOf(clusterConsole));
+  const move = $derived(withCrashReveal(mode.stepOf(clusterConsole), clusterConsole));
 
   function makeMove(): void {
     if (commands.isPending(CONTROL) || STEP_CUES.some((cue) => cues.isPending(cue))) return;

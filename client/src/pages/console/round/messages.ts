@@ -19,4 +19,5 @@ export const t = defineMessages({
   retry: 'Try again',
   'retry.hint': 'The server could not finish the replays.',
   bots: 'Bots play at the empty nodes',
+  revealCrashes: 'Reveal what the crashes did',
 });

@@ -48,6 +48,16 @@ export function revealStep(
     : { label: t('revealAnyway'), hint: t('revealAnyway.hint'), press };
 }
 
+/** Crashes alone start no phase and need no heal, so on every board their reveal is offered beside the large button. */
+export function withCrashReveal(step: RoundStep, { classroom }: ClusterConsole): RoundStep {
+  const { canvas, round, cues } = classroom;
+  const { phase, hadCrash } = canvas ?? round ?? {};
+  if (phase !== 'warm-up' || hadCrash !== true) return step;
+  const press = (): unknown =>
+    canvas === null ? cues.round('reveal', round?.number ?? 0) : cues.canvas('reveal', canvas.picture.number);
+  return { ...step, options: [{ label: t('revealCrashes'), press }, ...(step.options ?? [])] };
+}
+
 export function retryStep(press: Move['press']): RoundStep {
   return { label: t('retry'), hint: t('retry.hint'), press };
 }

@@ -4,18 +4,16 @@
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import { byStatus, coloursOf, statusOf } from '../../../diagrams/canvas/marks.ts';
   import { statusText, verdictOn } from '../../../features/boards/canvas/own-result/result-text.ts';
+  import Why from '../../../features/boards/review/Why.svelte';
   import { announce } from '../../../ui/announce.svelte.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';
-  import { t } from './messages.ts';
-  import { memoryOf } from './node/round-memory.ts';
   import PredictionResult from './PredictionResult.svelte';
-  import { whyText } from './result-text.ts';
   import type { PhaseScreenProps } from './screen.ts';
 
   /** What became of this student's strokes, why, and how their prediction fared. */
-  const { student, nodeView, view, cells, inside }: PhaseScreenProps = $props();
+  const { student, view, cells, inside }: PhaseScreenProps = $props();
 
   const results = $derived(view.results ?? []);
   const group = $derived(student.group ?? '');
@@ -30,13 +28,6 @@
   const legend = $derived.by(() => {
     const lines = byStatus(results);
     return lines.length > 1 || results.some(({ rival }) => rival !== null) ? lines : [];
-  });
-  const why = $derived.by(() => {
-    const memory = memoryOf(student, nodeView);
-    const present = nodeView.work;
-    // Without leaders the job never changes, so it is known even to a page that was reloaded after the heal.
-    const work = memory.workDuringPartition ?? (['alone', 'peer'].includes(present.role) ? present : null);
-    return whyText({ work, hasLed: memory.hasLed, canMerge: nodeView.system.canMerge === true }, results);
   });
 
   $effect(() => {
@@ -58,10 +49,7 @@
     {#each legend as { status, strokes } (status)}
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
-    <p>
-      {#if results.length > 0}<b>{t('why')}</b>{/if}
-      <Sentence parts={why} />
-    </p>
+    <Why reasons={view.reasons} />
     {#if question?.prediction !== undefined && question.is === 'graded'}
       <PredictionResult {question} />
     {:else if !view.votes.some(({ number }) => number === question?.number)}

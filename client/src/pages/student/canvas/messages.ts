@@ -53,36 +53,4 @@ export const t = defineMessages({
   'prediction.right': '<b>You predicted it.</b>',
   'prediction.wrong': '<b>Not as you predicted.</b> It was “{answer}”.',
   'prediction.neutral': '<b>You predicted</b> “{mine}”.',
-
-  why: 'Why?',
-  'why.leader.reached':
-    'You were the leader. During the cut you reached {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}, a majority, so you could confirm strokes.',
-  'why.leader.missed':
-    'You were the leader, but during the cut you reached only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. A majority is {needed, number}.',
-  'why.leader.unchecked': 'You were the leader during the cut, so your node decided who was first.',
-  'why.follower.served':
-    'During the cut your node could still reach a leader, <name>{node}</name>, which decided who was first.',
-  'why.follower.troubled':
-    'For most of the cut your node followed <name>{node}</name>. A stroke waits or fails whenever no leader can confirm it.',
-  'why.leaderless.missed':
-    'During the cut your node reached only {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. Without a majority of {needed, number}, it had no leader to confirm strokes.',
-  'why.leaderless.deposed':
-    'You led until the cut left you with {answering, number} of {voters, number} {hasNonVoters, select, true {voting nodes} other {nodes}}. Without a majority of {needed, number}, nobody there could confirm strokes.',
-  'why.leaderless.electing': 'For most of the cut your node had no leader to confirm strokes.',
-  'why.member.served':
-    'During the cut your node watched <name>{node}</name>. That member still had a leader, which decided who was first.',
-  'why.member.troubled':
-    'For most of the cut your node’s member had a leader. A stroke waits or fails while the members elect one, or while your node looks for another member.',
-  'why.member.leaderless':
-    'During the cut your node’s member had no leader to confirm strokes. A leader needs a majority of the members, and phones have no vote.',
-  'why.member.silent':
-    'For most of the cut your node heard from no member, and only members can confirm strokes.',
-  'why.unseen': 'In this system, only a node that can reach a leader gets a stroke confirmed.',
-  'why.alone': 'Your node answered without asking anybody, so the cut did not hold it up.',
-  'why.alone.overwrites':
-    'Your node answered without asking anybody. When the copies met, the later stroke won.',
-  'why.alone.keepsBoth':
-    'Your node answered without asking anybody. When the copies met, neither stroke could replace the other.',
-  'why.peer': 'During the cut your node could ask only the nodes on its own side.',
-  'why.stopped': 'Your node was out of action for most of the cut.',
 });

@@ -49,7 +49,7 @@
 {:else}
   {@const { text, tone } = receiptHeadline(receipt)}
   <RoundFrame heading={text} tone={tone === 'info' ? 'plain' : tone} buttons={inside}>
-    <div><Receipt {receipt} {trip} /></div>
+    <div><Receipt {receipt} {trip} reasons={content.reasons} /></div>
   </RoundFrame>
 {/if}
 

@@ -1,3 +1,4 @@
+import { RoundReviews } from './round-reviews.ts';
 import { isMerging, type CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
 import { isRevealed, takesRequests } from '../../../../../shared/round/phases.ts';
 import type { Use } from '../../../../../shared/boards/canvas/votes.ts';
@@ -36,6 +37,7 @@ const STARTUP_MS = 5000;
 export class ClassCanvas {
   readonly rounds: CanvasRounds;
   readonly comparisons: Comparisons;
+  readonly reviews: RoundReviews;
   readonly dropOut: DropOut;
   readonly merges: CellMerges;
   readonly #deps: ClassCanvasDeps;
@@ -47,6 +49,7 @@ export class ClassCanvas {
     this.#deps = deps;
     this.rounds = new CanvasRounds(deps);
     this.comparisons = new Comparisons(deps);
+    this.reviews = new RoundReviews(deps);
     this.dropOut = new DropOut({ ...deps, rounds: this.rounds });
     this.merges = new CellMerges({
       ...deps,
@@ -124,6 +127,7 @@ export class ClassCanvas {
     // Repeats a change of phase that the store refused.
     this.#reconciliation.runIfDue(now, () => this.#logFailure(this.rounds.reconcile()));
     void this.#logFailure(this.#recorder.update(cluster, round));
+    void this.#logFailure(this.reviews.update(cluster, round));
     if (round.needsRestart === true) void this.#logFailure(this.dropOut.finish());
     if (round.phase === 'drop-out')
       void this.#logFailure(this.dropOut.keepPainting(round, this.pictureIn(cluster, round).painters));

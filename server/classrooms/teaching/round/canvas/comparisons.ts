@@ -1,6 +1,8 @@
+import { isRequest } from '../../../../../shared/analysis/control/script.ts';
+import { isCrash, type Control } from '../../../../../shared/analysis/control/controls.ts';
 import type { Comparison, StrokeOutcome } from '../../../../../shared/boards/canvas/comparison.ts';
 import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { isStroke, stepsOf } from '../../../../../shared/boards/canvas/replay-strokes.ts';
+import { stepsOf, type replayStrokes } from '../../../../../shared/boards/canvas/replay-strokes.ts';
 import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
@@ -54,28 +56,29 @@ export class Comparisons {
     const { history, store, jobs, clock } = this.#deps;
     const { header } = cluster.sequencer.simulation;
     const steps = stepsOf(await entriesOf(store, cluster, clock), picture);
-    const strokes = steps.filter(isStroke);
+    const hasCrashes = steps.some(({ command }) => isCrash(command));
     const runs: Comparison['runs'] = [];
     const byStroke = new Map<string, { painter: string; cell: number; outcomes: StrokeOutcome[] }>();
     // One job per replay keeps a large class within the time limit.
     for (const { system } of CANVAS_SETUPS) {
       if (history.current.canvas?.picture.number !== picture.number) return;
-      const replay = await jobs.run('replayStrokes', { header, system, picture, steps }, [header.engine]);
-      const control = await jobs.run('replayStrokes', { header, system, picture, steps: strokes }, [
-        header.engine,
-      ]);
+      const play = (control: Control | null): Promise<ReturnType<typeof replayStrokes>> =>
+        jobs.run('replayStrokes', { header, system, picture, steps, control }, [header.engine]);
+      const replay = await play(null);
+      const control = (await play('no-faults')).run.costs;
+      const withoutCuts = hasCrashes && { withoutCuts: (await play('no-cuts')).run.costs };
       for (const { painter, cell, outcome } of replay.strokes) {
         const key = `${cell} ${painter}`;
         const stroke = byStroke.get(key) ?? { painter, cell, outcomes: CANVAS_SETUPS.map(() => 'unclear') };
         stroke.outcomes[runs.length] = outcome;
         byStroke.set(key, stroke);
       }
-      runs.push({ ...replay.run, control: control.run.costs });
+      runs.push({ ...replay.run, control, ...withoutCuts });
     }
     await history.changeCurrent(({ canvas }) =>
       canvas?.picture.number === picture.number
         ? {
-            comparison: { picture, strokes: strokes.length, runs },
+            comparison: { picture, strokes: steps.filter(isRequest).length, runs },
             strokeOutcomes: { picture: picture.number, strokes: [...byStroke.values()] },
           }
         : {},

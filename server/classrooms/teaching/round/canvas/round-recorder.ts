@@ -49,7 +49,14 @@ export class RoundRecorder {
         if (isDropOutDue) return { rounds: stored, dropOuts: withDropOut(dropOuts, cluster) };
         if (record === null) return { rounds: stored };
         const index = stored.findIndex(isThis);
-        return { rounds: index === -1 ? [...stored, record].slice(-ROUNDS_MAX) : stored.with(index, record) };
+        // It may have been stored while this change was queued.
+        const review = stored[index]?.review;
+        return {
+          rounds:
+            index === -1
+              ? [...stored, record].slice(-ROUNDS_MAX)
+              : stored.with(index, { ...record, ...(review && { review }) }),
+        };
       });
     } catch (error) {
       this.#seen.delete(cluster);
@@ -58,9 +65,11 @@ export class RoundRecorder {
   }
 
   /** Null if there is nothing new. */
-  #nextRecord(cluster: Cluster, round: CanvasRound, stored: RoundRecord | undefined): RoundRecord | null {
+  #nextRecord(cluster: Cluster, round: CanvasRound, known: RoundRecord | undefined): RoundRecord | null {
     const { simulation } = cluster.sequencer;
-    const { phase, picture } = round;
+    const { phase, picture, hadCrash } = round;
+    const uncut = { cluster: cluster.id, picture, cut: { sides: [], openWays: [] } };
+    const stored: RoundRecord | undefined = known ?? (hadCrash === true ? uncut : undefined);
     if (phase === 'paint' && isPartitioned(simulation.world)) {
       const faults = simulation.world.faults.map(({ id }) => id).join();
       if (!this.#isNew(cluster, `${picture.number}: ${faults}: ${simulation.world.leaders.length}`))

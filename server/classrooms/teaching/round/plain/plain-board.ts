@@ -91,8 +91,10 @@ class PlainBoard implements ServerBoard<'plain'> {
     const isCompared = round.phase === 'compare';
     const runs = isCompared ? comparison?.runs : results && (own === undefined ? [] : [own]);
     const isOwn = !isCompared || comparison?.cluster === cluster.id;
+    const { truths = [], reasons } = own?.nodes[node] ?? {};
     return {
-      truths: own?.nodes[node]?.truths ?? [],
+      truths,
+      ...(reasons && { reasons }),
       runs:
         runs?.map(({ verdict, nodes }) => ({
           verdict,

@@ -205,12 +205,14 @@ class ReadsBoard implements ServerBoard<'reads'> {
     if (this.#prepared?.basis === basis || !logs.every(hasSettled)) return;
     const prepared: { basis: string; result: Result | null } = { basis, result: null };
     this.#prepared = prepared;
-    const { jobs, log, onChange } = this.#context;
-    prepared.result = await judgeReads(round.number, round.state, logs, jobs).catch((error: unknown) => {
-      if (error instanceof Cancelled) throw error;
-      log.warn(describeError(error), 'failed to replay the reads');
-      return judgeReads(round.number, round.state, logs, null);
-    });
+    const { log, onChange } = this.#context;
+    prepared.result = await judgeReads(round.number, round.state, logs, this.#context).catch(
+      (error: unknown) => {
+        if (error instanceof Cancelled) throw error;
+        log.warn(describeError(error), 'failed to replay the reads');
+        return judgeReads(round.number, round.state, logs, null);
+      },
+    );
     onChange();
   }
 }
@@ -227,5 +229,10 @@ function resultOf({ number, state }: ReadsRound): Result | undefined {
 }
 
 function ownResultOf(result: Result | undefined, person: string): OwnResult {
-  return { reads: result?.reads[person] ?? [], prediction: result?.predictions[person] ?? null };
+  const reasons = result?.reasons?.[person];
+  return {
+    reads: result?.reads[person] ?? [],
+    prediction: result?.predictions[person] ?? null,
+    ...(reasons && { reasons }),
+  };
 }

@@ -1,48 +1,85 @@
+import { replayRound, type RoundReplays } from '../round-replays.ts';
+import type { BoardDeps } from '../board.ts';
+import type { Cluster } from '../../../../clusters/cluster.ts';
+import { engineOf } from '../../../../clusters/cluster-recording.ts';
+import { lookUp, type Table } from '../../../../../shared/base/table.ts';
+import { reviewRound, type JudgedRequest } from '../../../../../shared/analysis/review/review.ts';
+import { combineFindings, reasonsFor, type Finding } from '../../../../../shared/analysis/review/model.ts';
+import { causeOf } from '../../../../../shared/analysis/control/controls.ts';
 import type { JudgedRead, ReadsData, Result } from '../../../../../shared/boards/reads/model.ts';
-import { replayOf } from '../../../../../shared/boards/reads/replay.ts';
-import { isBlamed, judgeOf, summarize, type Outcome } from '../../../../../shared/boards/reads/results.ts';
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
-import type { Jobs } from '../../../../jobs/pool.ts';
+import {
+  judgeOf,
+  summarize,
+  harmToRead,
+  isAsHarmed,
+  outcomeOf,
+  type Outcome,
+} from '../../../../../shared/boards/reads/results.ts';
 import type { ReadLog } from './read-log.ts';
 
-/** Judges a round's reads. Without `jobs` there is no replay, and so no blame. Throws what `Jobs.run` throws. */
+type Deps = Pick<BoardDeps, 'store' | 'jobs'>;
+
+/** Judges a round's reads. Without `deps` there is no replay, and so no blame. Throws what `replayRound` throws. */
 export async function judgeReads(
   round: number,
   { predictions, cutAt }: ReadsData['state'],
   logs: readonly ReadLog[],
-  jobs: Jobs | null,
+  deps: Deps | null,
 ): Promise<Result> {
   const all: JudgedRead[] = [];
   const reads: Result['reads'] = {};
+  const reasons: Result['reasons'] = {};
   const control: Outcome[] = [];
+  const findings: Finding[] = [];
   for (const log of logs) {
-    const { simulation } = log.cluster.sequencer;
+    const { cluster } = log;
+    const { world, now } = cluster.sequencer.simulation;
     const byOperation = new Map(log.all.map((read) => [log.operationOf(read), read]));
-    // A read from the warm-up that was still under way belongs to the cut.
-    const isInCut = (operation: OperationRecord): boolean =>
-      byOperation.get(operation)?.stage === 'cut' ||
-      (operation.returned ?? Infinity) > (cutAt[log.cluster.id] ?? Infinity);
-    const operations = simulation.world.operations.filter((operation) => byOperation.has(operation));
-    const inCut = operations.filter(isInCut);
-    const outcomes = await jobs?.run('replayReads', replayOf(simulation, new Set(inCut)), [
-      simulation.header.engine,
-    ]);
-    const controlOf = new Map(inCut.map((operation, index) => [operation, outcomes?.[index]]));
-    control.push(...(outcomes ?? []));
+    const operations = world.operations.filter((operation) => byOperation.has(operation));
+    const firstCutAt = cutAt[cluster.id] ?? Infinity;
+    const from = Math.min(firstCutAt, operations[0]?.invoked ?? now);
+    const replays = deps && (await replayControls(deps, cluster, from));
+    const controls = replays?.controls ?? {};
 
-    const judge = judgeOf(simulation.world.operations, simulation.now);
+    const judge = judgeOf(world.operations, now);
+    const requests: JudgedRequest[] = [];
     for (const operation of operations) {
       const read = byOperation.get(operation);
       if (read === undefined) continue;
       const judgement = judge(operation);
       const { verdict, told, truth, waitMs } = judgement;
-      const stage = controlOf.has(operation) ? 'cut' : 'healthy';
-      const blamed = isBlamed(judgement, controlOf.get(operation));
-      const judged: JudgedRead = [stage, read.choice, verdict, told, truth, waitMs, blamed];
+      // A read from the warm-up that was still under way belongs to the cut.
+      const stage = read.stage === 'cut' || (operation.returned ?? Infinity) > firstCutAt ? 'cut' : 'healthy';
+      const kind = harmToRead(judgement);
+      const cause = causeOf(controls, (outcomes) => isAsHarmed(judgement, lookUp(outcomes, operation.id)));
+      const judged: JudgedRead = [
+        stage,
+        read.choice,
+        verdict,
+        told,
+        truth,
+        waitMs,
+        kind !== null && cause === 'cuts',
+      ];
       all.push(judged);
+      requests.push({ operation, sender: read.reader, harm: kind && { kind, cause } });
       if (read.reader !== read.node) (reads[read.reader] ??= []).push(judged);
+      const faultless = controls['no-faults'] ?? controls['no-cuts'] ?? {};
+      if (stage === 'cut') control.push(lookUp(faultless, operation.id) ?? outcomeOf(judgement));
     }
+    if (replays === null) continue;
+    const review = reviewRound(replays.log, requests);
+    findings.push(review.finding);
+    for (const { reader, node } of log.all)
+      if (reader !== node) reasons[reader] = [...reasonsFor(review, reader, node)];
   }
-  const summary = summarize(all, jobs && control, Object.values(predictions));
-  return { round, summary, reads, predictions };
+  const summary = summarize(all, deps && control, Object.values(predictions));
+  const finding = combineFindings(findings);
+  return { round, summary: { ...summary, ...(finding && { finding }) }, reads, predictions, reasons };
+}
+
+function replayControls(deps: Deps, cluster: Cluster, from: number): Promise<RoundReplays<Table<Outcome>>> {
+  return replayRound(deps, cluster, from, (control, round) =>
+    deps.jobs.run('replayReads', { ...round, control }, [engineOf(cluster)]),
+  );
 }

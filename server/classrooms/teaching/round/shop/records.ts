@@ -1,9 +1,32 @@
-import { DESIGNS, FEATURES } from '../../../../../shared/boards/shop/design.ts';
-import type { OwnShopChapter, ShopRecord, ShopState } from '../../../../../shared/boards/shop/model.ts';
-import { isHarmed, judgeErrands } from '../../../../../shared/boards/shop/receipts.ts';
-import { compareChoices, errandId, harmedWithoutCut } from '../../../../../shared/boards/shop/replay.ts';
+import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import { reviewRound, type JudgedRequest } from '../../../../../shared/analysis/review/review.ts';
+import { reasonsFor } from '../../../../../shared/analysis/review/model.ts';
+import { periodAt } from '../../../../../shared/analysis/network/fault-log.ts';
+import { causeOf } from '../../../../../shared/analysis/control/controls.ts';
+import { DESIGNS, FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
+import type {
+  OwnShopChapter,
+  ShopRecord,
+  ShopState,
+  OwnReceiptLine,
+} from '../../../../../shared/boards/shop/model.ts';
+import {
+  isHarmed,
+  judgeErrands,
+  isUnserved,
+  type JudgedErrand,
+  type ReceiptLine,
+  type ShopResult,
+} from '../../../../../shared/boards/shop/receipts.ts';
+import {
+  compareChoices,
+  errandId,
+  isAsHarmed,
+  isOversold,
+  type ByChoice,
+} from '../../../../../shared/boards/shop/replay.ts';
 import type { Errand } from '../../../../../shared/boards/shop/errands.ts';
-import { lookUp } from '../../../../../shared/base/table.ts';
+import { lookUp, type Table } from '../../../../../shared/base/table.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { BoardStory } from '../board.ts';
@@ -27,28 +50,69 @@ export function withRecord(
 ): ShopState {
   const { opened, designs, records } = state;
   if (opened === null || currentRecord(state) !== null) return state;
-  const { result, judged } = judgeErrands(simulation, opened.trip, errands);
+  const wasUnheard =
+    replayed &&
+    (({ node, invoked }: OperationRecord) =>
+      periodAt(replayed.log, invoked)?.unheard.includes(node) === true);
+  const { result, judged } = judgeErrands(simulation, opened.trip, errands, wasUnheard ?? undefined);
   const bots = new Set(simulation.header.nodes);
   const receipts: ShopRecord['receipts'] = {};
   for (const feature of FEATURES)
     for (const errand of judged)
       if (errand.feature === feature && !bots.has(errand.shopper))
         (receipts[errand.shopper] ??= []).push(errand.line);
-  const { design } = opened.trip;
-  const replays = replayed && {
-    comparison: compareChoices(design, result, replayed.untried, replayed.controls),
-    harmedWithoutCut: harmedWithoutCut(design, replayed.controls),
-  };
+  const replays = replayed && explain(opened.trip.design, result, judged, replayed);
   const record = { ...opened, designs, result, receipts, replays };
   return { ...state, records: [...records, record].slice(-RECORDS_MAX) };
 }
 
-export function ownPartOf({ designs, receipts, replays }: ShopRecord, person: PersonId): OwnShopChapter {
-  const receipt = (lookUp(receipts, person) ?? []).map((line) => {
-    const id = errandId({ shopper: person, feature: line.order.feature });
-    return { ...line, isDueToCut: replays && isHarmed(line) && !replays.harmedWithoutCut.includes(id) };
+/** Compares each errand with the same errand in the controls. */
+function explain(
+  design: Design,
+  result: ShopResult,
+  judged: readonly JudgedErrand[],
+  { log, controls, untried }: Replayed,
+): NonNullable<ShopRecord['replays']> {
+  const harmedWithoutCut: string[] = [];
+  const harmedByCrashes: string[] = [];
+  const truthsWithoutCut: Table<number> = {};
+  const requests = judged.map((errand): JudgedRequest => {
+    const { shopper: sender, feature, operation, line } = errand;
+    if (!isHarmed(line)) return { operation, sender, harm: null };
+    const id = errandId(errand);
+    const lineIn = (control?: ByChoice): ReceiptLine | undefined =>
+      lookUp(control?.[design[feature]].harmed ?? {}, id);
+    const cause = causeOf(controls, (control) => isAsHarmed(line, lineIn(control)));
+    const withoutCuts = lineIn(controls['no-cuts']);
+    if (cause !== 'cuts') harmedWithoutCut.push(id);
+    else if (isOversold(line) && withoutCuts !== undefined && isOversold(withoutCuts))
+      truthsWithoutCut[id] = withoutCuts.truth ?? 0;
+    if (cause === 'crashes') harmedByCrashes.push(id);
+    return { operation, sender, harm: { kind: isUnserved(line.verdict) ? 'unserved' : 'stale', cause } };
   });
-  return { design: DESIGNS[lookUp(designs, person) ?? -1] ?? null, receipt };
+  const comparison = compareChoices(design, result, untried, controls['no-cuts']);
+  return {
+    comparison,
+    harmedWithoutCut,
+    harmedByCrashes,
+    truthsWithoutCut,
+    review: reviewRound(log, requests),
+  };
+}
+
+export function ownPartOf({ designs, receipts, replays }: ShopRecord, person: PersonId): OwnShopChapter {
+  const receipt = (lookUp(receipts, person) ?? []).map((line): OwnReceiptLine => {
+    const id = errandId({ shopper: person, feature: line.order.feature });
+    const truthWithoutCut = lookUp(replays?.truthsWithoutCut ?? {}, id);
+    return {
+      ...line,
+      isDueToCut: replays && isHarmed(line) && !replays.harmedWithoutCut.includes(id),
+      ...(replays?.harmedByCrashes?.includes(id) === true && { isDueToCrash: true }),
+      ...(truthWithoutCut !== undefined && { truthWithoutCut }),
+    };
+  });
+  const reasons = replays?.review && { reasons: reasonsFor(replays.review, person, person) };
+  return { design: DESIGNS[lookUp(designs, person) ?? -1] ?? null, receipt, ...reasons };
 }
 
 export const shopStory: BoardStory<'shop'> = {
@@ -58,6 +122,7 @@ export const shopStory: BoardStory<'shop'> = {
       trip,
       result,
       comparison: replays?.comparison ?? null,
+      ...(replays?.review && { finding: replays.review.finding }),
       costs,
     })),
   ownPart({ state }, index, person) {

@@ -140,6 +140,7 @@ class ShopBoard implements ServerBoard<'shop'> {
       isReplaying: round.phase === 'catch-up' && parts?.replays.isPending === true,
       result: record?.result ?? null,
       comparison: record && (record.replays?.comparison ?? 'failed'),
+      ...(record?.replays?.review && { finding: record.replays.review.finding }),
       costs,
     };
   }
@@ -149,6 +150,7 @@ class ShopBoard implements ServerBoard<'shop'> {
     const { holders, byNode } = cardsOf(header);
     const trip = state.opened?.trip ?? null;
     const record = currentRecord(state);
+    const own = record && ownPartOf(record, person);
     const harms = phase === 'compare' ? record?.replays?.comparison : undefined;
     return {
       design: DESIGNS[lookUp(state.designs, person) ?? -1] ?? null,
@@ -160,7 +162,8 @@ class ShopBoard implements ServerBoard<'shop'> {
         const errand = trip && this.#partsOf(trip).shoppers.log.find(person, feature);
         return trip && errand && ownErrandOf(trip, feature, errand.operation, errand.attempts.length);
       }),
-      receipt: record && ownPartOf(record, person).receipt,
+      receipt: own?.receipt ?? null,
+      ...(own?.reasons && { reasons: own.reasons }),
       comparison: harms === undefined ? null : { harms, costs: state.costs },
     };
   }

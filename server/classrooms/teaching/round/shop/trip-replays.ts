@@ -1,19 +1,19 @@
+import { replayRound, startOfRound, type RoundReplays } from '../round-replays.ts';
+import type { Control } from '../../../../../shared/analysis/control/controls.ts';
 import type { Choice } from '../../../../../shared/boards/shop/design.ts';
 import {
   shopStepsOf,
   untriedSteps,
   type ShopReplayResult,
-  type ShopStep,
+  type ByChoice,
 } from '../../../../../shared/boards/shop/replay.ts';
-import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+import { featureOfKey, type Trip } from '../../../../../shared/boards/shop/trip.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { BoardDeps } from '../board.ts';
 
-type ByChoice = Readonly<Record<Choice, ShopReplayResult>>;
-
-/** `untried`: each feature on the choice that the class did not make. `controls`: all of them without the faults. */
-export type Replayed = { readonly untried: ByChoice; readonly controls: ByChoice };
+/** `untried`: each feature on the choice that the class did not make. The controls have all of them on both. */
+export type Replayed = RoundReplays<ByChoice> & { readonly untried: ByChoice };
 
 const TRIES_MAX = 3;
 /** Real milliseconds. */
@@ -72,15 +72,14 @@ export class TripReplays {
     const { store, jobs, clock } = this.#deps;
     const [{ header }, trip] = [this.#cluster.sequencer.simulation, this.#trip];
     const steps = shopStepsOf(await entriesOf(store, this.#cluster, clock), trip);
-    const replay = (choice: Choice, some: readonly ShopStep[]): Promise<ShopReplayResult> =>
-      jobs.run('replayErrands', { header, trip, choice, steps: some }, [header.engine]);
-    const onBoth = async (stepsFor: (choice: Choice) => readonly ShopStep[]): Promise<ByChoice> => ({
-      cp: await replay('cp', stepsFor('cp')),
-      ap: await replay('ap', stepsFor('ap')),
-    });
-    return {
-      untried: await onBoth((choice) => untriedSteps(steps, trip.design, choice)),
-      controls: await onBoth(() => steps.filter(({ kind }) => kind !== 'fault')),
+    const onBoth = async (control: Control | null): Promise<ByChoice> => {
+      const replay = (choice: Choice): Promise<ShopReplayResult> => {
+        const some = control === null ? untriedSteps(steps, trip, choice) : steps;
+        return jobs.run('replayErrands', { header, trip, choice, steps: some, control }, [header.engine]);
+      };
+      return { cp: await replay('cp'), ap: await replay('ap') };
     };
+    const from = startOfRound(this.#cluster, (key) => featureOfKey(key, trip) !== null);
+    return { untried: await onBoth(null), ...(await replayRound(this.#deps, this.#cluster, from, onBoth)) };
   }
 }

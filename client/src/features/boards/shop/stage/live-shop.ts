@@ -1,3 +1,4 @@
+import { checkingCrashesHeadline } from '../../review/finding-text.ts';
 import { shoppingHeadline } from '../../../../../../shared/boards/shop/headline.ts';
 import type { ShopView } from '../../../../../../shared/boards/shop/model.ts';
 import { shopSidesOf, type ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
@@ -30,19 +31,20 @@ export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] 
 }
 
 /** The wall's and the console's headline. */
-export function headlineOf(live: LiveCluster, { phase, content }: RoundView<'shop'>): HeadlineText {
+export function headlineOf(live: LiveCluster, { phase, content, hadCrash }: RoundView<'shop'>): HeadlineText {
   const { trip, result, comparison, costs } = content;
   const info = (text: string, detail = ''): HeadlineText => ({ text, detail, tone: 'info' });
   if (trip === null || phase === 'design')
     return info(shopText('question'), t('design.count', { count: content.designs }));
   if (live.pastView === null) {
-    if (phase === 'catch-up') return info(t('healed'), t('healed.detail'));
+    if (phase === 'catch-up')
+      return hadCrash ? checkingCrashesHeadline() : info(t('healed'), t('healed.detail'));
     if (result !== null && comparison !== null) {
       if (comparison === 'failed')
         return { ...revealText(result, trip.design, null), detail: t('replayFailed') };
       return phase === 'compare'
         ? comparisonHeadline(comparison, costs)
-        : revealText(result, trip.design, comparison);
+        : revealText(result, trip.design, comparison, content.finding);
     }
   }
   const fact = shoppingHeadline(sidesOf(live, content), trip.design);

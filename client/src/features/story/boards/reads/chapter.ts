@@ -1,3 +1,4 @@
+import { reasonNotes } from '../../node-notes.ts';
 import { rightPredictionOf } from '../../../../../../shared/boards/reads/model.ts';
 import { t } from '../../../boards/reads/messages.ts';
 import OwnReads from '../../../boards/reads/OwnReads.svelte';
@@ -9,7 +10,7 @@ import { boardFigure, plain, type Note, type StoryStep } from '../../step.ts';
 
 export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, questions) => {
   const { text, tone, term, detail } = resultHeadline(summary);
-  const { reads = [], prediction = null } = own?.content ?? {};
+  const { reads = [], prediction = null, reasons = [] } = own?.content ?? {};
   const steps: StoryStep[] = [
     {
       key: 'result',
@@ -36,7 +37,7 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
     });
   }
   if (reads.length > 0) {
-    const headline = ownHeadline({ reads, prediction });
+    const headline = ownHeadline({ reads, prediction, reasons });
     const figure = boardFigure(OwnReads, { reads });
     steps.push({
       key: 'own',
@@ -44,7 +45,7 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
       heading: headline.text,
       tone: headline.tone,
       figure,
-      notes: [],
+      notes: reasonNotes(reasons),
     });
     outcome.push({ kind: 'own', text: headline.text });
   }

@@ -14,9 +14,9 @@ const ownNote = (text: string): Note => ({ kind: 'own', text });
 
 /** The class's design, what the cut did to it, the reader's receipt, and what each choice would have cost. */
 export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) => {
-  const { trip, tally, result, comparison, costs } = content;
-  const { design = null, receipt = [] } = own?.content ?? {};
-  const revealed = revealText(result, trip.design, comparison);
+  const { trip, tally, result, comparison, costs, finding } = content;
+  const { design = null, receipt = [], reasons } = own?.content ?? {};
+  const revealed = revealText(result, trip.design, comparison, finding);
   const steps: StoryStep[] = [
     {
       key: 'design',
@@ -48,7 +48,7 @@ export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) 
       entrance: 'step',
       heading,
       tone,
-      figure: boardFigure(Receipt, { receipt, trip }),
+      figure: boardFigure(Receipt, { receipt, trip, reasons }),
       notes: [],
     });
     outcome.unshift(ownNote(heading));

@@ -1,17 +1,19 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { harmOf } from '../../../../../../shared/boards/plain/verdict.ts';
   import type { OwnRoundView } from '../../../../../../shared/wire/own-round.ts';
   import {
     resultHeadline,
     truthText,
     verdictHeadline,
   } from '../../../../features/boards/plain/verdict-text.ts';
+  import Why from '../../../../features/boards/review/Why.svelte';
   import { shortTitle } from '../../../../text/format.ts';
   import { operationText, outcomeText } from '../../../../text/operations.ts';
   import type { ScreenProps } from '../../modes/mode.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
   import { t } from './messages.ts';
-  import { harmOf, resultLines, tallyText, worstOf } from './own-result.ts';
+  import { resultLines, tallyText, worstOf } from './own-result.ts';
 
   /** What the student was told and what was true, or the same requests on other systems. */
   type Props = Pick<ScreenProps, 'student' | 'nodeView'> & {
@@ -21,7 +23,7 @@
   const { student, nodeView, view, buttons }: Props = $props();
 
   const { seat } = $derived(student);
-  const { runs, truths } = $derived(view.content);
+  const { runs, truths, reasons } = $derived(view.content);
   const headline = $derived(
     resultHeadline(
       view.phase,
@@ -33,6 +35,7 @@
   const own = $derived(atNode.filter(({ operation }) => seat.pendingRequests.sent.has(operation)));
   const lines = $derived(own.length > 0 ? own : atNode);
   const worst = $derived(worstOf(own));
+  const hadCut = $derived(runs === null || runs === 'failed' || runs[0]?.verdict.finding?.partition !== null);
   // The student may have sent some all the same: from another tab, or beyond the few that are listed.
   const isNodeOnly = $derived(own.length === 0 && truths.length > 0);
 </script>
@@ -53,11 +56,12 @@
   </RoundFrame>
 {:else}
   <RoundFrame
-    heading={t(isNodeOnly ? 'atNode' : `heading.${worst}`)}
+    heading={t(isNodeOnly ? 'atNode' : worst === 'fine' && !hadCut ? 'heading.spared' : `heading.${worst}`)}
     tone={worst === 'idle' ? 'plain' : worst === 'fine' ? 'ok' : 'fail'}
     {buttons}
   >
     {#if runs.length > 0}<p><b>{headline.text}</b> {headline.detail}</p>{/if}
+    <Why {reasons} />
     {#each lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)}
       {@const { operation } = line}
       <section class="card">
@@ -68,7 +72,8 @@
           <dt class="text-soft">{t('true')}</dt>
           <dd class={['text-strong', { 'text-fail': harmOf(line) !== null }]}>
             {truthText(operation, line)}
-            {#if line.isUnserved && operation.class === 'ok'}{t('waited')}{/if}
+            {#if (line.isUnserved ?? line.isUnservedByCrash) && operation.class === 'ok'}{t('waited')}{/if}
+            {#if line.isContradicted}{t('contradicted')}{/if}
           </dd>
         </dl>
       </section>

@@ -18,4 +18,10 @@ export const t = defineMessages({
   'count.stale': '{count, number} stale',
   'count.unserved': '{count, number} turned away',
   'count.conflicting': '{count, number} in conflict',
+  'heading.unservedByCrash': 'A crash cost you an answer',
+  'heading.contradicted': 'Your answer contradicts another',
+  'heading.spared': 'The crashes did your requests no harm',
+  contradicted: 'But it is one of the answers that no single copy could have given together.',
+  'count.unservedByCrash': '{count, number} turned away by crashes',
+  'count.contradicted': '{count, number} in contradiction',
 });

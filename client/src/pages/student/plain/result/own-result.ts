@@ -1,3 +1,4 @@
+import { harmOf, REQUEST_HARMS, type RequestHarm } from '../../../../../../shared/boards/plain/verdict.ts';
 import type { RequestTruth, Tally } from '../../../../../../shared/boards/plain/model.ts';
 import type { OperationRecord } from '../../../../../../shared/sim/operation.ts';
 import type { FateNotice } from '../../../../../../shared/wire/fates.ts';
@@ -5,9 +6,6 @@ import { formatList } from '../../../../text/lists.ts';
 import { t } from './messages.ts';
 
 export type ResultLine = RequestTruth & { readonly operation: OperationRecord };
-
-/** From the worst to the mildest. */
-const HARMS = ['lost', 'stale', 'unserved', 'conflicting'] as const;
 
 /** The reveal's truths with their requests, newest first. `fates` say how a later merge has ended a conflict. */
 export function resultLines(
@@ -21,25 +19,22 @@ export function resultLines(
     const fate = truth.truth === 'conflicting' ? fates.find(({ id }) => id === truth.id)?.fate : undefined;
     return fate === undefined || fate === truth.truth
       ? { ...truth, operation }
-      : { id: truth.id, truth: fate, operation };
+      : { id: truth.id, truth: fate, operation, ...(truth.isUnserved && { isUnserved: true }) };
   });
 }
 
-export function harmOf({ truth, isUnserved }: RequestTruth): (typeof HARMS)[number] | null {
-  return HARMS.find((harm) => harm === truth || (harm === 'unserved' && isUnserved === true)) ?? null;
-}
-
-export function worstOf(lines: readonly ResultLine[]): (typeof HARMS)[number] | 'fine' | 'idle' {
+export function worstOf(lines: readonly ResultLine[]): RequestHarm | 'fine' | 'idle' {
   return (
-    HARMS.find((harm) => lines.some((line) => harmOf(line) === harm)) ??
+    REQUEST_HARMS.find((harm) => lines.some((line) => harmOf(line) === harm)) ??
     (lines.length === 0 ? 'idle' : 'fine')
   );
 }
 
 export function tallyText(tally: Tally): string {
-  const counts = HARMS.flatMap((harm) =>
-    tally[harm] === 0 ? [] : t(`count.${harm}`, { count: tally[harm] }),
-  );
+  const counts = REQUEST_HARMS.flatMap((harm) => {
+    const count = tally[harm] ?? 0;
+    return count === 0 ? [] : t(`count.${harm}`, { count });
+  });
   return t('tally', {
     requests: tally.requests,
     harms: counts.length === 0 ? t('count.none') : formatList(counts),

@@ -1,5 +1,5 @@
 import { READS_MAX, READS_SETUP, rightPredictionOf } from '../../../../../../../shared/boards/reads/model.ts';
-import { isBlamed, judgeOf } from '../../../../../../../shared/boards/reads/results.ts';
+import { judgeOf, harmToRead } from '../../../../../../../shared/boards/reads/results.ts';
 import type { OperationRecord } from '../../../../../../../shared/sim/operation.ts';
 import { networkAction, roundAction, type Guide, type GuideContext, type GuideStep } from '../../guide.ts';
 import { t as common } from '../../messages.ts';
@@ -57,7 +57,7 @@ function partitionStep(context: GuideContext): GuideStep {
   const cutAt = cluster.live.entries.findLast(({ command }) => command.kind === 'cut')?.at ?? 0;
   const reads = answeredReads(context, cutAt);
   const judge = judgeOf(simulation.world.operations, simulation.now);
-  const harms = reads.map(judge).flatMap((read) => (isBlamed(read, 'fresh') ? read.verdict : []));
+  const harms = reads.map(judge).flatMap((read) => (harmToRead(read) === null ? [] : read.verdict));
   if ((harms.includes('stale') && harms.includes('error')) || reads.length >= READS_MAX)
     return { prompt: common.parts('partition'), next: networkAction(cluster, 'heal') };
   return { prompt: t.parts(harms.includes('error') ? 'askOwn' : 'askMajority'), next: 'player' };

@@ -1,0 +1,10 @@
+<script lang="ts">
+  import type { Reason } from '../../../../../shared/analysis/review/model.ts';
+  import Sentence from '../../../ui/Sentence.svelte';
+  import { whyParts } from './reason-text.ts';
+
+  /** Why one student's requests fared as they did. */
+  const { reasons = [] }: { readonly reasons?: readonly Reason[] | undefined } = $props();
+</script>
+
+{#if reasons.length > 0}<p><Sentence parts={whyParts(reasons)} /></p>{/if}

@@ -1,0 +1,68 @@
+import { OBSTACLES } from '../../../../../shared/analysis/network/kinds.ts';
+import { isServing, isSimplePartition, type Finding } from '../../../../../shared/analysis/review/model.ts';
+import { formatList } from '../../../text/lists.ts';
+import type { HeadlineText } from '../../round/headline.ts';
+import { t } from './messages.ts';
+
+/** A wall has room for this many reasons. */
+const REASONS_MAX = 2;
+
+/** Joins the sentences that are there. */
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter((sentence) => typeof sentence === 'string' && sentence !== '').join(' ');
+}
+
+/** Whom the faults harmed and why, where a board's own words for one clean cut would not tell. */
+export function harmText(finding: Finding | undefined): string {
+  if (finding === undefined || isSimplePartition(finding)) return '';
+  const count = finding.harmed.crashes;
+  return joinSentences(
+    groupsText(finding.groups.filter(({ harmed }) => harmed > 0)),
+    count > 0 && t('crashes.count', { count }),
+  );
+}
+
+/** Why the faults did no harm. */
+export function sparedText({ groups }: Finding): string {
+  const blocked = groupsText(groups);
+  if (blocked !== '') return `${blocked} ${t('spared.untried')}`;
+  if (groups.length === 0 || !groups.every(({ reason }) => isServing(reason))) return '';
+  if (groups.every(({ reason }) => reason === 'alone')) return t('spared.alone');
+  return t(
+    groups.some(({ reason }) => reason === 'reached' || reason === 'alone')
+      ? 'spared.reached'
+      : 'spared.leader',
+  );
+}
+
+/** The headline of a round in which requests met faults, and no cut harmed them. Null for any other. */
+export function harmlessCutHeadline(finding: Finding | undefined): HeadlineText | null {
+  if (finding === undefined || finding.requests === 0 || finding.harmed.cuts > 0) return null;
+  if (finding.harmed.crashes > 0) return { text: t('crashes'), tone: 'fail', detail: harmText(finding) };
+  const text = t(finding.partition === null ? 'noHarm.crashes' : 'noHarm.cuts');
+  return { text, tone: 'ok', detail: sparedText(finding) };
+}
+
+/** A round of crashes alone has no heal, so this stands in for the headline of its catch-up. */
+export function checkingCrashesHeadline(): HeadlineText {
+  return { text: t('checking'), tone: 'info', detail: '' };
+}
+
+/** What the wall can say of a group. The boards' own headlines tell of lost, stale and conflicting values. */
+const GROUP_REASONS = [...OBSTACLES, 'deposed-leader', 'interrupted'] as const;
+
+/** One sentence for each reason, those that harmed most requests first. */
+function groupsText(groups: Finding['groups']): string {
+  const named = groups
+    .filter(({ name }) => name !== '')
+    .map((group) => (group.reason === 'ignored-votes' ? { ...group, reason: 'no-route-to-leader' } : group));
+  const reasons = new Set(named.toSorted((a, b) => b.harmed - a.harmed).map(({ reason }) => reason));
+  return [...reasons]
+    .flatMap((reason) => GROUP_REASONS.filter((worded) => worded === reason))
+    .slice(0, REASONS_MAX)
+    .map((reason) => {
+      const names = named.filter((group) => group.reason === reason).map(({ name }) => name);
+      return t(`group.${reason}`, { groups: formatList(names) });
+    })
+    .join(' ');
+}

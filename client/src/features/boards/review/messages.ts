@@ -1,0 +1,53 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+/** Why a round ended as it did, on any board: `own` for one student, the rest for the class. */
+export const t = defineMessages({
+  why: 'Why?',
+  'own.down': 'Your node was down.',
+  'own.hasLed': 'Your node had been the leader.',
+  'own.votes':
+    'Your node reached only {here, number} of {of, number} {areAllNodes, select, true {nodes} other {voting nodes}}. Without a majority of {needed, number}, nothing could be confirmed there.',
+  'own.no-majority': 'Your node could not reach a majority of the replicas that it needed.',
+  'own.ignored-votes':
+    'Your node reached {here, number} of {of, number} nodes, but not the leader, <name>{leader}</name>. Those that still heard the leader ignored its calls for votes.',
+  'own.leaderOutOfReach':
+    'Your node had no route to the leader, <name>{leader}</name>, and other nodes do not pass requests on.',
+  'own.no-route-to-leader': 'Your node could not reach any leader.',
+  'own.no-route-to-owner': 'Your node could not reach a working owner of some of the data.',
+  'own.too-few-replicas': 'Too few replicas were within reach to serve every request at your node.',
+  'own.electing': 'Your node had to wait until a new leader was elected.',
+  'own.interrupted': 'Messages that your request needed were lost or held up.',
+  'own.deposed':
+    'Your node was the leader, but it was deposed. Other nodes lost contact with it and followed another leader, which did not have your writes.',
+  'own.deposed-leader':
+    'Your leader, <name>{leader}</name>, was deposed. Other nodes lost contact with it and followed another leader, which did not have your writes.',
+  'own.alone': 'Your node answered without asking anybody.',
+  'own.overwritten': 'When the copies met, a version without your write won.',
+  'own.conflict': 'Two writes had not seen each other, so neither could replace the other.',
+  'own.stale': 'The answer came from a copy that newer writes had not reached.',
+  'own.anyway': 'What went wrong for you also happens without cuts and crashes.',
+  'own.ledMajority':
+    'Your node was the leader. It reached {here, number} of {of, number} {areAllNodes, select, true {nodes} other {voting nodes}}, a majority, so it could confirm writes.',
+  'own.led': 'Your node was a leader, and confirmed writes itself.',
+  'own.followed': 'Your node could still reach a leader, <name>{leader}</name>, which confirmed writes.',
+  'own.reached': 'Your node could still reach the nodes that it needed.',
+  'own.crashes': 'Crashes caused this, not a cut.',
+  'group.down': 'Nodes were down in {groups}.',
+  'group.no-majority': 'No majority was within reach of {groups}.',
+  'group.no-route-to-leader': 'There was no route from {groups} to the leader.',
+  'group.no-route-to-owner': 'Some of the data was out of reach of {groups}.',
+  'group.too-few-replicas': 'Too few replicas were within reach of {groups}.',
+  'group.electing': 'An election held up {groups}.',
+  'group.interrupted': 'Messages were lost or held up for {groups}.',
+  'group.deposed-leader': 'Writes from {groups} went to a leader that was deposed.',
+  'spared.leader': 'Every group could still reach a leader.',
+  'spared.alone': 'Every node could answer on its own.',
+  'spared.reached': 'Every group could still reach the nodes that it needed.',
+  'spared.untried': 'But no request ran into that.',
+  'noHarm.cuts': 'The cut harmed nobody.',
+  'noHarm.crashes': 'The crashes harmed nobody.',
+  crashes: 'Crashes did the harm, not a partition.',
+  'crashes.count': 'Crashes harmed {count, plural, one {# request} other {# requests}}.',
+  anyway: 'This also happens without cuts and crashes.',
+  checking: 'Checking what the crashes did…',
+});

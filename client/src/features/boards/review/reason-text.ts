@@ -1,0 +1,45 @@
+import type { Reason } from '../../../../../shared/analysis/review/model.ts';
+import type { MessagePart } from '../../../text/message-types.ts';
+import { t } from './messages.ts';
+
+const SPACE: MessagePart = { text: ' ', isBold: false, isName: false };
+
+/** “Why?”, and the reasons for one student's result. Empty if there are none. */
+export function whyParts(reasons: readonly Reason[]): MessagePart[] {
+  if (reasons.length === 0) return [];
+  const sentences = reasons.flatMap((reason) => [
+    ...sentencesOf(reason),
+    ...(reason.cause === 'crashes' && reason.kind !== 'down' ? [t.parts('own.crashes')] : []),
+  ]);
+  return [
+    { text: t('why'), isBold: true, isName: false },
+    ...sentences.flatMap((parts) => [SPACE, ...parts]),
+  ];
+}
+
+function sentencesOf({ kind, leader, votes, hasLed, isAlone }: Reason): MessagePart[][] {
+  switch (kind) {
+    case 'no-majority':
+      return [
+        ...(hasLed ? [t.parts('own.hasLed')] : []),
+        votes === undefined
+          ? t.parts('own.no-majority')
+          : t.parts('own.votes', { ...votes, needed: Math.floor(votes.of / 2) + 1 }),
+      ];
+    case 'ignored-votes':
+      return [t.parts('own.ignored-votes', { here: 0, of: 0, ...votes, leader: leader ?? '' })];
+    case 'no-route-to-leader':
+      return [leader === undefined ? t.parts(`own.${kind}`) : t.parts('own.leaderOutOfReach', { leader })];
+    case 'deposed-leader':
+      return [hasLed ? t.parts('own.deposed') : t.parts(`own.${kind}`, { leader: leader ?? '' })];
+    case 'overwritten':
+    case 'conflict':
+      return [...(isAlone ? [t.parts('own.alone')] : []), t.parts(`own.${kind}`)];
+    case 'led':
+      return [votes === undefined ? t.parts('own.led') : t.parts('own.ledMajority', votes)];
+    case 'followed':
+      return [t.parts('own.followed', { leader: leader ?? '' })];
+    default:
+      return [t.parts(`own.${kind}`)];
+  }
+}

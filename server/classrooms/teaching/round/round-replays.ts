@@ -1,0 +1,34 @@
+import { controlsFor, type Control, type Controls } from '../../../../shared/analysis/control/controls.ts';
+import type { RecordedRound } from '../../../../shared/analysis/control/script.ts';
+import type { FaultLog } from '../../../../shared/analysis/network/fault-log.ts';
+import { engineOf, recordedRunOf } from '../../../clusters/cluster-recording.ts';
+import type { Cluster } from '../../../clusters/cluster.ts';
+import type { BoardDeps } from './board.ts';
+
+/** The account of a round's network, and what its board found in each control. */
+export type RoundReplays<T> = { readonly log: FaultLog; readonly controls: Controls<T> };
+
+/**
+ * Replays a cluster's round from the virtual time `from` until now, and then its controls. One job for each replay keeps
+ * a large class within the time limit. Throws StoreError, and what `Jobs.run` throws.
+ */
+export async function replayRound<T>(
+  { store, jobs }: Pick<BoardDeps, 'store' | 'jobs'>,
+  cluster: Cluster,
+  from: number,
+  replayControl: (control: Control, round: RecordedRound) => Promise<T>,
+): Promise<RoundReplays<T>> {
+  const { text, seq, now } = await recordedRunOf(store, cluster);
+  const round = { text, from, until: { seq, now } };
+  const log = await jobs.run('watchRound', round, [engineOf(cluster)]);
+  const controls: Controls<T> = {};
+  for (const control of controlsFor(log)) controls[control] = await replayControl(control, round);
+  return { log, controls };
+}
+
+/** A round's faults come after the last request before its first. Virtual milliseconds. */
+export function startOfRound({ sequencer }: Cluster, isOwnKey: (key: string) => boolean): number {
+  const { operations } = sequencer.simulation.world;
+  const first = operations.findIndex(({ key }) => isOwnKey(key));
+  return operations[(first === -1 ? operations.length : first) - 1]?.invoked ?? 0;
+}

@@ -1,0 +1,21 @@
+import { accountOf } from '../network/account.ts';
+import { FaultLogger, type FaultLog } from '../network/fault-log.ts';
+import { playScript, requestsScript, timesIn, PAUSE_MAX_MS, type RecordedRound } from './script.ts';
+
+/** Shorter than an election. The interval grows to keep a long round within `SAMPLES_MAX`. Virtual milliseconds. */
+const SAMPLE_EVERY_MS = 500;
+const SAMPLES_MAX = 400;
+
+/** Replays a round as it was, for the account of its network. */
+export function watchRound(round: RecordedRound): FaultLog {
+  const played = requestsScript(round, PAUSE_MAX_MS);
+  const script = { ...played, end: Math.max(played.simulation.now, Math.min(played.end, round.until.now)) };
+  const { simulation, end } = script;
+  const logger = new FaultLogger(simulation);
+  const times = timesIn(script, Math.max(SAMPLE_EVERY_MS, Math.ceil((end - simulation.now) / SAMPLES_MAX)));
+  const sample = (): void => {
+    logger.add(accountOf(simulation));
+  };
+  playScript(script, { control: null, sampling: { times, sample } });
+  return logger.log;
+}

@@ -1,0 +1,105 @@
+import { equal } from '../../base/json.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { membersOf } from '../../sim/members.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import { disjointGroups, type NamedGroup } from '../sides.ts';
+import type { FaultKind, NetworkAccount } from './account.ts';
+import { unheardNodesOf } from './cuts.ts';
+import { isBroken, type GroupLink } from './links.ts';
+import type { ServedSide } from './service.ts';
+
+export type LoggedSide = Pick<ServedSide, 'nodes' | 'obstacle' | 'leader' | 'votes'>;
+
+/** The account from `from` until the next period. Virtual milliseconds. */
+export type FaultPeriod = {
+  readonly from: number;
+  readonly fault: FaultKind;
+  readonly brokenLinks: readonly GroupLink[];
+  readonly leaders: readonly NodeId[];
+  readonly down: readonly NodeId[];
+  /** The nodes whose messages cannot get to all others. */
+  readonly unheard: readonly NodeId[];
+  /** The `leader` of a side that has no route to one is the one that it cannot reach. */
+  readonly sides: readonly LoggedSide[];
+};
+
+/** The account of a round over time, as plain data. */
+export type FaultLog = {
+  readonly periods: readonly FaultPeriod[];
+  readonly end: number;
+  readonly groups: readonly NamedGroup[];
+  readonly hasCuts: boolean;
+  readonly hasCrashes: boolean;
+  /** Every node answers from its own copy, without asking another. */
+  readonly answersAlone: boolean;
+  /** A node that hears the leader ignores calls for votes. */
+  readonly ignoresCandidates: boolean;
+};
+
+export class FaultLogger {
+  readonly #simulation: Simulation;
+  readonly #periods: FaultPeriod[] = [];
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  /** Notes the simulation's present account. Times never go back. */
+  add({ fault, links, leaders, down, sides }: NetworkAccount): void {
+    const { now, world } = this.#simulation;
+    const last = this.#periods.at(-1);
+    const period = {
+      from: last?.from ?? now,
+      fault,
+      brokenLinks: links.filter(({ forward, backward }) => isBroken(forward) || isBroken(backward)),
+      leaders,
+      down,
+      unheard: unheardNodesOf(world),
+      sides: sides.map(({ nodes, obstacle, leader, unreachableLeader, votes }) => {
+        return { nodes, obstacle, leader: unreachableLeader ?? leader, votes };
+      }),
+    };
+    if (!equal(period, last)) this.#periods.push({ ...period, from: now });
+  }
+
+  get log(): FaultLog {
+    const { header, now, plan, world } = this.#simulation;
+    const { system, knobs } = plan;
+    const servesAlone = (node: NodeId): boolean =>
+      system.judge([{ node, view: world.view(node) }], membersOf(header), knobs).state === 'serving';
+    return {
+      periods: this.#periods,
+      end: now,
+      groups: disjointGroups(world.groups, world.nodes),
+      hasCuts: this.#periods.some(({ fault }) => fault.partition !== null),
+      hasCrashes: this.#periods.some(({ fault }) => fault.hasCrashes),
+      answersAlone:
+        system.family === 'textbook' &&
+        system.isExternal !== true &&
+        world.nodes.slice(-2).every(servesAlone),
+      ignoresCandidates: system.id === 'etcd' && knobs['checkQuorum'] !== false,
+    };
+  }
+}
+
+/** The period that a moment falls into; undefined before the log begins. */
+export function periodAt({ periods }: FaultLog, at: number): FaultPeriod | undefined {
+  return periods.findLast(({ from }) => from <= at);
+}
+
+export function isFaulty({ fault }: FaultPeriod): boolean {
+  return fault.partition !== null || fault.hasCrashes;
+}
+
+/** The periods between two moments, each with how long it lasted between them, and at least 1. */
+export function periodsBetween(
+  { periods, end }: FaultLog,
+  from: number,
+  until: number,
+): { readonly period: FaultPeriod; readonly ms: number }[] {
+  return periods.flatMap((period, index) => {
+    const next = periods[index + 1]?.from ?? Math.max(end, period.from) + 1;
+    if (period.from > until || next <= from) return [];
+    return { period, ms: Math.max(1, Math.min(next, until) - Math.max(period.from, from)) };
+  });
+}

@@ -1,0 +1,38 @@
+import { equal } from '../../base/json.ts';
+import type { StableInterval } from '../../checker/scorecard.ts';
+
+type Sets = readonly (readonly string[])[];
+
+/** A time in which cuts divided the running nodes in one way. Virtual milliseconds. */
+export type PastPartition = {
+  readonly from: number;
+  readonly until: number;
+  /** The sets of nodes that were connected, directly or through others: only one in a partial partition. */
+  readonly sides: Sets;
+  /** The sets of nodes that the cuts treated alike: at least two. */
+  readonly zones: Sets;
+};
+
+/** How cuts divided the running nodes in an interval. A single set, or none, if they did not. */
+export function zonesIn({ sides, zones }: StableInterval): Sets {
+  return zones ?? sides.map(({ nodes }) => nodes);
+}
+
+/** A run's partitions of every kind. A flapping one counts once, with the sides that it has while its links are down. */
+export function partitionsIn(intervals: readonly StableInterval[]): PastPartition[] {
+  const partitions: PastPartition[] = [];
+  for (const interval of intervals) {
+    const [zones, sides] = [zonesIn(interval), interval.sides.map(({ nodes }) => nodes)];
+    if (zones.length < 2) continue;
+    const { from, until } = interval;
+    const last = partitions.at(-1);
+    if (last?.until === from && equal(last.zones, zones))
+      partitions.splice(-1, 1, {
+        ...last,
+        until,
+        sides: sides.length > last.sides.length ? sides : last.sides,
+      });
+    else partitions.push({ from, until, sides, zones });
+  }
+  return partitions;
+}

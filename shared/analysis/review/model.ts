@@ -1,0 +1,132 @@
+import * as v from 'valibot';
+import { LINK_STATES, OBSTACLES, PARTITION_KINDS } from '../network/kinds.ts';
+
+/* What a reveal says about a round's faults. Classroom files store it, and every board's screens word it alike. */
+
+const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/**
+ * Why a request came to harm, beyond the account's obstacles. `ignored-votes`: its node reached a majority but not the
+ * leader. `interrupted`: its node could be served, but messages were held up.
+ */
+const HARM_REASONS = [
+  'ignored-votes',
+  'interrupted',
+  'deposed-leader',
+  'overwritten',
+  'conflict',
+  'stale',
+  'anyway',
+] as const;
+
+/** Why a node could go on serving: it led, followed a leader, needed nobody, or reached enough others. */
+const SERVICE_REASONS = ['led', 'followed', 'alone', 'reached'] as const;
+
+const ReasonKind = v.picklist([...OBSTACLES, ...HARM_REASONS, ...SERVICE_REASONS]);
+export type ReasonKind = v.InferOutput<typeof ReasonKind>;
+
+export const Reason = v.strictObject({
+  kind: ReasonKind,
+  /** Missing if no harm came of it. */
+  cause: v.optional(v.picklist(['cuts', 'crashes'])),
+  /** The leader that the node followed, or could not reach. */
+  leader: v.optional(v.string()),
+  /** The node itself was, or had been, the leader. */
+  hasLed: v.optional(v.literal(true)),
+  /** It answered without asking another node. */
+  isAlone: v.optional(v.literal(true)),
+  /** The voters that it reached. */
+  votes: v.optional(v.strictObject({ here: Count, of: Count, areAllNodes: v.boolean() })),
+});
+export type Reason = v.InferOutput<typeof Reason>;
+
+const Direction = v.strictObject({
+  state: v.picklist(LINK_STATES),
+  delayMs: v.nullable(Count),
+  loss: v.number(),
+});
+
+/** What a round's faults were, and what they did. */
+export const Finding = v.strictObject({
+  /** These five describe the faults under which most requests were sent. */
+  partition: v.nullable(v.picklist(PARTITION_KINDS)),
+  isFlapping: v.boolean(),
+  brokenLinks: v.array(
+    v.strictObject({ from: v.string(), to: v.string(), forward: Direction, backward: Direction }),
+  ),
+  leaders: v.array(v.string()),
+  down: Count,
+  hasCrashes: v.boolean(),
+  /** The requests that met a fault, and those that came to harm, by its cause. */
+  requests: Count,
+  harmed: v.strictObject({ cuts: Count, crashes: Count, neither: Count }),
+  /** For each group, the commonest reason for the harm that faults did to it, or else how its nodes fared. */
+  groups: v.array(v.strictObject({ name: v.string(), reason: ReasonKind, harmed: Count })),
+});
+export type Finding = v.InferOutput<typeof Finding>;
+
+/** `reasons`: each with the people and nodes to whom it applies. They name people, so only the server has them. */
+export const RoundReview = v.strictObject({
+  finding: Finding,
+  reasons: v.array(v.strictObject({ reason: Reason, who: v.array(v.string()) })),
+});
+export type RoundReview = v.InferOutput<typeof RoundReview>;
+
+const indexes = new WeakMap<RoundReview, ReadonlyMap<string, readonly Reason[]>>();
+
+/** The reasons for a person's results. Somebody who sent nothing learns how their node fared. */
+export function reasonsFor(review: RoundReview, sender: string, node: string): readonly Reason[] {
+  let index = indexes.get(review);
+  if (index === undefined) {
+    const built = new Map<string, Reason[]>();
+    for (const { reason, who } of review.reasons)
+      for (const id of who) built.set(id, [...(built.get(id) ?? []), reason]);
+    indexes.set(review, (index = built));
+  }
+  return index.get(sender) ?? index.get(node) ?? [];
+}
+
+export function isServing(kind: ReasonKind): boolean {
+  return SERVICE_REASONS.some((serving) => serving === kind);
+}
+
+/** The request was answered, but the answer did not hold. */
+export function isBrokenPromise(kind: ReasonKind): boolean {
+  return kind === 'deposed-leader' || kind === 'overwritten' || kind === 'conflict' || kind === 'stale';
+}
+
+/** One clean cut between two groups and nothing else, which a board's own words describe fully. */
+export function isSimplePartition({
+  partition,
+  isFlapping,
+  hasCrashes,
+  groups,
+  brokenLinks,
+}: Finding): boolean {
+  const isBetweenTwo = groups.length === 2 && brokenLinks[0]?.forward.state === 'cut';
+  return partition === 'complete' && isBetweenTwo && !isFlapping && !hasCrashes;
+}
+
+/** The finding of several clusters: their counts are summed, and their groups are described only if they fared alike. */
+export function combineFindings(findings: readonly Finding[]): Finding | undefined {
+  const first = findings.find(({ partition }) => partition !== null) ?? findings[0];
+  if (first === undefined) return undefined;
+  const sum = (countOf: (finding: Finding) => number): number =>
+    findings.reduce((total, finding) => total + countOf(finding), 0);
+  const patternOf = ({ groups }: Finding): string =>
+    groups.map(({ name, reason, harmed }) => [name, reason, harmed > 0]).join();
+  const areAlike = findings.every((finding) => patternOf(finding) === patternOf(first));
+  return {
+    ...first,
+    hasCrashes: findings.some(({ hasCrashes }) => hasCrashes),
+    requests: sum(({ requests }) => requests),
+    harmed: {
+      cuts: sum(({ harmed }) => harmed.cuts),
+      crashes: sum(({ harmed }) => harmed.crashes),
+      neither: sum(({ harmed }) => harmed.neither),
+    },
+    groups: (areAlike ? first.groups : []).map((group, index) => {
+      return { ...group, harmed: sum(({ groups }) => groups[index]?.harmed ?? 0) };
+    }),
+  };
+}

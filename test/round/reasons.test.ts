@@ -1,0 +1,160 @@
+import { describe, expect, test } from 'vitest';
+import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
+import { verdictHeadline } from '../../client/src/features/boards/plain/verdict-text.ts';
+import { whyParts } from '../../client/src/features/boards/review/reason-text.ts';
+import { blameText } from '../../client/src/features/boards/shop/receipt-text.ts';
+import { revealText } from '../../client/src/features/boards/shop/reveal-text.ts';
+import { assess } from '../../shared/analysis/situation.ts';
+import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
+import { setupForm } from '../../shared/boards/setups.ts';
+import { byFeature } from '../../shared/boards/shop/design.ts';
+import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { crash, cutBetween, FaultyClass, textOf } from './faulty-class.ts';
+
+const FAILOVER = { mode: 'asynchronous', failover: 'automatic', majority: false, failoverAfter: 3000 };
+const write = (value: string) => ({ kind: 'write', key: 'colour', value });
+const whyAt = (faulty: FaultyClass, node: string): string =>
+  textOf(whyParts(faulty.viewOf(faulty.room.at(node)).reasons));
+const sentenceOf = ({ text, detail }): string => `${text} ${detail}`;
+
+describe('three regions on the canvas, with n1 leading in A, n3 in B and n5 in C', () => {
+  /** Each region paints a cell of its own, and then the same one. */
+  async function paint(system: string, knobs: object, links: readonly string[]) {
+    const faulty = await FaultyClass.open({ system, knobs, workload: 'canvas', nodes: 6 }, 3);
+    await faulty.give(...links.map(([from, to]) => cutBetween(from, to)));
+    await faulty.room.pass(8000);
+    for (const [cell, node] of ['n1', 'n3', 'n5'].entries())
+      for (const one of [cell, 9]) {
+        await faulty.send(faulty.room.at(node), 'paint', one);
+        await faulty.room.pass(200);
+      }
+    await faulty.room.pass(8000);
+    const wall = () =>
+      sentenceOf(headlineText(canvasHeadline(faulty.round, faulty.simulation, assess(faulty.simulation))));
+    const during = wall();
+    expect(faulty.viewOf(faulty.room.at('n3')).reasons).toBeUndefined();
+    await faulty.reveal();
+    return { faulty, during, after: wall() };
+  }
+
+  test.each([
+    [
+      ['BC'],
+      /others still connect/,
+      /^No harm.*Every group could still reach a leader\.$/,
+      /still reach a leader, n1/,
+    ],
+    [
+      ['AB'],
+      /^A \+ C can paint\. B cannot\. B cannot reach the leader/,
+      /2 strokes were turned away\. There was no route from B to the leader\.$/,
+      /reached 4 of 6 nodes, but not the leader, n1\. .* ignored its calls for votes\.$/,
+    ],
+    [['AB', 'BC'], /B cannot\./, /No majority was within reach of B\.$/, /reached only 2 of 6 nodes/],
+    [
+      ['AB', 'AC'],
+      /^B \+ C can paint\. A cannot\./,
+      /No majority was within reach of A\.$/,
+      /a leader|the leader/,
+    ],
+    [['AB', 'AC', 'BC'], /^Nobody can paint/, /6 strokes .* within reach of A, B, and C\.$/, /only 2 of 6/],
+  ])('etcd with %j cut', async (links, during, after, why) => {
+    const round = await paint('etcd', {}, links);
+    expect(round.during).toMatch(during);
+    expect(round.after).toMatch(after);
+    expect(whyAt(round.faulty, 'n3')).toMatch(why);
+  });
+
+  test('a primary that failover has replaced is told that it was deposed', async () => {
+    const { faulty, during, after } = await paint('primary-replica', FAILOVER, ['AB', 'AC']);
+    expect(during).toMatch(/^1 cell is promised to two people/);
+    expect(after).toMatch(
+      /^2 strokes were confirmed, then lost\..* from A went to a leader that was deposed\.$/,
+    );
+    expect(whyAt(faulty, 'n1')).toMatch(/Your node was the leader, but it was deposed/);
+    expect(faulty.finding.leaders).toHaveLength(2);
+  });
+});
+
+describe('free play on etcd', () => {
+  async function play(faults: readonly object[], writers: readonly string[]) {
+    const faulty = await FaultyClass.open({ system: 'etcd', workload: 'key-value', nodes: 6 }, 3);
+    await faulty.give(...faults);
+    await faulty.room.pass(4000);
+    for (const node of writers) await faulty.send(faulty.room.at(node), 'operate', write(node));
+    await faulty.room.pass(8000);
+    await faulty.reveal();
+    const [verdict] = faulty.round.content.verdicts;
+    return { faulty, verdict, wall: sentenceOf(verdictHeadline(verdict)) };
+  }
+
+  test('one cut link costs availability, and a harmless one says why', async () => {
+    const { verdict, wall } = await play([cutBetween('A', 'B')], ['n1', 'n3', 'n4', 'n5']);
+    expect(verdict).toMatchObject({ availability: 'given-up', requests: 4, unserved: 2 });
+    expect(wall).toMatch(/gave up availability.*no route from B to the leader/);
+    expect((await play([cutBetween('B', 'C')], ['n1', 'n3', 'n5'])).wall).toBe(
+      'The cut harmed nobody. Every group could still reach a leader.',
+    );
+    expect((await play([cutBetween('A', 'B')], ['n1'])).wall).toBe(
+      'The cut harmed nobody. There was no route from B to the leader. But no request ran into that.',
+    );
+  });
+
+  test('a quorum lost by crashes alone is revealed, and the next round starts without it', async () => {
+    const { faulty, verdict, wall } = await play(['n1', 'n2', 'n3'].map(crash), ['n5']);
+    expect(verdict).toMatchObject({ availability: 'untested', unserved: 0 });
+    expect(wall).toBe(
+      'Crashes did the harm, not a partition. No majority was within reach of C. Crashes harmed 1 request.',
+    );
+    expect(whyAt(faulty, 'n5')).toMatch(/only 3 of 6 nodes.*Crashes caused this/);
+    await faulty.give(...['n1', 'n2', 'n3'].map((node) => ({ kind: 'restart', node })));
+    await faulty.move('warm-up');
+    expect(await faulty.tryMove('reveal')).toMatchObject({ reason: 'round-not-played' });
+  });
+});
+
+describe('the shop', () => {
+  async function shop(choice: string, faults: readonly object[], shoppers: readonly string[]) {
+    const faulty = await FaultyClass.open({ ...setupForm(SHOP_SETUP, 1), nodes: 8 }, 2);
+    await faulty.move('design');
+    await faulty.send(faulty.room.at('n1'), 'round-request', {
+      kind: 'design',
+      design: byFeature(() => choice),
+    });
+    await faulty.move('warm-up');
+    await faulty.give(...faults);
+    await faulty.room.pass(4000);
+    const { number: trip, stock } = faulty.round.content.trip;
+    const order = { feature: 'stock', product: 'lamp' };
+    for (const turn of shoppers) {
+      const nodes = turn.split(' ');
+      const request = { kind: 'errand', trip, order, attempt: 1 };
+      await Promise.all(nodes.map((node) => faulty.send(faulty.room.at(node), 'round-request', request)));
+      await faulty.room.pass(1500);
+    }
+    await faulty.room.pass(11_000);
+    await faulty.reveal();
+    const {
+      result,
+      comparison,
+      finding,
+      trip: { design },
+    } = faulty.round.content;
+    const lineAt = (node: string) => faulty.viewOf(faulty.room.at(node)).receipt[0];
+    return { stock, lineAt, wall: revealText(result, design, comparison, finding).text };
+  }
+
+  test('does not blame a harmless cut for the errors of a crashed majority', async () => {
+    const cut = { kind: 'cut', from: { nodes: ['n1'] }, to: { nodes: ['n2'] }, oneWay: false };
+    const { lineAt, wall } = await shop('cp', [cut, ...['n5', 'n6', 'n7', 'n8'].map(crash)], ['n3']);
+    expect(lineAt('n3')).toMatchObject({ isDueToCut: false, isDueToCrash: true });
+    expect(wall).toBe('Crashes did the harm, not a partition.');
+  });
+
+  test('says how much less a shelf is oversold without the cut', async () => {
+    const { stock, lineAt } = await shop('ap', [cutBetween('A', 'B')], ['n1 n2 n3 n4', 'n5 n6 n7 n8']);
+    expect(stock).toBeLessThan(4);
+    expect(lineAt('n1')).toMatchObject({ verdict: 'anomaly', truth: 8, isDueToCut: true });
+    expect(blameText(lineAt('n1'))).toBe('Without the cut, it would have been 4.');
+  });
+});

@@ -11,11 +11,19 @@ const NODES_MAX = 5;
 
 /** Loads QuickJS for one program. `onInput` is called before each input, as a sign of life. */
 export async function createSandbox(source: string, onInput: () => void = () => undefined): Promise<Sandbox> {
+  return (await loadQuickJs(onInput))(source);
+}
+
+/**
+ * Loads QuickJS, and returns a function that makes sandboxes. They share one memory, so only one may run at a time, and
+ * none after one has become unusable.
+ */
+export async function loadQuickJs(onInput: () => void): Promise<(source: string) => Sandbox> {
   const memory = new FixedMemory();
   const quickJs = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory: memory.wasm }));
   const interpreters = Array.from({ length: NODES_MAX }, () => new Interpreter(quickJs, memory));
   memory.save();
-  return new QuickJsSandbox(prepareSource(source), memory, interpreters, onInput);
+  return (source) => new QuickJsSandbox(prepareSource(source), memory, interpreters, onInput);
 }
 
 /**

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Report, TestRequest, ChallengeVerdict } from '../../shared/challenges/report.ts';
 import type { ChallengeId } from '../../shared/challenges/rules.ts';
 import { FULL_EFFORT, testProgram } from '../../shared/challenges/search.ts';
-import { createSandbox } from '../../server/sandbox/quickjs-sandbox.ts';
+import { loadQuickJs } from '../../server/sandbox/quickjs-sandbox.ts';
 
 const PROGRAMS_FOLDER = path.join(import.meta.dirname, 'programs');
 
@@ -23,6 +23,9 @@ export function solution(name: string): Solution {
   return found;
 }
 
+/** Loading QuickJS takes longer than most tests of a program, so they share it until one breaks it. */
+let quickJs: ReturnType<typeof loadQuickJs> | undefined;
+
 /** Tests a program in this thread, without the watchdog. */
 export async function testHere(
   request: TestRequest,
@@ -30,7 +33,13 @@ export async function testHere(
   work = FULL_EFFORT.work,
 ): Promise<Report> {
   const effort = { runs, work, runsMin: Math.min(runs, FULL_EFFORT.runsMin) };
-  return testProgram(await createSandbox(request.source), request, () => undefined, effort);
+  quickJs ??= loadQuickJs(() => undefined);
+  const sandbox = (await quickJs)(request.source);
+  try {
+    return testProgram(sandbox, request, () => undefined, effort);
+  } finally {
+    if (!sandbox.isUsable) quickJs = undefined;
+  }
 }
 
 /** A correct program with one edit. */

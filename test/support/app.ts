@@ -38,7 +38,7 @@ export type TestAppOptions = {
   readonly sharing?: Sharing;
   readonly tunnel?: TunnelOptions;
   readonly startThread?: StartThread;
-  /** The folder that has the built pages below it. */
+  /** The folder that has the built pages below it. Without it the server has no pages, and need not load them. */
   readonly root?: string;
 };
 
@@ -71,7 +71,7 @@ export async function startApp(options: TestAppOptions = {}): Promise<TestApp> {
     startThread: options.startThread ?? startTestThread,
     sharing: options.sharing ?? null,
     tunnel: options.tunnel,
-    root: options.root ?? path.resolve(import.meta.dirname, '../..'),
+    root: options.root ?? folder,
     ...(options.handlers === undefined ? {} : { handlers: options.handlers }),
     ...(options.look === undefined ? {} : { look: options.look }),
   });

@@ -56,7 +56,7 @@ const uiOptions = {
 };
 const uiPlugins = () => [
   // Styles are left out: happy-dom has no layout, and a cached component could not import them.
-  svelte({ emitCss: false, compilerOptions: { css: 'external', hmr: false } }),
+  svelte({ emitCss: false, preprocess: [], compilerOptions: { css: 'external', hmr: false } }),
   svelteTesting(),
   loaders(),
 ];

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parseTimestamp, UNITS_PER_NANOSECOND } from '../../shared/checker/formats/timestamps.ts';
 import { readHistory } from '../../shared/checker/read-history.ts';
 import { judged } from '../support/checker/judge-text.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 /** One client's lines after the other's: the read comes first in the file. */
 const EVENTS = [
@@ -143,7 +144,7 @@ test('a date is the same instant as in JavaScript', () => {
       BigInt(date.getTime()) * 1_000_000n * UNITS_PER_NANOSECOND,
     );
   });
-  fc.assert(property, { numRuns: 500, seed: 1 });
+  fc.assert(property, { numRuns: sweepSize(500, 125), seed: 1 });
 });
 
 test('a cas with its key beside its two values is refused with the right form', () => {

@@ -6,6 +6,7 @@ import { partOf } from '../../shared/checker/parts.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
+import { sweepUntil } from '../support/sweep.ts';
 
 const fixture = (name: string) => readFileSync(`test/fixtures/histories/${name}`, 'utf8');
 /** Lines of history.txt, written with | for a tab. */
@@ -249,7 +250,7 @@ describe('the description', () => {
 
   test.each(MODELS)('names every operation of the witness except the source of a value: %s', (model) => {
     let violations = 0;
-    for (let seed = 0; seed < 200; seed++) {
+    for (const seed of sweepUntil(200, () => violations > 10, 0)) {
       const lines = randomHistory(model, createChance(seed)).map((line, at) => ({
         at,
         line: { ...line, client: `<${at}>` },

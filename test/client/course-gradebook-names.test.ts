@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
 import { combineRows } from '../../server/classrooms/views/combine-rows.ts';
 import { encode, fill, student } from '../support/course-gradebook.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 /** Placeholder names as `family given`, and the code page in which that country's spreadsheets save them. */
 const COURSES: [encoding: string, names: string][] = [
@@ -214,5 +215,5 @@ test('nobody gets a classmate’s grade, in any script, encoding and order of co
       expect(bytes.toString('latin1')).toBe(fileWith((i) => (isOwn(i) ? `${i + 1}` : '')).toString('latin1'));
     },
   );
-  fc.assert(property, { numRuns: 400, seed: 1 });
+  fc.assert(property, { numRuns: sweepSize(400, 100), seed: 1 });
 });

@@ -4,6 +4,7 @@ import { readCourseGradebook } from '../../client/src/features/results/course-gr
 import type { FillOptions } from '../../client/src/features/results/course-gradebook/fill.ts';
 import type { Gradebook } from '../../shared/wire/gradebook.ts';
 import { fill, student } from '../support/course-gradebook.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 /** `«before|after»` marks the cells that filling changes. */
 const before = (template: string): string => template.replace(/«(.*?)\|(.*?)»/g, '$1');
@@ -297,7 +298,7 @@ test('a row is filled exactly when one student fits one person, however their ID
       expect(matched.length + plan.onlyInFile.length).toBe(people.length);
     },
   );
-  fc.assert(property, { numRuns: 200, seed: 1 });
+  fc.assert(property, { numRuns: sweepSize(200, 50), seed: 1 });
 });
 
 test('names match only on request, in any order and without accents', () => {

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { difference, patch, type Delta } from '../../shared/base/delta.ts';
 import { canonical, clone, freeze, type Json } from '../../shared/base/json.ts';
 import { changed, plain } from '../support/plain.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 /** Pairs of values: some unrelated, and some a few changes apart. */
 const pairs: fc.Arbitrary<readonly [Json, Json]> = fc.oneof(
@@ -22,7 +23,7 @@ describe('the difference of two values', () => {
         expect(canonical(patch(clone(before), JSON.parse(JSON.stringify(delta)) as Delta))).toBe(texts[1]);
         expect([canonical(before), canonical(after)]).toEqual(texts);
       }),
-      { seed: 5, numRuns: 2000 },
+      { seed: 5, numRuns: sweepSize(2000, 500) },
     );
   });
 
@@ -37,7 +38,7 @@ describe('the difference of two values', () => {
           expect(canonical(patched)).toBe(canonical(now));
         }
       }),
-      { seed: 8, numRuns: 1000 },
+      { seed: 8, numRuns: sweepSize(1000, 250) },
     );
   });
 
@@ -57,7 +58,7 @@ describe('the difference of two values', () => {
       fc.property(plain, (value) => {
         expect(difference(value, clone(value))).toEqual({ is: 'keep' });
       }),
-      { seed: 6, numRuns: 200 },
+      { seed: 6, numRuns: sweepSize(200, 50) },
     );
   });
 

@@ -10,9 +10,10 @@ import {
 } from '../../shared/base/incremental.ts';
 import { DeltaError, provenDifference } from '../../shared/base/proven-difference.ts';
 import { changed, plain } from '../support/plain.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 const depths = fc.nat({ max: 4 });
-const runs = { seed: 11, numRuns: 1000 };
+const runs = { seed: 11, numRuns: sweepSize(1000, 250) };
 
 /** Runs incremental work, with unrelated work between its steps. */
 function disturbed<T>(work: Generator<void, T>): T {

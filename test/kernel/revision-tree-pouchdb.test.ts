@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { collectConflicts, merge as mergeIntoPouch, winningRev } from 'pouchdb-merge';
 import { expect, test } from 'vitest';
 import { conflictsOf, edit, graft, revisionOf, winnerOf } from '../../shared/data/revision-tree.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 /** CouchDB's revs_limit, which both trees use. */
 const REVISIONS_MAX = 1000;
@@ -57,7 +58,7 @@ test('edited and replicated copies have the same winner and conflicts as in Pouc
         if (edited !== null) copy.take(edited.leaf);
       }
     }),
-    { seed: 1, numRuns: 300 },
+    { seed: 1, numRuns: sweepSize(300, 75) },
   );
 });
 
@@ -91,6 +92,6 @@ test('any tree shows the same winner and conflicts, in whatever order its branch
         for (const { leaf } of leaves.toSorted((a, b) => a.order - b.order)) copy.take(leaf);
       },
     ),
-    { seed: 2, numRuns: 300 },
+    { seed: 2, numRuns: sweepSize(300, 75) },
   );
 });

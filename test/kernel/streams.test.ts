@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { TimelineEvent } from '../../shared/sim/timeline.ts';
 import { World } from '../../shared/sim/world.ts';
+import { sweepSize } from '../support/sweep.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
 
 /** The messages that a node has received, without random draws: `225 n1: value 0red`. */
@@ -204,7 +205,7 @@ describe('a stream between two replicas', () => {
           }
         }
       }),
-      { numRuns: 300, seed: 1 },
+      { numRuns: sweepSize(300, 75), seed: 1 },
     );
   });
 

@@ -34,8 +34,11 @@ function checkComments(file: HouseFile): Fault[] {
   });
 }
 
+/** Unlike the word in a sentence, the type follows punctuation, a line break or a keyword. */
+const MAY_BE_ANY = /(?:[^\w\s]|\n|\b(?:as|extends|in|is|keyof|readonly|satisfies))\s*any\b/;
+
 function checkAny(file: HouseFile): Fault[] {
-  if (!isCode(file) || !/\bany\b/.test(file.text)) return [];
+  if (!isCode(file) || !MAY_BE_ANY.test(file.text)) return [];
   const faults: Fault[] = [];
   walk(file, (node) => {
     if (node.kind !== ts.SyntaxKind.AnyKeyword) return;

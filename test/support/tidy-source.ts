@@ -129,6 +129,8 @@ export type Import = {
   readonly isTypeOnly?: boolean;
 };
 
+const SPECIFIER_LENGTH_MAX = 300;
+
 const imported = new WeakMap<HouseFile, readonly Import[]>();
 
 export function importsOf(file: HouseFile): readonly Import[] {
@@ -140,7 +142,7 @@ function findImports(file: HouseFile): Import[] {
   if (file.path.endsWith('.css')) return styleImports(file);
   if (!isCode(file)) return [];
   const found: Import[] = [];
-  walk(file, (node) => {
+  walk(upToLastImport(file), (node) => {
     const specifier = specifierOf(node);
     if (specifier === undefined) return;
     const from = specifier.text;
@@ -154,6 +156,16 @@ function findImports(file: HouseFile): Import[] {
     });
   });
   return found;
+}
+
+/** Parsing is slow, and in most files nothing that could be an import follows the first lines. */
+function upToLastImport(file: HouseFile): HouseFile {
+  if (file.path.endsWith('.svelte')) file = { path: `${file.path}.ts`, text: codeOf(file) };
+  const last = [...file.text.matchAll(/\bimport\b|\bfrom\s*['"]/g)].at(-1);
+  return {
+    path: file.path,
+    text: last === undefined ? '' : file.text.slice(0, last.index + SPECIFIER_LENGTH_MAX),
+  };
 }
 
 function specifierOf(node: ts.Node): ts.StringLiteralLike | undefined {

@@ -7,6 +7,7 @@ import { mergeRequest } from '../../shared/teaching/merge/request.ts';
 import type { MergeRound } from '../../shared/teaching/merge/round.ts';
 import { optionsOf } from '../../shared/teaching/merge/tally.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 const held = ({ simulation }: GuidedRun, key: string) => valuesAt(simulation, key, simulation.world.nodes);
 
@@ -38,14 +39,16 @@ const KNOBS = {
   },
 };
 
-test.each([
-  ['vector-clock', 'cart', 'cart', ['bread']],
-  ['vector-clock', 'key-value', 'colour', 'red'],
-  ['dynamo', 'cart', 'cart', ['bread']],
-  ['couchdb', 'cart', 'cart', ['bread']],
-  ['riak', 'key-value', 'colour', 'red'],
-  ['voldemort', 'cart', 'cart', ['bread']],
-])('one merge request ends a conflict on %s with %s', (system, workload, key, result) => {
+test.each(
+  sweepEvery(2, [
+    ['vector-clock', 'cart', 'cart', ['bread']],
+    ['vector-clock', 'key-value', 'colour', 'red'],
+    ['dynamo', 'cart', 'cart', ['bread']],
+    ['couchdb', 'cart', 'cart', ['bread']],
+    ['riak', 'key-value', 'colour', 'red'],
+    ['voldemort', 'cart', 'cart', ['bread']],
+  ]),
+)('one merge request ends a conflict on %s with %s', (system, workload, key, result) => {
   const run = new GuidedRun(system, workload, KNOBS[system]).wait(2000);
   run.followUntil('merge');
   const { simulation } = run;

@@ -1,13 +1,17 @@
-import { expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { parseClassroomFile } from '../../server/classrooms/state/file-format.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { INTERRUPTIONS, playInterrupted } from './interruptions.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
+let quiet;
+beforeAll(async () => {
+  quiet = await playInterrupted(STAGED, 4, async () => undefined);
+});
+
 test.each(Object.entries(INTERRUPTIONS))(
   '%s after every step: the run and the grades are those of a quiet class',
   async (_, interrupt) => {
-    const quiet = await playInterrupted(STAGED, 4, async () => undefined);
     expect(quiet.grades.map(({ isRight }) => isRight)).toEqual([false, true, false, true]);
     expect(await playInterrupted(STAGED, 4, interrupt)).toEqual(quiet);
   },

@@ -56,9 +56,15 @@ function shownArgumentsOf(message: string): string[] {
 
 const tagsOf = (message: string) => [...new Set(message.match(/<\w+>/g))].sort().join();
 
+const PLURAL_CATEGORIES = Object.fromEntries(
+  ['en', ...translatedLanguages(client)].map((language) => {
+    const categories = (type) => new Intl.PluralRules(language, { type }).resolvedOptions().pluralCategories;
+    return [language, { cardinal: categories('cardinal'), ordinal: categories('ordinal') }];
+  }),
+);
+
 /** What keeps a message from being formatted as intended. */
 function syntaxProblems(message: string, language: string): string[] {
-  const categories = (type) => new Intl.PluralRules(language, { type }).resolvedOptions().pluralCategories;
   const problemsIn = (tokens) => {
     const text = tokens.map((token) => (token.type === 'content' ? token.value : '_')).join('');
     const withoutTags = text.replace(/<name>([^<]*)<\/name>/g, '$1').replace(/<b>([^<]*)<\/b>/g, '$1');
@@ -72,7 +78,7 @@ function syntaxProblems(message: string, language: string): string[] {
     ];
   };
   try {
-    return problemsIn(parse(message, { cardinal: categories('cardinal'), ordinal: categories('ordinal') }));
+    return problemsIn(parse(message, PLURAL_CATEGORIES[language]));
   } catch (error) {
     return [String(error)];
   }
@@ -100,13 +106,21 @@ function translationProblems(
   });
 }
 
+const catalogueImports = sources.flatMap(({ file, text }) =>
+  [...text.matchAll(/import \{ t(?: as (\w+))? \} from '([^']+)'/g)].map(([, name = 't', from]) => ({
+    catalogue: path.join(path.dirname(file), from),
+    name,
+    text,
+  })),
+);
+
+/** Everything that stands between two single quotes. */
+const stringsIn = (files: { text: string }[]) => new Set(files.flatMap(({ text }) => text.split("'")));
+const allStrings = stringsIn([...sources, ...sharedSources]);
+
 /** A key is used if a file that imports the catalogue spells it out or has a template that fits it. */
 function unusedKeys(catalogue: string, keys: string[]): string[] {
-  const importers = sources.flatMap(({ file, text }) =>
-    [...text.matchAll(/import \{ t(?: as (\w+))? \} from '([^']+)'/g)]
-      .filter(([, , from]) => path.join(path.dirname(file), from) === catalogue)
-      .map(([, name = 't']) => ({ name, text })),
-  );
+  const importers = catalogueImports.filter((imported) => imported.catalogue === catalogue);
   const templates = importers.flatMap(({ text }) =>
     [...text.matchAll(/`((?:[\w.-]|\$\{[^`}]+\})+)`/g)]
       .map(([, template]) => template.split(/\$\{[^}]+\}/))
@@ -117,12 +131,8 @@ function unusedKeys(catalogue: string, keys: string[]): string[] {
   const hasVariableKey = importers.some(({ name, text }) =>
     new RegExp(`\\b${name}(\\.lookUp)?\\([\\w.]+[),]`).test(text),
   );
-  const spelling = hasVariableKey ? [...sources, ...sharedSources] : importers;
-  return keys.filter(
-    (key) =>
-      !templates.some((template) => template.test(key)) &&
-      !spelling.some(({ text }) => text.includes(`'${key}'`)),
-  );
+  const spelled = hasVariableKey ? allStrings : stringsIn(importers);
+  return keys.filter((key) => !templates.some((template) => template.test(key)) && !spelled.has(key));
 }
 
 describe.each(catalogues)('%s', (catalogue) => {

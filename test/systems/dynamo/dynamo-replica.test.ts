@@ -6,6 +6,7 @@ import { dynamoProtocol } from '../../../shared/systems/dynamo/replica.ts';
 import type { QuorumKnobs, QuorumShape, QuorumState } from '../../../shared/systems/dynamo/types.ts';
 import type { Input, Protocol } from '../../../shared/sim/protocol.ts';
 import { fuzz } from '../../support/fuzz.ts';
+import { sweepSeeds } from '../../support/sweep.ts';
 import { DEFAULT_KNOBS, quorumFuzz } from './quorum-fuzz.ts';
 
 /** The protocol, with the whole contract checked at every step. */
@@ -55,7 +56,7 @@ describe('the contract of a replica', () => {
     'holds at every step: frozen inputs, plain state, and changes saved before they are announced',
     { timeout: 60_000 },
     () => {
-      for (let seed = 1; seed <= 3; seed++) {
+      for (const seed of sweepSeeds(3, 1)) {
         const subject = { ...quorumFuzz({}, careful), faultsFor: 10_000, recoveryFor: 60_000 };
         expect(fuzz(subject, seed).violation).toBe(null);
       }

@@ -10,6 +10,7 @@ import { packJson, unpackJson } from '../../shared/packing/packed-json.ts';
 import { request } from '../support/api.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, join, newRef, type BrowserLine } from '../support/browser-line.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { solution, testHere } from './solutions.ts';
 
 const SETUP: RoundSetup = { challenge: 'available', cutOff: ['n4', 'n5'] };
@@ -29,24 +30,27 @@ async function scoreOf(round: Round, source: string) {
 
 describe('a round of 23 requests', () => {
   // Each side misses the other's update, and a minority gets one update and two reads per node.
-  test.each([
-    ['available-gossip', [], 23, 0],
-    ['available-gossip', ['n4', 'n5'], 23, 3 + 2 + 5],
-    ['counter-gossip', ['n4', 'n5'], 23, 3 + 5],
-    ['set-gossip', ['n1'], 23, 4 + 5],
-    ['majority-abd', [], 23, 0],
-    ['majority-abd', ['n2'], 23 - 3, 0],
-    ['majority-raft', ['n1', 'n2'], 23 - 5, 0],
-  ] as const)(
-    '%s with %j cut off answers %i, with %i stale reads',
-    async (name, cutOff, answered, staleReads) => {
-      const { challenge, source } = solution(name);
-      expect(await scoreOf({ challenge, cutOff, seed: 1 } as Round, source)).toEqual({
-        answered,
-        staleReads,
-      });
-    },
-  );
+  test.each(
+    sweepEvery(
+      2,
+      [
+        ['available-gossip', [], 23, 0],
+        ['available-gossip', ['n4', 'n5'], 23, 3 + 2 + 5],
+        ['counter-gossip', ['n4', 'n5'], 23, 3 + 5],
+        ['set-gossip', ['n1'], 23, 4 + 5],
+        ['majority-abd', [], 23, 0],
+        ['majority-abd', ['n2'], 23 - 3, 0],
+        ['majority-raft', ['n1', 'n2'], 23 - 5, 0],
+      ] as const,
+      1,
+    ),
+  )('%s with %j cut off answers %i, with %i stale reads', async (name, cutOff, answered, staleReads) => {
+    const { challenge, source } = solution(name);
+    expect(await scoreOf({ challenge, cutOff, seed: 1 } as Round, source)).toEqual({
+      answered,
+      staleReads,
+    });
+  });
 
   test.each([
     ['both', '1000'],

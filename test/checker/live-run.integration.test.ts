@@ -4,6 +4,7 @@ import { judge, type AnalysedRun } from '../../shared/analysis/judge.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 const NONE = { availability: null, window: null };
 const EVERY = 1000;
@@ -55,25 +56,24 @@ function follow({ operations, ...rest }: AnalysedRun): {
   return { live, said };
 }
 
-describe.each(['etcd', 'zookeeper', 'hbase', 'cassandra', 'dynamo', 'last-write-wins', 'couchdb', 'riak'])(
-  'a class with %s, checked live',
-  (system) => {
-    test('the live verdict agrees with the full check', () => {
-      const run = runOf(system, 3, 'key-value');
-      const { live, said } = follow(run);
-      const whole = judge(run, NONE).verdicts[0];
-      expect([whole?.verdict, 'unknown']).toContain(said.at(-1));
-      // A violation is permanent.
-      const broken = said.indexOf('violated');
-      if (broken >= 0) expect(new Set(said.slice(broken))).toEqual(new Set(['violated']));
-      if (live.run === null) throw new Error('nothing was told');
-      const full = live.judgeInFull(live.run, NONE);
-      expect(full.verdicts.map(({ verdict }) => verdict)).toEqual(
-        judge(run, NONE).verdicts.map(({ verdict }) => verdict),
-      );
-    });
-  },
-);
+describe.each(
+  sweepEvery(2, ['etcd', 'zookeeper', 'hbase', 'cassandra', 'dynamo', 'last-write-wins', 'couchdb', 'riak']),
+)('a class with %s, checked live', (system) => {
+  test('the live verdict agrees with the full check', () => {
+    const run = runOf(system, 3, 'key-value');
+    const { live, said } = follow(run);
+    const whole = judge(run, NONE).verdicts[0];
+    expect([whole?.verdict, 'unknown']).toContain(said.at(-1));
+    // A violation is permanent.
+    const broken = said.indexOf('violated');
+    if (broken >= 0) expect(new Set(said.slice(broken))).toEqual(new Set(['violated']));
+    if (live.run === null) throw new Error('nothing was told');
+    const full = live.judgeInFull(live.run, NONE);
+    expect(full.verdicts.map(({ verdict }) => verdict)).toEqual(
+      judge(run, NONE).verdicts.map(({ verdict }) => verdict),
+    );
+  });
+});
 
 test('repeated values are decided live if the store reports versions', () => {
   for (const system of ['etcd', 'zookeeper', 'hbase', 'cassandra']) {

@@ -6,7 +6,7 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { flatten, unflatten, type FlatInputs } from '../../shared/wire/frame.ts';
 import { packMirror, unpackMirror, type SeatMirror } from '../../shared/sim/seat.ts';
 import { createChance, liveThrough, setupOfSystem } from '../support/runs.ts';
-import { sweepSeeds } from '../support/sweep.ts';
+import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 import { cut, operate, toySetup } from '../support/toy.ts';
 
 /** A node's state as it is sent to a browser. */
@@ -120,7 +120,7 @@ const SMALL: Readonly<Record<string, number>> = { etcd: 1100, zookeeper: 1000, h
 /** A MongoDB node stores the full status of at most 49 other members, however large the class. */
 const MEMBERS_ONLY: Readonly<Record<string, number>> = { mongodb: 50 * 300, ...SMALL };
 
-describe.each(SYSTEMS.map((system) => [system.id, system] as const))(
+describe.each(sweepEvery(3, SYSTEMS).map((system) => [system.id, system] as const))(
   'a node of %s on the wire',
   (_, system) => {
     test('stays small in a large idle class', () => {

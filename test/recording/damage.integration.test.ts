@@ -5,6 +5,7 @@ import { readRecording } from '../../shared/recording/read.ts';
 import { entryLine } from '../../shared/recording/recording.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
 import { headerFor, record, recordSome, textOf } from '../support/recordings.ts';
+import { sweepCases } from '../support/sweep.ts';
 
 const header = { ...headerFor('dynamo', 2), knobs: { n: 2, r: 1, w: 1 }, groups: { Zoë: ['n1'] } };
 const lines = record(
@@ -27,6 +28,11 @@ const bytes = Buffer.from(text);
 const lineAt: number[] = [];
 for (const [index] of bytes.entries())
   lineAt.push((lineAt[index - 1] ?? 1) + (bytes[index - 1] === 10 ? 1 : 0));
+/** CI takes every byte next to the end of a line, and every eleventh of the others. */
+const OFFSETS = sweepCases(
+  [...bytes.keys()],
+  (offset) => offset % 11 === 0 || bytes.subarray(Math.max(0, offset - 2), offset + 3).includes(10),
+);
 /** Thousands of readings: a second or two, and many more when the machine is busy. */
 const MANY = { timeout: 60_000 };
 
@@ -51,7 +57,7 @@ describe('[D1] a file that ends too early, at every byte', () => {
   const ends = [...bytes.keys()].filter((offset) => bytes[offset] === 10);
 
   test('gives exactly the whole lines before, and is called torn', MANY, () => {
-    for (let cut = 0; cut < bytes.length; cut++) {
+    for (const cut of OFFSETS) {
       const reading = read(bytes.subarray(0, cut));
       const whole = ends.filter((end) => end <= cut).length;
       expect(linesOf(reading)).toBe(whole);
@@ -80,7 +86,7 @@ test(
   '[D2] a flipped bit in any byte is detected, and damage in the middle is never called torn',
   MANY,
   () => {
-    for (let offset = 0; offset < bytes.length; offset++) {
+    for (const offset of OFFSETS) {
       const damaged = Buffer.from(bytes);
       damaged[offset] = (bytes[offset] ?? 0) ^ (1 << (offset % 8));
       const reading = read(damaged);

@@ -5,6 +5,7 @@ import type { Recording } from '../../shared/recording/recording.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import { NO_CHANGE, whatIf } from '../../shared/recording/what-if.ts';
 import { headerFor, record, recordingOf, recordSome } from '../support/recordings.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 const UNTIL = 30_000;
 const write = (node: string, value: string, key = 'x'): Command => {
@@ -38,7 +39,7 @@ function outcomes(run: { simulation: { world: { operations: readonly { class: st
 }
 
 describe('a what-if', () => {
-  test.each(['etcd', 'dynamo'])('without a change is the identical run: %s', (system) => {
+  test.each(sweepEvery(2, ['etcd', 'dynamo']))('without a change is the identical run: %s', (system) => {
     const recording = recordingOf(recordSome(headerFor(system, 5, 7), UNTIL, 10_000));
     const again = whatIf(recording, UNTIL, NO_CHANGE);
     expect(again.simulation.digest()).toBe(new Replay(recording).seek(UNTIL).digest());

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN } from '../lessons/support.ts';
+import { sweepUntil } from '../support/sweep.ts';
 import { playThinking } from './thinking-class.ts';
 import { giveUnrulyLesson } from './unruly-class.ts';
 import { VirtualClass } from './virtual-class.ts';
@@ -182,13 +183,11 @@ test('students who think for five seconds decide often, and everybody does', asy
 test('unruly classes make moves, and finish the lesson', async () => {
   const file = BUILT_IN.find(({ id }) => id === ID);
   const seen = new Set<string>();
-  for (const [seed, students] of [
-    [1, 5],
-    [2, 1],
-    [3, 7],
-    [4, 5],
-  ]) {
+  const expected = ['decide', 'rejoin', 'time limit', 'kill', 'stall'];
+  const sizes = [5, 1, 7, 5];
+  for (const seed of sweepUntil(sizes.length, () => expected.every((event) => seen.has(event)))) {
+    const students = sizes[seed - 1];
     for (const event of await giveUnrulyLesson(seed, { file, students })) seen.add(event);
   }
-  expect([...seen]).toEqual(expect.arrayContaining(['decide', 'rejoin', 'time limit', 'kill', 'stall']));
+  expect([...seen]).toEqual(expect.arrayContaining(expected));
 });

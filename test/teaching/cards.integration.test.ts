@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { CARD_TIMEOUT_MS } from '../../shared/teaching/progress/next-action.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
@@ -131,13 +132,16 @@ test('people get the nodes with cards before bots do, and the leading role rotat
   expect(leads.size).toBe(3);
 });
 
-test.each([3, 30, 120])('every one of %i students is dealt a card', async (students) => {
-  const room = await VirtualClass.open('05-both-said-yes', students);
-  await room.playTo('result');
-  const played = room.commands().flatMap((entries, cluster) => {
-    return entries
-      .filter(({ ref }) => ref?.startsWith('lesson-'))
-      .map(({ command }) => `${cluster} ${command['node']}`);
-  });
-  expect(new Set(played).size).toBe(students);
-});
+test.each(sweepCases([3, 30, 120], (students) => students < 120))(
+  'every one of %i students is dealt a card',
+  async (students) => {
+    const room = await VirtualClass.open('05-both-said-yes', students);
+    await room.playTo('result');
+    const played = room.commands().flatMap((entries, cluster) => {
+      return entries
+        .filter(({ ref }) => ref?.startsWith('lesson-'))
+        .map(({ command }) => `${cluster} ${command['node']}`);
+    });
+    expect(new Set(played).size).toBe(students);
+  },
+);

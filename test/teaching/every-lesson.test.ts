@@ -9,7 +9,7 @@ import { LISTED, UNLISTED } from '../lessons/support.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
-const lessons = [...LISTED, ...sweepEvery(5, UNLISTED)];
+const lessons = [...LISTED, ...sweepEvery(7, UNLISTED)];
 
 test.each(lessons.map((file) => [file.id, file] as const))(
   '%s is given to two clusters, grades them as expected, and has no phone that contradicts the wall',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { randomBelow, randomAt } from '../../shared/base/random.ts';
 import { nodesFor } from '../support/noisy-class.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
-import { sweepSeeds } from '../support/sweep.ts';
+import { sweepSeeds, sweepSize } from '../support/sweep.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 const ITEMS = ['bread', 'cheese'];
@@ -125,17 +125,22 @@ test('a server that dies between the decision and its request writes the merge a
   expect(board(room)).toMatchObject({ phase: 'written', confirmed: 1, loses: [{ label: 'Add cheese' }] });
 });
 
-test.each([3, 300])('all %i students propose, and their own merges conflict again', async (students) => {
-  const room = await openMerge(students);
-  await room.settle(Promise.all(room.students.map((student, i) => propose(student, PROPOSALS[1 + (i % 3)]))));
-  await room.pass(500);
-  expect(board(room)).toMatchObject({ proposed: students, students });
-  await room.cue({ kind: 'end-merge', merge: 1, write: 'own' });
-  await room.pass(3000);
-  expect(carts(room)).toEqual(['bread | bread,cheese | cheese']);
-  await start(room);
-  expect(board(room)).toMatchObject({ number: 2, phase: 'open', proposed: 0 });
-});
+test.each([3, sweepSize(300, 30)])(
+  'all %i students propose, and their own merges conflict again',
+  async (students) => {
+    const room = await openMerge(students);
+    await room.settle(
+      Promise.all(room.students.map((student, i) => propose(student, PROPOSALS[1 + (i % 3)]))),
+    );
+    await room.pass(500);
+    expect(board(room)).toMatchObject({ proposed: students, students });
+    await room.cue({ kind: 'end-merge', merge: 1, write: 'own' });
+    await room.pass(3000);
+    expect(carts(room)).toEqual(['bread | bread,cheese | cheese']);
+    await start(room);
+    expect(board(room)).toMatchObject({ number: 2, phase: 'open', proposed: 0 });
+  },
+);
 
 describe('one activity after another', () => {
   const ASK = { kind: 'ask', question: { text: 'Which?', choices: [{ text: 'This' }, { text: 'That' }] } };

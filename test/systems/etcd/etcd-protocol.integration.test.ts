@@ -5,7 +5,7 @@ import { runScript } from '../../../shared/simulate/run.ts';
 import { parseScript } from '../../../shared/simulate/script.ts';
 import type { OperationRecord } from '../../../shared/sim/operation.ts';
 import { raft } from '../../../shared/systems/etcd/replica.ts';
-import { sweepSeeds } from '../../support/sweep.ts';
+import { sweepSeeds, sweepSize } from '../../support/sweep.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 import { etcdFuzz } from './etcd-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
@@ -160,7 +160,7 @@ describe.each(seeds)('etcd, seed %i', (seed) => {
 
 test('[ET6] every history of reads, writes and carts under faults is linearizable', () => {
   // Checks the invariants "real-time order" and "reads return what was written", using revisions as witnesses.
-  fuzzSeeds(etcdFuzz, 1001, 50);
+  fuzzSeeds(etcdFuzz, 1001, sweepSize(50));
 }, 60_000);
 
 test('[ET6] the checker agrees without using revisions, but not if serializable reads are included', () => {

@@ -4,6 +4,7 @@ import { LocalNode } from '../../client/src/pages/student/state/seat.svelte.ts';
 import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
 import type { OperationRequest } from '../../shared/sim/operation.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
+import { sweepRow } from '../support/sweep.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -112,10 +113,10 @@ test.each(['etcd', 'zookeeper'])('who waits for a lock of %s is told who has it'
   sitting.seat.stop();
 });
 
-test.each(SYSTEMS.map(({ id }) => id))(
+test.each(SYSTEMS.map(({ id }, row) => [id, row] as const))(
   'in a healthy cluster of %s nobody is called silent',
-  async (system) => {
-    for (const node of ['n1', 'n3']) {
+  async (system, row) => {
+    for (const node of sweepRow(['n1', 'n3'], row)) {
       const sitting = await Sitting.at(node, system);
       sitting.go(20_000);
       for (let round = 0; round < 20; round++) {

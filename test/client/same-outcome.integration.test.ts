@@ -32,6 +32,7 @@ import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { GOLDEN, golden } from '../support/golden.ts';
 import { PLAIN, run } from '../support/scenes.ts';
+import { sweepCases } from '../support/sweep.ts';
 
 type Sample = { readonly record: OperationRecord; readonly simulation: Simulation };
 /** The words that a screen shows, and its mark if it draws one. */
@@ -146,7 +147,9 @@ let samples: Sample[] = [];
 
 beforeAll(() => {
   loadReleasedEngines();
-  const recordings = GOLDEN.map(golden).filter(({ header }) => RELEASED.includes(header.engine));
+  const released = GOLDEN.map(golden).filter(({ header }) => RELEASED.includes(header.engine));
+  // The recordings of engine 5 have the most workloads.
+  const recordings = sweepCases(released, ({ header }, index) => header.engine === 5 || index % 5 === 0);
   const simulations = recordings.map((recording) => new Replay(recording).play(endOf(recording)));
   const all = [...simulations, runWithUnappliedWrite()].flatMap((simulation) =>
     simulation.world.operations.map((record) => ({ record, simulation })),

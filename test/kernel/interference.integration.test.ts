@@ -7,7 +7,7 @@ import { SYSTEMS } from '../../shared/systems/index.ts';
 import { resolveKnobs } from '../../shared/systems/system.ts';
 import { flatten } from '../../shared/wire/frame.ts';
 import { commandsAmong, createChance, lifetimeOf, liveThrough, setupOfSystem } from '../support/runs.ts';
-import { sweepSeeds } from '../support/sweep.ts';
+import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 import { toySetup } from '../support/toy.ts';
 import { WITH_HUBS } from '../systems/hubs/hub-cluster.ts';
 
@@ -78,12 +78,12 @@ const setups: readonly (readonly [string, Setup])[] = [
   ),
 ];
 
-describe.each(setups)(
+describe.each(setups.map(([name, setup], row) => [name, setup, row] as const))(
   'events outside a node’s causal past do not affect its stream: %s',
   { timeout: 30_000 },
-  (_, setup) => {
+  (_, setup, row) => {
     test.each(sweepSeeds(4, 1))('seed %i', (seed) => {
-      for (const partition of partitions) {
+      for (const partition of sweepEvery(2, partitions, row)) {
         const quiet = streams(setup, partition, seed, null);
         const busy = streams(setup, partition, seed, seed + 2000);
         for (const node of partition.near) expect(busy.get(node)).toBe(quiet.get(node));

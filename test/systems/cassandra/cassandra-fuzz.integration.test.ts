@@ -6,7 +6,7 @@ import type { Anomalies } from './cassandra-invariants.ts';
 import { cassandraMembersFuzz, cassandraRemovalsFuzz } from './cassandra-members-fuzz.ts';
 import { fuzz, type FuzzSubject } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
-import { sweepSize } from '../../support/sweep.ts';
+import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { acknowledgesAlone } from './wrong/cassandra-acknowledges-alone.ts';
 import { checksThenWrites } from './wrong/cassandra-checks-then-writes.ts';
 import { forgetsPending } from './wrong/cassandra-forgets-pending.ts';
@@ -96,7 +96,7 @@ describe('the invariants catch deliberately broken protocols', () => {
     ['keeping the last cell to arrive instead of the newest', keepsWhatComesLast, 'cells only get newer'],
   ];
 
-  test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim) => {
+  test.each(sweepEvery(2, mistakes))('%s', { timeout: 120_000 }, (_, wrong, claim) => {
     let found = '';
     for (let seed = 1; seed <= 60 && found === ''; seed++) {
       const message = fuzz(cassandraFuzz({}, wrong), seed).violation?.message ?? '';

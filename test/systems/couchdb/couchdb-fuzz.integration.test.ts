@@ -4,7 +4,7 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { couchFuzz, noAnomalies } from './couchdb-fuzz.ts';
 import { couchMembersFuzz } from './couchdb-members-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
-import { sweepSize } from '../../support/sweep.ts';
+import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { dropsLosers } from './wrong/couchdb-drops-losers.ts';
 import { forgetsWhatItHeld } from './wrong/couchdb-forgets-what-it-held.ts';
 import { refusesBranches } from './wrong/couchdb-refuses-branches.ts';
@@ -56,7 +56,7 @@ describe('the invariants catch deliberately broken protocols', () => {
     ['rejecting replicated conflicts', refusesBranches, 'copies agree'],
   ];
 
-  test.each(mistakes)('%s', (_, wrong, claim) => {
+  test.each(sweepEvery(2, mistakes))('%s', (_, wrong, claim) => {
     const finds = (seed: number) =>
       fuzz(couchFuzz({}, noAnomalies(), wrong), seed).violation?.message.startsWith(claim) === true;
     expect(Array.from({ length: 20 }, (_, i) => i + 1).some(finds)).toBe(true);

@@ -4,7 +4,7 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
-import { sweepSize } from '../../support/sweep.ts';
+import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { dynamoMembersFuzz, quorumFuzz } from './quorum-fuzz.ts';
 import { doubleCount } from './wrong/quorum-double-count.ts';
 import { dropsSibling } from './wrong/quorum-drops-sibling.ts';
@@ -71,7 +71,7 @@ describe('the invariants catch faulty protocols', () => {
     ['reusing counters after a crash', reusesCounters, {}, 'dots are not reused'],
   ];
 
-  test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, knobs, claim) => {
+  test.each(sweepEvery(2, mistakes))('%s', { timeout: 120_000 }, (_, wrong, knobs, claim) => {
     const finds = (seed: number) =>
       fuzz(quorumFuzz(knobs, wrong), seed).violation?.message.startsWith(`${claim}: `);
     expect(Array.from({ length: 25 }, (_, i) => i + 1).some(finds)).toBe(true);

@@ -3,7 +3,7 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { dynamoDbFuzz, noSurprises } from './dynamodb-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
-import { sweepSize } from '../../support/sweep.ts';
+import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { readsWithoutLease } from './wrong/dynamodb-reads-without-lease.ts';
 import { takesNothingOver } from './wrong/dynamodb-takes-nothing-over.ts';
 
@@ -41,7 +41,7 @@ describe('the invariants catch faulty protocols', () => {
     ['answering without a lease', readsWithoutLease],
   ];
 
-  test.each(mistakes)('%s', (_, wrong) => {
+  test.each(sweepEvery(2, mistakes))('%s', (_, wrong) => {
     const finds = (seed: number) => fuzz(dynamoDbFuzz({}, noSurprises(), wrong), seed).violation !== null;
     expect(Array.from({ length: 40 }, (_, i) => i + 1).some(finds)).toBe(true);
   });

@@ -3,6 +3,7 @@ import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { hbase } from '../../../shared/systems/hbase/hbase.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepEvery } from '../../support/sweep.ts';
 import { hbaseFuzz, hbaseMembersFuzz } from './hbase-fuzz.ts';
 import { acknowledgesAlone } from './wrong/hbase-acknowledges-alone.ts';
 import { closesInNameOnly } from './wrong/hbase-closes-in-name-only.ts';
@@ -47,7 +48,7 @@ describe('while region servers are started and stopped', { timeout: 240_000 }, (
     ['a region server that stops with its regions', stopsAtOnce, 'every region is served'],
   ];
 
-  test.each(claims)('the invariants catch %s', (_, wrong, claim) => {
+  test.each(sweepEvery(2, claims))('the invariants catch %s', (_, wrong, claim) => {
     const isFound = (seed: number): boolean =>
       fuzz(hbaseMembersFuzz(wrong), seed).violation?.message.startsWith(`${claim}: `) === true;
     expect(Array.from({ length: 40 }, (_, i) => i + 1).some(isFound)).toBe(true);
@@ -64,7 +65,7 @@ describe('the invariants catch deliberately broken protocols', { timeout: 120_00
     ['a master that reassigns regions without replaying the log', opensWithoutReplay, {}],
   ];
 
-  test.each(mistakes)('%s', (_, protocol, knobs) => {
+  test.each(sweepEvery(2, mistakes))('%s', (_, protocol, knobs) => {
     const subject = { ...hbaseFuzz, protocol, knobs: { ...hbaseFuzz.knobs, ...knobs } };
     const claims = [
       'a region has one writer',

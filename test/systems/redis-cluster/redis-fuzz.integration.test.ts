@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { describeRun, fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
-import { sweepSeeds, sweepSize, sweepUntil } from '../../support/sweep.ts';
+import { sweepEvery, sweepSeeds, sweepSize, sweepUntil } from '../../support/sweep.ts';
 import { unlisted } from './redis-errors.ts';
 import { lostWrites, redisFuzz, redisMoves } from './redis-fuzz.ts';
 import { forgetsVotes } from './wrong/redis-forgets-votes.ts';
@@ -73,7 +73,7 @@ describe('the invariants catch deliberately broken protocols', () => {
     ['a master that grants every vote request', votesForAnybody, 'one owner in an epoch', 10],
   ];
 
-  test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim, first) => {
+  test.each(sweepEvery(2, mistakes))('%s', { timeout: 120_000 }, (_, wrong, claim, first) => {
     // With two replicas per master, so that they can compete in an election.
     const subject = { ...redisFuzz({}, wrong), sizes: [9] };
     const isFound = (seed: number): boolean =>

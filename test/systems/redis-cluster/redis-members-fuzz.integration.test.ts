@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
+import { sweepEvery } from '../../support/sweep.ts';
 import { redisMembersFuzz } from './redis-fuzz.ts';
 import { unlisted } from './redis-errors.ts';
 import { deletesBeforeTheAnswer } from './wrong/redis-deletes-before-the-answer.ts';
@@ -28,7 +29,7 @@ describe('Redis Cluster under membership changes', () => {
     ['a slot that is assigned without a new epoch', tellsOneSide, 'who takes a slot has the greatest epoch'],
   ];
 
-  test.each(mistakes)('the invariants catch %s', { timeout: 300_000 }, (_, wrong, claim) => {
+  test.each(sweepEvery(2, mistakes))('the invariants catch %s', { timeout: 300_000 }, (_, wrong, claim) => {
     const isFound = (seed: number): boolean =>
       fuzz(redisMembersFuzz({}, wrong), seed).violation?.message.startsWith(`${claim}: `) === true;
     expect(Array.from({ length: 30 }, (_, i) => i + 1).some(isFound)).toBe(true);

@@ -3,7 +3,7 @@ import type { RiakKnobs } from '../../../shared/systems/riak/types.ts';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
-import { sweepSize } from '../../support/sweep.ts';
+import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { type Losses, riakFuzz } from './riak-fuzz.ts';
 import { riakMembersFuzz } from './riak-members-fuzz.ts';
 import { dropsRiakSibling } from './wrong/riak-drops-sibling.ts';
@@ -49,7 +49,7 @@ describe('the invariants catch deliberately broken protocols', () => {
     ['two vnodes that share an actor ID', reusesActors, 'events are not reused'],
   ];
 
-  test.each(mistakes)('%s', { timeout: 300_000 }, (_, wrong, claim) => {
+  test.each(sweepEvery(2, mistakes))('%s', { timeout: 300_000 }, (_, wrong, claim) => {
     const losses: Losses = { acknowledgedWrites: 0, doubleCounts: 0 };
     const finds = (seed: number) =>
       fuzz(riakFuzz({}, losses, wrong), seed).violation?.message.startsWith(`${claim}: `) ?? false;

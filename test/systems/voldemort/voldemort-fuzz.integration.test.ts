@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../shared/sim/protocol.ts';
 import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
 import { fuzz, fuzzSeeds, type FuzzSubject } from '../../support/fuzz.ts';
-import { sweepSize } from '../../support/sweep.ts';
+import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { type Losses, voldemortFuzz } from './voldemort-fuzz.ts';
 import { type Unread, voldemortMembersFuzz } from './voldemort-members-fuzz.ts';
 import { confirmsUnseen } from './wrong/voldemort-confirms-unseen.ts';
@@ -48,7 +48,7 @@ describe('Voldemort with membership changes', () => {
     ['giving for good', givesForGood, 18],
   ];
 
-  test.each(mistakes)(
+  test.each(sweepEvery(2, mistakes))(
     'and the invariants catch a faulty protocol: %s',
     { timeout: 300_000 },
     (_, wrong, first) => {
@@ -88,7 +88,7 @@ describe('the invariants catch faulty protocols', () => {
     ['confirming what is not kept', confirmsUnseen, 'required writes'],
   ];
 
-  test.each(mistakes)('%s', { timeout: 120_000 }, (_, wrong, claim) => {
+  test.each(sweepEvery(2, mistakes))('%s', { timeout: 120_000 }, (_, wrong, claim) => {
     const finds = (seed: number) =>
       fuzz(voldemortFuzz({}, wrong), seed).violation?.message.startsWith(`${claim}: `);
     expect(Array.from({ length: 10 }, (_, i) => i + 1).some(finds)).toBe(true);

@@ -1,6 +1,6 @@
 /*
  * A sweep repeats one check over many seeds or cases. CI runs a sample of it. `npm run fuzz` runs every test file that
- * imports this module again, at full size (the project `sweeps` in vitest.config.ts).
+ * imports this module again, at full size (the project `sweeps` in vitest.config.ts), and a release runs the rest.
  */
 const IS_FULL_SWEEP = process.env.FULL_SWEEPS === '1';
 

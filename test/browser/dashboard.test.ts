@@ -244,7 +244,7 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await button(page, 'Cut the network').waitFor();
 });
 
-test('a finger drags, crashes and cuts off single nodes, and Undo takes each back', async () => {
+test('a finger cuts links, drags, crashes and cuts off single nodes, and Undo takes each back', async () => {
   const opened = await stage.open({ system: 'etcd', nodes: 5 });
   await opened.student('Zelda');
   const page = await opened.page(opened.room.consoleUrl, {
@@ -253,7 +253,16 @@ test('a finger drags, crashes and cuts off single nodes, and Undo takes each bac
   });
   const teacher = await Teacher.at(page);
   const undo = () => teacher.press(button(page, 'Undo'));
+  const link = (state: string) => button(page, new RegExp(`^Links between Group A and Group B: ${state}`));
+  await link('up').dblclick();
+  await teacher.press(link('cut'));
+  await teacher.press(page.getByRole('radio', { name: 'One way' }));
+  await teacher.press(link('up'));
+  await link('one way only').waitFor();
   await showAllControls(page);
+  await undo();
+  await link('up').waitFor();
+
   await teacher.drag('n1', 'n5');
   await button(page, /^n1, .*Group B/).waitFor();
   await undo();

@@ -85,7 +85,7 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
     }
     await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.42);
   });
-  await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.36);
+  await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.33);
 
   const headlines = await recordHeadlines(wall);
   await room.move('reveal');

@@ -30,49 +30,28 @@ function simulationAfter(...commands: Command[]): Simulation {
 }
 
 const CUT: Command = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
-const ONE_WAY: Command = { ...CUT, oneWay: true };
 
 describe('the picture as data', () => {
-  test('a bundle says whether messages get through, and which way', () => {
-    const states = ([[], [CUT], [ONE_WAY]] as Command[][]).map(
-      (commands) => networkViewOf(simulationAfter(...commands)).bundles[0]?.state,
-    );
-    expect(states).toEqual(['up', 'cut', 'one-way-ba']);
-  });
-
-  test('a bundle says how many messages wait for its links, and after the heal the situation says until when', () => {
+  test('after a heal, the situation says how many messages wait, and until when', () => {
     const simulation = simulationAfter(CUT);
-    const whole = networkViewOf(simulationAfter());
     simulation.advance(9000);
-    const during = networkViewOf(simulation);
-    expect(during.bundles[0]?.waiting).toBeGreaterThan(3);
-    expect(networkViewOf(simulation, during)).toBe(during);
-    expect([whole.bundles[0]?.waiting, assess(simulation).late]).toEqual([0, null]);
+    expect(assess(simulation).late).toBeNull();
     simulation.apply({ seq: 2, at: 9000, command: { kind: 'heal', between: null }, ref: null });
     const situation = assess(simulation);
     const { late } = situation;
-    expect(late?.messages).toBe(during.bundles[0]?.waiting);
+    expect(late?.messages).toBeGreaterThan(3);
     expect(late?.retryIn).toBeGreaterThan(0);
     expect(situationText({ ...situation, late: { messages: 4, retryIn: 2100 } })).toMatch(
       /4 messages still queued: next retry in 3 s\.$/,
     );
     expect(situationText({ ...situation, late: { messages: 4, retryIn: 900 } })).not.toContain('queued');
     simulation.advance(20_000);
-    expect(networkViewOf(simulation, during).bundles[0]?.waiting).toBe(0);
+    expect(assess(simulation).late).toBeNull();
   });
 
-  test('an isolated node says so itself; the bundle of the others stays up', () => {
+  test('an isolated node says so itself', () => {
     const networkView = networkViewOf(simulationAfter({ kind: 'isolate', node: 'n4' }));
     expect(networkView.nodes.filter(({ isolated }) => isolated).map(({ id }) => id)).toEqual(['n4']);
-    expect(networkView.bundles[0]?.state).toBe('up');
-  });
-
-  test('a slow and lossy link shows on its bundle', () => {
-    const links = { from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
-    const networkView = networkViewOf(
-      simulationAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }),
-    );
-    expect(networkView.bundles[0]).toMatchObject({ state: 'up', slowBy: 200, loss: 300_000 });
   });
 
   test('a node is crashed or paused, and its student really away, independently of each other', () => {
@@ -136,16 +115,6 @@ describe('the picture on the page', () => {
     expect(oncommand).toHaveBeenCalledWith({ kind: 'move', node: 'n1', group: 'B' });
   });
 
-  test('a bundle is a button that says its state; Shift means one way', async () => {
-    const oncommand = vi.fn();
-    show(simulationAfter(), { oncommand });
-    const bundle = screen.getByRole('button', { name: /Links between Group A and Group B: up/ });
-    await fireEvent.keyDown(bundle, { key: 'Enter' });
-    expect(oncommand).toHaveBeenLastCalledWith(CUT);
-    await fireEvent.keyDown(bundle, { key: 'Enter', shiftKey: true });
-    expect(oncommand).toHaveBeenLastCalledWith({ ...CUT, oneWay: true });
-  });
-
   test('X marks nodes, and a button cuts the marked ones off', async () => {
     const oncommand = vi.fn();
     show(simulationAfter(), { oncommand });
@@ -172,7 +141,7 @@ describe('the picture on the page', () => {
   test('a slow and lossy link is labelled', () => {
     const links = { from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
     wall(simulationAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }));
-    expect(screen.getByText('210 ms, 30% lost')).toBeTruthy();
+    for (const label of ['210 ms', '30 % lost']) expect(screen.getByText(label)).toBeTruthy();
   });
 
   test('a student who is really offline is marked', () => {

@@ -68,7 +68,7 @@ test('a cut is in the picture in the frame after it is known', () => {
   live.takeEntries({ entries: [entry(1, 2100, CUT)] });
   run(3016, 3016);
   expect(live.simulation?.seq).toBe(1);
-  expect(live.networkView?.bundles).toMatchObject([{ state: 'cut', open: 0 }]);
+  expect(live.situation?.sides).toHaveLength(2);
   expect(live.entries).toHaveLength(1);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { elementsOf } from '../../client/src/diagrams/stage/elements.ts';
 import { arrangeCrowd, type CrowdLayout } from '../../client/src/diagrams/stage/layout/crowd.ts';
-import { distance, overlap, pointAt } from '../../client/src/diagrams/stage/layout/geometry.ts';
+import { distance, overlap, pointAt } from '../../client/src/diagrams/base/geometry.ts';
 import { arrangeSteadily } from '../../client/src/diagrams/stage/layout/steady.ts';
 import { swatchesOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
 import { choreograph, STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';

@@ -152,7 +152,7 @@ test('what a node knows is its own replica and whom it heard from, never a cut',
   const run = new ReplayRun(RECORDING);
   run.seenBy = 'n4';
   run.seek(20_000);
-  expect(run.networkView?.bundles[0]?.state).toBe('cut');
+  expect(run.situation?.sides).toHaveLength(2);
   const knowledge = run.knowledge;
   expect(knowledge?.scene.links).toEqual([]);
   const heard = new Map(knowledge?.heard.map(({ node, ago }) => [node, ago]));

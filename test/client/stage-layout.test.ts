@@ -8,7 +8,7 @@ import {
   meets,
   overlap,
   pointAt,
-} from '../../client/src/diagrams/stage/layout/geometry.ts';
+} from '../../client/src/diagrams/base/geometry.ts';
 import { positionsOf } from '../../client/src/diagrams/stage/layout/positions.ts';
 import { choreograph, STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';
 import { beatAt, requestAt, stateAt, trailAt } from '../../client/src/diagrams/stage/motion/frame.ts';

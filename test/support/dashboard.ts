@@ -19,10 +19,12 @@ export async function showAllControls(page: Console, name: string | RegExp = 'Al
   if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
 }
 
-/** The first level has the large button and at most five other controls. Gestures on the picture are not counted. */
+/** The first level has the large button and at most five other controls. Gestures on the picture and the map are not counted. */
 export async function expectFewControls(page: Page, screen = ''): Promise<void> {
   const controls = page
-    .locator(':is(button, a[href], input, select, textarea, summary):not([data-stage] *, [data-wall] *)')
+    .locator(
+      ':is(button, a[href], input, select, textarea, summary):not([data-stage] *, [data-map] *, [data-wall] *)',
+    )
     .filter({ visible: true });
   const names = await controls.allInnerTexts();
   expect(names.length, `${screen}: ${names.join(', ')}`).toBeLessThanOrEqual(6);

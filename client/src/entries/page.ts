@@ -16,7 +16,11 @@ import { supportTranslation } from '../ui/translation.ts';
 installChunkLoader();
 
 /** Starts a page: sets up its theme, language and address, and mounts its component. */
-export function startPage<Props extends object>(component: Component<Props>, props = {} as Props): void {
+export function startPage<Props extends object>(
+  component: Component<Props>,
+  props = {} as Props,
+  context = new Map<symbol, unknown>(),
+): void {
   const target = document.getElementById('app');
   theme.start();
   // The page's file says which browsers it needs. In one that is older that stays, in place of a page that breaks later.
@@ -29,7 +33,7 @@ export function startPage<Props extends object>(component: Component<Props>, pro
   retryLoad(reloadFailedStylesheets).catch(() => undefined);
   supportTranslation(target);
   addEventListener('wheel', releaseNumberField, { passive: true, capture: true });
-  mount(component, { target, props });
+  mount(component, { target, props, context });
 }
 
 /** Browsers let the wheel change a focused number field, when the person meant to scroll the page. */

@@ -1,3 +1,4 @@
+import { linkControlsContext } from '../diagrams/map/controls.ts';
 import { InstructorKey } from '../net/instructor-key.ts';
 import { portTransport } from '../net/port-transport.ts';
 import { useLocalTransport } from '../net/transport.ts';
@@ -7,6 +8,7 @@ import { leavePane, paneHost, paneTarget, type PaneHost } from '../pages/solo/pa
 import Phone from '../pages/solo/Phone.svelte';
 import { language } from '../ui/language.svelte.ts';
 import { router } from '../ui/router.svelte.ts';
+import { parseRoute } from '../ui/router.ts';
 import { serverPath } from '../ui/server-path.ts';
 import { keepInMemory } from '../ui/storage.ts';
 
@@ -29,5 +31,6 @@ async function start(host: PaneHost): Promise<void> {
     return startPage(Phone, { host, index: target.index });
   }
   new InstructorKey(code).store(secret);
-  startPage((await import('./App.svelte')).default);
+  const links = parseRoute(target.path).name === 'screen' ? host.links : undefined;
+  startPage((await import('./App.svelte')).default, {}, linkControlsContext(links));
 }

@@ -1,4 +1,6 @@
-import { disjointGroups, sideName } from '../../analysis/sides.ts';
+import { hubsIn } from '../../analysis/hubs.ts';
+import { isPartitioned } from '../../analysis/network/cuts.ts';
+import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
 import { findSides } from '../../analysis/situation.ts';
 import { equal } from '../../base/json.ts';
 import type { Simulation, World } from '../../engine/api.ts';
@@ -24,7 +26,7 @@ export type Panel = {
 export type Panels = {
   /** From left to right. */
   readonly panels: readonly Panel[];
-  /** `differing`: the network has healed, but the copies have not caught up. */
+  /** `differing`: each panel has its own copy, although the network is not divided between them. */
   readonly state: 'whole' | 'cut' | 'differing';
   readonly strokes: readonly (Stroke | JudgedStroke)[];
   /** For each two neighbouring panels, the direction in which messages still cross the cut, if any. */
@@ -40,42 +42,27 @@ export type Panels = {
 /** More pictures would be too small, so only the largest sides get one. */
 const PANELS_MAX = 4;
 
+/** The sides of a partition next to each other, or else the groups. */
 export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: boolean): Panels {
-  const { world, now } = simulation;
+  const { world } = simulation;
   const groups = disjointGroups(world.groups, world.nodes);
   const sides = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
   const isCut = sides.length > 1;
   const order = groups.flatMap(({ nodes }) => nodes);
   const placeOf = (nodes: readonly NodeId[]): number => order.indexOf(nodes[0] ?? '');
-  const copyAt = (nodes: readonly NodeId[]): Pick<Panel, 'cells' | 'sample'> => {
-    const sample = sampleOf(simulation, nodes, picture);
-    return {
-      sample,
-      cells: cellsIn(
-        sample.map((node) => world.view(node)),
-        picture,
-      ),
-    };
-  };
   const parts = isCut
     ? sides.slice(0, PANELS_MAX).map((side) => ({ ...side, name: sideName(side, groups, sides) }))
     : groups.slice(0, PANELS_MAX);
-  const result = isRevealed ? resultOf(simulation, picture) : null;
-  const strokes = result?.strokes ?? strokesIn(world.operations, picture);
-  const wasCut = strokes.some(({ operation }) => operation.invoked < (world.wholeSince ?? Infinity));
-  const common = { strokes, wasCut, harm: result && harmOf(result, now), now, openWays: [] };
+  const common = strokesOf(simulation, picture, isRevealed);
+  const { strokes } = common;
   const panels = parts
     .sort((a, b) => placeOf(a.nodes) - placeOf(b.nodes))
-    .map(({ name, nodes }): Panel => {
-      const members = new Set(nodes);
-      return {
-        name,
-        group: groups.find((group) => group.nodes.includes(nodes[0] ?? ''))?.name ?? '',
-        nodes,
-        ...copyAt(nodes),
-        strokes: strokes.filter(({ operation }) => members.has(operation.node)),
-      };
-    });
+    .map((part): Panel => ({
+      ...part,
+      group: groups.find((group) => group.nodes.includes(part.nodes[0] ?? ''))?.name ?? '',
+      ...copyAt(simulation, part.nodes, picture),
+      strokes: paintedBy(part, strokes),
+    }));
   if (isCut) {
     const openWays = panels.slice(1).map(({ nodes: right }, i) => {
       const left = panels[i]?.nodes ?? [];
@@ -87,14 +74,58 @@ export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: b
   // Copies also differ for an instant after every stroke, which is not worth tearing the picture for.
   const isHealing =
     !isRevealed && strokes.every(({ operation }) => operation.invoked <= (world.wholeSince ?? 0));
-  if (
-    isHealing &&
-    hasFullCopies(simulation, picture) &&
-    panels.some(({ cells }) => !equal(cells, panels[0]?.cells))
-  )
+  const isDiffering = isHealing && panels.some(({ cells }) => !equal(cells, panels[0]?.cells));
+  if ((isDiffering || isPartitioned(world)) && hasFullCopies(simulation, picture))
     return { ...common, panels, state: 'differing' };
-  const copy = copyAt(world.nodes);
+  const copy = copyAt(simulation, world.nodes, picture);
   return { ...common, panels: panels.map((panel) => ({ ...panel, ...copy })), state: 'whole' };
+}
+
+/** A panel for each group, whatever the faults. They share one picture only for a result on a healthy network. */
+export function groupPanelsOf(simulation: Simulation, picture: Picture, isRevealed: boolean): Panels {
+  const { world } = simulation;
+  const common = strokesOf(simulation, picture, isRevealed);
+  const shared = isRevealed && world.faults.length === 0 ? copyAt(simulation, world.nodes, picture) : null;
+  const hasOwnCopies = hasFullCopies(simulation, picture) || hubsIn(simulation) !== null;
+  // Where each node stores only some cells, a group sees those of all the nodes that it reaches.
+  const holdersFor = (nodes: readonly NodeId[]): readonly NodeId[] =>
+    hasOwnCopies
+      ? nodes
+      : (findSides(world).find((side) => nodes.some((node) => side.includes(node))) ?? nodes);
+  const panels = disjointGroups(world.groups, world.nodes).map((group): Panel => ({
+    ...group,
+    group: group.name,
+    ...(shared ?? copyAt(simulation, holdersFor(group.nodes), picture)),
+    strokes: paintedBy(group, common.strokes),
+  }));
+  return { ...common, panels, state: shared === null ? 'differing' : 'whole' };
+}
+
+function strokesOf(
+  simulation: Simulation,
+  picture: Picture,
+  isRevealed: boolean,
+): Omit<Panels, 'panels' | 'state'> {
+  const { world, now } = simulation;
+  const result = isRevealed ? resultOf(simulation, picture) : null;
+  const strokes = result?.strokes ?? strokesIn(world.operations, picture);
+  const wasCut = strokes.some(({ operation }) => operation.invoked < (world.wholeSince ?? Infinity));
+  return { strokes, wasCut, harm: result && harmOf(result, now), now, openWays: [] };
+}
+
+function paintedBy({ nodes }: NamedGroup, strokes: Panels['strokes']): Panels['strokes'] {
+  const members = new Set(nodes);
+  return strokes.filter(({ operation }) => members.has(operation.node));
+}
+
+function copyAt(
+  simulation: Simulation,
+  nodes: readonly NodeId[],
+  picture: Picture,
+): Pick<Panel, 'cells' | 'sample'> {
+  const sample = sampleOf(simulation, nodes, picture);
+  const views = sample.map((node) => simulation.world.view(node));
+  return { sample, cells: cellsIn(views, picture) };
 }
 
 /** Whether one side of a partition still receives the other's messages. A side's first node stands for it. */

@@ -1,5 +1,7 @@
+import { accountOf } from '../../analysis/network/account.ts';
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { disjointGroups, sideName } from '../../analysis/sides.ts';
-import { findSides } from '../../analysis/situation.ts';
+import { findSides, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { copyAt, hasMajority, witnessAmong, type Copy } from './copies.ts';
@@ -27,8 +29,9 @@ export type ShopSide = {
   /** The group of its first node. */
   readonly group: string;
   readonly nodes: readonly NodeId[];
-  /** Without one, its CP features give no answers, whatever its copy holds. */
   readonly hasMajority: boolean;
+  /** Otherwise its CP features give no answers, whatever its copy holds: it has no majority, or no route to the leader. */
+  readonly isServed: boolean;
   readonly price: number;
   /** How many reviews in its copy have one star, two stars, and so on. */
   readonly reviews: readonly number[];
@@ -48,10 +51,18 @@ export type ShopSide = {
 const SIDES_MAX = 4;
 
 /** From left to right. `retried`: the IDs of the operations that a retry has replaced, so that an errand counts once. */
-export function shopSidesOf(simulation: Simulation, trip: Trip, retried: readonly string[]): ShopSide[] {
+export function shopSidesOf(
+  simulation: Simulation,
+  trip: Trip,
+  retried: readonly string[],
+  status?: ClusterStatus,
+): ShopSide[] {
   const { world } = simulation;
   const groups = disjointGroups(world.groups, world.nodes);
-  const found = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
+  const sides = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
+  // A partial partition leaves one side, in which each group has a copy and a fate of its own.
+  const partial = sides.length === 1 && isPartitioned(world) ? accountOf(simulation, status).groups : null;
+  const found = partial ?? sides;
   const order = groups.flatMap(({ nodes }) => nodes);
   const replaced = new Set(retried);
   const requests = byFeature((): OperationRecord[] => []);
@@ -67,11 +78,14 @@ export function shopSidesOf(simulation: Simulation, trip: Trip, retried: readonl
       const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
       const copy = copyAt(simulation, witnessAmong(simulation, nodes));
       const stars = [...new Set(requests.review.map(({ key }) => key))].map(copy);
+      const isMajority = hasMajority(simulation, partial === null ? nodes : (sides[0]?.nodes ?? []));
+      const { ability } = partial?.find((group) => group.nodes === nodes) ?? {};
       return {
         name: found.length > 1 ? sideName({ nodes }, groups, found) : '',
         group: groups.find((group) => group.nodes.includes(nodes[0] ?? ''))?.name ?? '',
         nodes,
-        hasMajority: hasMajority(simulation, nodes),
+        hasMajority: isMajority,
+        isServed: isMajority && ability !== 'cannot',
         price: priceOf(copy(keyOf(trip, 'price'))),
         reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
         ...countersIn(copy, trip, cardsOf(simulation.header).holders.length, [...own.stock, ...own.card]),

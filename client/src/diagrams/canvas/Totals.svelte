@@ -20,7 +20,7 @@
   const { panel, totals, style, rival, isNamed }: Props = $props();
 
   /** More figures than this are drawn smaller. */
-  const LARGE_MAX = { column: 4, row: 3, list: 3 };
+  const LARGE_MAX = { column: 4, row: 3, list: 3, lines: 3 };
   /** Four digits at full size would touch the picture beside a column. */
   const isSmall = $derived(
     totals.length > LARGE_MAX[style] || (style === 'column' && totals.some(({ count }) => count > 999)),
@@ -51,7 +51,7 @@
           >{/if}
         {count}
       </b>
-      {t(`total.${kind}`)}
+      <span>{t(`total.${kind}`)}</span>
     </p>
   {/each}
 </div>
@@ -99,7 +99,7 @@
   .row {
     gap: 0.9em;
     justify-content: space-evenly;
-    padding-top: 0.6em;
+    padding-top: 0.4em;
   }
   .row .total {
     max-width: 8em;
@@ -118,5 +118,25 @@
   }
   .list b {
     display: inline-flex;
+  }
+  .lines {
+    flex-direction: column;
+    justify-content: flex-end;
+    height: 100%;
+    text-align: start;
+  }
+  .lines .total {
+    display: flex;
+    gap: 0.3em;
+    align-items: center;
+    font-size: var(--type-xs);
+  }
+  .lines b {
+    font-size: var(--type-l);
+  }
+  .lines span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 </style>

@@ -11,7 +11,7 @@ export type PictureLayout = {
   readonly pictures: readonly Area[];
   /** For each panel; empty without totals. */
   readonly totals: readonly Area[];
-  readonly totalsStyle: 'column' | 'row' | 'list';
+  readonly totalsStyle: 'column' | 'row' | 'list' | 'lines';
   /** Between each two pictures. */
   readonly gaps: readonly Area[];
 };
@@ -26,7 +26,7 @@ export type PictureRoom = {
   readonly isOneWay: boolean;
 };
 
-const TOTALS = { width: 6.6, widthMax: 10, height: 5.2, rowWidthMin: 15 };
+const TOTALS = { width: 6.6, widthMax: 10, height: 4.7, rowWidthMin: 15 };
 const GAP = { plain: 1.7, oneWay: 3.6 };
 /** For a picture's outline. */
 const MARGIN = 0.1;

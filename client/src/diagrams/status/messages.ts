@@ -28,22 +28,7 @@ export const t = defineMessages({
   term: 'term {term}',
   bot: 'bot',
   moveHint: 'Use the arrow keys to select a node, and Shift with an arrow key to move it to another group.',
-  links: 'Links between {a} and {b}',
-
-  'linkStates.up': 'up',
-  'linkStates.cut': 'cut',
-  'linkStates.one-way-ab': 'one way',
-  'linkStates.one-way-ba': 'one way',
-  'linkStates.partly': 'partly cut',
-
-  oneWay: 'one way only, from {from} to {to}',
-  openLinks: '{open} of {links, plural, one {# link} other {# links}}',
-  wait: '{messages} queued',
   late: '{messages, plural, one {# message still queued} other {# messages still queued}}: next retry in {seconds} s.',
-  slowBy: '+{ms} ms',
-  lossy: '{percent, number} % lost',
-  pressToCut: 'Press Enter to cut, or Shift and Enter to cut one direction.',
-  pressToHeal: 'Press Enter to heal.',
 
   'headline.quorum': 'QUORUM',
   'headline.electing': 'ELECTING',

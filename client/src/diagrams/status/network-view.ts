@@ -1,8 +1,7 @@
 import { keysOf, type Table } from '../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
+import type { Simulation, World } from '../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
-import { bundlesOf, faultsKey, isIsolated, withWaiting, type BundleView } from './bundles.ts';
 import { groupsOf, type GroupView } from './groups.ts';
 
 /** One node as it is drawn. */
@@ -23,14 +22,13 @@ export type NodeView = {
 };
 
 /**
- * The cluster at one moment, as plain data: all that is drawn but messages. Parts that did not change since
+ * The cluster at one moment, as plain data: its groups and nodes. Parts that did not change since
  * the picture before are the same objects, so that a screen redraws only what changed.
  */
 export type NetworkView = {
   readonly groups: readonly GroupView[];
   readonly nodes: readonly NodeView[];
-  readonly bundles: readonly BundleView[];
-  /** Identifies groups, faults and link qualities: while it is the same, layout and bundles are too. */
+  /** Identifies groups, faults and link qualities: while it is the same, so are the groups and who is isolated. */
   readonly key: string;
 };
 
@@ -52,11 +50,8 @@ export function networkViewOf(simulation: Run, before: NetworkView | null = null
     const last = before?.nodes[index];
     return last !== undefined && isSameNode(last, drawn) ? last : drawn;
   });
-  const links = isSame ? before.bundles : bundlesOf(world, header.network, groups, isolated);
-  const bundles = withWaiting(links, world, groupAt);
-  const isUnchanged = isSame && bundles === before.bundles;
-  if (isUnchanged && nodes.every((node, index) => node === before.nodes[index])) return before;
-  return { groups, nodes, bundles, key };
+  if (isSame && nodes.every((node, index) => node === before.nodes[index])) return before;
+  return { groups, nodes, key };
 }
 
 function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isolated: boolean): NodeView {
@@ -88,6 +83,22 @@ function mostSiblings({ data }: ReplicaView): number {
 
 function isSameNode(a: NodeView, b: NodeView): boolean {
   return (Object.keys(b) as (keyof NodeView)[]).every((field) => a[field] === b[field]);
+}
+
+/** Changes whenever the state or quality of any link may have changed. */
+function faultsKey(world: World): string {
+  return world.faults
+    .map((fault) => (fault.kind === 'link' ? `${fault.id}` : `${fault.id}/${fault.healed.length}`))
+    .join(' ');
+}
+
+/** True for a node of several that can exchange messages with nobody. */
+function isIsolated(world: World, node: NodeId): boolean {
+  const { nodes } = world;
+  return (
+    nodes.length > 1 &&
+    nodes.every((other) => other === node || (world.isCut(node, other) && world.isCut(other, node)))
+  );
 }
 
 function groupsKey(groups: Readonly<Table<readonly NodeId[]>>): string {

@@ -58,6 +58,7 @@
           {simulation}
           trace={run.trace}
           revision={run.situation}
+          situation={run.situation}
           {view}
           {staging}
           children={controls}
@@ -67,6 +68,7 @@
           {simulation}
           {networkView}
           revision={run.situation}
+          situation={run.situation}
           {...painting}
           isHidden={reader().hiddenPictures.includes(painting.picture.number)}
           beside={narrow.current ? 'totals' : 'both'}

@@ -1,4 +1,5 @@
 import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+import type { LinkControls } from '../../diagrams/map/controls.ts';
 import type { PostToWorker } from '../../net/port-transport.ts';
 import { language } from '../../ui/language.svelte.ts';
 import { parseRoute, routePathIn } from '../../ui/router.ts';
@@ -20,6 +21,8 @@ export interface PaneHost {
   /** Shows another screen of this class. */
   readonly open: (page: PaneTarget) => void;
   readonly report?: (phone: number, status: PhoneStatus) => void;
+  /** Lets the player cut and heal the links on the wall. */
+  readonly links?: LinkControls;
 }
 
 export type PaneTarget =

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { obstaclesOf } from '../../map/layout.ts';
 import type { Elements, Trail } from '../elements.ts';
 import { lengthOf } from '../motion/frame.ts';
 import { bordersOf, coversCut, cutsOf, isOnSideOf, type Border } from './borders.ts';
@@ -17,12 +18,13 @@ import {
   pathUpTo,
   pointAt,
   reach,
+  scaledBox,
   type Box,
   type Path,
   type Point,
   type Segment,
   type Size,
-} from './geometry.ts';
+} from '../../base/geometry.ts';
 import { positionsOf, REGION_GAP, scaledPositions, type Positions } from './positions.ts';
 import { routeBetween, stopOn } from './routes.ts';
 
@@ -99,17 +101,21 @@ class Arrangement {
     this.#sizes = sizes;
     // Enlarging moves no node, and leaves the summary at the size of the surrounding text.
     const growth = Math.max(1, scale);
-    const unenlarged = positionsOf(elements.regions, {
-      width: size.width * growth,
-      height: size.height * growth,
-    });
+    const unenlarged = positionsOf(
+      elements.regions,
+      { width: size.width * growth, height: size.height * growth },
+      true,
+      elements.map,
+    );
     const positions = scaledPositions(unenlarged, 1 / growth);
     this.#positions = positions;
     const footer = (sizes.get('#summary')?.height ?? 0) / growth;
     this.#bounds = { ...positions.bounds, y: (size.height - footer) / 2, height: size.height - footer };
     const borders = elements.networks.map((network) => bordersOf(network, positions));
     this.#cuts = cutsOf(borders.flat());
-    const grounds = positions.tiles.map((tile) => this.#groundOf(tile, REGION_GAP / growth));
+    const grounds = positions.isFramed
+      ? positions.tiles
+      : positions.tiles.map((tile) => this.#groundOf(tile, REGION_GAP / growth));
     this.layout = {
       ...positions,
       scale,
@@ -122,6 +128,9 @@ class Arrangement {
     };
 
     for (const [node, point] of positions.nodes) this.#placeNode(node, point);
+    const { map } = elements;
+    if (map !== undefined)
+      this.#solids.push(...obstaclesOf(map).map((box) => scaledBox(box, size.width / map.board.width)));
     const fixed = this.#fixedLines(borders.flat());
     const messages = elements.trails.filter(({ from, to }) => this.#boxes.has(from) && this.#boxes.has(to));
     // The clients avoid the routes that the messages would like, and then the routes avoid the clients.

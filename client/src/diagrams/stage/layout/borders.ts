@@ -13,7 +13,7 @@ import {
   type Box,
   type Point,
   type Segment,
-} from './geometry.ts';
+} from '../../base/geometry.ts';
 import type { Positions } from './positions.ts';
 
 const EPSILON = 0.01;
@@ -166,13 +166,4 @@ function joined(segments: readonly Segment[]): Segment[] {
     else lines[i] = [lines[i]?.[0] ?? from, to];
   }
   return lines;
-}
-
-/** The corners of a zigzag along a segment. */
-export function zigzag([from, to]: Segment): Point[] {
-  const teeth = Math.max(2, Math.round(distance(from, to) / 0.9));
-  const { right } = heading(from, to);
-  return Array.from({ length: teeth + 1 }, (_, i) =>
-    moved(between(from, to, i / teeth), right, i % teeth === 0 ? 0 : i % 2 === 0 ? 0.3 : -0.3),
-  );
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Trail } from '../elements.ts';
-import { distance, fitInto, heading, meets, moved, reach, type Box, type Size } from './geometry.ts';
+import { distance, fitInto, heading, meets, moved, reach, type Box, type Size } from '../../base/geometry.ts';
 
 /* Where a client may stand, and what speaks against each place. */
 

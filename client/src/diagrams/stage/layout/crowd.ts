@@ -1,5 +1,6 @@
 import type { SceneLink } from '../../../../../shared/scene/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { obstaclesOf } from '../../map/layout.ts';
 import { isAcknowledgement, type Elements } from '../elements.ts';
 import type { Layout } from './arrange.ts';
 import { bordersOf, type Border } from './borders.ts';
@@ -7,6 +8,7 @@ import {
   between,
   centreOf,
   cheapest,
+  contains,
   distance,
   fitInto,
   grown,
@@ -16,9 +18,9 @@ import {
   type Path,
   type Point,
   type Size,
-} from './geometry.ts';
+} from '../../base/geometry.ts';
 import { marginsOf, positionsOf, REGION_GAP, split, type Positions } from './positions.ts';
-import { routeBetween, stopOn } from './routes.ts';
+import { routeAlong, routeBetween, stopOn } from './routes.ts';
 
 /** The width that a client needs, if it has two lines and if it has one. */
 const CLIENT_WIDTH = { tall: 9, flat: 14 };
@@ -53,18 +55,19 @@ export function arrangeCrowd(
     sides.map((side) => [...side].sort()),
     links,
   ]);
-  const signature = JSON.stringify([size.width, floor, elements.regions, networks]);
+  const signature = JSON.stringify([size.width, floor, elements.regions, networks, elements.map?.areas]);
   const known = previous?.signature === signature ? previous : null;
-  const positions: Positions = known ?? positionsOf(elements.regions, { ...size, height: floor }, false);
+  const positions: Positions =
+    known ?? positionsOf(elements.regions, { ...size, height: floor }, false, elements.map);
   const borders = known?.borders ?? elements.networks.map((network) => bordersOf(network, positions));
-  const { diameter, nodes, bounds } = positions;
-  const grounds = positions.tiles.map((tile) => groundOf(tile, bounds));
+  const { diameter, nodes, bounds, isFramed } = positions;
+  const grounds = isFramed ? positions.tiles : positions.tiles.map((tile) => groundOf(tile, bounds));
   const boxes = new Map<string, Box>(
     [...nodes].map(([node, { x, y }]) => [node, { x, y, width: diameter, height: diameter }]),
   );
   const rooms = new Map<string, Room>();
   /** Other labels keep out of the strips even while those are empty, so that they never have to give way. */
-  const reserved: Box[] = [];
+  const reserved = elements.map === undefined ? [] : obstaclesOf(elements.map);
   const sizeOf = (key: string): Size => sizes.get(key) ?? NO_SIZE;
   const put = (key: string, room: Box): void => {
     const { width, height } = sizeOf(key);
@@ -84,7 +87,7 @@ export function arrangeCrowd(
     const title = `#title ${region}`;
     const strips = stripsOf(
       ground,
-      positions.tiles[region] ?? ground,
+      marginsOf(positions.tiles[region] ?? ground, isFramed),
       sizeOf(title),
       ground.x > bounds.x + 1,
     );
@@ -109,7 +112,7 @@ export function arrangeCrowd(
       .sort((a, b) => sentAt(b) - sentAt(a));
     const clients = [latest ?? [], others.filter(hasAnomaly), others.filter((client) => !hasAnomaly(client))]
       .flat()
-      .slice(0, free.length)
+      .slice(0, strips.clients.height > 0 ? free.length : 0)
       .sort((a, b) => Number(previous?.rooms?.has(b.key)) - Number(previous?.rooms?.has(a.key)));
     for (const { key, node } of clients) {
       const wanted = previous?.rooms?.get(key) ?? nodes.get(node) ?? ground;
@@ -186,11 +189,10 @@ function groundOf(tile: Box, bounds: Box): Box {
 
 function stripsOf(
   ground: Box,
-  tile: Box,
+  { top, bottom, isTitleAbove }: ReturnType<typeof marginsOf>,
   title: Size,
   isRight: boolean,
 ): Record<'title' | 'values' | 'clients', Box> {
-  const { top, bottom, isTitleAbove } = marginsOf(tile);
   const inner = grown(ground, -PADDING);
   const outward = isRight ? 1 : -1;
   const [beside, above] = isTitleAbove ? [0, title.height] : [title.width, 0];
@@ -208,7 +210,7 @@ function stripsOf(
 }
 
 function routesOf(
-  { trails }: Elements,
+  { trails, map }: Elements,
   boxes: ReadonlyMap<string, Box>,
   borders: readonly (readonly Border[])[],
   bounds: Box,
@@ -217,6 +219,13 @@ function routesOf(
     trails.flatMap(({ key, from, to, lane }) => {
       const [start, end] = [boxes.get(from), boxes.get(to)];
       if (start === undefined || end === undefined) return [];
+      const [sender = -1, receiver = -1] = [start, end].map((box) =>
+        map?.areas?.findIndex((area) => contains(area, box)),
+      );
+      if (sender !== receiver) {
+        const route = routeAlong(map?.cables ?? [], [sender, receiver], start, end);
+        return route === null ? [] : [[key, route] as const];
+      }
       const path = routeBetween(start, end, lane * 0.6, [], grown(bounds, 1));
       return [[key, { path, stop: stopOn(path, borders) }] as const];
     }),

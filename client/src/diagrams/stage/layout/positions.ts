@@ -1,6 +1,15 @@
 import type { SceneRegion } from '../../../../../shared/scene/model.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import { cheapest, clamp, distance, type Box, type Point, type Size } from './geometry.ts';
+import {
+  cheapest,
+  clamp,
+  distance,
+  scaledBox,
+  type Box,
+  type Point,
+  type Size,
+} from '../../base/geometry.ts';
+import type { MapLayout } from '../../map/layout.ts';
 
 const CARDS_MAX = 7;
 const DISCS_MAX = 40;
@@ -14,8 +23,10 @@ export type Positions = {
   readonly detail: Detail;
   /** The whole stage. */
   readonly bounds: Box;
-  /** One for each region. Together they cover the stage. */
+  /** One for each region. Together they cover the stage, unless they are framed. */
   readonly tiles: readonly Box[];
+  /** The tiles are the insides of a map's groups. */
+  readonly isFramed: boolean;
   readonly nodes: ReadonlyMap<NodeId, Point & { readonly region: number }>;
   /** Of a disc or dot. */
   readonly diameter: number;
@@ -27,13 +38,26 @@ export function detailOf(nodes: number): Detail {
   return nodes <= CARDS_MAX ? 'card' : nodes <= DISCS_MAX ? 'disc' : 'dot';
 }
 
+export function isPortrait({ width, height }: Size): boolean {
+  return height > width * 0.9;
+}
+
 /** Where everything stands. It depends on the regions and the size alone, so nothing else can move a node. */
-export function positionsOf(regions: readonly SceneRegion[], size: Size, allowsCards = true): Positions {
+export function positionsOf(
+  regions: readonly SceneRegion[],
+  size: Size,
+  allowsCards = true,
+  map?: MapLayout,
+): Positions {
   const count = regions.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const detail = detailOf(allowsCards ? count : Math.max(count, CARDS_MAX + 1));
   const bounds = { x: size.width / 2, y: size.height / 2, ...size };
-  const isPortrait = size.height > size.width * 0.9;
-  const tiles = isPortrait ? tilesOf(regions, transposed(bounds)).map(transposed) : tilesOf(regions, bounds);
+  const isUpright = isPortrait(size);
+  // The map's lengths are in em of the surrounding text.
+  const areas = map?.areas?.map((area) => scaledBox(area, size.width / map.board.width));
+  const isFramed = areas !== undefined;
+  const tiles =
+    areas ?? (isUpright ? tilesOf(regions, transposed(bounds)).map(transposed) : tilesOf(regions, bounds));
   const nodes = new Map<NodeId, Point & { region: number }>();
   let spacing = Infinity;
   for (const [region, tile] of tiles.entries()) {
@@ -41,31 +65,35 @@ export function positionsOf(regions: readonly SceneRegion[], size: Size, allowsC
     const points =
       detail === 'card'
         ? cardPoints(members.length, tile, bounds)
-        : crowdPoints(members.length, tile, bounds, detail);
+        : crowdPoints(members.length, isFramed ? framedRoomIn(tile) : roomIn(tile, bounds), detail);
     const [first, second] = points;
     if (first !== undefined && second !== undefined) spacing = Math.min(spacing, distance(first, second));
     for (const [i, { id, place }] of members.entries()) {
       const point =
-        place === undefined || isPortrait ? points[i] : inBox(tile, place[0] / 100, place[1] / 100);
+        place === undefined || isUpright ? points[i] : inBox(tile, place[0] / 100, place[1] / 100);
       nodes.set(id, { ...(point ?? tile), region });
     }
   }
   // Where there is room for it, a disc leaves a line for its name.
   const disc = Math.min(DISC, spacing * 0.85, Math.max(1.7, spacing - 1.4));
   const diameter = detail === 'dot' ? Math.min(1.2, spacing * 0.68) : disc;
-  return { detail, bounds, tiles, nodes, diameter, spacing };
+  return { detail, bounds, tiles, isFramed, nodes, diameter, spacing };
 }
 
 /** The same places for cards, in other units. */
 export function scaledPositions(positions: Positions, factor: number): Positions {
   const point = <T extends Point>(one: T): T => ({ ...one, x: one.x * factor, y: one.y * factor });
-  const box = (one: Box): Box => ({ ...point(one), width: one.width * factor, height: one.height * factor });
   return {
     ...positions,
-    bounds: box(positions.bounds),
-    tiles: positions.tiles.map(box),
+    bounds: scaledBox(positions.bounds, factor),
+    tiles: positions.tiles.map((tile) => scaledBox(tile, factor)),
     nodes: new Map([...positions.nodes].map(([node, place]) => [node, point(place)])),
   };
+}
+
+/** The share of a landscape stage's width that its first region takes. */
+export function seamOf(regions: readonly SceneRegion[]): number {
+  return tilesOf(regions, { x: 0.5, y: 0.5, width: 1, height: 1 })[0]?.width ?? 0.5;
 }
 
 function transposed({ x, y, width, height }: Box): Box {
@@ -119,18 +147,18 @@ function tilesOf(regions: readonly SceneRegion[], box: Box): Box[] {
 
 /** Cards stand on a ring, which leaves the middle to messages and the outside to clients. */
 function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
-  const isPortrait = bounds.height > bounds.width * 0.9;
+  const isUpright = isPortrait(bounds);
   // By the tiling and not by the proportions, so that a slide with less height keeps the figure.
-  const isWide = !isPortrait && (tile.width > 0.9 * bounds.width || tile.height < 0.6 * bounds.height);
+  const isWide = !isUpright && (tile.width > 0.9 * bounds.width || tile.height < 0.6 * bounds.height);
   const outward = {
     x: Math.sign(Math.round(tile.x - bounds.x)),
     y: Math.sign(Math.round(tile.y - bounds.y)),
   };
   if (count === 1) return [inBox(tile, 0.5 - 0.07 * outward.x, 0.5)];
   if (count === 2) {
-    const isRow = isWide || (isPortrait && outward.y !== 0);
-    const [across, down] = [0.5 - 0.13 * outward.x, 0.5 - (isPortrait ? 0.14 * outward.y : 0)];
-    const margin = isPortrait || outward.x !== 0 ? 0.22 : 0.31;
+    const isRow = isWide || (isUpright && outward.y !== 0);
+    const [across, down] = [0.5 - 0.13 * outward.x, 0.5 - (isUpright ? 0.14 * outward.y : 0)];
+    const margin = isUpright || outward.x !== 0 ? 0.22 : 0.31;
     return isRow
       ? [inBox(tile, margin, down), inBox(tile, 1 - margin, down)]
       : [inBox(tile, across, 0.17), inBox(tile, across, 0.76)];
@@ -143,7 +171,7 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
       ? -180 / count
       : 0;
   const mirror = pointsOutward ? outward.x : 1;
-  const flip = count % 2 === 1 && isPortrait && outward.y > 0 ? -1 : 1;
+  const flip = count % 2 === 1 && isUpright && outward.y > 0 ? -1 : 1;
   const ring = Array.from({ length: count }, (_, i) => {
     const angle = ((first + (360 * i) / count) * Math.PI) / 180;
     return { x: mirror * Math.sin(angle), y: -flip * Math.cos(angle) };
@@ -153,14 +181,18 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
     return (value - Math.min(...all)) / (Math.max(...all) - Math.min(...all));
   };
   const margin = isWide ? (count < 5 ? 0.29 : 0.21) : clamp(5.6 / tile.width, 0.18, 0.3);
-  const bottom = isWide || isPortrait ? 0.78 : 0.76;
+  const bottom = isWide || isUpright ? 0.78 : 0.76;
   return ring.map(({ x, y }) =>
     inBox(tile, margin + (1 - 2 * margin) * stretch('x', x), 0.17 + (bottom - 0.17) * stretch('y', y)),
   );
 }
 
 /** The heights of the strips above and below a crowd: for its title and values, and for its clients. */
-export function marginsOf({ width, height }: Size): { top: number; bottom: number; isTitleAbove: boolean } {
+export function marginsOf(
+  { width, height }: Size,
+  isFramed: boolean,
+): { top: number; bottom: number; isTitleAbove: boolean } {
+  if (isFramed) return { top: height > 9 ? 2.1 : 1.7, bottom: height > 8 ? 1.5 : 0, isTitleAbove: false };
   const isTitleAbove = width < 20 && height > 13;
   return {
     top: clamp(height * 0.18, 2, 3.6) + (isTitleAbove ? 1.2 : 0),
@@ -169,18 +201,32 @@ export function marginsOf({ width, height }: Size): { top: number; bottom: numbe
   };
 }
 
-/** Discs stand on a ring while it has room for them; otherwise they fill a block, as dots do. */
-function crowdPoints(count: number, tile: Box, bounds: Box, detail: Detail): Point[] {
-  const { top, bottom } = marginsOf(tile);
+/** What a tile's strips and the gaps to its neighbours leave to a crowd. */
+function roomIn(tile: Box, bounds: Box): Box {
+  const { top, bottom } = marginsOf(tile, false);
   const [above = 0, below = 0] = [-1, 1].map((side) =>
     side * (tile.y - bounds.y) + tile.height / 2 < bounds.height / 2 - 0.1 ? REGION_GAP / 2 : 0,
   );
-  const area = {
+  return {
     x: tile.x,
     y: tile.y + (top + above - bottom - below) / 2,
     width: Math.max(1, tile.width - REGION_GAP - 1.4),
     height: Math.max(1, tile.height - top - above - bottom - below - 0.9),
   };
+}
+
+function framedRoomIn(tile: Box): Box {
+  const { top, bottom } = marginsOf(tile, true);
+  return {
+    x: tile.x,
+    y: tile.y + (top - bottom) / 2,
+    width: Math.max(1, tile.width - 1),
+    height: Math.max(1, tile.height - top - bottom - 1),
+  };
+}
+
+/** Discs stand on a ring while it has room for them; otherwise they fill a block, as dots do. */
+function crowdPoints(count: number, area: Box, detail: Detail): Point[] {
   if (count === 1) return [area];
   // A crown stands above a disc, and a name below it.
   const height = area.height - DISC - 1;

@@ -1,3 +1,4 @@
+import type { Cable } from '../../map/layout.ts';
 import { cutsOf, type Border } from './borders.ts';
 import {
   between,
@@ -9,14 +10,18 @@ import {
   grown,
   heading,
   moved,
+  pathThrough,
   reach,
   type Box,
   type Path,
-} from './geometry.ts';
+  type Point,
+} from '../../base/geometry.ts';
 
 const POINTS = 24;
 /** Between an arrow and the box that it leaves or points at. */
 const CLEARANCE = 0.2;
+/** Between a stopped message and the mark on its cable. */
+const STOP_GAP = 2;
 /** How far a route may bow out, as a share of its length. */
 const BENDS = [0, 0.14, -0.14, 0.28, -0.28, 0.45, -0.45, 0.7, -0.7];
 
@@ -58,6 +63,30 @@ export function routeBetween(from: Box, to: Box, lane: number, obstacles: readon
     cheapest(bends, (bend) => hits(bend) + 6 * Math.abs(bend)),
     offset,
   );
+}
+
+/** The way from a box in one group of a map to a box in another, along their cable. Null if they have none. */
+export function routeAlong(
+  cables: readonly Cable[],
+  [sender, receiver]: readonly [number, number],
+  from: Box,
+  to: Box,
+): { path: Path; stop: number } | null {
+  const cable = cables.find(
+    ({ a, b }) => a === Math.min(sender, receiver) && b === Math.max(sender, receiver),
+  );
+  if (cable === undefined) return null;
+  const [entry, exit] = sender < receiver ? [cable.from, cable.to] : [cable.to, cable.from];
+  const edgeOf = (box: Box, towards: Point): Point => {
+    const { ahead } = heading(box, towards);
+    return moved(box, ahead, reach(box, box, ahead) + CLEARANCE);
+  };
+  const [first, last] = [edgeOf(from, entry), edgeOf(to, exit)];
+  const length = distance(first, entry) + distance(entry, exit) + distance(exit, last);
+  return {
+    path: pathThrough([first, entry, exit, last], 3 * POINTS),
+    stop: (distance(first, entry) + Math.max(0, distance(entry, cable.mark) - STOP_GAP)) / length,
+  };
 }
 
 /** The share of a path at which a stopped message ends: on the latest of the story's partitions that it meets. */

@@ -3,7 +3,7 @@ import type { Elements } from '../elements.ts';
 import { arrange, type Layout } from './arrange.ts';
 import { cutsOf, isOnSideOf } from './borders.ts';
 import { linkLabelSpots } from './crowd.ts';
-import { fitInto, grown, overlap, type Box, type Size } from './geometry.ts';
+import { fitInto, grown, overlap, type Box, type Size } from '../../base/geometry.ts';
 import { routeBetween, stopOn } from './routes.ts';
 
 /** In square em. */

@@ -2,7 +2,7 @@
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import type { Layout } from '../layout/arrange.ts';
   import type { Border } from '../layout/borders.ts';
-  import { distance, grown, svgPoints, type Point } from '../layout/geometry.ts';
+  import { distance, grown, svgPoints, type Point } from '../../base/geometry.ts';
   import { lineOf, nodesCutOff } from './swipe.ts';
   import { t } from './messages.ts';
   import { nodesLabel } from './nodes-label.ts';

@@ -2,13 +2,11 @@
   import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import Button from '../../../ui/Button.svelte';
-  import type { BundleView } from '../../status/bundles.ts';
   import type { NetworkView } from '../../status/network-view.ts';
   import type { Layout } from '../layout/arrange.ts';
   import type { Border } from '../layout/borders.ts';
   import CutControls from './CutControls.svelte';
   import { cutOff, sideOf } from './gesture-commands.ts';
-  import LinkControls from './LinkControls.svelte';
   import NodeControls from './NodeControls.svelte';
   import { t } from './messages.ts';
   import { nodesLabel } from './nodes-label.ts';
@@ -40,17 +38,9 @@
     const between = { from: sideOf(one, groups), to: sideOf(other, groups), oneWay: false };
     oncommand({ kind: 'heal', between: isOnly ? null : between });
   }
-
-  function toggleLinks(a: string, b: string, oneWay: boolean, state: BundleView['state']): void {
-    const side = (name: string) => sideOf(groups.find((group) => group.name === name)?.nodes ?? [], groups);
-    const links = { from: side(a), to: side(b) };
-    if (state === 'up') oncommand({ kind: 'cut', ...links, oneWay });
-    else oncommand({ kind: 'heal', between: { ...links, oneWay: false } });
-  }
 </script>
 
 <CutControls {layout} {marked} oncut={cut} onheal={heal} />
-<LinkControls {layout} {networkView} onlink={toggleLinks} />
 <NodeControls
   {layout}
   {networkView}

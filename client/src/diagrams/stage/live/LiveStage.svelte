@@ -1,14 +1,21 @@
 <script lang="ts">
   import WifiOff from '@lucide/svelte/icons/wifi-off';
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
+  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
+  import type { ClusterStatus } from '../../../../../shared/analysis/situation.ts';
   import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
   import type { Simulation } from '../../../../../shared/engine/api.ts';
   import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
   import type { Trace } from '../../../../../shared/scene/story/trace.ts';
   import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
   import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
+  import GroupMap from '../../map/GroupMap.svelte';
+  import type { MapLayout } from '../../map/layout.ts';
+  import { leastServiceOf, mapViewOf, trafficOf } from '../../map/map-view.ts';
+  import { orderedAs } from '../../map/model.ts';
   import { t } from '../../status/messages.ts';
   import type { Layout } from '../layout/arrange.ts';
+  import { seamOf } from '../layout/positions.ts';
   import PictureStage from '../picture/PictureStage.svelte';
   import { recordedPicture } from '../picture/recorded-picture.ts';
   import Stage from '../Stage.svelte';
@@ -21,6 +28,10 @@
     readonly trace: Trace | null;
     /** A simulation advances in place, so something else has to change whenever it is worth another look. */
     readonly revision: unknown;
+    /** Saves assessing the cluster, if the parent has. */
+    readonly situation?: ClusterStatus | null;
+    /** It shows the present of a live class. */
+    readonly isNow?: boolean;
     readonly view?: ViewChoice | null;
     /** What a lesson says about this moment. */
     readonly staging?: Partial<SceneOptions> | null;
@@ -28,10 +39,23 @@
     readonly names?: Readonly<Record<string, string>>;
     readonly children?: Snippet<[Layout]> | undefined;
   };
-  const { simulation, trace, revision, view = null, staging = null, names = {}, children }: Props = $props();
+  const {
+    simulation,
+    trace,
+    revision,
+    situation = null,
+    isNow = false,
+    view = null,
+    staging = null,
+    names = {},
+    children,
+  }: Props = $props();
 
   /** How long a request stays in the picture. Virtual milliseconds. */
   const RECENT = 15_000;
+
+  /** The most room that the stage's summary has needed, so that the groups do not jump. */
+  let footer = $state(0);
 
   /** It stands still while the run does. */
   const moment = $derived.by(() => {
@@ -65,12 +89,38 @@
       : drawn;
     return { scene: named, away: keysOf(seats).filter(isAway) };
   });
+  /** A lesson's moment keeps the picture that the lesson drew. */
+  const map = $derived.by(() => {
+    void moment;
+    return isLive && painting === null
+      ? mapViewOf(accountOf(simulation, situation ?? undefined), leastServiceOf(simulation))
+      : null;
+  });
+  /** Null if the view arranges the nodes otherwise than by group. */
+  const mapOfRegions = $derived(
+    map &&
+      orderedAs(
+        map,
+        (scene.regions ?? []).map(({ name }) => name ?? ''),
+      ),
+  );
+  const traffic = $derived.by(() => {
+    void moment;
+    return trafficOf(simulation, isNow);
+  });
 </script>
 
-{#if painting !== null}
-  <PictureStage {simulation} revision={moment} {...painting} {names} {children} />
-{:else}
-  <Stage {scene} {isLive}>
+{#snippet stage(mapLayout: MapLayout | null)}
+  <Stage
+    {scene}
+    {isLive}
+    map={mapLayout}
+    onsummary={(height) =>
+      (footer = Math.max(
+        untrack(() => footer),
+        height,
+      ))}
+  >
     {#snippet overlay(layout)}
       {#each away as node (node)}
         {@const box = layout.boxes.get(node)}
@@ -88,6 +138,24 @@
       {@render children?.(layout)}
     {/snippet}
   </Stage>
+{/snippet}
+
+{#if painting !== null}
+  <PictureStage {simulation} revision={moment} {situation} {...painting} {names} {children} />
+{:else if map === null}
+  {@render stage(null)}
+{:else}
+  <GroupMap
+    map={mapOfRegions ?? map}
+    contents={mapOfRegions === null ? 'shared' : 'per-group'}
+    seam={mapOfRegions === null ? 0.5 : seamOf(scene.regions ?? [])}
+    {traffic}
+    {footer}
+  >
+    {#snippet board(mapLayout)}{@render stage(
+        mapOfRegions !== null && map.groups.length > 1 ? mapLayout : null,
+      )}{/snippet}
+  </GroupMap>
 {/if}
 
 <style>

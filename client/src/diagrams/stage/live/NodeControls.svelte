@@ -4,7 +4,7 @@
   import type { NetworkView } from '../../status/network-view.ts';
   import { t } from '../../status/messages.ts';
   import type { Layout } from '../layout/arrange.ts';
-  import { contains } from '../layout/geometry.ts';
+  import { contains } from '../../base/geometry.ts';
   import { Drag } from './drag.svelte.ts';
   import { directionOfKey, neighbour, nextGroup } from './neighbour.ts';
 

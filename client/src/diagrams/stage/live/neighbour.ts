@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../base/geometry.ts';
 
 type Direction = 'left' | 'right' | 'up' | 'down';
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import { crossing, distance, heading, moved, type Point, type Segment } from '../layout/geometry.ts';
+import { crossing, distance, heading, moved, type Point, type Segment } from '../../base/geometry.ts';
 
 /** A shorter stroke is a slip, or a tap. */
 const LENGTH_MIN = 2.5;

@@ -2,7 +2,7 @@
   import { groupStyle } from '../../../ui/groups.ts';
   import type { Elements } from '../elements.ts';
   import type { Layout } from '../layout/arrange.ts';
-  import { zigzag, type Border } from '../layout/borders.ts';
+  import type { Border } from '../layout/borders.ts';
   import {
     contains,
     grown,
@@ -12,9 +12,10 @@
     outlineOf,
     reach,
     svgPoints,
+    zigzag,
     type Point,
     type Segment,
-  } from '../layout/geometry.ts';
+  } from '../../base/geometry.ts';
 
   /** What lies under the nodes: regions, read and write sets, and partitions. `network` is an index into the elements'. */
   type Props = {
@@ -55,7 +56,7 @@
   style:width="{layout.bounds.width}em"
   style:height="{layout.floor}em"
 >
-  {#each layout.grounds as { x, y, width, height }, i (i)}
+  {#each layout.isFramed ? [] : layout.grounds as { x, y, width, height }, i (i)}
     {@const name = elements.regions[i]?.name ?? null}
     <rect
       data-group={name === null ? undefined : groupStyle(name).hue}

@@ -17,7 +17,7 @@
     svgPoints,
     type Path,
     type Point,
-  } from '../layout/geometry.ts';
+  } from '../../base/geometry.ts';
   import { HOP_MS, isInFlight, progressOf } from '../motion/choreograph.ts';
   import { lengthOf, trailAt, type TrailFrame } from '../motion/frame.ts';
   import type { Playhead } from '../motion/playhead.svelte.ts';
@@ -89,6 +89,8 @@
     return playhead.schedule.activity.flatMap(({ id, from, to, fate, start: sentAt }) => {
       const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
       if (sender === undefined || receiver === undefined) return [];
+      // Between the groups of a map, the cables show the traffic.
+      if (layout.isFramed && layout.nodes.get(from)?.region !== layout.nodes.get(to)?.region) return [];
       const { ahead } = heading(sender, receiver);
       const start = moved(sender, ahead, reach(sender, sender, ahead));
       const end = moved(receiver, ahead, -reach(receiver, receiver, ahead));

@@ -15,12 +15,15 @@
   type Props = {
     readonly columns: NodeColumns;
     readonly nodes: readonly NodeView[];
+    readonly leaders: readonly NodeId[];
     /** With hubs, only they get a tile, and the other nodes are a crowd. */
     readonly hubs: Hubs | null;
     readonly names: Readonly<Record<NodeId, string>>;
     readonly flashes: ReadonlyMap<NodeId, Answer>;
+    /** Otherwise a map's groups name the sections. */
+    readonly isTitled: boolean;
   };
-  const { columns, nodes, hubs, names, flashes }: Props = $props();
+  const { columns, nodes, leaders, hubs, names, flashes, isTitled }: Props = $props();
 
   const byId = $derived(new Map(nodes.map((node) => [node.id, node])));
 
@@ -44,7 +47,6 @@
       stopped: members.filter(({ state }) => state !== 'up').length,
       away: members.filter(({ seat }) => seat === 'away').length,
     };
-    const leaders = members.filter(({ role, state }) => role === 'leader' && state === 'up');
     return formatList(
       [
         title === '' ? t('nodes', { count: ids.length }) : t('section', { title, count: ids.length }),
@@ -52,7 +54,7 @@
         ...(counts.bots > 0 ? [t('bots', { count: counts.bots })] : []),
         ...(counts.stopped > 0 ? [t('stopped', { count: counts.stopped })] : []),
         ...(counts.away > 0 ? [t('away', { count: counts.away })] : []),
-        ...leaders.map(({ id }) => t('leader', { node: id })),
+        ...leaders.filter((node) => ids.includes(node)).map((node) => t('leader', { node })),
       ],
       'commas',
     );
@@ -68,10 +70,10 @@
     data-group={groupStyle(section.group).hue}
     style={areaStyle(area)}
   >
-    <p style:height="{TITLE_HEIGHT}em">
-      <b class:long={section.title.length > 2}><bdi translate="no">{section.title}</bdi></b>
-      {#if section.title.length <= 2}<span class="truncate">{countTiles(section.nodes)}</span>{/if}
-    </p>
+    {#if isTitled}<p style:height="{TITLE_HEIGHT}em">
+        <b class:long={section.title.length > 2}><bdi translate="no">{section.title}</bdi></b>
+        {#if section.title.length <= 2}<span class="truncate">{countTiles(section.nodes)}</span>{/if}
+      </p>{/if}
     {#each section.nodes.filter(hasTile) as id (id)}
       {@const node = byId.get(id)}
       {@const tile = columns.tiles.get(id)}
@@ -86,6 +88,7 @@
           <span style:font-size="{columns.fontSize}em">
             <NodeTile
               {node}
+              isLeader={leaders.includes(id)}
               name={names[id]}
               hub={hubs?.kind}
               style={columns.style}

@@ -13,6 +13,7 @@
   /** One node beside the picture. It fills its box. */
   type Props = {
     readonly node: NodeView;
+    readonly isLeader: boolean;
     readonly name: string | undefined;
     /** What it is, if other nodes are attached to it. */
     readonly hub: Hubs['kind'] | undefined;
@@ -20,10 +21,9 @@
     /** The answer to its stroke, for a moment after it has come. */
     readonly flash: Answer | undefined;
   };
-  const { node, name, hub, style, flash }: Props = $props();
+  const { node, isLeader, name, hub, style, flash }: Props = $props();
 
   const isWide = $derived(style === 'list');
-  const isLeader = $derived(node.role === 'leader' && node.state === 'up');
   const isBot = $derived(node.seat === 'bot' && hub === undefined);
   const Icon = $derived.by(() => {
     if (style === 'ruled') return null;

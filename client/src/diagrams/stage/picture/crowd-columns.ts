@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Area } from '../../canvas/picture-layout.ts';
-import type { Size } from '../layout/geometry.ts';
+import type { Size } from '../../base/geometry.ts';
 import {
   columnsOf,
   PADDING,
@@ -63,7 +63,7 @@ export function arrangeCrowds(
       const place = { left: left + (i % perRow) * dot, top: crowdTop + Math.floor(i / perRow) * dot };
       tiles.set(node, { ...place, width: dot, height: dot });
     }
-    return { ...section, column, area: { ...area, height } };
+    return { ...section, area: { ...area, height } };
   });
   return {
     width,

@@ -2,7 +2,7 @@ import type { NamedGroup } from '../../../../../shared/analysis/sides.ts';
 import type { Panels } from '../../../../../shared/boards/canvas/panels.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { Area } from '../../canvas/picture-layout.ts';
-import { cheapest, type Size } from '../layout/geometry.ts';
+import { cheapest, type Size } from '../../base/geometry.ts';
 
 /** The nodes of one group, or those of them that are on one side of a partition. */
 export type NodeSection = {
@@ -11,10 +11,10 @@ export type NodeSection = {
   readonly nodes: readonly NodeId[];
 };
 
-/** Where the nodes are, in a column at each edge of the stage. All lengths are in em. */
+/** Where the nodes are, in a column at each edge of the stage or inside a map's groups. All lengths are in em. */
 export type NodeColumns = {
   readonly width: number;
-  readonly sections: readonly (NodeSection & { readonly area: Area; readonly column: 0 | 1 })[];
+  readonly sections: readonly (NodeSection & { readonly area: Area })[];
   readonly tiles: ReadonlyMap<NodeId, Area>;
   readonly fontSize: number;
   /** `list`: a line for each node, with its name and icons. `grid`: numbered tiles. `ruled`: only rows are numbered. */
@@ -31,7 +31,7 @@ const TILE = { heightMax: 2.1, listHeightMin: 0.95, fontMax: 1.1, nameFontMax: 0
 /** Where a number for each node would be too small to read, there is a larger one for each ten. */
 const RULED = { nodesMin: 100, belowFontSize: 0.6, perRow: 10, labelShare: 0.27 };
 /** In em of its own font. */
-const DIGIT_WIDTH = 0.62;
+export const DIGIT_WIDTH = 0.62;
 
 /** A node keeps its place unless a partition divides its group. */
 export function sectionsOf(groups: readonly NamedGroup[], { panels, state }: Panels): NodeSection[] {
@@ -113,7 +113,7 @@ export function arrangeNodes(sections: readonly NodeSection[], stage: Size, hasN
       tiles.set(node, { ...tile, ...row, left: row.left + labelWidth + (i % perRow) * tile.width });
       if (isRuled && i % perRow === 0) rowLabels.set(node, { ...tile, ...row, width: labelWidth });
     }
-    return { ...section, column, area: { left, top, width, height } };
+    return { ...section, area: { left, top, width, height } };
   });
   const fontSize = isRuled ? fontWith(perRow, labelWidth) : fontWith(perRow);
   return {

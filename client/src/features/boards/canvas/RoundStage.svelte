@@ -28,6 +28,7 @@
   <PictureStage
     {simulation}
     revision={live.situation}
+    situation={(pastView ?? live).situation}
     picture={shown.picture}
     isRevealed={shown.isRevealed}
     isHidden={isPictureHidden(round, shown.picture.number)}

@@ -16,6 +16,8 @@
     {simulation}
     trace={live.pastView === null && showsMessages ? live.trace : null}
     revision={live.situation}
+    situation={(live.pastView ?? live).situation}
+    isNow={live.pastView === null}
     names={live.names}
     children={gestures()}
   />

@@ -4,6 +4,7 @@
   import HealthAlerts from '../shell/HealthAlerts.svelte';
   import Refused from '../shell/Refused.svelte';
   import { NEXT_LESSON } from '../state/course-progress.svelte.ts';
+  import { LINK_CONTROL } from '../state/link-editor.svelte.ts';
 
   /** Failures of the server, and why a button, key or gesture had no effect. */
   const { clusterConsole }: ModeProps = $props();
@@ -14,6 +15,7 @@
 
 <HealthAlerts {clusterConsole} />
 <Refused {commands} control={CONTROL} />
+<Refused {commands} control={LINK_CONTROL} />
 <Refused commands={cues} control="merge" />
 <Refused commands={cues} control="round" />
 <Refused commands={classroom.course} control={NEXT_LESSON} />

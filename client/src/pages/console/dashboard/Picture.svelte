@@ -1,5 +1,6 @@
 <script lang="ts">
   import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { provideLinkControls } from '../../../diagrams/map/controls.ts';
   import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
   import { detailOf } from '../../../diagrams/stage/layout/positions.ts';
   import { t } from '../messages.ts';
@@ -21,6 +22,12 @@
   /** Names would hide a crowd of dots. */
   const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
   const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
+
+  provideLinkControls(() => {
+    const { controls } = clusterConsole.links;
+    // The side column has the same links, unless a drawer has taken its place.
+    return controls && { ...controls, isDuplicate: classroom.drawer.panel === null };
+  });
 </script>
 
 {#snippet gestures(layout: Layout)}<ClusterGestures {clusterConsole} {layout} {names} />{/snippet}

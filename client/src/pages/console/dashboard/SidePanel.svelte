@@ -1,4 +1,6 @@
 <script lang="ts">
+  import LinkPanel from '../../../diagrams/map/LinkPanel.svelte';
+  import { liveMapOf } from '../../../features/round/live-map.ts';
   import { isSolo } from '../../../ui/site.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
   import TappedNode from '../node/TappedNode.svelte';
@@ -16,12 +18,15 @@
   };
   let { clusterConsole, mode, joinUrl }: Props = $props();
 
-  const { classroom } = $derived(clusterConsole);
+  const { classroom, live, links } = $derived(clusterConsole);
+  const map = $derived(liveMapOf(live, classroom.roundOn('shop')?.content.trip ?? null));
   const showsCode = $derived(!isSolo && mode.awaitsStudents(clusterConsole));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="v-stack gap-4 break-anywhere" aria-label={t('guide')} tabindex="0" data-scrolls>
+  <!-- It comes first, so that nothing above it moves a link under a finger. -->
+  {#if map !== null}<LinkPanel {map} ontap={links.controls?.ontap} bind:tool={links.tool} />{/if}
   {#if clusterConsole.isNodeTapped}
     {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
   {/if}

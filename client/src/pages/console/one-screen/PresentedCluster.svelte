@@ -1,5 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { provideLinkControls } from '../../../diagrams/map/controls.ts';
+  import LinkTools from '../../../diagrams/map/LinkTools.svelte';
   import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
@@ -56,6 +58,17 @@
   });
   const inBar = $derived(lesson === null ? OPTIONS_IN_BAR : 0);
   const shownAlone = $derived(wall.view === 'one' ? wall.live.simulation?.header.id : undefined);
+  const isControlled = $derived(shownAlone === clusterConsole.recording);
+  const hasLinks = $derived(
+    lesson === null && isControlled && (clusterConsole.networkView?.groups.length ?? 0) > 1,
+  );
+
+  provideLinkControls(() => {
+    const { controls: links } = clusterConsole.links;
+    if (!isControlled || links === undefined) return undefined;
+    // A tool that is out of sight must not apply.
+    return classroom.showsAllControls ? links : { ...links, tool: 'cut' };
+  });
 
   // Commands go to the console's cluster, so the console follows the wall to the one that it shows.
   $effect(() => {
@@ -80,7 +93,7 @@
 <OneScreen
   {classroom}
   {wall}
-  gestures={shownAlone === clusterConsole.recording ? gestures : undefined}
+  gestures={isControlled ? gestures : undefined}
   card={drawer.panel !== null || clusterConsole.isNodeTapped ? card : undefined}
 >
   {#snippet alerts()}
@@ -92,6 +105,7 @@
     <LookBack {clusterConsole} />
   {/snippet}
   {#snippet allControls()}
+    {#if hasLinks}<LinkTools bind:tool={clusterConsole.links.tool} />{/if}
     <ClusterTools {clusterConsole} {controls} {shortcuts} />
     {#if mode !== null}
       {#if lesson !== null}<MainButton {clusterConsole} {mode} />{/if}

@@ -27,6 +27,8 @@
         {simulation}
         trace={live.pastView === null && showsMessages(classroom, live) ? live.trace : null}
         revision={situation}
+        {situation}
+        isNow={live.pastView === null}
         names={labels}
         children={gestures}
       />

@@ -1,7 +1,13 @@
 <script lang="ts">
+  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
   import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
   import type { NodeId } from '../../../../../shared/sim/operation.ts';
   import { WHAT_IF_STEPS_MAX } from '../../../../../shared/teaching/slide.ts';
+  import type { LinkTool } from '../../../diagrams/map/controls.ts';
+  import { linkCommands } from '../../../diagrams/map/link-commands.ts';
+  import LinkPanel from '../../../diagrams/map/LinkPanel.svelte';
+  import { mapViewOf } from '../../../diagrams/map/map-view.ts';
+  import type { MapLink } from '../../../diagrams/map/model.ts';
   import type { Layout as StageLayout } from '../../../diagrams/stage/layout/arrange.ts';
   import { cutOff } from '../../../diagrams/stage/live/gesture-commands.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
@@ -40,9 +46,14 @@
   const isCut = $derived(run?.simulation.world.faults.some(({ kind }) => kind !== 'link') ?? false);
   const size = $derived(wall === null ? 'm' : 's');
   let selected = $state<NodeId | null>(null);
+  let tool = $state<LinkTool>('cut');
 
-  function add(step: ClusterCommand): void {
-    if (!isFull) classroom.lessonControls.whatIf([...steps, step]);
+  function add(...added: ClusterCommand[]): void {
+    if (!isFull) classroom.lessonControls.whatIf([...steps, ...added].slice(0, WHAT_IF_STEPS_MAX));
+  }
+
+  function tapLink(link: MapLink, used: LinkTool): void {
+    if (run !== null) add(...linkCommands(link, used, run.simulation.world));
   }
 
   /** Without two groups, the first half of the nodes is cut off. */
@@ -82,6 +93,9 @@
       <NodeFaults node={selected} machine={found.machine} isCompact={wall !== null} oncommand={add} />
       {#if wall === null}<NodeState {found} others={run.networkView.nodes.length - 1} agrees={null} />{/if}
     {:else}
+      {#if run !== null}
+        <LinkPanel map={mapViewOf(accountOf(run.simulation, run.situation))} ontap={tapLink} bind:tool />
+      {/if}
       <p>{words.copy}</p>
       <p>{words.writes}</p>
       <GestureHints />

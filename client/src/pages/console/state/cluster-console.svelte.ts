@@ -20,6 +20,7 @@ import { inverseOf, UndoHistory, type UndoAction } from './undo.svelte.ts';
 import type { Draft } from '../../../features/request-form/request-draft.ts';
 import type { LiveNarrative } from '../../../live/live-narrative.svelte.ts';
 import { Rewinder } from './rewinder.svelte.ts';
+import { LinkEditor } from './link-editor.svelte.ts';
 import { LiveMoments } from './live-moments.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 
@@ -48,6 +49,7 @@ export class ClusterConsole {
   readonly past = new LivePast();
   readonly moments = new LiveMoments();
   readonly rewinder = new Rewinder(this);
+  readonly links = new LinkEditor(this);
 
   /** The node whose inspector is open. */
   selected: NodeId | null = $state(null);
@@ -179,14 +181,15 @@ export class ClusterConsole {
     this.isNodeTapped = true;
   }
 
-  /** Sends a command so that Undo can take it back, even if it is no fault. */
-  async perform(control: string, command: ClusterCommand): Promise<void> {
+  /** Sends a command so that Undo can take it back, even if it is no fault. Resolves to whether it was accepted. */
+  async perform(control: string, command: ClusterCommand): Promise<boolean> {
     const { simulation } = this.live;
-    if (simulation === null) return;
+    if (simulation === null) return false;
     const { seq, world } = simulation;
     const inverse = inverseOf(command, world, this.faults);
-    if ((await this.commands.send(control, command)) && inverse !== null)
-      this.#undoHistory.note(inverse, seq);
+    const isAccepted = await this.commands.send(control, command);
+    if (isAccepted && inverse !== null) this.#undoHistory.note(inverse, seq);
+    return isAccepted;
   }
 
   async undo(control: string): Promise<void> {

@@ -39,6 +39,7 @@
     {:else if step !== null}
       <Sentence parts={step.prompt} />
     {/if}
+    {#if driver.linkFailure !== null}<b class="text-fail">{driver.linkFailure}</b>{/if}
   </p>
   <div class="buttons">
     {@render children()}

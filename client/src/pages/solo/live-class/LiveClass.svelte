@@ -47,7 +47,12 @@
   });
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
 
-  offerPaneHost({ keys, post, open: (page) => (opened = page) });
+  offerPaneHost({
+    keys,
+    post,
+    open: (page) => (opened = page),
+    links: { tool: 'cut', ontap: (link, tool) => driver.tapLink(link, tool) },
+  });
   closeOnBack(
     () => opened !== null,
     () => (opened = null),

@@ -1,6 +1,9 @@
 import { findLiveRound, type LiveRound } from '../../../../../shared/lessons/courses.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
+import type { LinkTool } from '../../../diagrams/map/controls.ts';
+import type { MapLink } from '../../../diagrams/map/model.ts';
+import { LINK_CONTROL } from '../../console/state/link-editor.svelte.ts';
 import { connectConsole, type ConnectedConsole } from '../../console/state/connect.svelte.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';
 import { CONTROL, type Guide, type GuideStep } from './guide.ts';
@@ -57,6 +60,15 @@ export class LiveClassDriver {
     this.#isBusy = true;
     this.hasFailed = !(await action.perform());
     this.#isBusy = false;
+  }
+
+  async tapLink(link: MapLink, tool: LinkTool): Promise<void> {
+    await this.cluster?.links.tap(link, tool);
+  }
+
+  /** Why the latest tap on a link had no effect, if it had none. */
+  get linkFailure(): string | null {
+    return this.cluster?.commands.refusal(LINK_CONTROL) ?? null;
   }
 
   /** Puts the player's name on their node, on the wall too. */

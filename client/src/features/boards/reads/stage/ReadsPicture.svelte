@@ -44,6 +44,8 @@
         trace={isNow ? live.trace : null}
         revision={situation}
         staging={{ outsideSender: bidderOf }}
+        {situation}
+        {isNow}
         {names}
         {children}
       />

@@ -1,7 +1,11 @@
 <script lang="ts">
+  import { findSides } from '../../../../../../shared/analysis/situation.ts';
   import { scoresOf } from '../../../../../../shared/boards/shop/costs.ts';
   import type { RoundView } from '../../../../../../shared/wire/round.ts';
+  import GroupMap from '../../../../diagrams/map/GroupMap.svelte';
+  import { trafficOf } from '../../../../diagrams/map/map-view.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
+  import { liveMapOf } from '../../../round/live-map.ts';
   import Fitted from '../../../slides/Fitted.svelte';
   import ComparisonBoard from '../ComparisonBoard.svelte';
   import DesignBoard from '../DesignBoard.svelte';
@@ -19,36 +23,52 @@
   };
   const { live, round, showsVotes = false }: Props = $props();
 
+  /** Where the sides meet, to the right of the features' names. */
+  const SEAM = 0.59;
+
   const { phase, content } = $derived(round);
   const { trip, tally, result, costs, designCounts } = $derived(content);
   const comparison = $derived(content.comparison === 'failed' ? null : content.comparison);
+  const isDesigning = $derived(trip === null || phase === 'design');
+  const showsSides = $derived(
+    !isDesigning && (result === null || content.comparison === null || live.pastView !== null),
+  );
+  const map = $derived(showsSides ? liveMapOf(live, trip) : null);
+  const traffic = $derived(
+    map === null || live.simulation === null ? 'none' : trafficOf(live.simulation, live.pastView === null),
+  );
 </script>
 
-<div class="box">
-  <div class="stage">
-    {#if trip === null || phase === 'design'}
-      <Fitted><DesignBoard {tally} showsVotes={showsVotes && content.designs > 0} isWide /></Fitted>
-    {:else if result === null || content.comparison === null || live.pastView !== null}
-      {@const { simulation } = live.pastView ?? live}
-      {#if simulation !== null}<SidesBoard
-          sides={sidesOf(live, content)}
-          {trip}
-          {tally}
-          world={simulation.world}
-          showsAnswers={phase === 'warm-up' || phase === 'paint' || live.pastView !== null}
-        />{/if}
-    {:else if phase === 'compare' && comparison !== null}
-      <Fitted>
-        <div class="comparison">
-          <ComparisonBoard {comparison} {costs} design={trip.design} owner="class" isWide />
-          <DesignTotals scores={scoresOf(comparison, costs)} design={trip.design} {designCounts} />
-        </div>
-      </Fitted>
-    {:else}
-      <Fitted><ResultBoard {result} design={trip.design} {comparison} isWide /></Fitted>
-    {/if}
-  </div>
-</div>
+<GroupMap {map} contents="shared" seam={SEAM} {traffic}
+  >{#snippet board()}
+    <div class="box">
+      <div class="stage">
+        {#if trip === null || isDesigning}
+          <Fitted><DesignBoard {tally} showsVotes={showsVotes && content.designs > 0} isWide /></Fitted>
+        {:else if result === null || showsSides}
+          {@const { simulation } = live.pastView ?? live}
+          {#if simulation !== null}<SidesBoard
+              sides={sidesOf(live, content)}
+              {trip}
+              {tally}
+              world={simulation.world}
+              isTorn={(map?.groups.length ?? 0) <= 2 && findSides(simulation.world).length > 1}
+              showsAnswers={phase === 'warm-up' || phase === 'paint' || live.pastView !== null}
+            />{/if}
+        {:else if phase === 'compare' && comparison !== null}
+          <Fitted>
+            <div class="comparison">
+              <ComparisonBoard {comparison} {costs} design={trip.design} owner="class" isWide />
+              <DesignTotals scores={scoresOf(comparison, costs)} design={trip.design} {designCounts} />
+            </div>
+          </Fitted>
+        {:else}
+          <Fitted><ResultBoard {result} design={trip.design} {comparison} isWide /></Fitted>
+        {/if}
+      </div>
+    </div>
+  {/snippet}</GroupMap
+>
 
 <style>
   .box {

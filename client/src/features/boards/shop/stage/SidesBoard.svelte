@@ -22,10 +22,12 @@
     readonly trip: Trip;
     readonly tally: ByFeature<FeatureTally>;
     readonly world: World;
+    /** A zigzag runs between the sides. Otherwise only the map shows what is cut. */
+    readonly isTorn: boolean;
     /** Between the heal and the reveal, the sum of all answers would give the result away. */
     readonly showsAnswers: boolean;
   };
-  const { sides, trip, tally, world, showsAnswers }: Props = $props();
+  const { sides, trip, tally, world, isTorn, showsAnswers }: Props = $props();
 
   const { design, shelves } = $derived(trip);
   const reviews = $derived(sides.map((side) => side.reviews.reduce((sum, count) => sum + count, 0)));
@@ -61,10 +63,10 @@
     {#if left !== undefined}
       {@const [from, to] = canHear(world, side.nodes, left.nodes) ? [left, side] : [side, left]}
       <div class="tear">
-        <Tear
-          openWay={canHear(world, to.nodes, from.nodes) ? (to === side ? 'right' : 'left') : null}
-          label={canvasText('oneWay', { from: from.name, to: to.name })}
-        />
+        {#if isTorn}<Tear
+            openWay={canHear(world, to.nodes, from.nodes) ? (to === side ? 'right' : 'left') : null}
+            label={canvasText('oneWay', { from: from.name, to: to.name })}
+          />{/if}
       </div>
     {/if}
     <section
@@ -80,7 +82,7 @@
         {#if !side.hasMajority}<span class="text-fail">· {t('noMajority')}</span>{/if}
       </p>
       {#each FEATURES as feature (feature)}
-        {@const isBlocked = design[feature] === 'cp' && !side.hasMajority}
+        {@const isBlocked = design[feature] === 'cp' && !side.isServed}
         <SideCell {side} {feature} {isBlocked} {showsAnswers} {reviewsMax} {isNarrow} />
       {/each}
     </section>

@@ -25,7 +25,7 @@ export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] 
   const now = live.pastView?.at ?? live.now;
   const known = knownSides.get(situation);
   const isFresh = known?.view === view && known.now === now;
-  const sides = isFresh ? known.sides : shopSidesOf(simulation, view.trip, view.retried);
+  const sides = isFresh ? known.sides : shopSidesOf(simulation, view.trip, view.retried, situation);
   knownSides.set(situation, { view, now, sides });
   return sides;
 }

@@ -1,4 +1,4 @@
-/* Every length in a layout is in em of the stage's text. */
+/* Every length in a layout is in em of the picture's text. */
 
 export type Point = { readonly x: number; readonly y: number };
 export type Size = { readonly width: number; readonly height: number };
@@ -131,4 +131,33 @@ export function cheapest<T>(options: readonly T[], costOf: (option: T, index: nu
 
 export function svgPoints(points: readonly Point[]): string {
   return points.map(({ x, y }) => `${x.toFixed(2)},${y.toFixed(2)}`).join(' ');
+}
+
+/** The corners of a zigzag along a segment. */
+export function zigzag([from, to]: Segment): Point[] {
+  const teeth = Math.max(2, Math.round(distance(from, to) / 0.9));
+  const { right } = heading(from, to);
+  return Array.from({ length: teeth + 1 }, (_, i) =>
+    moved(between(from, to, i / teeth), right, i % teeth === 0 ? 0 : i % 2 === 0 ? 0.3 : -0.3),
+  );
+}
+
+export function scaledBox({ x, y, width, height }: Box, factor: number): Box {
+  return { x: x * factor, y: y * factor, width: width * factor, height: height * factor };
+}
+
+/** A path along straight lines between these corners. */
+export function pathThrough(corners: readonly Point[], steps: number): Path {
+  const lengths = corners.slice(1).map((corner, i) => distance(corners[i] ?? corner, corner));
+  const total = lengths.reduce((sum, length) => sum + length, 0);
+  return Array.from({ length: steps + 1 }, (_, step) => {
+    let [leg, left] = [0, (total * step) / steps];
+    while (leg < lengths.length - 1 && left > (lengths[leg] ?? 0)) left -= lengths[leg++] ?? 0;
+    return pointAt(corners.slice(leg, leg + 2), left / (lengths[leg] || 1));
+  });
+}
+
+/** Positions an absolute element whose corner is at its parent's. */
+export function boxStyle({ x, y, width, height }: Box): string {
+  return `translate: ${x - width / 2}em ${y - height / 2}em; width: ${width}em; height: ${height}em`;
 }

@@ -1,0 +1,49 @@
+import type { GroupAccount } from '../../../../shared/analysis/network/account.ts';
+
+export type Service = 'yes' | 'partly' | 'no';
+
+/** The dots on cables that carry messages. */
+export type TrafficState = 'moving' | 'still' | 'none';
+
+export type MapGroup = Pick<GroupAccount, 'name' | 'leaders' | 'obstacle'> & {
+  /** Whether its clients are served. Null where that is not known. */
+  readonly service: Service | null;
+};
+
+/** All links between two groups. `forward`: messages pass only from `a` to `b`. `backward`: only the other way. */
+export type MapLink = {
+  readonly a: string;
+  readonly b: string;
+  readonly state: 'up' | 'cut' | 'forward' | 'backward' | 'partly' | 'flapping';
+  /** Milliseconds; 0 unless the link is slower than at first. */
+  readonly delay: number;
+  /** The share of messages that are lost, from 0 to 1. */
+  readonly loss: number;
+};
+
+/** What the map draws, as plain data. */
+export type MapView = { readonly groups: readonly MapGroup[]; readonly links: readonly MapLink[] };
+
+/** The link between the groups at two indices, seen from the first. */
+export function linkBetween({ groups, links }: MapView, first: number, second: number): MapLink | undefined {
+  const [a, b] = [groups[first]?.name, groups[second]?.name];
+  const reverse = links.find((link) => link.a === b && link.b === a);
+  if (reverse === undefined) return links.find((link) => link.a === a && link.b === b);
+  const { state } = reverse;
+  return {
+    ...reverse,
+    a: reverse.b,
+    b: reverse.a,
+    state: state === 'forward' ? 'backward' : state === 'backward' ? 'forward' : state,
+  };
+}
+
+export function isHealthy({ state, delay, loss }: MapLink): boolean {
+  return state === 'up' && delay === 0 && loss === 0;
+}
+
+/** The same map with its groups in this order. Null if it has other groups. */
+export function orderedAs(map: MapView, names: readonly string[]): MapView | null {
+  const groups = names.flatMap((name) => map.groups.find((group) => group.name === name) ?? []);
+  return groups.length === names.length && groups.length === map.groups.length ? { ...map, groups } : null;
+}

@@ -214,7 +214,21 @@ describe('the teacher’s table', () => {
 
   test('keeps a name as text in the CSV file, and leaves unreached questions empty', () => {
     const csv = resultsCsv(tabulate([zoe, result('=1+1', 'e', 8, lesson('a', false))]));
-    expect(csv.split('\r\n')[1]).toMatch(/^"'=1\+1","0","0","1",.*"0","no","",""$/);
+    expect(csv.split('\r\n')[1]).toMatch(/^"'=1\+1","0","0","1",.*"0","no","","","[01]",""$/);
+  });
+
+  test('names each part that is finished, also if it has no questions', () => {
+    const round = (title: string, isFinished: boolean) => ({ id: title, title, isFinished, questions: [] });
+    const files = [
+      result('Al', 'a', 8, round('Reads', true)),
+      result('Bo', 'b', 8, round('Reads', false), round('Shop', true)),
+    ];
+    const rows = resultsCsv(tabulate(files)).trim().replaceAll('"', '').split('\r\n');
+    expect(rows.map((row) => row.split(',').slice(-2))).toEqual([
+      ['Finished: Reads', 'Finished: Shop'],
+      ['1', ''],
+      ['0', '1'],
+    ]);
   });
 
   test('shows good files and names bad ones from the same drop', async () => {

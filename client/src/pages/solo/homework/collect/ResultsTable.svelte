@@ -16,11 +16,9 @@
   let query = $state('');
   let wantedPage = $state(0);
 
+  const width = $derived(table.parts.length + table.columns.length);
   const pageSize = $derived(
-    Math.max(
-      ROWS_PER_PAGE.min,
-      Math.min(ROWS_PER_PAGE.max, Math.floor(CELLS_PER_PAGE / table.columns.length)),
-    ),
+    Math.max(ROWS_PER_PAGE.min, Math.min(ROWS_PER_PAGE.max, Math.floor(CELLS_PER_PAGE / width))),
   );
   const isPaged = $derived(table.rows.length > pageSize);
   const wanted = $derived(isPaged ? plainName(query.trim()) : '');
@@ -29,10 +27,12 @@
   const page = $derived(Math.min(wantedPage, lastPage));
   const rows = $derived(found.slice(page * pageSize, (page + 1) * pageSize));
   // Where files are from many different lessons, most columns are empty on any one page.
+  const fits = $derived(width * pageSize <= CELLS_PER_PAGE);
+  const parts = $derived(
+    table.parts.filter((part) => fits || rows.some(({ progress }) => progress.has(part))),
+  );
   const columns = $derived(
-    table.columns.length * pageSize <= CELLS_PER_PAGE
-      ? table.columns
-      : table.columns.filter((column) => rows.some(({ marks }) => marks.has(column))),
+    table.columns.filter((column) => fits || rows.some(({ marks }) => marks.has(column))),
   );
 
   function verdictOf({ isRight, answer }: Mark): string {
@@ -65,6 +65,7 @@
         <th scope="col">{t.name}</th>
         <th scope="col">{t.finished}</th>
         <th scope="col">{t.right}</th>
+        {#each parts as part (part)}<th scope="col" class="part"><bdi>{part.title}</bdi></th>{/each}
         {#each columns as { title, text }, index (index)}
           <th scope="col" class="question"
             ><bdi>{title}</bdi> <small dir="auto" title={text}>{text}</small></th
@@ -82,6 +83,12 @@
           </th>
           <td>{row.finished}</td>
           <td class="whole">{t.share(row.right, row.of)}</td>
+          {#each parts as part (part)}
+            {@const isFinished = row.progress.get(part)}
+            <td class={{ right: isFinished }}>
+              {#if isFinished !== undefined}{isFinished ? t.isFinished : t.isStarted}{/if}
+            </td>
+          {/each}
           {#each columns as column (column)}
             {@const mark = row.marks.get(column)}
             <td>
@@ -99,7 +106,7 @@
     </tbody>
     <tfoot>
       <tr>
-        <th scope="row" colspan="3">{t.classRight}</th>
+        <th scope="row" colspan={3 + parts.length}>{t.classRight}</th>
         {#each columns as column (column)}<td>{t.share(column.right, column.of)}</td>{/each}
         <td></td>
       </tr>
@@ -133,6 +140,9 @@
     min-width: 8rem;
     background: var(--surface);
     overflow-wrap: anywhere;
+  }
+  .part {
+    min-width: 8rem;
   }
   .question {
     min-width: 13rem;

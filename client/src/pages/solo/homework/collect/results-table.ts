@@ -19,10 +19,15 @@ export type Column = {
   of: number;
 };
 
+/** A lesson or a live round that somebody has started. */
+export type Part = { readonly title: string };
+
 export type StudentRow = {
   readonly name: string;
   readonly savedAt: string;
   readonly finished: number;
+  /** Whether it is finished, for each part that the student has started. */
+  readonly progress: ReadonlyMap<Part, boolean>;
   readonly right: number;
   readonly of: number;
   /** For the questions that the student has reached. */
@@ -31,6 +36,7 @@ export type StudentRow = {
 };
 
 export type ResultsTable = {
+  readonly parts: readonly Part[];
   readonly columns: readonly Column[];
   readonly rows: readonly StudentRow[];
   /** Files that were identical to another one. */
@@ -82,6 +88,7 @@ export function tabulate(all: readonly ResultFile[]): ResultsTable {
   const { compare } = new Intl.Collator();
   const sorted = [...lessons.values()].sort((a, b) => compare(a.id, b.id) || compare(a.title, b.title));
   return {
+    parts: sorted,
     columns: sorted.flatMap(({ versions, columns }) =>
       versions.flatMap((one) => [...(columns.get(one)?.values() ?? [])]),
     ),
@@ -97,10 +104,10 @@ export function tabulate(all: readonly ResultFile[]): ResultsTable {
   };
 }
 
-/** For each question: 1, 0 or nothing, and then the answer. */
-export function resultsCsv({ columns, rows }: ResultsTable): string {
+/** For each question: 1, 0 or nothing, and then the answer. Finished parts come last, so that the other columns keep their places. */
+export function resultsCsv({ parts, columns, rows }: ResultsTable): string {
   const questions = columns.flatMap(({ title, text }) => [`${title}: ${text}`, t.answerTo(title, text)]);
-  const lines = rows.map(({ name, finished, right, of, savedAt, notes, marks }) => [
+  const lines = rows.map(({ name, finished, right, of, savedAt, notes, marks, progress }) => [
     name,
     ...[finished, right, of].map(String),
     savedAt,
@@ -109,8 +116,13 @@ export function resultsCsv({ columns, rows }: ResultsTable): string {
       const mark = marks.get(column);
       return [typeof mark?.isRight === 'boolean' ? String(Number(mark.isRight)) : '', mark?.answer ?? ''];
     }),
+    ...parts.map((part) => (progress.has(part) ? String(Number(progress.get(part))) : '')),
   ]);
-  return toCsv([[t.name, t.finished, t.right, t.graded, t.savedAt, t.notes, ...questions], ...lines]);
+  const finishedParts = parts.map(({ title }) => t.finishedPart(title));
+  return toCsv([
+    [t.name, t.finished, t.right, t.graded, t.savedAt, t.notes, ...questions, ...finishedParts],
+    ...lines,
+  ]);
 }
 
 /** A name without what depends on the keyboard. Accents stay: Hùng and Hưng may share a computer. */
@@ -158,10 +170,12 @@ function rowOf({ files, latest, attempts }: Student, neighbours: readonly string
   const notes = [...(files.length > 1 ? [t.combined(files.length)] : []), ...neighbours];
   const marks = new Map<Column, Mark>();
   const results: LessonResult[] = [];
+  const progress = new Map<Part, boolean>();
   for (const [lesson, tried] of attempts) {
     const counted = tried.counted(lesson.versions);
     if (counted === undefined) continue;
     results.push(counted);
+    progress.set(lesson, counted.isFinished);
     const others = tried.all.filter((other) => other !== counted);
     // Results without a version would share the counted one's columns.
     for (const result of [counted, ...others.filter(({ version }) => version !== counted.version)])
@@ -171,7 +185,15 @@ function rowOf({ files, latest, attempts }: Student, neighbours: readonly string
     if (tried.hasChangedAnswer) notes.push(t.changedAnswer(lesson.title));
   }
   const finished = results.filter(({ isFinished }) => isFinished).length;
-  return { name: latest.name, savedAt: latest.savedAt, finished, ...scoreOf(results), marks, notes };
+  return {
+    name: latest.name,
+    savedAt: latest.savedAt,
+    finished,
+    progress,
+    ...scoreOf(results),
+    marks,
+    notes,
+  };
 }
 
 function scored(result: LessonResult): string {

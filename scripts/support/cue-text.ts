@@ -39,6 +39,8 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
   'extra-time': 'Gives one student four times as long for each decision and card, or takes that back.',
   'mark-answers':
     'Closes and grades these questions of the `unmarked` event, by number, without moving the lesson. Other numbers are ignored.',
+  'accept-address':
+    'Acknowledges an `address-change`, and frees the seats of the students who are offline. They keep their marks.',
   'skip-decisions': 'Lets the system’s own rule make the decisions that are open.',
   challenge:
     'Sets a [programming challenge](challenges.md#in-class) and the nodes that its partition cuts off, and dismisses any poll. A change empties the plot. Null ends it, as does the next act. Refused in a lesson.',

@@ -11,9 +11,11 @@ import { StudentActions } from './actions/student-actions.ts';
 import { StudentSessions } from './actions/student-sessions.ts';
 import { Activities } from './activities/activities.ts';
 import { Acts } from './acts/acts.ts';
+import { AddressWatch } from './acts/address-watch.ts';
 import { Attendance } from './acts/attendance.ts';
 import { CurrentAct } from './acts/current-act.ts';
 import { JoinService } from './acts/join-service.ts';
+import { Participation } from './acts/participation.ts';
 import type { SeatedCluster } from './acts/seated-cluster.ts';
 import { Tallies } from './acts/tallies.ts';
 import type { ClassroomDeps } from './classroom-deps.ts';
@@ -68,6 +70,7 @@ export class Classroom {
   readonly #acts: Acts;
   readonly #joinService: JoinService;
   readonly #attendance: Attendance;
+  readonly #addressWatch: AddressWatch;
   readonly #lessons: LessonControl;
   readonly #activities: Activities;
   readonly #fateNotices: FateNotices;
@@ -82,6 +85,8 @@ export class Classroom {
     this.code = code;
     this.stored = stored;
     this.#deps = deps;
+    const addressWatch = new AddressWatch(stored.wall, () => this.#joinUrls());
+    this.#addressWatch = addressWatch;
     const seated = (): readonly SeatedCluster[] => this.act.seated;
     const clusters = (): readonly Cluster[] => this.act.clusters;
 
@@ -122,7 +127,15 @@ export class Classroom {
       onResult: () => this.#screens.classChanged(),
     });
     const guide = new GuideQuestions({ questions, clusters, grader, clock, log });
-    const polls = new Polls({ questions, history, clusters, grader, guide, lesson: () => lessons.driver });
+    const polls = new Polls({
+      questions,
+      history,
+      clusters,
+      clock,
+      grader,
+      guide,
+      lesson: () => lessons.driver,
+    });
     const legacyLessons = new LegacyLessonAdapter(lessons, roster);
     this.#lessons = lessons;
     const goals = new Goals({ questions, history, clusters, grader, clock });
@@ -185,8 +198,8 @@ export class Classroom {
     this.studentSessions = new StudentSessions({
       act,
       history,
-      joinService,
       attendance,
+      addressWatch,
       screens,
       nodesMax: nodesMax.classroom,
     });
@@ -198,8 +211,20 @@ export class Classroom {
       canvas,
       round,
       roster: stored.roster,
+      participation: new Participation(history, clock),
     });
-    this.cues = new Cues({ stored, act, acts, joinService, nodesMax, activities, screenSessions, screens });
+    this.cues = new Cues({
+      stored,
+      act,
+      acts,
+      joinService,
+      attendance,
+      addressWatch,
+      nodesMax,
+      activities,
+      screenSessions,
+      screens,
+    });
     this.instructorActions = new InstructorActions({
       stored,
       act,
@@ -302,6 +327,7 @@ export class Classroom {
       isPodiumShown: this.screenSessions.isPodiumShown,
       waiting: () => this.#joinService.waiting,
       joinUrls: () => this.#joinUrls(),
+      addressChange: () => this.#addressWatch.change,
       isInstructorHere: () => this.#screenConnections.instructors > 0,
       owner: name === null ? null : { name, killable: this.#deps.killServer !== null },
     };

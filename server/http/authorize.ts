@@ -72,7 +72,7 @@ export async function authorize(
       throw await wrongProof(
         context,
         request,
-        'This link is incomplete, or its student or class was deleted.',
+        'This link is incomplete or was revoked, or its student or class was deleted.',
       );
     }
     default:

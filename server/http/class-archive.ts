@@ -2,11 +2,11 @@ import { Zip, ZipDeflate } from 'fflate';
 import { readIncrementally, type RecordingReadResult } from '../../shared/recording/read.ts';
 import type { ClassSummary } from '../../shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
-import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import { pastQuestions } from '../classrooms/views/past-questions.ts';
 import { sleep, type Clock } from '../base/clock.ts';
 import { recordingFault } from '../stores/recording-fault.ts';
-import type { ApiDeps } from './context.ts';
+import type { ApiContext } from './context.ts';
+import { datedGradebook } from './dated-gradebook.ts';
 
 /** Compressing this much takes a few milliseconds. Other classes are served in between. */
 const SLICE_BYTES = 128 * 1024;
@@ -19,7 +19,7 @@ type Content = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 
 /** A whole class as a ZIP file, produced as it is sent. It holds no secret or token. Throws StoreError. */
 export async function* classArchive(
-  { registry, clock }: ApiDeps,
+  { registry, clock, headers }: ApiContext,
   stored: StoredClassroom,
   summary: ClassSummary,
   recordings: readonly string[],
@@ -51,7 +51,7 @@ export async function* classArchive(
     'questions.json',
     asJson({ questions: pastQuestions(stored, { is: 'instructor', names: true }) }),
   );
-  yield* add('gradebook.json', asJson(gradebookOf(stored)));
+  yield* add('gradebook.json', asJson(await datedGradebook(stored, headers)));
   const faults = new Map<string, string>();
   const missing = new Set(acts.flatMap((act) => act.recordings));
   for (const id of recordings) {

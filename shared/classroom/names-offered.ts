@@ -75,3 +75,9 @@ export function offerName(random: number): string {
   const animal = ANIMALS[randomAt(random, 2) % ANIMALS.length] ?? 'Otter';
   return `${adjective} ${animal}`;
 }
+
+/** Strangers get the same offered name by chance, so it says nothing about who somebody is. */
+export function isOfferedName(name: string): boolean {
+  const [adjective = '', animal = ''] = name.split(' ');
+  return ADJECTIVES.includes(adjective) && ANIMALS.includes(animal);
+}

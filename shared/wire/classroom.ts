@@ -11,6 +11,7 @@ import type { SideStatus } from '../systems/system.ts';
 import { ActResult, RecordingId, Writes } from './act-result.ts';
 import { CANVAS_EVENT, CanvasCue } from './canvas.ts';
 import { CHALLENGE_CUES, CHALLENGE_PLOT_EVENT } from './challenge.ts';
+import { AcceptAddressCue, ADDRESS_CHANGE_EVENT } from './address-change.ts';
 import { MarkAnswersCue, UNMARKED_EVENT } from './marking.ts';
 import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
@@ -69,6 +70,7 @@ export const Cue = v.variant('kind', [
   SlideCue,
   WhatIfCue,
   MarkAnswersCue,
+  AcceptAddressCue,
   ...DECISION_CUES,
   ...MERGE_CUES,
   CanvasCue,
@@ -159,6 +161,7 @@ const CLASSROOM_EVENTS = {
     lesson: LESSON_EVENT,
     slide: SLIDE_EVENT,
     unmarked: UNMARKED_EVENT,
+    'address-change': ADDRESS_CHANGE_EVENT,
     deciding: DECIDING_EVENT,
     'extra-time': EXTRA_TIME_EVENT,
     'challenge-plot': CHALLENGE_PLOT_EVENT,

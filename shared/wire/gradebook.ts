@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { SetupIdSchema } from '../boards/setups.ts';
 import { Count } from './event.ts';
 
 const Mark = v.object({
@@ -10,6 +11,29 @@ const Mark = v.object({
 });
 export type Mark = v.InferOutput<typeof Mark>;
 
+/** A lesson or a round, however often it was given, or the instructor's own questions. */
+const ClassPart = v.object({
+  id: v.string(),
+  kind: v.picklist(['lesson', 'round', 'polls']),
+  /** A lesson has a title, a ready round a set-up, and free play a system and a workload. */
+  title: v.optional(v.string()),
+  setup: v.optional(SetupIdSchema),
+  system: v.optional(v.string()),
+  workload: v.optional(v.string()),
+  /** When students answered or played, in milliseconds since 1970. */
+  times: v.array(Count),
+  /** It has no marked question, so taking part counts as one answer. */
+  countsAsAnswer: v.optional(v.literal(true)),
+});
+export type ClassPart = v.InferOutput<typeof ClassPart>;
+
+/** What a gradebook covers; by default, everything. Times are milliseconds since 1970, and `until` is excluded. */
+export type GradebookScope = {
+  readonly from?: number | undefined;
+  readonly until?: number | undefined;
+  readonly parts?: readonly string[] | undefined;
+};
+
 /** Each student's marks, as `GET /api/classrooms/CODE/gradebook` returns them to the instructor. */
 export const Gradebook = v.object({
   /** The questions that were graded. */
@@ -18,13 +42,15 @@ export const Gradebook = v.object({
       number: Count,
       /** A title; null for a poll. */
       lesson: v.nullable(v.string()),
+      part: v.optional(v.string()),
       text: v.string(),
       /** It was graded again in a later attempt, whose column has each student's mark that counts. */
       isSuperseded: v.optional(v.literal(true)),
     }),
   ),
-  /** The instructor's own questions that were answered but not graded. */
+  /** The questions outside lessons that were answered but not graded. */
   polls: v.optional(v.array(v.object({ number: Count, text: v.string() }))),
+  parts: v.optional(v.array(ClassPart)),
   students: v.array(
     v.object({
       name: v.string(),
@@ -33,6 +59,10 @@ export const Gradebook = v.object({
       marks: v.array(v.nullable(Mark)),
       /** The numbers of the polls and questions that they answered without getting a mark. */
       unmarked: v.optional(v.array(Count)),
+      /** The IDs of the parts in which they answered or played. */
+      tookPart: v.optional(v.array(v.string())),
+      /** They joined several times under this name, and not always with an ID. */
+      isCombinedByName: v.optional(v.literal(true)),
     }),
   ),
 });

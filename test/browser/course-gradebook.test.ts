@@ -78,12 +78,19 @@ test('a student’s ID takes their mark into the gradebook of a course site', as
     .getByRole('table', { name: /^Check this grade/ })
     .getByText('李四')
     .waitFor();
+  // Fixed bytes, because Node.js decodes these code pages differently from a browser.
+  const unmatched = page.getByRole('table', { name: /^In the file, but not matched/ });
+  await choose('western.csv', Buffer.from('Name,ID,CAP [5]\nO\x92Brien,7,\n\x8Aimon,8,\n', 'latin1'));
+  await expect.poll(() => page.getByLabel('Text encoding').inputValue()).toBe('windows-1252');
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await expect.poll(() => unmatched.innerText()).toMatch(/O’Brien.*Šimon/s);
+  await choose('korean.csv', Buffer.from('Name,ID,CAP [5]\n\xB1\xE8\x8C\x63,7,\n', 'latin1'));
+  await page.getByLabel('Text encoding').selectOption('euc-kr');
+  await page.getByLabel('Column to fill').selectOption({ index: 1 });
+  await unmatched.getByText('김똠').waitFor();
   await choose('grades.xls', exported(''));
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
-  await page
-    .getByRole('table', { name: /^In the file, but not matched/ })
-    .getByText('Park Cleo')
-    .waitFor();
+  await unmatched.getByText('Park Cleo').waitFor();
   await expectAccessible(page);
   const [download] = await Promise.all([
     page.waitForEvent('download'),

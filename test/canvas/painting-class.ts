@@ -18,7 +18,7 @@ export const groupOf = (student: Screen) => student.latest['class'].group;
 export class PaintingClass {
   #draws = 0;
 
-  private constructor(readonly room: VirtualClass) {}
+  constructor(readonly room: VirtualClass) {}
 
   /** Without `nodes`, the cluster is that of a ready set-up for the class. */
   static async open(system: string, students: number, nodes?: number, knobs = {}): Promise<PaintingClass> {

@@ -150,7 +150,10 @@ test.each([
   ['Ana', '7', 'Anatol', '7', ['Ana', 'Anatol']],
   ['Ada', '-', 'Ada 2', '-', ['Ada', 'Ada 2']],
 ])('in the class’s own gradebook, %s (%s) and %s (%s) have the rows %j', (one, id, other, otherId, names) => {
-  const rows = combineRows([student(one, id, '11..'), student(other, otherId, '..11')]);
+  const rows = combineRows([
+    { name: one, studentId: id, marks: [] },
+    { name: other, studentId: otherId, marks: [] },
+  ]);
   expect(rows.map(({ name }) => name)).toEqual(names);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
 import { filledFile, planFill } from '../../client/src/features/results/course-gradebook/fill.ts';
+import { withoutColumns } from '../support/course-gradebook.ts';
 
 /** Ada has three of four right. Where the file states no maximum, the teacher enters 10. */
 function fill(bytes: Buffer, studentId = '700101') {
@@ -13,7 +14,6 @@ function fill(bytes: Buffer, studentId = '700101') {
     { questions, students: [{ name: 'Ada', studentId, marks }] },
     {
       column: index,
-      lesson: null,
       counts: 'right',
       maximum: maximum ?? 10,
       matchesNames: false,
@@ -136,14 +136,29 @@ Ejemplo, Ada;501;700101;A;;«|7,5»;`,
   ['a spreadsheet with vertical bars', null, 'Student name|ID|Degree|CAP|Total\nAda|700101|BSc|«|7.5»|'],
 ];
 
+/** The columns of other items, totals and notes, by the start of an export's name. */
+const OTHER_GRADES = Object.entries({
+  'Blackboard in Spanish': [6],
+  'Blackboard in French': [3],
+  'Blackboard with other displays': [1, 2, 3],
+  'Moodle with': [5],
+  'Moodle in German': [3, 5, 6, 7],
+  'Moodle in Spanish': [5],
+  'Moodle in a language': [3],
+  'Brightspace with': [2, 4, 5, 6, 7],
+  'Brightspace in French': [1, 3],
+  'Canvas in Spanish': [4, 6],
+});
+
 const before = (template: string): string => template.replace(/«(.*?)\|(.*?)»/gs, '$1');
 const after = (template: string): string => template.replace(/«(.*?)\|(.*?)»/gs, '$2');
 
 test.each(EXPORTS)('%s offers one column, whose maximum is %s', (site, maximum, template) => {
+  const expected = withoutColumns(after(template), OTHER_GRADES.find(([name]) => site.startsWith(name))?.[1]);
   for (const encoding of ['utf8', 'utf16le'] as const) {
     const { course, bytes } = fill(Buffer.from(`\uFEFF${before(template)}`, encoding));
     expect(course.columns.map((column) => column.maximum)).toEqual([maximum]);
-    expect(bytes.toString(/Canvas|Moodle/.test(site) ? 'utf8' : encoding)).toBe(`\uFEFF${after(template)}`);
+    expect(bytes.toString(/Canvas|Moodle/.test(site) ? 'utf8' : encoding)).toBe(`\uFEFF${expected}`);
   }
 });
 

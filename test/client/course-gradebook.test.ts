@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
 import type { FillOptions } from '../../client/src/features/results/course-gradebook/fill.ts';
 import type { Gradebook } from '../../shared/wire/gradebook.ts';
-import { fill, student } from '../support/course-gradebook.ts';
+import { fill, student, withoutColumns } from '../support/course-gradebook.ts';
 import { sweepSize } from '../support/sweep.ts';
 
 /** `«before|after»` marks the cells that filling changes. */
@@ -74,6 +74,15 @@ ben,Ben Neil,Lecture,L1,«|2»
 #0012347,#cleo,Park,Cleo,,,#
 `,
 };
+/** The columns of other assignments and of totals. */
+const OTHER_GRADES = {
+  Canvas: [5, 7],
+  'Canvas with semicolons': [5, 7],
+  'Canvas with its columns reordered': [5, 7],
+  Moodle: [7],
+  Blackboard: [4],
+  Brightspace: [5],
+};
 const SAVED_AS: Record<string, (text: string) => Buffer> = {
   'UTF-8': (text) => Buffer.from(text),
   'UTF-8 with a byte order mark and CRLF': (text) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`),
@@ -85,7 +94,8 @@ const SAVED_AS: Record<string, (text: string) => Buffer> = {
 describe.each(Object.entries(EXPORTS))('an export from %s', (site, template) => {
   // A course site would import the absent student's row too.
   const isImported = !/spreadsheet|Google/.test(site);
-  const expected = after(isImported ? template.replace(/\n.*(?:Cleo|Test).*/, '') : template);
+  const rows = after(isImported ? template.replace(/\n.*(?:Cleo|Test).*/, '') : template);
+  const expected = withoutColumns(rows, OTHER_GRADES[site]);
 
   test.each(Object.entries(SAVED_AS))('changes only in the chosen column, in %s', (encoding, save) => {
     const { bytes, onlyInClass, onlyInFile, course } = fill(save(before(template)), CLASS);
@@ -97,6 +107,23 @@ describe.each(Object.entries(EXPORTS))('an export from %s', (site, template) => 
     expect(course.students[0]?.name).toContain('Fernández');
   });
 });
+
+test.each(['', 'sep=\t\r\n'])(
+  'Canvas gets commas for tabs, and neither notes nor other assignments, after %j',
+  (preamble) => {
+    const rows = [
+      'Student\tID\tSIS User ID\tSection\tNotes\tEssay (11)\tCAP (12)',
+      '    Points Possible\t\t\t\t\t20,00\t10,00',
+      'Fernández, María\t501\t0012345\t"A, ""late"""\tCall her\t\t',
+    ];
+    const { bytes } = fill(Buffer.from(`\uFEFF${preamble}${rows.join('\r\n')}`, 'utf16le'), CLASS);
+    expect(bytes.toString().split('\r\n')).toEqual([
+      '\uFEFFStudent,ID,SIS User ID,Section,CAP (12)',
+      '    Points Possible,,,,"10,00"',
+      '"Fernández, María",501,0012345,"A, ""late""","7,5"',
+    ]);
+  },
+);
 
 test('calculated columns and personal details are not offered for filling', () => {
   const { Canvas, Moodle, Blackboard, Brightspace } = EXPORTS;
@@ -356,10 +383,9 @@ test('existing grades are replaced only on request, and an excused student’s n
   expectFilled('Ana,1,,Excused\nBen,2,,Exempt', students, { replacesGrades: true });
 });
 
-test('points can be for one lesson or for taking part, and use the file’s decimal mark', () => {
+test('points can be for any answer, and use the file’s decimal mark', () => {
   const students = [student('Ana', '1', '110.')];
-  expectFilled('Ana,1,,«|4»', students, { lesson: 'One' });
-  expectFilled('Ana,1,,«|2»', students, { lesson: 'Two', counts: 'answered' });
+  expectFilled('Ana,1,,«|3»', students, { counts: 'answered' });
   expectFilled('Ana,1,,«|"0,5"»\nBen,2,,"0,75"', students, { maximum: 1 });
 });
 

@@ -125,24 +125,26 @@ describe('the reveal', () => {
 });
 
 describe('a phone', () => {
-  test('sends a design once it is complete, and the latest one last on a slow connection', async () => {
+  test('sends the first choice at once, and the latest ones last on a slow connection', async () => {
     const replies = [];
     const send = vi.fn((_request: object) => new Promise<null>((resolve) => replies.push(resolve)));
-    render(DesignScreen, { design: null, send });
+    render(DesignScreen, { stored: {}, send });
     const tap = (name: RegExp) => fireEvent.click(screen.getByRole('button', { name }));
     for (const name of [/old price/, /appear late/, /sold twice/]) await tap(name);
-    expect(send).not.toHaveBeenCalled();
+    expect(screen.getByRole('status').textContent).toContain('1 more feature');
     for (const name of [/spent twice/, /cannot reserve/, /cannot pay/]) await tap(name);
     replies[0](null);
     await tick();
-    expect(send.mock.calls.flat()).toEqual([ALL_AP, MIXED].map((design) => ({ kind: 'design', design })));
+    expect(send.mock.calls.flat()).toEqual(
+      [{ price: 'ap' }, MIXED].map((draft) => ({ kind: 'draft', draft })),
+    );
     expect(screen.getByRole('status').textContent).toContain('Sending');
     replies[1](null);
     await screen.findByText(/Your design is in/);
   });
 
   test('shows the stored design after a reload', () => {
-    render(DesignScreen, { design: MIXED, send: vi.fn() });
+    render(DesignScreen, { stored: MIXED, send: vi.fn() });
     expect(
       screen.getAllByRole('button', { pressed: true }).map((one) => one.textContent.slice(0, 2)),
     ).toEqual(['AP', 'AP', 'CP', 'CP']);

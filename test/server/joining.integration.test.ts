@@ -32,8 +32,12 @@ function presenceOf(app: TestApp['app'], node: string): string | undefined {
   return app.registry.classrooms[0]?.act.first.cluster.sequencer.simulation.class.seats[node]?.is;
 }
 
-async function taken(line: BrowserLine, ref: string): Promise<{ token: string; node: string; name: string }> {
-  const answer = await line.request('join', { ref, name: 'Ana' });
+async function taken(
+  line: BrowserLine,
+  ref: string,
+  name = 'Ana',
+): Promise<{ token: string; node: string; name: string }> {
+  const answer = await line.request('join', { ref, name });
   if (!answer.ok) throw new Error(answer.message);
   return answer;
 }
@@ -130,7 +134,7 @@ describe('a seat that its browser has confirmed', () => {
     back.close();
     await until('she is away', () => presenceOf(app, ana.node) === 'away');
     const cut = await connectStudent(url, room.code);
-    const other = await taken(cut, newRef());
+    const other = await taken(cut, newRef(), 'Ben');
     cut.close();
     await until('the unconfirmed one is given up', () => !students().includes(other.node));
     expect(students()).toEqual([ana.node]);

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { Gradebook } from '../../shared/wire/gradebook.ts';
+import { request } from '../support/api.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 
@@ -79,8 +80,8 @@ test('the instructor erases a student who is seated, has left, or was in a class
   const [ana, ben] = students;
   await ben.line.request('leave', { keepMarks: true });
   const erase = async (origin: string, person: string, proof = room.secret): Promise<number> => {
-    const request = { method: 'DELETE', headers: { Authorization: `Bearer ${proof}` } };
-    return (await fetch(`${origin}/api/classrooms/${room.code}/students?person=${person}`, request)).status;
+    const options = { method: 'DELETE', headers: { Authorization: `Bearer ${proof}` } };
+    return (await fetch(`${origin}/api/classrooms/${room.code}/students?person=${person}`, options)).status;
   };
   expect([await erase(url, 'p2', ana.token), await erase(url, '')]).toEqual([403, 400]);
   expect(await idsIn(url, room)).toHaveLength(3);
@@ -92,4 +93,21 @@ test('the instructor erases a student who is seated, has left, or was in a class
 
   expect(await erase((await startApp({ folder })).url, 'p3')).toBe(204);
   expect(filesWith(folder, 'old-id')).toEqual([]);
+});
+
+test('the gradebook covers the times and parts that are asked for', async () => {
+  const { url } = await startApp();
+  const room = await openClass(url, { nodes: 3, system: 'last-write-wins' });
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const question = { text: 'Coffee?', choices: [{ text: 'Yes' }, { text: 'No' }] };
+  await teacher.request('cue', { ref: newRef(), cue: { kind: 'ask', question } });
+  await (await join(url, room.code, 'Ana')).line.request('answer', { question: 1, choice: 0 });
+  const read = (query: string) =>
+    request(url, `GET /api/classrooms/${room.code}/gradebook?${query}`, room.secret);
+  const [time] = (await read('')).body.parts[0].times;
+  const inTokyo = new Date(time + 9 * 3600_000).toISOString().replace('Z', '+09:00');
+  const queries = [`from=${inTokyo}`, `until=${inTokyo}`, 'part=other&part=polls', 'part=other'];
+  const replies = await Promise.all(queries.map(read));
+  expect(replies.map(({ body }) => body.students[0].unmarked)).toEqual([[1], undefined, [1], undefined]);
+  expect((await read('from=2027-01-11')).status).toBe(400);
 });

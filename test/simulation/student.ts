@@ -93,7 +93,7 @@ export class Student extends Person {
 
   async #changeIdentity(number: number): Promise<void> {
     if (number % 2 === 0) await this.request('rename', { name: `Name ${number}` });
-    else await this.request('identify', { studentId: `s${number}` });
+    else await this.request('identify', { studentId: `${this.name}-${number}` });
   }
 
   operate(): Promise<Answer | null> {

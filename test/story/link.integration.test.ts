@@ -116,3 +116,19 @@ test('a seat token tells its class’s name and date', async () => {
   const { body } = await request(url, `GET /api/classrooms/${room.code}/own-class`, ada.token);
   expect(body).toEqual({ id: room.id, name: 'Week 3', opened, isOver: false, studentName: 'Ada' });
 });
+
+test('a revoked link never works again, and its student can get a new one', async () => {
+  const { url, room, ada, ben, keyOf, open, stop, folder } = await classWithAnswers();
+  const revoke = (key: string) => request(url, `DELETE /api/classes/${room.id}/linked-story`, key);
+  const [first, bens] = [await keyOf(ada.token), await keyOf(ben.token)];
+  expect([(await revoke(first)).status, (await revoke(first)).status]).toEqual([204, 403]);
+  expect((await open(bens)).status).toBe(200);
+  await ben.line.request('leave', { keepMarks: true });
+  expect((await revoke(bens)).status).toBe(204);
+  await stop();
+
+  const restarted = (await startApp({ folder })).url;
+  const second = await keyOf(ada.token, restarted);
+  const opened = await Promise.all([first, bens, second].map((key) => open(key, restarted)));
+  expect(opened.map(({ status }) => status)).toEqual([403, 403, 200]);
+});

@@ -29,7 +29,6 @@ export function fill(
   const { index, maximum } = course.columns.find(({ title }) => title.includes('CAP'))!;
   const options: FillOptions = {
     column: index,
-    lesson: null,
     counts: 'right',
     maximum: maximum ?? 10,
     matchesNames: false,
@@ -44,6 +43,18 @@ export function fill(
     onlyInClass: plan.onlyInClass.map(({ student: { name }, reason }) => `${name}: ${reason}`),
     onlyInFile: plan.onlyInFile.map(({ name }) => name),
   };
+}
+
+/** A table without some of its columns. */
+export function withoutColumns(text: string, columns: readonly number[] = []): string {
+  const delimiter = ['\t', ';', ',', ':'].find((one) => text.split('\n')[0].includes(one));
+  const cell = new RegExp(`(?<=^|${delimiter})(?:"(?:[^"]|"")*"|[^${delimiter}]*)`, 'g');
+  const edit = (row: string) =>
+    row
+      .match(cell)
+      .filter((_, index) => !columns.includes(index))
+      .join(delimiter);
+  return columns.length === 0 ? text : text.replace(/(?:"[^"]*"|[^"\n])+/g, edit);
 }
 
 const encoders = new Map<string, Map<string, number[]>>();

@@ -6,20 +6,6 @@ import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 const HOUR = 3600_000;
 const LESSON = '01-who-may-write';
 
-/** Restarts the server some hours later. Only the teacher and the wall reconnect. */
-async function later(room: VirtualClass, hours: number): Promise<void> {
-  for (const student of room.students) student.disconnect();
-  room.hoursLater += hours;
-  await room.restart('stop');
-  await room.pass(500);
-}
-
-async function comeBack(room: VirtualClass, student: Screen): Promise<void> {
-  expect(await room.settle(room.classroom.studentSessions.ensureSeat(student.person))).toBe(true);
-  student.connect(room.classroom);
-  await room.pass(500);
-}
-
 const takenNodes = ({ classroom }: VirtualClass): number =>
   classroom.act.clusters
     .flatMap(({ sequencer }) => Object.values(sequencer.simulation.class.seats))
@@ -38,10 +24,10 @@ test('next week, only those who come take seats and are counted, and everyone ke
   expect(marks.students[2].marks[0]).not.toBeNull();
   const place = placeOf(room, ben);
 
-  await later(room, 7 * 24);
+  await room.later(7 * 24);
   expect(takenNodes(room)).toBe(0);
-  await comeBack(room, ben);
-  await comeBack(room, ana);
+  await room.comeBack(ben);
+  await room.comeBack(ana);
   expect(placeOf(room, ben)).toEqual(place);
 
   await room.give(LESSON);
@@ -51,7 +37,7 @@ test('next week, only those who come take seats and are counted, and everyone ke
   await room.pass(500);
   expect(room.wall.question.answered).toEqual({ count: 1, of: 2 });
 
-  await comeBack(room, cleo);
+  await room.comeBack(cleo);
   expect(await room.vote(cleo, 0)).toEqual({ ok: true });
   await room.pass(500);
   expect(room.wall.question.answered).toEqual({ count: 2, of: 3 });
@@ -70,12 +56,12 @@ test('the students of an ended cluster keep their marks through a restart, and m
   const end = room.teacher.send('command', { ref: newRef(), command: { kind: 'end' } });
   expect(await room.settle(end)).toMatchObject({ ok: true });
 
-  await later(room, 0);
+  await room.later(0);
   const { act, stored } = room.classroom;
   expect(act.find(ended.id)).toBeNull();
   expect(stored.roster.size).toBe(12 - stranded.length);
   expect(gradebookOf(stored)).toEqual(marks);
-  for (const student of stranded) await comeBack(room, student);
+  for (const student of stranded) await room.comeBack(student);
   expect(room.students.filter(({ person }) => act.seatOf(person) !== null)).toHaveLength(12);
   expect(gradebookOf(stored)).toEqual(marks);
   expect(room.errors).toEqual([]);
@@ -88,9 +74,9 @@ test('a student who has moved keeps the grade of the cluster in which they answe
 
 test('a phone that sleeps through a lecture keeps its seat, until the class has gone on for hours without it', async () => {
   const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 3 } }, 2);
-  await later(room, 2);
+  await room.later(2);
   expect(takenNodes(room)).toBe(2);
-  await comeBack(room, room.students[0]);
+  await room.comeBack(room.students[0]);
   room.students[0].disconnect();
   room.teacher.disconnect();
   room.wall.disconnect();
@@ -104,7 +90,7 @@ test('a phone that sleeps through a lecture keeps its seat, until the class has 
 test('a returning student gets in although the class is full and locked, once for two connections', async () => {
   const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
   const [ana] = room.students;
-  await later(room, 24);
+  await room.later(24);
   await room.join();
   await room.join();
   await room.settle(
@@ -124,11 +110,11 @@ test('a crash while a student is being seated again does not cost them their pla
   const room = await VirtualClass.open({ form: { system: 'single-copy', nodes: 2 } }, 1);
   const [ana] = room.students;
   const place = placeOf(room, ana);
-  await later(room, 24);
+  await room.later(24);
   // The classroom file has the seat, and the recording does not.
   await room.settle(room.classroom.stored.roster.seatAgain(ana.person, place, room.clock.wall()));
   await room.restart('kill');
   await room.pass(500);
-  await comeBack(room, ana);
+  await room.comeBack(ana);
   expect([placeOf(room, ana), takenNodes(room)]).toEqual([place, 1]);
 });

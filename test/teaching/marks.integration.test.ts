@@ -8,6 +8,7 @@ import { newRef, Screen, VirtualClass } from './virtual-class.ts';
 
 /** Choices of the example lesson's prediction and of its closing question. */
 const [WRONG, RIGHT, APPLY_RIGHT] = [0, 1, 0];
+const LESSON = `lesson ${STAGED.id} ${STAGED.words.title}`;
 
 async function join(room: VirtualClass, name: string, studentId: string, confirms = true): Promise<Screen> {
   const student = new Screen('student').connect(room.classroom);
@@ -32,10 +33,10 @@ const rowsOf = (room: VirtualClass): string[] =>
       `${name} ${marks.map((mark) => (mark === null ? '.' : Number(mark.final))).join('')}`,
   );
 
-function scoreFor(room: VirtualClass, id: string, scoring: Partial<Scoring> = {}) {
-  const gradebook = gradebookOf(room.classroom.stored);
+function scoreFor(room: VirtualClass, id: string, scoring: Partial<Scoring> = {}, parts?: string[]) {
+  const gradebook = gradebookOf(room.classroom.stored, { parts });
   const rows = gradebook.students.filter(({ studentId }) => studentId === id);
-  const { share, hasConflict } = scoreOf(gradebook, rows, { lesson: null, counts: 'right', ...scoring });
+  const { share, hasConflict } = scoreOf(gradebook, rows, { counts: 'right', ...scoring });
   return hasConflict ? 'conflict' : share;
 }
 
@@ -101,7 +102,7 @@ describe('when a seat goes', () => {
     await room.playTo('result');
     expect(room.wall.slide.content.votes.at(-1)).toMatchObject({ voters: 1 });
     expect(gradebookOf(room.classroom.stored).students).toEqual([
-      { name: 'Ada', studentId: 'ada', marks: [{ first: true, final: true }] },
+      { name: 'Ada', studentId: 'ada', marks: [{ first: true, final: true }], tookPart: [LESSON] },
     ]);
   });
 
@@ -238,9 +239,10 @@ test('a poll that somebody answered counts only under “Any answer”, for the 
   await room.cue({ kind: 'ask', question: POLL });
   await room.vote(ben, 1);
   await room.cue({ kind: 'reveal' });
-  const scores = (scoring: Partial<Scoring>) => ['ada', 'ben'].map((id) => scoreFor(room, id, scoring));
+  const scores = (scoring: Partial<Scoring>, parts?: string[]) =>
+    ['ada', 'ben'].map((id) => scoreFor(room, id, scoring, parts));
   expect(scores({})).toEqual([1, 0]);
   expect(scores({ counts: 'answered' })).toEqual([0.5, 0.5]);
-  expect(scores({ counts: 'answered', lesson: STAGED.words.title })).toEqual([1, 0]);
+  expect(scores({ counts: 'answered' }, [LESSON])).toEqual([1, 0]);
   expect(room.teacher.latest['unmarked'].questions).toEqual([]);
 });

@@ -25,6 +25,7 @@ const VIEWS = [
   'moves',
   'deciding',
   'unmarked',
+  'address-change',
   'language',
   'merge',
   'merging',
@@ -154,6 +155,8 @@ export class VirtualClass {
   clock: FakeClock;
   /** Moves the date on, without running timers. */
   hoursLater = 0;
+  /** The address on the wall. */
+  origin = 'http://192.168.1.2:3000';
   classroom: Classroom;
   /** Called whenever `playTo` finds a slide over. */
   onSlideEnd: () => void = nothing;
@@ -178,17 +181,31 @@ export class VirtualClass {
     return room;
   }
 
-  async join(): Promise<Screen> {
+  async join(name = `Student ${this.students.length + 1}`, studentId?: string): Promise<Screen> {
     const student = new Screen('student').connect(this.classroom);
     student.obeys = true;
-    const answer = await this.settle(
-      student.send('join', { ref: newRef(), name: `Student ${this.students.length + 1}` }),
-    );
+    const answer = await this.settle(student.send('join', { ref: newRef(), name, studentId }));
     if (!answer.ok) throw new Error(answer.message);
     student.token = answer.token;
     await student.send('confirm', {});
     this.students.push(student);
     return student;
+  }
+
+  /** Connects a browser that has its token, as the handshake does. */
+  async comeBack(student: Screen): Promise<void> {
+    const isSeated = await this.settle(this.classroom.studentSessions.ensureSeat(student.person));
+    if (!isSeated) throw new Error(`${student.person} has no seat`);
+    student.connect(this.classroom);
+    await this.pass(500);
+  }
+
+  /** Restarts the server some hours later. Only the teacher and the wall reconnect. */
+  async later(hours: number): Promise<void> {
+    for (const student of this.students) student.disconnect();
+    this.hoursLater += hours;
+    await this.restart('stop');
+    await this.pass(500);
   }
 
   at(node: string, cluster = 1): Screen {
@@ -307,7 +324,7 @@ export class VirtualClass {
       killServer: null,
       gauge: { appended: nothing, synced: nothing, recorded: nothing, disagreed: nothing, resumed: nothing },
       settings: { awayAfterMs: 5000, lossAfterMs: 5000, unconfirmedAfterMs: 30_000, idleAfterMs: 60_000 },
-      joinUrls: (code) => [`http://192.168.1.2:3000/j/${code}`],
+      joinUrls: (code) => [`${this.origin}/j/${code}`],
       serverName: () => null,
     };
     this.#registry = new Registry(this.#store, deps, { roomsMax: 10, unloadAfterMs: 600_000 }, null);

@@ -43,6 +43,7 @@ export class ClassroomState {
   /** Who has been given extra time, and who could be. Only consoles are told. */
   extraTime: ServerPayload<'extra-time'>['students'] = $state.raw([]);
   /** Answered questions that have no marks yet. Only consoles are told. */
+  addressChange: ServerPayload<'address-change'>['change'] = $state.raw(null);
   unmarked: ServerPayload<'unmarked'>['questions'] = $state.raw([]);
   #deciding: ServerPayload<'deciding'> | null = $state.raw(null);
   /** Sent to consoles only; null unless this act has decisions by hand. */
@@ -123,6 +124,7 @@ export class ClassroomState {
       }),
       connection.on('language', ({ language }) => (this.language = language)),
       connection.on('extra-time', ({ students }) => (this.extraTime = students)),
+      connection.on('address-change', ({ change }) => (this.addressChange = change)),
       connection.on('unmarked', ({ questions }) => (this.unmarked = questions)),
       connection.on('deciding', (deciding) => (this.#deciding = deciding)),
       connection.on('challenge-plot', ({ plot }) => (this.challengePlot = plot)),

@@ -1,4 +1,4 @@
-import { Gradebook } from '../../../shared/wire/gradebook.ts';
+import { Gradebook, type GradebookScope } from '../../../shared/wire/gradebook.ts';
 import { PastQuestions, type PastQuestion } from '../../../shared/wire/past-question.ts';
 import { fetchJson } from './http.ts';
 
@@ -17,7 +17,11 @@ export async function fetchQuestions(
 }
 
 /** Throws HttpError. */
-export function fetchGradebook(code: string, secret: string): Promise<Gradebook> {
+export function fetchGradebook(code: string, secret: string, scope: GradebookScope = {}): Promise<Gradebook> {
+  const query = new URLSearchParams(scope.parts?.map((part) => ['part', part]));
+  for (const limit of ['from', 'until'] as const)
+    if (scope[limit] !== undefined) query.set(limit, new Date(scope[limit]).toISOString());
+  const search = query.toString() === '' ? '' : `?${query.toString()}`;
   const request = { headers: { Authorization: `Bearer ${secret}` } };
-  return fetchJson(`/api/classrooms/${encodeURIComponent(code)}/gradebook`, Gradebook, request);
+  return fetchJson(`/api/classrooms/${encodeURIComponent(code)}/gradebook${search}`, Gradebook, request);
 }

@@ -7,6 +7,8 @@ import { Cancelled, QueueFull } from '../../jobs/errors.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { CueOf } from '../activities/activity.ts';
 import type { Acts } from '../acts/acts.ts';
+import type { AddressWatch } from '../acts/address-watch.ts';
+import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { JoinService } from '../acts/join-service.ts';
 import { regroupedForm } from '../setup/regroup.ts';
@@ -27,6 +29,8 @@ export interface CuesDeps {
   readonly act: CurrentAct;
   readonly acts: Acts;
   readonly joinService: Pick<JoinService, 'waiting'>;
+  readonly attendance: Attendance;
+  readonly addressWatch: AddressWatch;
   readonly nodesMax: NodeLimits;
   readonly activities: Activities;
   readonly screenSessions: ScreenSessions;
@@ -85,6 +89,10 @@ export class Cues {
         if (!stored.roster.has(cue.person))
           return refusal('refused', 'person: this student has left the class', 'student-left');
         await stored.roster.setExtraTime(cue.person, cue.isGiven);
+        return { ok: true };
+      case 'accept-address':
+        await this.#deps.attendance.releaseOffline();
+        await this.#deps.addressWatch.accept();
         return { ok: true };
       case 'skip-decisions':
         for (const { decisions } of act.clusters) decisions?.skip();

@@ -3,6 +3,7 @@ import { isLessonRef } from '../../../shared/teaching/progress/cluster-progress.
 import type { ClientPayload } from '../../../shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
+import type { Participation } from '../acts/participation.ts';
 import { cleanStudentId } from '../state/names.ts';
 import type { Roster } from '../state/roster.ts';
 import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
@@ -21,6 +22,7 @@ export interface StudentActionsDeps {
   readonly canvas: ClassCanvas;
   readonly round: () => ActRound | null;
   readonly roster: Roster;
+  readonly participation: Participation;
 }
 
 /** What a seated student can do. */
@@ -40,7 +42,7 @@ export class StudentActions {
     const refused =
       this.#deps.round()?.refuseOperate(request) ?? this.#deps.canvas.refuseRequest(ref, request);
     if (refused !== null) return Promise.resolve(refused);
-    return this.#publishAfter(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
+    return this.#takePart(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
   }
 
   async decide(seat: Seat, ref: string, decision: string, option: string): Promise<RequestResult<object>> {
@@ -68,16 +70,13 @@ export class StudentActions {
   }
 
   paint(seat: Seat, stroke: ClientPayload<'paint'>): Promise<RequestResult<object>> {
-    return this.#publishAfter(
-      seat,
-      this.#deps.canvas.paint({ ...seat, cluster: seat.seated.cluster }, stroke),
-    );
+    return this.#takePart(seat, this.#deps.canvas.paint({ ...seat, cluster: seat.seated.cluster }, stroke));
   }
 
   async requestInRound(seat: Seat, payload: ClientPayload<'round-request'>): Promise<RequestResult<object>> {
     const round = this.#deps.round();
     if (round === null) return OTHER_ROUND;
-    const result = await this.#publishAfter(
+    const result = await this.#takePart(
       seat,
       round.request({ ...seat, cluster: seat.seated.cluster }, payload),
     );
@@ -107,13 +106,23 @@ export class StudentActions {
     { person }: Seat,
     studentId: string | undefined,
   ): Promise<RequestResult<{ studentId: string }>> {
-    const { roster } = this.#deps;
-    if (studentId !== undefined) await roster.setStudentId(person, cleanStudentId(studentId));
+    const { roster, sessions } = this.#deps;
+    if (studentId !== undefined) {
+      await roster.setStudentId(person, cleanStudentId(studentId));
+      // The new ID may show that another seat is theirs.
+      await sessions.ensureSeat(person);
+    }
     return { ok: true, studentId: roster.studentIdOf(person) ?? '' };
   }
 
   leave({ seated, person }: Seat, keepsMarks: boolean): Promise<RequestResult<object>> {
     return seated.clusterRoster.vacate(person, { keepsMarks }, null);
+  }
+
+  async #takePart<T extends { readonly ok: boolean }>(seat: Seat, change: Promise<T>): Promise<T> {
+    const result = await this.#publishAfter(seat, change);
+    if (result.ok) this.#deps.participation.note(seat.person, seat.seated.cluster.id);
+    return result;
   }
 
   /** Any action shows that the student is back. They get their new view before the acknowledgement. */

@@ -1,9 +1,10 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
+import type { AddressWatch } from '../acts/address-watch.ts';
 import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
-import type { Applicant, JoinService, Joined } from '../acts/join-service.ts';
+import type { Applicant, Joined } from '../acts/join-service.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
 import type { Screens } from '../views/screens.ts';
@@ -19,8 +20,8 @@ export type Seat = {
 export interface StudentSessionsDeps {
   readonly act: CurrentAct;
   readonly history: ActHistory;
-  readonly joinService: JoinService;
   readonly attendance: Attendance;
+  readonly addressWatch: AddressWatch;
   readonly screens: Screens;
   /** The server's limit for all clusters of an act together. */
   readonly nodesMax: number;
@@ -43,11 +44,12 @@ export class StudentSessions {
 
   /** Seats a new student. Throws StoreError. */
   async join(connection: Connection, ref: string, applicant: Applicant): Promise<Joined> {
-    const { act, joinService } = this.#deps;
+    const { act, attendance, addressWatch } = this.#deps;
     act.wake();
-    const joined = await joinService.join(connection, ref, applicant);
+    const joined = await attendance.join(connection, ref, applicant);
     const seat = joined.ok ? this.seatOf(joined.person, connection) : null;
     if (seat === null) return joined;
+    addressWatch.noteUse();
     this.publish(seat);
     seat.seated.cluster.showing.greet(seat.node, connection);
     return joined;
@@ -72,9 +74,10 @@ export class StudentSessions {
 
   /** `person`: null for a browser that has not joined. */
   detach(connection: Connection, person: PersonId | null): void {
-    const { act, screens } = this.#deps;
+    const { act, attendance, screens } = this.#deps;
     const seated = (person === null ? null : act.seatOf(person))?.seated ?? act.first;
     seated.detach(connection, person);
+    if (person !== null) attendance.depart(person);
     screens.clusterChanged(seated);
   }
 

@@ -173,12 +173,14 @@ export class Acts {
       ...this.#settings(lesson !== null),
       ...commands,
     ]);
+    const [played] = headers.map(({ system, workload }) => ({ system, workload }));
     await this.#orRemove(opened, () =>
       history.start(
         {
           clusters: headers.map(({ id }) => id),
           overflow,
           ref,
+          played,
           ...(setup && { setup }),
           ...(opensIn && { opensIn }),
         },

@@ -54,10 +54,10 @@ export class JoinService {
   }
 
   /** Gives a student a seat. A retry with the same request ID, after a lost reply, gets the same seat. */
-  join(connection: Connection, ref: string, asked: Applicant): Promise<Joined> {
+  join(connection: Connection, ref: string, wanted: Identity): Promise<Joined> {
     return this.#inTurn(ref, () => {
       const own = this.#findJoin(ref);
-      return own === null ? this.#seat(connection, ref, asked) : this.#seatAgain(own, connection);
+      return own === null ? this.#seat(connection, ref, wanted) : this.#seatAgain(own, connection);
     });
   }
 
@@ -107,7 +107,7 @@ export class JoinService {
     }
   }
 
-  async #seat(connection: Connection, ref: string, asked: Applicant): Promise<Joined> {
+  async #seat(connection: Connection, ref: string, wanted: Identity): Promise<Joined> {
     for (;;) {
       this.#queued++;
       while (this.#acts.isChanging) await this.#acts.settled();
@@ -116,7 +116,6 @@ export class JoinService {
       if (going.length === 0) return refusal('ended', 'the classroom has ended');
       const open = going.filter(({ cluster }) => !cluster.sequencer.simulation.class.locked);
       if (open.length === 0) return refusal('locked', 'the classroom is locked');
-      const wanted = identityOf(asked);
       if (isReserved(wanted.name))
         return refusal(
           'refused',
@@ -210,7 +209,7 @@ export class JoinService {
 }
 
 /** A name is shortened, so an email address that was typed as one is also kept whole, as the student ID. */
-function identityOf({ name, studentId = '' }: Applicant): Identity {
+export function identityOf({ name, studentId = '' }: Applicant): Identity {
   const cleaned = cleanName(name ?? '');
   const address = /^[^\s@]+@[^\s@.]+\.[^\s@]+$/.exec(name?.trim() ?? '')?.[0] ?? '';
   return {

@@ -23,7 +23,11 @@ export async function startClass(
   code: string,
   { overflow, lesson, setup, commands }: ClassOptions = {},
 ): Promise<{ stored: StoredClassroom; opened: ResumedRecording; secret: string }> {
-  const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson, setup);
+  const played = { system: header.system, workload: header.workload };
+  const { stored, secret } = StoredClassroom.create(store, header.id, code, overflow, lesson, {
+    setup,
+    played,
+  });
   const opened = await createRecording(store, header, commands);
   try {
     await stored.save();

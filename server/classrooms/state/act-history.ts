@@ -8,6 +8,7 @@ import type { ActResult } from '../../../shared/wire/act-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { Act, ActLesson, ClassroomState, NodeAddress, Student } from './classroom-state.ts';
+import { presenceIn } from './presence.ts';
 import type { StoredResult } from './stored-result.ts';
 
 /** The acts of one classroom. */
@@ -58,7 +59,7 @@ export class ActHistory {
    * waits for its outcome stays on the screens, unless a lesson begins.
    */
   start(
-    act: Pick<Act, 'clusters' | 'overflow' | 'ref' | 'setup' | 'opensIn'>,
+    act: Pick<Act, 'clusters' | 'overflow' | 'ref' | 'setup' | 'opensIn' | 'played'>,
     places: ReadonlyMap<PersonId, NodeAddress>,
     lesson: Lesson | null,
   ): Promise<void> {
@@ -69,13 +70,12 @@ export class ActHistory {
         if (place === undefined) return student.absent === true ? [[person, student]] : [];
         return [[person, { ...student, places: [...student.places, place] }]];
       });
-      const isPresent = (person: PersonId): boolean => state.students.has(person);
       const shown = state.questions.asked[state.questions.shown ?? -1];
       const stays = lesson === null && shown !== undefined && outlastsAct(shown);
       return {
         ...state,
         acts: [...withCaptions(state), { ...act, results: null, lesson: label }],
-        questions: showQuestion(state.questions, stays ? state.questions.shown : null, isPresent),
+        questions: showQuestion(state.questions, stays ? state.questions.shown : null, presenceIn(state)),
         lesson: position,
         students: new Map(students),
       };

@@ -5,6 +5,7 @@ import type { CellMerge } from '../../../shared/boards/canvas/merge/model.ts';
 import type { DropOutRecord, RoundRecord } from '../../../shared/boards/canvas/round-record.ts';
 import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
+import type { ClusterKind } from '../../../shared/round/ready-form.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { Questions } from '../../../shared/teaching/questions/asked-question.ts';
 import type { Captions } from '../../../shared/teaching/planning/captions.ts';
@@ -27,6 +28,8 @@ export type Student = {
   readonly ref: string | null;
   /** The key of the link to their story, if they have asked for one. */
   readonly storyKey?: string | undefined;
+  /** How many links to their story they have revoked. */
+  readonly revokedLinks?: number | undefined;
   /** How many questions had been asked when they joined, if any. Missing up to release 0.6.0. */
   readonly questionsBefore?: number | undefined;
   /** Where they have sat, act by act. The last is their seat now. */
@@ -65,6 +68,9 @@ export type ActLesson = {
   readonly position?: Pick<LessonPosition, 'lesson' | 'reached'>;
 };
 
+/** The students who took part in an act's rounds at one time. `at`: milliseconds since 1970. */
+export type RoundSitting = { readonly at: number; readonly people: PersonId[] };
+
 /** The clusters that are played at the same time. */
 export type Act = {
   readonly clusters: readonly string[];
@@ -78,6 +84,10 @@ export type Act = {
   readonly setup?: SetupId | undefined;
   /** The phase in which its canvas opens, if it only changed the groups of the act before. */
   readonly opensIn?: 'lobby' | 'warm-up' | undefined;
+  /** What its first cluster runs, which tells a repeated round from a new one. Missing up to release 0.7.0. */
+  readonly played?: ClusterKind | undefined;
+  /** Missing until somebody takes part in a round, and up to release 0.7.0. */
+  readonly sittings?: readonly RoundSitting[] | undefined;
   /** Its latest round on any board but the canvas. */
   readonly round?: BoardRound | undefined;
   /** Its latest merge. */
@@ -109,6 +119,8 @@ export type ClassroomState = {
   readonly namesShown: boolean;
   /** The address at which students join, if the instructor has chosen one. */
   readonly joinUrl: string | null;
+  /** The server's address when students joined. Missing up to release 0.7.0. */
+  readonly usedOrigin?: string;
   /** Of the wall and console, if the instructor has chosen one. */
   readonly language?: string;
   /** Time for a decision by hand, if the instructor has changed it; null for no limit. */

@@ -1,17 +1,21 @@
 import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomState, Student } from './classroom-state.ts';
+import { participantsOf } from './participants.ts';
 
 /** At the limit, further departures are not recorded, so joining over and over cannot push out anybody's marks. */
 export const FORMER_MAX = 10_000;
 
-/** Takes a student out of the class. Their name and ID are kept only if they took part in a question, or have a link to their story. */
+/** Takes a student out of the class. Their name and ID are kept only if they took part in a question or a round, or have a link to their story. */
 export function withdrawStudent(state: ClassroomState, person: PersonId): ClassroomState {
   const student = state.students.get(person);
   if (student === undefined) return state;
   const { asked } = state.questions;
   const { name, studentId, places, storyKey, questionsBefore } = student;
-  const isKept = storyKey !== undefined || asked.some((one) => tookPart(one, person, student));
+  const isKept =
+    storyKey !== undefined ||
+    asked.some((one) => tookPart(one, person, student)) ||
+    state.acts.flatMap(participantsOf).some(({ people }) => people.includes(person));
   if (state.former.size >= FORMER_MAX || !isKept) return eraseStudent(state, person);
   const record = {
     name,

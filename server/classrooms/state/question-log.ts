@@ -10,6 +10,7 @@ import {
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
+import { presenceIn } from './presence.ts';
 
 /** A vote in the write queue. `refused` is set when its batch is applied. */
 type QueuedVote = Vote & { refused: Refused | null };
@@ -76,7 +77,7 @@ function createBatch(index: number): VoteBatch {
 }
 
 function reduce(state: ClassroomState, event: QuestionEvent): ClassroomState | Refused {
-  const questions = applyQuestionEvent(state.questions, event, (person) => state.students.has(person));
+  const questions = applyQuestionEvent(state.questions, event, presenceIn(state));
   if ('refusal' in questions) return questions;
   return questions === state.questions ? state : { ...state, questions };
 }

@@ -1,17 +1,24 @@
+import type { Table } from '../../../shared/base/table.ts';
 import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
 import { uniqueName } from './names.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import { votesOfPresent } from '../../../shared/teaching/questions/question-events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
+import { LIKENESSES, likenessOf, type Identity, type Likeness } from './likeness.ts';
+import { participantsOf } from './participants.ts';
+import { presenceIn } from './presence.ts';
 
 /** How many browsers can be blocked. A class that needs more should be locked. */
 const BLOCKED_MAX = 1000;
 
-/** What a student says about themselves when they join. */
-export type Identity = Pick<Student, 'name' | 'studentId'>;
+export type { Identity };
+
+/** A present student whom an arriving one resembles. */
+export type Lookalike = { readonly person: PersonId; readonly likeness: Likeness };
 
 /** `blocks`: their browser cannot join again. */
 export type Departure = { readonly keepsMarks: boolean; readonly blocks?: boolean };
@@ -35,9 +42,10 @@ export class Roster {
 
   constructor(file: ClassroomFile) {
     this.#file = file;
-    const { students, former, questions } = file.state;
+    const { students, former, questions, acts } = file.state;
     const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
-    this.#count = [...students.keys(), ...former.keys(), ...voters].reduce(
+    const participants = acts.flatMap(participantsOf).flatMap(({ people }) => people);
+    this.#count = [...students.keys(), ...former.keys(), ...voters, ...participants].reduce(
       (max, id) => Math.max(max, numberOf(id)),
       0,
     );
@@ -69,6 +77,30 @@ export class Roster {
 
   has(person: PersonId): boolean {
     return this.#students.has(person);
+  }
+
+  isPresent(person: PersonId): boolean {
+    return presenceIn(this.#file.state)(person);
+  }
+
+  /** The entries of an open vote that count. */
+  votesOfPresent<T>(byPerson: Readonly<Table<T>>): Table<T> {
+    return votesOfPresent(byPerson, presenceIn(this.#file.state));
+  }
+
+  /** The present students who may be this one on another device, the likeliest first. */
+  lookalikesOf(identity: Identity): Lookalike[] {
+    const found: Lookalike[] = [];
+    for (const [person, student] of this.#students) {
+      const likeness = student.absent === true ? null : likenessOf(identity, student);
+      if (likeness !== null) found.push({ person, likeness });
+    }
+    return found.sort((a, b) => LIKENESSES.indexOf(a.likeness) - LIKENESSES.indexOf(b.likeness));
+  }
+
+  identityOf(person: PersonId): Identity {
+    const { name = '', studentId } = this.#recordOf(person) ?? {};
+    return studentId === undefined ? { name } : { name, studentId };
   }
 
   /** Whether someone had left when the question with this index was asked. */
@@ -142,16 +174,31 @@ export class Roster {
 
   /**
    * Returns the key of the link to a student's story, or null if the token is nobody's. The key is a one-way function
-   * of the token, so asking again gives the same link although only its hash is stored.
+   * of the token and the number of revoked links, so asking again gives the same link although only its hash is stored.
    */
   async issueStoryKey(token: string): Promise<string | null> {
     const person = this.find(token);
     if (person === null) return null;
-    const key = hashSecret(`story ${token}`);
+    const revoked = this.#students.get(person)?.revokedLinks;
+    const key = hashSecret(revoked === undefined ? `story ${token}` : `story ${token} ${revoked}`);
     const storyKey = hashSecret(key);
     if (this.#students.get(person)?.storyKey !== storyKey)
-      await this.#update([person], (student) => ({ ...student, storyKey }));
+      await this.#update([person], (student) =>
+        student.revokedLinks === revoked ? { ...student, storyKey } : student,
+      );
     return this.#recordOf(person)?.storyKey === storyKey ? key : null;
+  }
+
+  /** Ends the link to a current or former student's story, if there is one. */
+  revokeStoryKey(person: PersonId): Promise<void> {
+    return this.#file.change((state) => {
+      const [student, former] = [state.students.get(person), state.former.get(person)];
+      if (former?.storyKey !== undefined)
+        return { ...state, former: new Map(state.former).set(person, { ...former, storyKey: undefined }) };
+      if (student?.storyKey === undefined) return state;
+      const revoked = { ...student, storyKey: undefined, revokedLinks: (student.revokedLinks ?? 0) + 1 };
+      return { ...state, students: new Map(state.students).set(person, revoked) };
+    });
   }
 
   /** Who joined with this request ID, as long as their browser has not confirmed the seat. */
@@ -220,11 +267,16 @@ export class Roster {
     return this.#update(people, (student) => ({ ...student, absent: true }));
   }
 
-  /** Seats someone who was absent. */
+  /** Seats someone who was absent. If their name was taken meanwhile, whoever joined later gets a numbered one. */
   seatAgain(person: PersonId, place: NodeAddress, seenAt: number): Promise<void> {
-    return this.#update([person], (student) => {
+    return this.#file.append((state) => {
+      const student = state.students.get(person);
+      if (student === undefined) return state;
       const places = [...student.places.filter(({ cluster }) => cluster !== place.cluster), place];
-      return { ...student, places, seenAt, absent: undefined };
+      const students = this.#draftOf(state).set(person, { ...student, places, seenAt, absent: undefined });
+      const [, later] = [...students].filter(([, other]) => holdsName(other, student.skeleton));
+      if (later !== undefined) students.set(later[0], { ...later[1], ...freeName(later[1].name, students) });
+      return { ...state, students };
     });
   }
 
@@ -358,10 +410,16 @@ function isAt({ places }: Student, { cluster, node }: NodeAddress): boolean {
   return last?.cluster === cluster && last.node === node;
 }
 
-/** The wanted name, or a similar one that neither is nor looks like anyone else's. */
+/** An absent student does not block their name, because they may be the one who asks for it. */
+function holdsName(student: Student, skeleton: string): boolean {
+  return student.skeleton === skeleton && student.absent !== true;
+}
+
+/** The wanted name, or a similar one that neither is nor looks like that of anyone who is present. */
 function freeName(wanted: string, others: Students): Pick<Student, 'name' | 'skeleton'> {
   const skeleton = skeletonOf(wanted);
-  if (![...others.values()].some((other) => other.skeleton === skeleton)) return { name: wanted, skeleton };
-  const name = uniqueName(wanted, new Set([...others.values()].map(({ skeleton }) => skeleton)));
+  if (![...others.values()].some((other) => holdsName(other, skeleton))) return { name: wanted, skeleton };
+  const present = [...others.values()].filter(({ absent }) => absent !== true);
+  const name = uniqueName(wanted, new Set(present.map((other) => other.skeleton)));
   return { name, skeleton: skeletonOf(name) };
 }

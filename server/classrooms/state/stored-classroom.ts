@@ -1,4 +1,3 @@
-import type { SetupId } from '../../../shared/boards/boards.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import type { Overflow } from '../../../shared/wire/classroom.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
@@ -6,6 +5,7 @@ import type { Store } from '../../stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';
 import { ClassDetails } from './class-details.ts';
 import { ClassroomFile } from './classroom-file.ts';
+import type { Act } from './classroom-state.ts';
 import { DecisionLimit } from './decision-limit.ts';
 import { InstructorKeys } from './instructor-keys.ts';
 import { LessonProgress } from './lesson-progress.ts';
@@ -44,7 +44,7 @@ export class StoredClassroom {
     code: string,
     overflow: Overflow = 'refuse',
     lesson: Lesson | null = null,
-    setup?: SetupId,
+    kind: Pick<Act, 'setup' | 'played'> = {},
   ): { stored: StoredClassroom; secret: string } {
     const secret = newSecret(32);
     const { label, position } = lessonState(lesson);
@@ -54,7 +54,7 @@ export class StoredClassroom {
       offered: [],
       namesShown: false,
       joinUrl: null,
-      acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label, ...(setup && { setup }) }],
+      acts: [{ clusters: [id], overflow, ref: null, results: null, lesson: label, ...kind }],
       questions: { asked: [], shown: null },
       lesson: position,
       students: new Map(),

@@ -1,7 +1,7 @@
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';
 
-type Settings = Pick<ClassroomState, 'namesShown' | 'joinUrl' | 'language'>;
+type Settings = Pick<ClassroomState, 'namesShown' | 'joinUrl' | 'language' | 'usedOrigin'>;
 
 /** What the instructor has chosen for the wall. */
 export class WallSettings {
@@ -17,5 +17,9 @@ export class WallSettings {
 
   set(changes: Partial<Settings>): Promise<void> {
     return this.#file.change((state) => ({ ...state, ...changes }));
+  }
+
+  setUsedOrigin(usedOrigin: string): Promise<void> {
+    return this.#file.append((state) => (state.usedOrigin === usedOrigin ? state : { ...state, usedOrigin }));
   }
 }

@@ -139,7 +139,7 @@ export class ClassChallenge {
   get #results(): Result[] {
     const { roster } = this.#deps.stored;
     return [...(this.#current?.results ?? [])].flatMap(([author, result]) =>
-      roster.has(author) ? result : [],
+      roster.isPresent(author) ? result : [],
     );
   }
 

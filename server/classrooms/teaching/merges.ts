@@ -85,13 +85,14 @@ export class Merges {
       const simulation = this.#clusterOf(round)?.sequencer.simulation;
       if (round.phase !== 'open' || simulation === undefined) return OVER;
       const running = nodesByVersions(simulation, round.key);
+      const counted = { ...round, proposals: this.#stored.roster.votesOfPresent(round.proposals) };
       const writes =
         write === 'own'
-          ? this.#ownWrites(round, running)
-          : running.slice(0, 1).map((node) => ({ node, keep: classChoice(round) }));
+          ? this.#ownWrites(counted, running)
+          : running.slice(0, 1).map((node) => ({ node, keep: classChoice(counted) }));
       if (writes.length === 0)
         return refusal('refused', 'no running node has a proposal to write', 'no-proposal');
-      return { ...round, phase: 'writing', decision: { at: simulation.now, writes } };
+      return { ...counted, phase: 'writing', decision: { at: simulation.now, writes } };
     });
     return result.ok ? this.sendWrites() : result;
   }

@@ -3,6 +3,7 @@ import type { AskedQuestion } from '../../../shared/teaching/questions/asked-que
 import { hasActiveFault, isFault, isRepair } from '../../../shared/teaching/grading/grading.ts';
 import { latestOfLesson } from '../../../shared/teaching/questions/question-events.ts';
 import { isGradable, type Question } from '../../../shared/teaching/questions/question.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
@@ -16,6 +17,7 @@ export interface PollDeps {
   readonly questions: QuestionLog;
   readonly history: ActHistory;
   readonly clusters: () => readonly Cluster[];
+  readonly clock: Clock;
   readonly grader: Grader;
   readonly guide: GuideQuestions;
   /** Null without a lesson. */
@@ -51,7 +53,8 @@ export class Polls {
 
   /** `number`: of the question, from 1. */
   vote(person: PersonId, number: number, answer: number): Promise<RequestResult<object>> {
-    return this.#deps.questions.vote(number - 1, { person, answer });
+    const { questions, clock } = this.#deps;
+    return questions.vote(number - 1, { person, answer, at: Math.round(clock.wall()) });
   }
 
   async again(): Promise<RequestResult<object>> {

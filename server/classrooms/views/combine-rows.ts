@@ -1,32 +1,86 @@
+import { groupBy } from '../../../shared/checker/history.ts';
+import { isOfferedName } from '../../../shared/classroom/names-offered.ts';
 import { PersonName, withoutNumber } from '../../../shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '../../../shared/classroom/student-id.ts';
-import type { Gradebook } from '../../../shared/wire/gradebook.ts';
+import type { Gradebook, Mark } from '../../../shared/wire/gradebook.ts';
+import type { PersonId } from '../../clusters/seats/connection.ts';
+import type { Identity } from '../state/roster.ts';
+import type { Attempt } from './marks.ts';
 
-type Row = Gradebook['students'][number];
+/** A mark, with what tells the later of two answers to a question. `attempt`: its question's number. */
+export type RankedMark = { readonly mark: Mark; readonly attempt: number; readonly isTallied: boolean };
+
+/** What one browser has earned. */
+type Row = Identity & {
+  readonly marks: readonly (RankedMark | null)[];
+  readonly unmarked?: readonly number[];
+  readonly tookPart?: readonly string[];
+};
+type Group = readonly Row[];
+
+export function rankedMark(mark: Mark, { number, asked }: Attempt, person: PersonId): RankedMark {
+  return { mark, attempt: number, isTallied: asked.votes.some((round) => person in round) };
+}
 
 /**
- * Gives one row to a student who joined several times under one ID, with their name spelled or shortened in any way.
- * Anybody can type those, so rows whose marks disagree stay apart for the instructor to judge.
+ * Gives one row to a student who joined several times. Anybody can type a name or an ID, so combining never lowers a
+ * mark or picks between two simultaneous answers: such rows stay apart for the instructor to judge.
  */
-export function combineRows(rows: readonly Row[]): Row[] {
+export function combineRows(rows: readonly Row[]): Gradebook['students'] {
+  const groups = groupById(rows).flatMap((group) => (agree(group) ? [group] : group.map((row) => [row])));
+  return joinNamesakes(groups).map((group) => {
+    const { name, studentId, marks, unmarked = [], tookPart = [] } = group.reduce(combine);
+    return {
+      name,
+      ...(studentId === undefined ? {} : { studentId }),
+      marks: marks.map((ranked) => ranked?.mark ?? null),
+      ...(unmarked.length === 0 ? {} : { unmarked: [...unmarked] }),
+      ...(tookPart.length === 0 ? {} : { tookPart: [...tookPart] }),
+      ...(group.length > 1 && !group.every(hasId) ? { isCombinedByName: true } : {}),
+    };
+  });
+}
+
+/** Rows with one ID, and one name that is spelled or shortened in any way. */
+function groupById(rows: readonly Row[]): Group[] {
   const groups: Row[][] = [];
   const groupsById = new Map<string, Row[][]>();
   for (const row of rows) {
-    const { studentId = '' } = row;
-    const sameId = isPlaceholderId(studentId) ? [] : (groupsById.get(idKey(studentId)) ?? []);
+    const key = idKey(row.studentId ?? '');
+    const sameId = hasId(row) ? (groupsById.get(key) ?? []) : [];
     const earlier = sameId.find((group) => group.every((other) => haveSimilarNames(row, other)));
     if (earlier === undefined) {
       const group = [row];
       groups.push(group);
-      groupsById.set(idKey(studentId), [...sameId, group]);
+      groupsById.set(key, [...sameId, group]);
     } else earlier.push(row);
   }
-  return groups.flatMap((group) => {
-    const combined = group.reduce(combine);
-    const agrees = ({ marks }: Row): boolean =>
-      marks.every((mark, i) => mark === null || mark.final === combined.marks[i]?.final);
-    return group.every(agrees) ? [combined] : group;
-  });
+  return groups;
+}
+
+/** Rows without an ID join those with exactly their name, unless a second ID or an "Ana 2" shows that two students have it. */
+function joinNamesakes(groups: readonly Group[]): Group[] {
+  const entries = groups.flatMap((group) => group.map(({ name }) => ({ name: name.toLowerCase(), group })));
+  const byName = groupBy(entries, ({ name }) => name);
+  const byBaseName = groupBy(entries, ({ name }) => withoutNumber(name));
+  const joined = new Map<Group, Group>();
+  for (const [name, named] of byName) {
+    const namesakes = [...new Set(named.map(({ group }) => group))];
+    if (namesakes.length === 1) continue;
+    const rows = namesakes.flat();
+    const isUnambiguous =
+      name !== '' &&
+      !rows.some((row) => isOfferedName(row.name)) &&
+      namesakes.filter((group) => group.some(hasId)).length <= 1 &&
+      (byBaseName.get(name) ?? []).every(({ group }) => namesakes.includes(group));
+    if (isUnambiguous && !namesakes.some((group) => joined.has(group)) && agree(rows))
+      for (const group of namesakes) joined.set(group, rows);
+  }
+  return [...new Set(groups.map((group) => joined.get(group) ?? group))];
+}
+
+function hasId({ studentId = '' }: Row): boolean {
+  return !isPlaceholderId(studentId);
 }
 
 /** Initials alone say too little, unless they are the same. */
@@ -36,13 +90,38 @@ function haveSimilarNames(one: Row, other: Row): boolean {
   return first.countSharedParts(second) > 0 && first.isSimilarTo(second);
 }
 
+/** Whether each mark equals the one that counts, or was put right later. */
+function agree(group: Group): boolean {
+  const latest = group.reduce(combine).marks;
+  return group.every(({ marks }) =>
+    marks.every((own, i) => {
+      const counted = latest[i];
+      if (!own || !counted || own.mark.final === counted.mark.final) return true;
+      return counted.mark.final && isLater(counted, own);
+    }),
+  );
+}
+
 function combine(earlier: Row, later: Row): Row {
-  const unmarked = [...new Set([...(earlier.unmarked ?? []), ...(later.unmarked ?? [])])];
   return {
-    ...earlier,
     // The fuller name is the one that can reveal a mistyped ID.
     name: new PersonName(later.name).isShortFor(new PersonName(earlier.name)) ? earlier.name : later.name,
-    marks: earlier.marks.map((mark, i) => mark ?? later.marks[i] ?? null),
-    ...(unmarked.length === 0 ? {} : { unmarked }),
+    studentId: hasId(earlier) ? earlier.studentId : (later.studentId ?? earlier.studentId),
+    marks: earlier.marks.map((own, i) => laterOf(own, later.marks[i] ?? null)),
+    unmarked: [...new Set([...(earlier.unmarked ?? []), ...(later.unmarked ?? [])])],
+    tookPart: [...new Set([...(earlier.tookPart ?? []), ...(later.tookPart ?? [])])],
   };
+}
+
+/** A vote is left out of the tally if its browser lost its seat, so a tallied one came later. */
+function isLater(one: RankedMark, other: RankedMark): boolean {
+  return one.attempt === other.attempt ? one.isTallied && !other.isTallied : one.attempt > other.attempt;
+}
+
+function laterOf(own: RankedMark | null, other: RankedMark | null): RankedMark | null {
+  if (own === null || other === null) return own ?? other;
+  if (!isLater(other, own)) return own;
+  // They may have changed devices between the first vote and the one after the discussion.
+  const first = other.mark.first ?? (own.attempt === other.attempt ? own.mark.first : null);
+  return { ...other, mark: { ...other.mark, first } };
 }

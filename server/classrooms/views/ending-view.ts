@@ -1,7 +1,9 @@
 import type { RunSource } from '../../../shared/story/run-chapters.ts';
 import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { attemptsByQuestion, countedAttempt, lessonKey } from './marks.ts';
+import { lessonKey } from './class-parts.ts';
+import { combineRows, rankedMark } from './combine-rows.ts';
+import { attemptsByQuestion, countedAttempt } from './marks.ts';
 import { chaptersOf } from './story/class-story.ts';
 
 const PODIUM_PLACES = 3;
@@ -49,10 +51,17 @@ function podiumOf(stored: Sections): PodiumPlace[] {
         question.goal === undefined && (role?.kind === 'prediction' || role?.kind === 'apply'),
     ),
   );
+  const rows = roster.all.map((person) => ({
+    ...roster.identityOf(person),
+    marks: questions.map((attempts) => {
+      const counted = countedAttempt(attempts, person, roster);
+      return counted === undefined ? null : rankedMark(counted.mark, counted, person);
+    }),
+  }));
   const namesByScore = new Map<number, string[]>();
-  for (const person of roster.all) {
-    const right = questions.filter((attempts) => countedAttempt(attempts, person, roster)?.mark.final).length;
-    if (right > 0) namesByScore.set(right, [...(namesByScore.get(right) ?? []), roster.nameOf(person) ?? '']);
+  for (const { name, marks } of combineRows(rows)) {
+    const right = marks.filter((mark) => mark?.final).length;
+    if (right > 0) namesByScore.set(right, [...(namesByScore.get(right) ?? []), name]);
   }
   return [...namesByScore]
     .sort(([a], [b]) => b - a)

@@ -1,41 +1,55 @@
-import { allAnswers, answerOf } from '../../../shared/teaching/questions/question-results.ts';
-import type { Gradebook, Mark, StudentRecord } from '../../../shared/wire/gradebook.ts';
+import { answerOf } from '../../../shared/teaching/questions/question-results.ts';
+import type { Gradebook, GradebookScope, StudentRecord } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { Identity, Roster } from '../state/roster.ts';
+import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import { combineRows } from './combine-rows.ts';
-import { attemptsByQuestion, countedAttempt, isGraded, markOf, type Attempt } from './marks.ts';
+import { partOfQuestion } from './class-parts.ts';
+import { combineRows, rankedMark, type RankedMark } from './combine-rows.ts';
+import { coverageOf, type ActTimes } from './gradebook-scope.ts';
+import { countedAttempt, isGraded, markOf, type Attempt } from './marks.ts';
 
 type Sections = Pick<StoredClassroom, 'questions' | 'roster' | 'history'>;
 
-/** `attempts`: all graded attempts at the column's question. */
+/** `attempts`: those that the column stands for. The last graded attempt at a question stands for all of them. */
 type Column = Attempt & { readonly attempts: readonly Attempt[]; readonly isSuperseded: boolean };
 
-/** A row for each student who is in the class, or who left it with marks. */
-export function gradebookOf(stored: Sections): Gradebook {
+/** A row for each student who is in the class, or who left it with marks. No mark is carried into a scope from outside. */
+export function gradebookOf(
+  stored: Sections,
+  scope: GradebookScope = {},
+  actTimes: ActTimes = new Map(),
+): Gradebook {
   const { roster, history } = stored;
-  const questions = attemptsByQuestion(stored);
-  const columns = questions.flatMap(columnsOf).sort((a, b) => a.number - b.number);
+  const everybody = roster.withFormer;
+  const { questions, parts } = coverageOf(stored, scope, actTimes);
+  const hasMarks = (attempt: Attempt): boolean =>
+    isGraded(attempt) && everybody.some((person) => markOf(attempt, person, roster) !== null);
+  const columns = questions.flatMap((attempts) => columnsOf(attempts, hasMarks)).sort(byNumber);
   const polls = questions
-    .flat()
-    .filter((one) => one.asked.role === null && !isGraded(one) && allAnswers(one.asked).length > 0);
-  const rows = roster.withFormer.map((person) => {
+    .filter((attempts) => !attempts.some(hasMarks))
+    .flatMap((attempts) => attempts.slice(-1).map((last) => ({ ...last, attempts })))
+    .filter(({ asked }) => asked.role === null)
+    .sort(byNumber);
+  const rows = everybody.map((person) => {
     const marks = columns.map((column) => markIn(column, person, roster));
     const unmarked = [...columns.filter((_, i) => marks[i] === null), ...polls]
-      .filter(({ asked }) => answerOf(asked, person) !== null)
+      .filter(({ attempts }) => attempts.some(({ asked }) => answerOf(asked, person) !== null))
       .map(({ number }) => number);
-    return { ...identityOf(person, roster), marks, ...(unmarked.length === 0 ? {} : { unmarked }) };
+    const tookPart = parts.flatMap(({ part, people }) => (people.has(person) ? part.id : []));
+    return { ...roster.identityOf(person), marks, unmarked, tookPart };
   });
   return {
     questions: columns.map(({ number, asked, isSuperseded }) => ({
       number,
       lesson: history.lessonOf(asked.role?.act)?.title ?? null,
+      part: partOfQuestion(asked, history.all).id,
       text: asked.question.text,
       ...(isSuperseded ? { isSuperseded } : {}),
     })),
     ...(polls.length === 0
       ? {}
       : { polls: polls.map(({ number, asked }) => ({ number, text: asked.question.text })) }),
+    ...(parts.length === 0 ? {} : { parts: parts.map(({ part }) => part) }),
     students: combineRows(rows),
   };
 }
@@ -44,25 +58,31 @@ export function gradebookOf(stored: Sections): Gradebook {
 export function studentRecordsOf({ roster, questions }: Sections): StudentRecord[] {
   return roster.withFormer.map((person) => ({
     person,
-    ...identityOf(person, roster),
+    ...roster.identityOf(person),
     answers: questions.current.asked.filter((asked) => answerOf(asked, person) !== null).length,
     hasLeft: !roster.has(person),
   }));
 }
 
-function columnsOf(attempts: readonly Attempt[]): Column[] {
-  const graded = attempts.filter(isGraded);
-  return graded.map((attempt) => ({ ...attempt, attempts: graded, isSuperseded: attempt !== graded.at(-1) }));
+function byNumber(a: Attempt, b: Attempt): number {
+  return a.number - b.number;
 }
 
-function markIn(column: Column, person: PersonId, roster: Roster): Mark | null {
-  if (column.isSuperseded) return markOf(column, person, roster);
-  const counted = countedAttempt(column.attempts, person, roster);
+function columnsOf(attempts: readonly Attempt[], hasMarks: (attempt: Attempt) => boolean): Column[] {
+  const graded = attempts.filter(hasMarks);
+  return graded.map((attempt) => {
+    const isSuperseded = attempt !== graded.at(-1);
+    return { ...attempt, attempts: isSuperseded ? [attempt] : attempts, isSuperseded };
+  });
+}
+
+function markIn(column: Column, person: PersonId, roster: Roster): RankedMark | null {
+  const counted = countedAttempt(
+    column.attempts.filter(({ asked }) => asked.is !== 'open'),
+    person,
+    roster,
+  );
   if (counted === undefined) return null;
-  return counted.number === column.number ? counted.mark : { ...counted.mark, carriedFrom: counted.number };
-}
-
-function identityOf(person: PersonId, roster: Roster): Identity {
-  const studentId = roster.studentIdOf(person);
-  return { name: roster.nameOf(person) ?? '', ...(studentId === undefined ? {} : { studentId }) };
+  const carried = counted.number === column.number ? {} : { carriedFrom: counted.number };
+  return rankedMark({ ...counted.mark, ...carried }, counted, person);
 }

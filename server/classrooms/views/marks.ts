@@ -1,39 +1,39 @@
+import { canonical } from '../../../shared/base/json.ts';
 import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import {
+  allAnswers,
   allGrades,
   answerOf,
   answersOf,
   gradeFor,
   isAnswerRight,
 } from '../../../shared/teaching/questions/question-results.ts';
+import type { Question } from '../../../shared/teaching/questions/question.ts';
 import type { Mark } from '../../../shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { ActLesson } from '../state/classroom-state.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
+import { partOfQuestion, type Part } from './class-parts.ts';
 
 /** One time that a question was asked. `number`: among all of the class's questions, from 1. */
 export type Attempt = { readonly number: number; readonly asked: AskedQuestion };
 
-/** A teacher's own file often keeps the ID of the lesson that it was copied from. */
-export function lessonKey({ id, title }: Pick<ActLesson, 'id' | 'title'>): string {
-  return `${id} ${title}`;
-}
-
-/** For each distinct question, its attempts in order. There are several if its lesson was repeated. */
+/** For each distinct question, its attempts in order. There are several if its lesson or round was repeated. */
 export function attemptsByQuestion({
   history,
   questions,
 }: Pick<StoredClassroom, 'history' | 'questions'>): Attempt[][] {
   const attempts = new Map<string, Attempt[]>();
   const counts = new Map<string, number>();
-  // Not by text or slide, which change when a lesson is edited between attempts.
-  const keyOf = ({ role }: AskedQuestion, index: number): string => {
-    const lesson = history.lessonOf(role?.act);
-    if (role === null || lesson === null) return `poll ${index}`;
+  const keyOf = (asked: AskedQuestion, index: number): string => {
+    const { role, question } = asked;
+    const part = partOfQuestion(asked, history.all);
+    if (part.kind === 'round') return `${part.id} ${subjectOf(question, part)}`;
+    if (role === null || part.kind === 'polls') return `poll ${index}`;
+    // Not by text or slide, which change when a lesson is edited between attempts.
     const ordinal = counts.get(`${role.act} ${role.kind}`) ?? 0;
     counts.set(`${role.act} ${role.kind}`, ordinal + 1);
-    return `${role.kind} ${ordinal} ${lessonKey(lesson)}`;
+    return `${part.id} ${role.kind} ${ordinal}`;
   };
   for (const [index, asked] of questions.current.asked.entries()) {
     const key = keyOf(asked, index);
@@ -42,10 +42,19 @@ export function attemptsByQuestion({
   return [...attempts.values()];
 }
 
-/** A goal that nobody reached is graded too; a question that nothing decided is not. */
+/** What tells a round's questions apart. A prediction's text changes with the number of students. */
+function subjectOf({ topic, text }: Question, { setup }: Part): string {
+  if (topic?.kind === 'canvas-vote') return topic.about;
+  if (topic?.kind !== 'canvas') return text;
+  // Outside the ready set-ups, a system's settings can change the answer.
+  return setup === undefined ? canonical(topic.premise?.rule ?? text) : 'prediction';
+}
+
+/** A goal that nobody reached is graded too; a question that nothing decided, or that nobody answered, is not. */
 export function isGraded({ asked }: Attempt): boolean {
   if (asked.question.goal !== undefined) return asked.is === 'graded';
-  return asked.is !== 'open' && allGrades(asked).some(({ right }) => right !== null);
+  const isDecided = asked.is !== 'open' && allGrades(asked).some(({ right }) => right !== null);
+  return isDecided && allAnswers(asked).length > 0;
 }
 
 export function markOf({ number, asked }: Attempt, person: PersonId, roster: Roster): Mark | null {

@@ -45,8 +45,10 @@ export function mergingMessages(
 
 /** The merge for consoles and walls. */
 export function mergeMessages({ history, roster }: Sections, act: CurrentAct): Message[] {
-  const round = history.current.merge;
-  if (round === undefined) return [];
+  const stored = history.current.merge;
+  if (stored === undefined) return [];
+  const round =
+    stored.phase === 'open' ? { ...stored, proposals: roster.votesOfPresent(stored.proposals) } : stored;
   const cluster = act.find(round.cluster)?.cluster;
   const seated = roster.present.filter((person) => roster.placeOf(person)?.cluster === round.cluster);
   const students = new Set([...seated, ...Object.keys(round.proposals)]).size;

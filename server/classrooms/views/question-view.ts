@@ -31,7 +31,7 @@ export function turnout(
   asked: AskedQuestion,
   roster: Roster,
 ): { votes: AskedQuestion['votes']; count: number; of: number } {
-  const votes = countedVotes(asked, (person) => roster.has(person));
+  const votes = countedVotes(asked, (person) => roster.isPresent(person));
   const count = Object.keys(votes.at(-1) ?? {}).length;
   return { votes, count, of: Math.max(count, roster.size) };
 }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { AddressChange } from '../../../shared/wire/address-change.ts';
 import type { ServerPayload } from '../../../shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
@@ -24,6 +25,7 @@ export interface ViewSources {
   /** Students who have found no free node. */
   readonly waiting: () => number;
   readonly joinUrls: () => string[];
+  readonly addressChange: () => AddressChange | null;
   readonly isInstructorHere: () => boolean;
   /** Null for a server that shares no classes. */
   readonly owner: ServerPayload<'owner'> | null;
@@ -74,7 +76,7 @@ export class Snapshot {
   }
 
   consoleView(seated: SeatedCluster): Message[] {
-    const { stored, joinUrls } = this.#sources;
+    const { stored, joinUrls, addressChange } = this.#sources;
     const { cluster, clusterRoster } = seated;
     const { health } = cluster.sequencer;
     const people = {
@@ -96,6 +98,9 @@ export class Snapshot {
     return [
       message('people', people, key),
       message('readiness', readiness, key),
+      ...(stored.wall.current.usedOrigin === undefined
+        ? []
+        : [message('address-change', { change: addressChange() })]),
       ...this.#watcherView(seated, 'instructor'),
     ];
   }

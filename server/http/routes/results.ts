@@ -1,9 +1,9 @@
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { endingView } from '../../classrooms/views/ending-view.ts';
 import { givenParts } from '../../classrooms/views/given-parts.ts';
-import { gradebookOf } from '../../classrooms/views/gradebook.ts';
 import { pastQuestions, type Requester } from '../../classrooms/views/past-questions.ts';
 import type { ApiRoute } from '../context.ts';
+import { datedGradebook, scopeIn } from '../dated-gradebook.ts';
 import { noSuchRoom } from '../errors.ts';
 import { classByCode, wrongProof } from '../find-class.ts';
 import { ok } from '../route.ts';
@@ -39,15 +39,16 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     path: '/api/classrooms/:code/gradebook',
     access: 'instructor',
     doc: {
-      request: "Returns each student's marks.",
+      request:
+        "Returns each student's marks. To cover only some of the class, add `?from=` and `?until=` with times such as `2027-01-11T00:00-05:00`, or `?part=` once for each ID from `parts`.",
       response:
-        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question that was graded again in a repeated lesson has `isSuperseded: true`, and counts towards no score. Its last attempt has the mark that counts for each student, with `carriedFrom`, a question number, if they earned it earlier. If there are answers without a mark, `polls: [{number, text}]` lists the ungraded polls, and `unmarked` the numbers of the polls and questions that a student answered. See [which marks count](../teaching/results.md#which-marks-count).',
-      errors: '403 `not-allowed`, 404 `no-room`',
+        'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question that was graded again in a repeated lesson or round has `isSuperseded: true`, and counts towards no score. Its last attempt has the mark that counts for each student, with `carriedFrom`, a question number, if they earned it earlier. If there are answers without a mark, `polls: [{number, text}]` lists the ungraded polls, and `unmarked` the numbers of the polls and questions that a student answered. `parts: [{id, kind, times}]` lists the lessons, rounds and own questions that are covered, with times in milliseconds since 1970, and `tookPart` has the IDs of those in which a student answered or played. See [which marks count](../teaching/results.md#which-marks-count).',
+      errors: '400 `malformed`, 403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();
-      return ok(gradebookOf(stored));
+      return ok(await datedGradebook(stored, context.headers, scopeIn(request.query)));
     },
   },
   {

@@ -48,6 +48,24 @@ export const LINKED_STORY_ROUTE: ApiRoute = {
   },
 };
 
+export const REVOKE_LINK_ROUTE: ApiRoute = {
+  method: 'DELETE',
+  path: '/api/classes/:id/linked-story',
+  access: 'story-link',
+  doc: {
+    request: "Revokes the link to a student's story, with that link's key.",
+    response: 'Returns 204.',
+    errors: '403 `not-allowed`',
+  },
+  async handle({ registry }, { param, bearer }) {
+    const stored = await classById(registry, param);
+    const person = stored?.roster.findStoryKey(bearer ?? '') ?? null;
+    if (stored === null || person === null) throw noSuchClass();
+    await registry.edit(stored.id, ({ roster }) => roster.revokeStoryKey(person));
+    return { status: 204 };
+  },
+};
+
 export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
   {
     method: 'GET',
@@ -92,8 +110,9 @@ export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
     access: 'student',
     doc: {
       request:
-        "Creates the link to a student's story, during or after the class. It outlasts their seat, and stops working when they are erased or the class's names expire.",
-      response: 'Returns `{id, key}`, the same each time. The link is `/replay/ID#story=KEY`.',
+        "Creates the link to a student's story, during or after the class. It outlasts their seat, and stops working when it is revoked, they are erased or the class's names expire.",
+      response:
+        'Returns `{id, key}`, the same each time until it is revoked. The link is `/replay/ID#story=KEY`.',
       errors: '403 `not-allowed`',
     },
     async handle(context, request) {

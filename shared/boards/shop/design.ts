@@ -25,6 +25,14 @@ export function byFeature<T>(valueOf: (feature: Feature) => T): ByFeature<T> {
 export const Design = v.strictObject(byFeature(() => Choice));
 export type Design = ByFeature<Choice>;
 
+/** What a student has chosen so far. */
+export const Draft = v.strictObject(byFeature(() => v.optional(Choice)));
+export type Draft = v.InferOutput<typeof Draft>;
+
+export function isComplete(draft: Draft): draft is Design {
+  return FEATURES.every((feature) => draft[feature] !== undefined);
+}
+
 /** All 16. Stored designs are indexes into this list. */
 export const DESIGNS: readonly Design[] = Array.from({ length: 2 ** FEATURES.length }, (_, index) =>
   byFeature((feature) => ((index >> FEATURES.indexOf(feature)) % 2 === 0 ? 'cp' : 'ap')),
@@ -49,12 +57,12 @@ export type FeatureTally = v.InferOutput<typeof FeatureTally>;
 
 /** Each feature's majority makes the class's design, unless the teacher has overruled it. */
 export function tallyDesigns(
-  designs: readonly Design[],
+  designs: readonly Draft[],
   overruled: ByFeature<Choice | null>,
 ): ByFeature<FeatureTally> {
   return byFeature((feature) => {
     const cp = designs.filter((design) => design[feature] === 'cp').length;
-    const votes = { cp, ap: designs.length - cp };
+    const votes = { cp, ap: designs.filter((design) => design[feature] === 'ap').length };
     const ruling = overruled[feature];
     if (ruling !== null) return { ...votes, choice: ruling, decidedBy: 'teacher' };
     if (votes.cp !== votes.ap)

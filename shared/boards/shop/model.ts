@@ -2,7 +2,16 @@ import * as v from 'valibot';
 import { RoundReview, type Finding, type Reason } from '../../analysis/review/model.ts';
 import type { Board, Setup } from '../board.ts';
 import { Cost, Costs, HARM_KINDS, ShopComparison } from './costs.ts';
-import { byFeature, Choice, Design, DESIGNS, Feature, FeatureTally, type ByFeature } from './design.ts';
+import {
+  byFeature,
+  Choice,
+  Design,
+  DESIGNS,
+  Draft,
+  Feature,
+  FeatureTally,
+  type ByFeature,
+} from './design.ts';
 import { ATTEMPTS_MAX, type OwnErrand } from './errands.ts';
 import { ReceiptLine, ShopResult } from './receipts.ts';
 import { Order, Trip } from './trip.ts';
@@ -18,9 +27,10 @@ export const ShopMove = v.variant('kind', [
 ]);
 export type ShopMove = v.InferOutput<typeof ShopMove>;
 
-/** A later design replaces an earlier one. `attempt` is 1, or the next number for a retry after an error. */
+/** A later design replaces an earlier one, and a draft changes only the features that it names. `attempt` is 1, or the next number for a retry after an error. */
 export const ShopRequest = v.variant('kind', [
   v.strictObject({ kind: v.literal('design'), design: Design }),
+  v.strictObject({ kind: v.literal('draft'), draft: Draft }),
   v.strictObject({
     kind: v.literal('errand'),
     trip: Whole,
@@ -67,6 +77,8 @@ export type ShopRecord = v.InferOutput<typeof ShopRecord>;
 
 const ShopState = v.strictObject({
   designs: StudentDesigns,
+  /** By person, for those who have not chosen for every feature. Missing up to release 0.7.0. */
+  drafts: v.optional(v.record(v.string(), Draft)),
   overruled: v.strictObject(byFeature(() => v.nullable(Choice))),
   costs: Costs,
   /** How many trips this act has begun. */
@@ -104,8 +116,10 @@ export type OwnReceiptLine = ReceiptLine & {
 
 /** Before the reveal, it has only what the student's own node knows. */
 export type OwnShopView = {
-  /** The student's own; null if they have sent none. */
+  /** The student's own; null if they have sent none. Once the shop is open, the class's choices complete a draft. */
   readonly design: Design | null;
+  /** What they have chosen themselves. */
+  readonly draft: Draft;
   /** Null until the shop opens. It has the class's design. */
   readonly trip: Trip | null;
   /** The other nodes that hold the student's gift card. */

@@ -51,6 +51,8 @@ export const AskedQuestion = v.strictObject({
   votes: v.pipe(v.array(v.record(v.string(), Whole)), v.minLength(1), v.maxLength(2)),
   /** Like `votes`, for those who left before the vote closed. They earn marks, but are in no total. */
   untallied: v.optional(v.array(v.record(v.string(), Whole))),
+  /** When people voted, and how many: a vote can stay open from one week to the next. Missing up to release 0.7.0. */
+  sittings: v.optional(v.array(v.strictObject({ at: Whole, voters: Whole }))),
   askedAt: v.record(v.string(), ClusterMoment),
   grades: v.record(v.string(), ClusterGrade),
   /** Clusters in which extra requests or faults led to another outcome than the one that was graded. */

@@ -4,12 +4,14 @@ import { isAnswer } from './answers.ts';
 import type { AskedQuestion, ClusterGrade, QuestionRole, Questions } from './asked-question.ts';
 import { countAnswers } from '../exercises/answer.ts';
 import { topicOf } from '../guidance/topic.ts';
+import { updateSitting } from './sittings.ts';
 
 /** Polls in one class. The questions of lessons are bounded by the number of acts. */
 export const POLLS_MAX = 100;
 const NO_SUCH_QUESTION = { refusal: 'question: there is no such question' };
 
-export type Vote = { readonly person: string; readonly answer: number };
+/** `at`: milliseconds since 1970. */
+export type Vote = { readonly person: string; readonly answer: number; readonly at?: number };
 
 /** `index` names a question. Events without one concern the question on the screens. */
 export type QuestionEvent =
@@ -106,14 +108,16 @@ export function latestOfLesson(questions: Questions, act: number): number | null
   );
 }
 
-/** The votes that count. Someone who leaves during a vote may join again under another ID, and must not count twice. */
+/** The votes that count. A closed vote keeps its totals, whoever leaves afterwards. */
 export function countedVotes({ is, votes }: AskedQuestion, isPresent: IsPresent): AskedQuestion['votes'] {
-  if (is !== 'open') return votes;
-  return votes.map((round) => {
-    const counted: Table<number> = {};
-    for (const person of keysOf(round)) if (isPresent(person)) counted[person] = round[person] ?? 0;
-    return counted;
-  });
+  return is === 'open' ? votes.map((round) => votesOfPresent(round, isPresent)) : votes;
+}
+
+/** What any open vote counts. Someone who has left or is absent may have joined again, and must not count twice. */
+export function votesOfPresent<T>(byPerson: Readonly<Table<T>>, isPresent: IsPresent): Table<T> {
+  const counted: Table<T> = {};
+  for (const person of keysOf(byPerson)) if (isPresent(person)) counted[person] = byPerson[person] as T;
+  return counted;
 }
 
 function ask(
@@ -163,7 +167,12 @@ function change(
       if (valid.length === 0) return asked;
       const round = { ...asked.votes.at(-1) };
       for (const { person, answer } of valid) round[person] = answer;
-      return { ...asked, votes: [...asked.votes.slice(0, -1), round] };
+      const voted = { ...asked, votes: [...asked.votes.slice(0, -1), round] };
+      const at = valid[0]?.at;
+      const added = new Set(
+        valid.flatMap(({ person }) => (person in (asked.votes.at(-1) ?? {}) ? [] : person)),
+      ).size;
+      return at === undefined ? voted : withVoters(voted, at, added);
     }
     case 'close':
       return close(asked, isPresent);
@@ -196,6 +205,14 @@ function change(
     default:
       return unreachable(event);
   }
+}
+
+function withVoters(asked: AskedQuestion, at: number, added: number): AskedQuestion {
+  const sittings = updateSitting(asked.sittings ?? [], { at, voters: 0 }, (sitting) => ({
+    ...sitting,
+    voters: sitting.voters + added,
+  }));
+  return { ...asked, sittings };
 }
 
 function close(asked: AskedQuestion, isPresent: IsPresent): AskedQuestion {

@@ -7,7 +7,9 @@
   import { isSolo } from '../../ui/site.ts';
   import { toasts } from '../../ui/toast-list.svelte.ts';
   import FillGradebook from '../results/course-gradebook/FillGradebook.svelte';
-  import { gradebookCsv } from './gradebook.ts';
+  import ScopedMarks from '../results/scope/ScopedMarks.svelte';
+  import { coverageText } from '../results/scope/scopes.ts';
+  import { gradebookCsv, hasColumns } from './gradebook.ts';
   import { reportWords } from './words.ts';
 
   /** Saves a class's marks, as a table or in a course site's gradebook. They have names, so this needs the secret. */
@@ -15,30 +17,49 @@
   const { code, secret, size = 'm' }: Props = $props();
 
   const words = reportWords.gradebook;
-  let filling = $state.raw<Gradebook | null>(null);
+  let opened = $state.raw<{ readonly dialog: 'choose' | 'fill'; readonly whole: Gradebook } | null>(null);
 
   async function withGradebook(use: (gradebook: Gradebook) => void): Promise<void> {
     const gradebook = await fetchGradebook(code, secret).catch(() => null);
     if (gradebook === null) toasts.show(reportWords.questionsFailed, 'fail');
-    else if (gradebook.questions.length === 0 && gradebook.polls === undefined)
-      toasts.show(words.empty, 'fail');
+    else if (gradebook.parts === undefined) toasts.show(words.empty, 'fail');
     else use(gradebook);
   }
 
-  function save(gradebook: Gradebook): void {
-    if (gradebook.questions.length === 0) toasts.show(words.onlyPolls, 'fail');
-    else saveText(`${code}-gradebook.csv`, 'text/csv', gradebookCsv(gradebook));
+  function open(dialog: 'choose' | 'fill'): void {
+    void withGradebook((whole) => (opened = { dialog, whole }));
+  }
+
+  function saveWhole(gradebook: Gradebook): void {
+    if (!hasColumns(gradebook)) return toasts.show(words.onlyPolls, 'fail');
+    save(gradebook, '');
+    toasts.show(coverageText(gradebook));
+  }
+
+  function save(gradebook: Gradebook, choice: string): void {
+    const suffix = choice.match(/[\p{L}\p{N}]+/gu) ?? [];
+    saveText(`${[code, 'gradebook', ...suffix].join('-')}.csv`, 'text/csv', gradebookCsv(gradebook));
   }
 </script>
 
-<Button {size} onclick={() => void withGradebook(save)}>{words.save}</Button>
+<Button {size} onclick={() => void withGradebook(saveWhole)}>{words.save}</Button>
 {#if !isSolo}
-  <Button {size} aria-haspopup="dialog" onclick={() => void withGradebook((marks) => (filling = marks))}>
-    {words.fill}
-  </Button>
+  <Button {size} aria-haspopup="dialog" onclick={() => open('choose')}>{words.choose}</Button>
+  <Button {size} aria-haspopup="dialog" onclick={() => open('fill')}>{words.fill}</Button>
 {/if}
-{#if filling !== null}
-  <Dialog title={words.fill} wide bind:open={() => true, () => (filling = null)}>
-    <FillGradebook marks={filling} />
+{#if opened !== null}
+  {@const { dialog, whole } = opened}
+  <Dialog title={words[dialog]} wide bind:open={() => true, () => (opened = null)}>
+    <ScopedMarks {whole} load={(scope) => fetchGradebook(code, secret, scope)}>
+      {#snippet children(marks, choice)}
+        {#if dialog === 'fill'}
+          <FillGradebook {marks} />
+        {:else if hasColumns(marks)}
+          <div><Button tone="primary" onclick={() => save(marks, choice)}>{words.saveChosen}</Button></div>
+        {:else}
+          <p class="text-s">{words.onlyPolls}</p>
+        {/if}
+      {/snippet}
+    </ScopedMarks>
   </Dialog>
 {/if}

@@ -1,14 +1,21 @@
 import type { Gradebook } from '../../../../shared/wire/gradebook.ts';
 import { toCsv } from '../analysis/csv.ts';
+import { partTitle } from '../results/scope/scopes.ts';
 import { reportWords } from './words.ts';
 
 const words = reportWords.gradebook;
 
+/** Whether the CSV file would have more than names. */
+export function hasColumns({ questions, parts = [] }: Gradebook): boolean {
+  return questions.length > 0 || parts.some(({ kind }) => kind === 'round');
+}
+
 /**
  * A row per student in alphabetical order: totals, then 1 or 0 for each question, or nothing without an answer. Student
- * IDs come last, and only if there are any, so that the other columns keep their places.
+ * IDs, if there are any, and taking part in each round come last, so that the other columns keep their places.
  */
-export function gradebookCsv({ questions, students }: Gradebook): string {
+export function gradebookCsv({ questions, parts = [], students }: Gradebook): string {
+  const rounds = parts.filter(({ kind }) => kind === 'round');
   const hasIds = students.some(({ studentId }) => studentId !== undefined);
   const head = [
     ...words.columns,
@@ -16,10 +23,11 @@ export function gradebookCsv({ questions, students }: Gradebook): string {
       words.question(number, lesson, text, isSuperseded === true),
     ),
     ...(hasIds ? [words.studentId] : []),
+    ...rounds.map((round) => words.tookPart(partTitle(round))),
   ];
   const rows = students
     .toSorted((a, b) => a.name.localeCompare(b.name))
-    .map(({ name, studentId = '', marks }) => {
+    .map(({ name, studentId = '', marks, tookPart = [] }) => {
       const counted = marks.filter((_, i) => questions[i]?.isSuperseded !== true);
       const given = counted.filter((mark) => mark !== null);
       const totals = [counted, given, given.filter(({ first }) => first), given.filter(({ final }) => final)];
@@ -28,6 +36,7 @@ export function gradebookCsv({ questions, students }: Gradebook): string {
         ...totals.map(({ length }) => String(length)),
         ...marks.map((mark) => (mark === null ? '' : mark.final ? '1' : '0')),
         ...(hasIds ? [studentId] : []),
+        ...rounds.map(({ id }) => (tookPart.includes(id) ? '1' : '0')),
       ];
     });
   return toCsv([head, ...rows]);

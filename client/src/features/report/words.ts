@@ -33,14 +33,22 @@ export const reportWords = {
   csv: 'Questions (CSV)',
   gradebook: {
     save: 'Gradebook (CSV)',
+    choose: 'Marks by day or lesson',
+    saveChosen: 'Save as CSV',
+    tookPart: (round: string): string => `Took part: ${round}`,
     fill: 'Fill a course gradebook',
     studentId: 'Student ID',
-    empty: 'No question has been graded yet.',
+    empty: 'Nobody has answered a question or played a round yet.',
     onlyPolls:
-      'This class has only ungraded polls. To give points for answering them, press Fill a course gradebook.',
+      'No question here has been graded. To give points for answering, press Fill a course gradebook.',
     columns: ['Student', 'Questions', 'Answered', 'Right at first', 'Right in the end'],
-    question: (number: number, lesson: string | null, text: string, isSuperseded: boolean): string =>
-      `Question ${number}${lesson === null ? '' : ` (${lesson}${isSuperseded ? ', earlier attempt, not counted' : ''})`}: ${text}`,
+    question: (number: number, lesson: string | null, text: string, isSuperseded: boolean): string => {
+      const notes = [
+        ...(lesson === null ? [] : [lesson]),
+        ...(isSuperseded ? ['earlier attempt, not counted'] : []),
+      ];
+      return `Question ${number}${notes.length === 0 ? '' : ` (${notes.join(', ')})`}: ${text}`;
+    },
   },
   votingOpen: 'Voting is still open. A question is exported once its vote is closed.',
   questionsFailed: 'Couldn’t load the questions. Check the connection and try again.',

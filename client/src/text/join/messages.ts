@@ -13,6 +13,7 @@ export const t = defineMessages({
   pick: 'Pick one for me',
   join: 'Join',
   joining: 'Joining…',
+  returning: 'Been in this class before? Use the same name and student ID to keep your marks together.',
   recorded: 'The class is recorded without your name.',
   finding: 'Finding your seat…',
   nextAct: 'The next act is starting…',

@@ -5,7 +5,7 @@
   import { saveBlob } from '../../../ui/download.ts';
   import type { CourseGradebook } from './course-gradebook.ts';
   import { filledFile, planFill, type FillOptions, type FillPlan } from './fill.ts';
-  import { countedQuestions } from './score.ts';
+  import { scoredItems } from './score.ts';
   import StudentList from './StudentList.svelte';
   import { fillWords as t } from './words.ts';
 
@@ -16,29 +16,24 @@
   // The choice outlasts a change of encoding, which reads the columns again.
   let columnIndex = $state<number | null>(null);
   const column = $derived(course.columns.find(({ index }) => index === columnIndex) ?? null);
-  let lesson = $state<string | null>(null);
   const hasGraded = $derived(marks.questions.length > 0);
-  let counts = $derived<FillOptions['counts']>(hasGraded ? 'right' : 'answered');
+  const hasAnswers = $derived(scoredItems(marks, { counts: 'answered' }).length > 0);
+  let counts = $derived<FillOptions['counts']>(hasGraded ? 'right' : hasAnswers ? 'answered' : 'took-part');
   let matchesNames = $state(false);
   let replacesGrades = $state(false);
   let typedMaximum = $state<string | null>(null);
   let decimalMark = $derived(course.decimalMark);
   let savedPlan = $state.raw<FillPlan | null>(null);
 
-  const lessons = $derived(new Set(marks.questions.flatMap((question) => question.lesson ?? [])));
-  const hasOwnQuestions = $derived(
-    marks.polls !== undefined || marks.questions.some((question) => question.lesson === null),
-  );
-  const questions = $derived(countedQuestions(marks, { lesson, counts }).length);
+  const items = $derived(scoredItems(marks, { counts }).length);
   const maximumText = $derived(typedMaximum ?? String(column?.maximum ?? ''));
   const maximum = $derived(parseDecimal(maximumText) ?? 0);
   const isInvalid = $derived(maximum <= 0 && typedMaximum !== null);
   const plan = $derived(
-    column === null || maximum <= 0
+    column === null || maximum <= 0 || items === 0
       ? null
       : planFill({ ...course, decimalMark }, marks, {
           column: column.index,
-          lesson,
           counts,
           maximum,
           matchesNames,
@@ -49,6 +44,7 @@
   const hasNames = $derived(course.students.some(({ name }) => name !== ''));
   // Without names, the warning at the top covers every row.
   const unconfirmed = $derived(plan?.filled.filter(({ isConfirmed }) => hasNames && !isConfirmed) ?? []);
+  const combined = $derived(plan?.filled.filter(({ isCombinedByName }) => isCombinedByName) ?? []);
 
   function filledRow({ student, names, points, existing }: FillPlan['filled'][number]): string[] {
     const grade = existing.length === 0 ? points : t.replacing(points, existing);
@@ -80,24 +76,16 @@
       {#each course.columns as each (each.index)}<option value={each.index}>{each.title}</option>{/each}
     </select>
   </label>
-  {#if lessons.size > (hasOwnQuestions ? 0 : 1)}
-    <label>
-      {t.lesson}
-      <select bind:value={lesson}>
-        <option value={null}>{t.wholeClass}</option>
-        {#each lessons as title (title)}<option value={title}>{title}</option>{/each}
-      </select>
-    </label>
-  {/if}
   <label>
     {t.counts}
     <select bind:value={counts}>
       <option value="right" disabled={!hasGraded}>{t.right}</option>
-      <option value="answered">{t.answered}</option>
+      <option value="answered" disabled={!hasAnswers}>{t.answered}</option>
+      <option value="took-part">{t.tookPart}</option>
     </select>
   </label>
   <label>
-    {t.maximum(questions)}
+    {t.maximum(items, counts === 'took-part')}
     <input
       inputmode="decimal"
       disabled={column === null}
@@ -135,6 +123,7 @@
   <div>
     <StudentList open title={t.filled(plan.filled.length, maximum)} rows={plan.filled.map(filledRow)} />
     <StudentList open isWarning title={t.unconfirmed(unconfirmed.length)} rows={unconfirmed.map(filledRow)} />
+    <StudentList open title={t.combined(combined.length)} rows={combined.map(filledRow)} />
     <StudentList
       title={t.kept(plan.kept.length)}
       rows={plan.kept.map(({ student, names, existing }) => [

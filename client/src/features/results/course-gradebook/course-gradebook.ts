@@ -37,6 +37,8 @@ export type CourseGradebook = {
   /** Null for a file in Unicode. */
   readonly encodingGuess: EncodingGuess | null;
   readonly columns: readonly GradeColumn[];
+  /** The indexes of the columns that the course site's import would write back. */
+  readonly importedColumns: readonly number[];
   /** Why some grade items are not among the columns, to follow the file's name. */
   readonly advice: string | undefined;
   readonly students: readonly CourseStudent[];
@@ -93,11 +95,13 @@ export function readCourseGradebook(
 
   const cells = table.columns.flatMap(({ index, values }) => (identifying.has(index) ? [] : values));
   const decimalMark = layout.decimalMark ?? decimalMarkOf(cells) ?? (file.delimiter === ';' ? null : '.');
+  const imported = layout.site === undefined ? [] : (layout.imported ?? layout.results);
   return {
     file,
     site: layout.site ?? null,
     encodingGuess,
     columns,
+    importedColumns: imported.map(({ index }) => index).filter((index) => !identifying.has(index)),
     advice: layout.advice,
     students,
     decimalMark: decimalMark ?? ',',

@@ -15,7 +15,14 @@ export type DelimitedFile = {
   readonly rows: readonly Row[];
 };
 
-export type CellChange = { readonly row: Row; readonly column: number; readonly text: string };
+export type FileEdits = {
+  readonly column: number;
+  /** ASCII text for some rows' cells in that column. */
+  readonly texts: ReadonlyMap<Row, string>;
+  readonly omittedRows: ReadonlySet<Row>;
+  readonly omittedColumns: ReadonlySet<number>;
+  readonly delimiter: string;
+};
 
 /** These also occur unquoted in times and titles. */
 const RARE_DELIMITERS = [':', '|'];
@@ -64,33 +71,39 @@ export function readDelimitedFile(bytes: Uint8Array, encoding: Encoding): Delimi
   return { raw, encoding, delimiter: best.delimiter, rows };
 }
 
-/** The file without the `omitted` rows, and with some cells replaced by ASCII text. Every other byte stays as it is. */
-export function writeCells(
-  { raw, encoding, delimiter }: DelimitedFile,
-  changes: readonly CellChange[],
-  omitted: readonly Row[],
-): Uint8Array<ArrayBuffer> {
-  const edits = changes.map(({ row, column, text }) => {
-    const rowEnd = row.at(-1)?.end ?? 0;
-    const { start, end } = row[column] ?? { start: rowEnd, end: rowEnd };
-    // Some programs omit the empty cells at the end of a row.
-    const padding = delimiter.repeat(Math.max(0, column + 1 - row.length));
-    const isQuoted = raw.slice(start, end).startsWith('"') || text.includes(delimiter);
-    return { start, end, text: padding + (isQuoted ? `"${text}"` : text) };
-  });
-  for (const row of omitted) {
-    const start = row[0]?.start ?? 0;
-    // Taking the line break before a row leaves the end of the file as it was.
-    const lineBreak = raw.startsWith('\r\n', start - 2) ? 2 : 1;
-    edits.push({ start: start - lineBreak, end: row.at(-1)?.end ?? start, text: '' });
-  }
+/** The file with these edits. Every other byte stays as it is. */
+export function writeCells(file: DelimitedFile, edits: FileEdits): Uint8Array<ArrayBuffer> {
+  const { raw, encoding, rows } = file;
   let written = '';
   let position = 0;
-  for (const { start, end, text } of edits.sort((a, b) => a.start - b.start || a.end - b.end)) {
-    written += raw.slice(position, start) + text;
-    position = end;
+  for (const row of rows) {
+    const start = row[0]?.start ?? 0;
+    if (edits.omittedRows.has(row)) {
+      // Taking the line break before a row leaves the end of the file as it was.
+      written += raw.slice(position, start - (raw.startsWith('\r\n', start - 2) ? 2 : 1));
+    } else written += raw.slice(position, start) + editedRow(file, row, edits);
+    position = row.at(-1)?.end ?? start;
   }
   return bytesOf(written + raw.slice(position), encoding);
+}
+
+function editedRow(
+  file: DelimitedFile,
+  row: Row,
+  { column, texts, omittedColumns, delimiter }: FileEdits,
+): string {
+  const cells = row.map(({ start, end }) => {
+    const cell = file.raw.slice(start, end);
+    const needsQuotes = delimiter !== file.delimiter && cell.includes(delimiter) && !QUOTED.test(cell.trim());
+    return needsQuotes ? `"${cell.replaceAll('"', '""')}"` : cell;
+  });
+  const text = texts.get(row);
+  if (text !== undefined) {
+    // Some programs omit the empty cells at the end of a row.
+    while (cells.length <= column) cells.push('');
+    cells[column] = cells[column]?.startsWith('"') || text.includes(delimiter) ? `"${text}"` : text;
+  }
+  return cells.filter((_, index) => !omittedColumns.has(index)).join(delimiter);
 }
 
 function rawOf(bytes: Uint8Array, encoding: Encoding): string {

@@ -25,6 +25,7 @@ type Match = {
   readonly names: readonly string[];
   /** One of those names fits theirs in the file, so the ID was not mistyped. */
   readonly isConfirmed: boolean;
+  readonly isCombinedByName: boolean;
   readonly points: string;
   /** The different grades that their rows already have. */
   readonly existing: readonly string[];
@@ -42,6 +43,8 @@ export type FillPlan = {
 const EXEMPT = /^(?:EX|N\/A|excused|exempt)$/i;
 /** Canvas imports only UTF-8, and Moodle assumes it. A spreadsheet may have saved their export in another encoding. */
 const UTF8_SITES: readonly (Site | null)[] = ['canvas', 'moodle', 'moodle-worksheet'];
+/** Canvas takes only commas and semicolons, and would read Excel's line that names the delimiter as the header. */
+const DELIMITER_LINE = /^(\uFEFF?)"?sep=.[^\r\n]*[\r\n]+/i;
 
 export function planFill(course: CourseGradebook, marks: Gradebook, options: FillOptions): FillPlan {
   const pointsOf = (entries: readonly ClassEntry[]): string => {
@@ -64,8 +67,16 @@ export function planFill(course: CourseGradebook, marks: Gradebook, options: Fil
     const isWritable =
       !student.isLocked && existing.every((text) => options.replacesGrades && !EXEMPT.test(text));
     const names = joined.map(({ name }) => name);
+    const isCombinedByName = joined.some((entry) => entry.isCombinedByName);
     const isConfirmed = !unconfirmed.has(student);
-    (isWritable ? filled : kept).push({ student, names, isConfirmed, points: pointsOf(joined), existing });
+    (isWritable ? filled : kept).push({
+      student,
+      names,
+      isConfirmed,
+      isCombinedByName,
+      points: pointsOf(joined),
+      existing,
+    });
   }
   const onlyInClass = [...unmatched].map(([student, reason]) => ({
     student,
@@ -76,18 +87,23 @@ export function planFill(course: CourseGradebook, marks: Gradebook, options: Fil
 }
 
 /**
- * A course site gets only the filled rows, because an unchanged row is imported too: Moodle marks even an empty cell as
- * overridden, and Canvas clears a grade that was entered after the export. Any other table keeps all its rows.
+ * A course site gets only the filled rows and column, because an unchanged cell is imported too: Moodle marks even an
+ * empty one as overridden, and Canvas clears a grade that was entered after the export. Any other table stays whole.
  */
 export function filledFile(course: CourseGradebook, plan: FillPlan, column: number): Uint8Array<ArrayBuffer> {
-  const changes = plan.filled.flatMap(({ student, points }) =>
-    student.rows.map((row) => ({ row, column, text: points })),
+  const { file, site, students, importedColumns } = course;
+  const texts = new Map(
+    plan.filled.flatMap(({ student, points }) => student.rows.map((row) => [row, points] as const)),
   );
-  const filled = new Set(plan.filled.map(({ student }) => student));
-  const omitted = course.students.flatMap((student) =>
-    course.site === null || filled.has(student) ? [] : student.rows,
-  );
-  const bytes = writeCells(course.file, changes, omitted);
-  if (!UTF8_SITES.includes(course.site)) return bytes;
-  return new TextEncoder().encode(new TextDecoder(course.file.encoding, { ignoreBOM: true }).decode(bytes));
+  const unfilled = students.flatMap(({ rows }) => rows).filter((row) => !texts.has(row));
+  const bytes = writeCells(file, {
+    column,
+    texts,
+    omittedRows: new Set(site === null ? [] : unfilled),
+    omittedColumns: new Set(importedColumns.filter((index) => index !== column)),
+    delimiter: site === 'canvas' && file.delimiter !== ';' ? ',' : file.delimiter,
+  });
+  if (!UTF8_SITES.includes(site)) return bytes;
+  const text = new TextDecoder(file.encoding, { ignoreBOM: true }).decode(bytes);
+  return new TextEncoder().encode(site === 'canvas' ? text.replace(DELIMITER_LINE, '$1') : text);
 }

@@ -2,26 +2,34 @@ import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
 
 type ClassStudent = Gradebook['students'][number];
 
-export type Scoring = {
-  /** A lesson's title, or null for the whole class. */
-  readonly lesson: string | null;
-  readonly counts: 'right' | 'answered';
-};
+/** What earns a point: a right answer, any answer, or taking part in a round or lesson. */
+export type Scoring = { readonly counts: 'right' | 'answered' | 'took-part' };
 
-/** `position`: in each student's `marks`; null for an ungraded poll. */
-type CountedQuestion = { readonly number: number; readonly position: number | null };
+/** Whether a row earns an item's point. Null if it has nothing that counts. */
+type ScoredItem = (row: ClassStudent) => boolean | null;
 
-export function countedQuestions(
-  { questions, polls = [] }: Gradebook,
-  { lesson, counts }: Scoring,
-): CountedQuestion[] {
-  const graded = questions.flatMap((question, position) =>
-    question.isSuperseded !== true && (lesson === null || question.lesson === lesson)
-      ? [{ number: question.number, position }]
-      : [],
-  );
-  const ungraded = counts === 'answered' && lesson === null ? polls : [];
-  return [...graded, ...ungraded.map(({ number }) => ({ number, position: null }))];
+/** The questions, rounds or lessons that make a full score. */
+export function scoredItems(
+  { questions, polls = [], parts = [] }: Gradebook,
+  { counts }: Scoring,
+): ScoredItem[] {
+  const graded = [...questions.entries()].filter(([, { isSuperseded }]) => isSuperseded !== true);
+  switch (counts) {
+    case 'right':
+      return graded.map(
+        ([position]) =>
+          (row) =>
+            row.marks[position]?.final ?? null,
+      );
+    case 'answered':
+      return [
+        ...graded.map(([position, { number }]) => answerTo(number, position)),
+        ...polls.map(({ number }) => answerTo(number, null)),
+        ...parts.filter(({ countsAsAnswer }) => countsAsAnswer).map(({ id }) => takingPartIn(id)),
+      ];
+    case 'took-part':
+      return parts.map(({ id }) => takingPartIn(id));
+  }
 }
 
 /** The share of a full score that one student's rows earn together. `hasConflict`: one is right where another is wrong. */
@@ -30,9 +38,7 @@ export function scoreOf(
   rows: readonly ClassStudent[],
   scoring: Scoring,
 ): { readonly share: number; readonly hasConflict: boolean } {
-  const results = countedQuestions(gradebook, scoring).map((question) =>
-    rows.map((row) => earnsPoint(row, question, scoring)),
-  );
+  const results = scoredItems(gradebook, scoring).map((earnsPoint) => rows.map(earnsPoint));
   const earned = results.filter((result) => result.includes(true));
   return {
     share: earned.length / Math.max(1, results.length),
@@ -40,13 +46,11 @@ export function scoreOf(
   };
 }
 
-/** Null if the row has no answer that counts. */
-function earnsPoint(
-  { marks, unmarked = [] }: ClassStudent,
-  { number, position }: CountedQuestion,
-  { counts }: Scoring,
-): boolean | null {
-  const isRight = marks[position ?? -1]?.final ?? null;
-  if (counts === 'right') return isRight;
-  return isRight !== null || unmarked.includes(number) ? true : null;
+/** `position`: in each student's `marks`; null for an ungraded poll. */
+function answerTo(number: number, position: number | null): ScoredItem {
+  return ({ marks, unmarked = [] }) => (marks[position ?? -1] || unmarked.includes(number) ? true : null);
+}
+
+function takingPartIn(part: string): ScoredItem {
+  return ({ tookPart = [] }) => (tookPart.includes(part) ? true : null);
 }

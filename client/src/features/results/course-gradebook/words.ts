@@ -3,6 +3,9 @@ import type { UnmatchedReason } from './match.ts';
 
 const students = (count: number): string => counted(count, { one: 'student', other: 'students' });
 
+const QUESTIONS = { one: 'question', other: 'questions' };
+const PARTS = { one: 'round or lesson', other: 'rounds and lessons' };
+
 export const fillWords = {
   intro:
     'Add a grade item in Canvas, Moodle, Blackboard or Brightspace, and export the gradebook as CSV. The file stays on this computer.',
@@ -20,13 +23,12 @@ export const fillWords = {
     'This looks like the column of a Moodle activity. Importing overrides its grades, so the activity can no longer change them for these students. Use a manual grade item, or an assignment’s grading worksheet.',
   column: 'Column to fill',
   chooseColumn: 'Choose a column',
-  lesson: 'Questions from',
-  wholeClass: 'The whole class',
   counts: 'Give points for',
   right: 'Right answers',
   answered: 'Any answer',
-  maximum: (questions: number): string =>
-    `Points for ${counted(questions, { one: 'question', other: 'questions' })}`,
+  tookPart: 'Taking part',
+  maximum: (count: number, areParts: boolean): string =>
+    `Points for ${counted(count, areParts ? PARTS : QUESTIONS)}`,
   badMaximum: 'Enter a number above 0, such as 10 or 2.5.',
   unknownMaximum:
     'Couldn’t find this column’s maximum in the file. Enter the points that it has in your course site.',
@@ -42,6 +44,8 @@ export const fillWords = {
   filled: (count: number, maximum: number): string => `${students(count)} will get a grade out of ${maximum}`,
   unconfirmed: (count: number): string =>
     `Check ${count === 1 ? 'this grade' : `these ${count} grades`} before you save: the ID fits, but the name does not`,
+  combined: (count: number): string =>
+    `${students(count)} joined again without an ID, and their marks were combined by name`,
   kept: (count: number): string => `${students(count)} will keep their existing entry`,
   onlyInClass: (count: number): string => `In the class, but not matched: ${students(count)}`,
   onlyInFile: (count: number): string => `In the file, but not matched: ${students(count)}`,
@@ -60,7 +64,7 @@ export const fillWords = {
   } satisfies Record<UnmatchedReason, string>,
   save: 'Save the filled file',
   onlyFilledRows:
-    'The file will have only the rows that get a grade, so importing it leaves the others alone.',
+    'The file will have only this grade item and the rows that get a grade, so importing it changes nothing else.',
   saved: (fileName: string): string =>
     `Check your downloads for ${fileName}, and import it into your course site.`,
   moodleImport: 'In Moodle, map Email address to Email address, and the filled column to its grade item.',

@@ -9,6 +9,10 @@ export const t = defineMessages({
   'check.firewall': 'Turn off any VPN, and allow Node.js through the server’s firewall.',
   'check.campus': 'Campus and guest Wi-Fi often blocks traffic between devices.',
 
+  'changed.title': 'The address has changed since students joined at {address}.',
+  'changed.text': 'They must join again. The same name and student ID keep their marks in one row.',
+  'changed.accept': 'OK, free unused seats',
+
   sharing: 'Internet sharing',
   offer: 'A temporary public address lets students join from any network. It needs the program cloudflared.',
   carrier: 'Traffic passes through Cloudflare, which can read it, including names and answers.',

@@ -1,6 +1,7 @@
 <script lang="ts">
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import Button from '../../../ui/Button.svelte';
+  import AddressNotice from '../connection-help/AddressNotice.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from '../shell/Refused.svelte';
   import { areManyAway } from './words.ts';
@@ -15,7 +16,8 @@
   );
 </script>
 
-{#if goesOn && areManyAway(here, away)}
+<AddressNotice {clusterConsole} />
+{#if goesOn && clusterConsole.classroom.addressChange === null && areManyAway(here, away)}
   <div class="tint-info text-s">
     <WifiOff size={20} aria-hidden="true" />
     <p role="status">

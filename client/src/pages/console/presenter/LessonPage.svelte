@@ -1,4 +1,5 @@
 <script lang="ts">
+  import AddressNotice from '../connection-help/AddressNotice.svelte';
   import type { PageProps } from '../modes/mode.ts';
   import HealthAlerts from '../shell/HealthAlerts.svelte';
   import Presenter from './Presenter.svelte';
@@ -15,6 +16,6 @@
   <WhatIfView {clusterConsole} {wall} steps={lesson.slide.whatIf} />
 {:else if lesson !== null}
   <Presenter {classroom} {...lesson} {joinUrl}>
-    {#snippet alerts()}<HealthAlerts {clusterConsole} />{/snippet}
+    {#snippet alerts()}<HealthAlerts {clusterConsole} /><AddressNotice {clusterConsole} />{/snippet}
   </Presenter>
 {/if}

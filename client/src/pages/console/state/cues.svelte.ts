@@ -109,6 +109,10 @@ export class Cues extends ControlStatuses {
     return this.#send('mark', { kind: 'mark-answers', questions });
   }
 
+  acceptAddress(): Promise<boolean> {
+    return this.#send('address', { kind: 'accept-address' });
+  }
+
   podium(shown: boolean): Promise<boolean> {
     return this.#send('podium', { kind: 'podium', shown });
   }

@@ -152,6 +152,7 @@
         >{/if}
     </Button>
     <p class="text-s text-faint">
+      {t('returning')}
       {t('recorded')} <a href={pathOf({ name: 'check' })}>{common('connection.test')}</a>
     </p>
   {/if}

@@ -1,9 +1,8 @@
 <script lang="ts">
   import {
-    byFeature,
     FEATURES,
     type Choice,
-    type Design,
+    type Draft,
     type Feature,
   } from '../../../../../shared/boards/shop/design.ts';
   import type { ShopRequest } from '../../../../../shared/boards/shop/model.ts';
@@ -14,29 +13,29 @@
   import RoundFrame from '../round/RoundFrame.svelte';
   import { t } from './messages.ts';
 
-  /** CP or AP for each feature. Every complete design is sent at once, so that nobody forgets to. */
+  /** CP or AP for each feature. Every choice is sent at once, so that neither a reload nor the shop's opening loses it. */
   type Props = {
-    /** The one that the server has. */
-    readonly design: Design | null;
+    /** The choices that the server has. */
+    readonly stored: Draft;
     readonly send: (request: ShopRequest) => Promise<SendFailure | null>;
   };
-  const { design, send }: Props = $props();
+  const { stored, send }: Props = $props();
 
-  let tapped = $state.raw<Partial<Design>>({});
+  let tapped = $state.raw<Draft>({});
   let isSending = $state(false);
   let failure = $state.raw<SendFailure | null>(null);
-  const draft = $derived({ ...design, ...tapped });
+  const draft = $derived({ ...stored, ...tapped });
   const missing = $derived(FEATURES.filter((feature) => draft[feature] === undefined).length);
 
   /** One request at a time, or a retry could overtake a later design. */
   async function choose(feature: Feature, choice: Choice): Promise<void> {
     tapped = { ...tapped, [feature]: choice };
-    if (missing > 0 || isSending) return;
+    if (isSending) return;
     isSending = true;
-    let sent: Partial<Design>;
+    let sent: Draft;
     do {
       sent = tapped;
-      failure = await send({ kind: 'design', design: byFeature((one) => draft[one] ?? choice) });
+      failure = await send({ kind: 'draft', draft: sent });
     } while (sent !== tapped);
     isSending = false;
   }
@@ -62,12 +61,12 @@
     class:tint-ok={missing === 0 && !isSending && failure === null}
     role="status"
   >
-    {#if missing > 0}
+    {#if failure !== null && !isSending}
+      <span class="text-fail">{failureText(failure)}</span>
+    {:else if missing > 0}
       {t('design.missing', { count: missing })}
     {:else if isSending}
       {t('design.sending')}
-    {:else if failure !== null}
-      <span class="text-fail">{failureText(failure)}</span>
     {:else}
       {t('design.sent')}
     {/if}

@@ -22,7 +22,7 @@
       {@const { phase, content } = view}
       {@const { trip } = content}
       {#if phase === 'design'}
-        <DesignScreen design={content.design} {send} />
+        <DesignScreen stored={content.draft} {send} />
       {:else if trip === null}
         <RoundFrame heading={t('lobby')} buttons={inside}>
           <p>{t('lobby.text')}</p>

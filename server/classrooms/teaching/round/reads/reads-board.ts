@@ -66,7 +66,8 @@ class ReadsBoard implements ServerBoard<'reads'> {
       const times = this.#context.act.clusters.map(
         ({ id, sequencer }) => [id, sequencer.simulation.now] as const,
       );
-      return { ...state, cutAt: { ...Object.fromEntries(times), ...state.cutAt } };
+      const predictions = before.phase === 'predict' ? this.#countedPredictions(state) : state.predictions;
+      return { ...state, predictions, cutAt: { ...Object.fromEntries(times), ...state.cutAt } };
     }
     const result = round.phase === 'reveal' ? this.#preparedFor(round) : null;
     if (result === null) return state;
@@ -130,7 +131,9 @@ class ReadsBoard implements ServerBoard<'reads'> {
       const waits = ended.filter((one) => one.class === 'ok').map((one) => (one.returned ?? 0) - one.invoked);
       return { answers: waits.length, errors: ended.length - waits.length, medianMs: median(waits) };
     };
-    const predictions = Object.values(round.state.predictions);
+    const predictions = Object.values(
+      round.phase === 'predict' ? this.#countedPredictions(round.state) : round.state.predictions,
+    );
     return {
       price: currentPrice(this.#context.act.first.cluster.sequencer.simulation.world),
       progress: { own: progressOf('own'), majority: progressOf('majority') },
@@ -153,6 +156,10 @@ class ReadsBoard implements ServerBoard<'reads'> {
       prediction: round.state.predictions[person] ?? null,
       result: result === undefined ? null : { ...ownResultOf(result, person), summary: result.summary },
     };
+  }
+
+  #countedPredictions({ predictions }: State): State['predictions'] {
+    return this.#context.stored.roster.votesOfPresent(predictions);
   }
 
   #partsOf({ number }: ReadsRound, cluster: Cluster): { readonly log: ReadLog; readonly bots: ReadBots } {

@@ -30,6 +30,7 @@ import { lookUp, type Table } from '../../../../../shared/base/table.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { BoardStory } from '../board.ts';
+import { completedDesigns } from './designs.ts';
 import type { Replayed } from './trip-replays.ts';
 
 /** An act keeps this many revealed trips. Earlier ones leave its story. */
@@ -48,7 +49,7 @@ export function withRecord(
   errands: readonly Errand[],
   replayed: Replayed | null,
 ): ShopState {
-  const { opened, designs, records } = state;
+  const { opened, records } = state;
   if (opened === null || currentRecord(state) !== null) return state;
   const wasUnheard =
     replayed &&
@@ -62,7 +63,7 @@ export function withRecord(
       if (errand.feature === feature && !bots.has(errand.shopper))
         (receipts[errand.shopper] ??= []).push(errand.line);
   const replays = replayed && explain(opened.trip.design, result, judged, replayed);
-  const record = { ...opened, designs, result, receipts, replays };
+  const record = { ...opened, designs: completedDesigns(state), result, receipts, replays };
   return { ...state, records: [...records, record].slice(-RECORDS_MAX) };
 }
 

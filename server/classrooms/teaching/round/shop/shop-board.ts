@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import { formatIssues } from '../../../../../shared/base/format-issues.ts';
-import { lookUp } from '../../../../../shared/base/table.ts';
 import { shopCatchUpOf } from '../../../../../shared/boards/shop/copies.ts';
 import { DEFAULT_COSTS } from '../../../../../shared/boards/shop/costs.ts';
 import {
@@ -8,7 +7,9 @@ import {
   byFeature,
   DESIGNS,
   indexOfDesign,
+  isComplete,
   tallyDesigns,
+  type Draft,
 } from '../../../../../shared/boards/shop/design.ts';
 import { ownErrandOf } from '../../../../../shared/boards/shop/errands.ts';
 import {
@@ -29,6 +30,7 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { paintingGroups } from '../../../seating/painting-groups.ts';
 import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
+import { allChoices, choicesOf, designOf, withChoices } from './designs.ts';
 import { currentRecord, ownPartOf, shopStory, withRecord } from './records.ts';
 import { NOT_DESIGNING, ONLY_ERRANDS, SHOP_CLOSED } from './refusals.ts';
 import { ShopBots } from './shop-bots.ts';
@@ -95,13 +97,11 @@ class ShopBoard implements ServerBoard<'shop'> {
     const parsed = v.safeParse(ShopRequest, unchecked);
     if (!parsed.success) return refusal('refused', `request: ${formatIssues(parsed.issues)}`);
     const request = parsed.output;
-    if (request.kind === 'design') {
-      const index = indexOfDesign(request.design);
+    if (request.kind !== 'errand') {
+      const choices = request.kind === 'design' ? request.design : request.draft;
       return this.#context.update(round.number, ({ phase, state }) => {
-        if (lookUp(state.designs, person) === index) return state;
-        return phase === 'design'
-          ? { ...state, designs: { ...state.designs, [person]: index } }
-          : NOT_DESIGNING;
+        const next = withChoices(state, person, choices);
+        return next === state || phase === 'design' ? next : NOT_DESIGNING;
       });
     }
     const { order, attempt } = request;
@@ -153,7 +153,8 @@ class ShopBoard implements ServerBoard<'shop'> {
     const own = record && ownPartOf(record, person);
     const harms = phase === 'compare' ? record?.replays?.comparison : undefined;
     return {
-      design: DESIGNS[lookUp(state.designs, person) ?? -1] ?? null,
+      design: designOf(state, person),
+      draft: choicesOf(state, person),
       trip,
       cardPartners: (holders[byNode.get(node) ?? -1] ?? []).filter(
         (other) => other !== node && (hasBots || seating.seats[other]?.by === 'student'),
@@ -178,12 +179,14 @@ class ShopBoard implements ServerBoard<'shop'> {
 
   #countDesigns({ hasBots, state }: ShopRound): DesignVote {
     const { header } = this.#cluster.sequencer.simulation;
-    const sent = Object.values(state.designs).flatMap((index) => DESIGNS[index] ?? []);
-    const isClassOfBots = hasBots && sent.length + this.#context.stored.roster.size === 0;
-    const designs = isClassOfBots ? studentNodesOf(header).map((bot) => botDesign(header.seed, bot)) : sent;
-    const indexes = designs.map(indexOfDesign);
+    const { roster } = this.#context.stored;
+    const designs: readonly Draft[] =
+      hasBots && roster.size === 0
+        ? studentNodesOf(header).map((bot) => botDesign(header.seed, bot))
+        : Object.values(roster.votesOfPresent(allChoices(state)));
+    const indexes = designs.filter(isComplete).map(indexOfDesign);
     return {
-      designs: designs.length,
+      designs: indexes.length,
       designCounts: DESIGNS.map((_, index) => indexes.filter((one) => one === index).length),
       tally: tallyDesigns(designs, state.overruled),
     };

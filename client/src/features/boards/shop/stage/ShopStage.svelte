@@ -29,6 +29,7 @@
   const { phase, content } = $derived(round);
   const { trip, tally, result, costs, designCounts } = $derived(content);
   const comparison = $derived(content.comparison === 'failed' ? null : content.comparison);
+  const hasVotes = $derived(Object.values(tally).some(({ cp, ap }) => cp + ap > 0));
   const isDesigning = $derived(trip === null || phase === 'design');
   const showsSides = $derived(
     !isDesigning && (result === null || content.comparison === null || live.pastView !== null),
@@ -44,7 +45,7 @@
     <div class="box">
       <div class="stage">
         {#if trip === null || isDesigning}
-          <Fitted><DesignBoard {tally} showsVotes={showsVotes && content.designs > 0} isWide /></Fitted>
+          <Fitted><DesignBoard {tally} showsVotes={showsVotes && hasVotes} isWide /></Fitted>
         {:else if result === null || showsSides}
           {@const { simulation } = live.pastView ?? live}
           {#if simulation !== null}<SidesBoard

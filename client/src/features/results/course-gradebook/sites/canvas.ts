@@ -4,6 +4,7 @@ import { gradeColumn, type Layout } from './layout.ts';
 
 /** An assignment's title ends with its ID. */
 const ASSIGNMENT = /\(\d+\)$/;
+const SECTION = /^(?:sections?|secci[oó]n?|se[cç]?ção|sezione|sectie|seksjon|sektion|abschnitt)$/i;
 
 export function canvasLayout({ columns, rows }: Table): Layout | null {
   const assignments = columns.filter(({ title }) => ASSIGNMENT.test(title));
@@ -24,5 +25,10 @@ export function canvasLayout({ columns, rows }: Table): Layout | null {
   const grades = results
     .filter(({ index }) => !textAt(pointsRow, index).startsWith('('))
     .map((column) => gradeColumn(column, parseMaximum(textAt(pointsRow, column.index))));
-  return { site: 'canvas', results, grades, headerRows: [pointsRow] };
+  // Notes and other custom columns follow the section, and are imported too.
+  const section = columns.find(({ title }) => SECTION.test(title))?.index ?? Infinity;
+  const imported = columns.filter(
+    (column) => results.includes(column) || (column.index > section && !ids.includes(column)),
+  );
+  return { site: 'canvas', results, grades, imported, headerRows: [pointsRow] };
 }

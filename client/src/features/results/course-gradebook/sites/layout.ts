@@ -19,6 +19,8 @@ export type Layout = {
   /** Every column about grades, totals and feedback included. None of them identifies a student. */
   readonly results: readonly Column[];
   readonly grades: readonly GradeColumn[];
+  /** The columns that the site's import would write back, if they differ from `results`. */
+  readonly imported?: readonly Column[];
   /** Set if some grade items do not take points: what is wrong and what to do, to follow the file's name. */
   readonly advice?: string | undefined;
   /** Set if the site's import needs this mark, whichever one the file uses. */

@@ -27,6 +27,8 @@ export function moodleWorksheetLayout({ columns }: Table): Layout | null {
     site: 'moodle-worksheet',
     results: [grade, maximum],
     grades: [gradeColumn(grade, others.length === 0 ? stated : null)],
+    // A worksheet belongs to one assignment, and its import needs the other columns.
+    imported: [],
     decimalMark: '.',
     // A marking workflow puts its state between the two.
     isLocked: (row) => [1, 2].some((offset) => NO.test(textAt(row, maximum.index + offset))),

@@ -145,7 +145,7 @@ export class ClusterMerge {
   }
 
   #attendanceOf(student: string): Attendance {
-    if (!this.#deps.roster.has(student)) return 'left';
+    if (!this.#deps.roster.isPresent(student)) return 'left';
     return this.#cluster.seats.has(student) ? 'online' : 'offline';
   }
 

@@ -1,0 +1,83 @@
+import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
+import type { ClassPart, Gradebook } from '../../../../../shared/wire/gradebook.ts';
+import { LOCALE } from '../../../text/format.ts';
+import { roundTitle } from '../../round/round-title.ts';
+import { scopeWords as t } from './words.ts';
+
+/** A day or a week in this browser's time zone. `id` suits a file name. */
+export type Period = {
+  readonly id: string;
+  readonly label: string;
+  readonly from: number;
+  readonly until: number;
+};
+export type PartChoice = { readonly label: string; readonly parts: readonly string[] };
+
+export function partTitle({ kind, title, setup, system, workload }: ClassPart): string {
+  if (kind === 'polls') return t.ownQuestions;
+  return title ?? (setup === undefined ? t.freePlay(system, workload) : roundTitle(setup));
+}
+
+/** The days on which students answered or played, in order. */
+export function daysOf({ parts = [] }: Gradebook): Period[] {
+  const starts = new Set(parts.flatMap(({ times }) => times.map((time) => midnight(time, 0))));
+  return [...starts]
+    .sort((a, b) => a - b)
+    .map((from) => ({ id: isoDate(from), label: dateText(from), from, until: midnight(from, 1) }));
+}
+
+/** The weeks, from Monday, that have several of these days but not all. */
+export function weeksOf(days: readonly Period[]): Period[] {
+  const mondays = days.map(({ from }) => midnight(from, -((new Date(from).getDay() + 6) % 7)));
+  return [...new Set(mondays)]
+    .filter((monday) => {
+      const { length } = mondays.filter((other) => other === monday);
+      return length > 1 && length < days.length;
+    })
+    .map((from) => ({
+      id: `week-${isoDate(from)}`,
+      label: t.week(dateText(from)),
+      from,
+      until: midnight(from, 7),
+    }));
+}
+
+/** The rounds and lessons of a period, or of the whole class. */
+export function partChoices({ parts = [] }: Gradebook, period: Period | null): PartChoice[] {
+  const given = parts.filter(
+    ({ times }) => period === null || times.some((time) => time >= period.from && time < period.until),
+  );
+  const live = given.filter(({ setup }) => CANVAS_SETUPS.some(({ id }) => id === setup));
+  return [
+    ...(live.length > 1 ? [{ label: t.liveClass, parts: live.map(({ id }) => id) }] : []),
+    ...given.map((part) => ({ label: partTitle(part), parts: [part.id] })),
+  ];
+}
+
+export function coverageText(gradebook: Gradebook): string {
+  const { parts = [] } = gradebook;
+  const days = daysOf(gradebook).map(({ label }) => label);
+  return parts.length === 0 ? t.nothing : t.covers(days, parts.map(partTitle));
+}
+
+/** By the calendar, because a day does not always have 24 hours. */
+function midnight(time: number, daysLater: number): number {
+  const date = new Date(time);
+  return new Date(date.getFullYear(), date.getMonth(), date.getDate() + daysLater).getTime();
+}
+
+function isoDate(time: number): string {
+  const date = new Date(time);
+  return [date.getFullYear(), date.getMonth() + 1, date.getDate()]
+    .map((n) => String(n).padStart(2, '0'))
+    .join('-');
+}
+
+function dateText(time: number): string {
+  return new Date(time).toLocaleDateString(LOCALE, {
+    weekday: 'short',
+    day: 'numeric',
+    month: 'short',
+    year: 'numeric',
+  });
+}

@@ -1,0 +1,44 @@
+import { canvasSetupOf } from '../../../shared/boards/canvas/setups.ts';
+import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
+import type { ClassPart } from '../../../shared/wire/gradebook.ts';
+import type { Act, ActLesson } from '../state/classroom-state.ts';
+
+/** A lesson or a round, however often it was given, or the teacher's own questions. */
+export type Part = Omit<ClassPart, 'times'>;
+
+const OWN_QUESTIONS: Part = { id: 'polls', kind: 'polls' };
+
+/** A teacher's own file often keeps the ID of the lesson that it was copied from. */
+export function lessonKey({ id, title }: Pick<ActLesson, 'id' | 'title'>): string {
+  return `${id} ${title}`;
+}
+
+export function partOfAct(act: Act): Part {
+  const { lesson, clusters } = act;
+  if (lesson !== null) return { id: `lesson ${lessonKey(lesson)}`, kind: 'lesson', title: lesson.title };
+  // Older releases stored the system only once an act was over.
+  const played = act.played ?? act.results?.[0];
+  const setup = act.setup ?? (played && canvasSetupOf(played)?.id);
+  if (setup !== undefined) return { id: `round ${setup}`, kind: 'round', setup };
+  if (played === undefined) return { id: `round ${clusters[0]}`, kind: 'round' };
+  const { system, workload } = played;
+  return { id: `round ${system} ${workload}`, kind: 'round', system, workload };
+}
+
+/** The act in which a question was asked. Release 0.2 did not always store it. */
+export function actOfQuestion(
+  { role, askedAt, grades }: AskedQuestion,
+  acts: readonly Act[],
+): Act | undefined {
+  if (role !== null) return acts[role.act - 1];
+  const [cluster = ''] = Object.keys({ ...askedAt, ...grades });
+  return acts.find(({ clusters }) => clusters.includes(cluster));
+}
+
+export function partOfQuestion(asked: AskedQuestion, acts: readonly Act[]): Part {
+  const { role, question } = asked;
+  const act = actOfQuestion(asked, acts);
+  const isOwn = role === null && ((question.topic ?? topicOf(question)) === null || act?.lesson !== null);
+  return act === undefined || isOwn ? OWN_QUESTIONS : partOfAct(act);
+}

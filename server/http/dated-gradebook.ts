@@ -1,0 +1,42 @@
+import type { Gradebook, GradebookScope } from '../../shared/wire/gradebook.ts';
+import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import { gradebookOf } from '../classrooms/views/gradebook.ts';
+import type { HeaderCache } from './header-cache.ts';
+import { ApiError } from './route.ts';
+
+/** A day means something else in each time zone, so the caller names instants. */
+const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
+
+/** Answers that an older release stored have no time, and get that of their act's recording. */
+export async function datedGradebook(
+  stored: StoredClassroom,
+  headers: HeaderCache,
+  scope: GradebookScope = {},
+): Promise<Gradebook> {
+  const actTimes = new Map<string, number>();
+  for (const {
+    clusters: [first = ''],
+  } of stored.history.all) {
+    const opened = Date.parse((await headers.get(first))?.opened ?? '');
+    if (!Number.isNaN(opened)) actTimes.set(first, opened);
+  }
+  return gradebookOf(stored, scope, actTimes);
+}
+
+/** Throws ApiError. */
+export function scopeIn(query: URLSearchParams): GradebookScope {
+  return {
+    from: instantIn(query, 'from'),
+    until: instantIn(query, 'until'),
+    parts: query.has('part') ? query.getAll('part') : undefined,
+  };
+}
+
+function instantIn(query: URLSearchParams, name: string): number | undefined {
+  // An unescaped plus sign arrives as a space.
+  const text = query.get(name)?.replace(' ', '+');
+  if (text === undefined) return undefined;
+  const instant = INSTANT.test(text) ? Date.parse(text) : NaN;
+  if (!Number.isNaN(instant)) return instant;
+  throw new ApiError(400, 'malformed', `${name}: give a time with its zone, such as 2027-01-11T00:00-05:00.`);
+}

@@ -1,0 +1,13 @@
+import * as v from 'valibot';
+import type { ServerEvent } from './event.ts';
+
+export const AcceptAddressCue = v.strictObject({ kind: v.literal('accept-address') });
+
+const AddressChange = v.strictObject({ from: v.string(), to: v.string() });
+export type AddressChange = v.InferOutput<typeof AddressChange>;
+
+export const ADDRESS_CHANGE_EVENT = {
+  roles: ['instructor'],
+  schema: v.strictObject({ change: v.nullable(AddressChange) }),
+  text: 'The origin at which students joined, and the one on the wall, if they differ and the cue `accept-address` has not come since. Not sent before a student has joined.',
+} as const satisfies ServerEvent;

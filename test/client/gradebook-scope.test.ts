@@ -1,0 +1,57 @@
+import { fireEvent, render, screen } from '@testing-library/svelte';
+import { afterEach, expect, test, vi } from 'vitest';
+import GradebookButton from '../../client/src/features/report/GradebookButton.svelte';
+import { daysOf, partChoices, weeksOf } from '../../client/src/features/results/scope/scopes.ts';
+import type { Gradebook } from '../../shared/wire/gradebook.ts';
+
+const at = (...times: string[]) => times.map((time) => Date.parse(time));
+/** In New York: Sunday evening, on the day that clocks go forward, and the Monday and Wednesday after it. */
+const WHOLE: Gradebook = {
+  questions: [],
+  parts: [
+    { id: 'a', kind: 'round', setup: 'split-brain', times: at('2027-03-14T23:30Z') },
+    { id: 'b', kind: 'round', setup: 'merge', times: at('2027-03-15T00:30Z', '2027-03-15T14:00Z') },
+    { id: 'c', kind: 'lesson', title: 'Quorums', times: at('2027-03-17T14:00Z') },
+  ],
+  students: [],
+};
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.unstubAllGlobals();
+});
+
+test('days and weeks are those of the teacher’s time zone', () => {
+  vi.stubEnv('TZ', 'America/New_York');
+  const days = daysOf(WHOLE);
+  expect([...days, ...weeksOf(days)].map(({ id, from, until }) => [id, (until - from) / 3600_000])).toEqual([
+    ['2027-03-14', 23],
+    ['2027-03-15', 24],
+    ['2027-03-17', 24],
+    ['week-2027-03-15', 168],
+  ]);
+  expect(partChoices(WHOLE, days[0]).map(({ parts }) => parts.join())).toEqual(['a,b', 'a', 'b']);
+});
+
+test('a choice says what it covers, and nothing can be saved until its marks have come', async () => {
+  vi.stubEnv('TZ', 'America/New_York');
+  const monday = { ...WHOLE, parts: [{ ...WHOLE.parts[1], times: at('2027-03-15T14:00Z') }] };
+  const fetch = vi.fn().mockResolvedValueOnce(Response.json(WHOLE));
+  vi.stubGlobal('fetch', fetch.mockResolvedValueOnce(new Response('', { status: 500 })));
+  render(GradebookButton, { code: 'K7M2QX', secret: 'secret' });
+  await fireEvent.click(screen.getByRole('button', { name: 'Marks by day or lesson' }));
+  await screen.findByText(/^Covers 3 days/);
+  const day = screen.getByLabelText<HTMLSelectElement>('Day');
+  await fireEvent.change(day, { target: { value: '2027-03-15' } });
+  await screen.findByRole('alert');
+  const canSave = () => !screen.getByRole('button', { name: 'Save as CSV' }).closest('fieldset').disabled;
+  expect(canSave()).toBe(false);
+
+  fetch.mockResolvedValueOnce(Response.json(monday));
+  await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
+  await screen.findByText(/^Covers Mon, Mar 15, 2027: “Round 3: .*Merging a conflict.*”\.$/);
+  expect(decodeURIComponent(fetch.mock.lastCall[0])).toContain(
+    '?from=2027-03-15T04:00:00.000Z&until=2027-03-16T04:00:00.000Z',
+  );
+  expect(canSave()).toBe(true);
+});

@@ -1,0 +1,168 @@
+import { describe, expect, test } from 'vitest';
+import { endingView } from '../../server/classrooms/views/ending-view.ts';
+import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
+import { byFeature } from '../../shared/boards/shop/design.ts';
+import { READS_SETUP } from '../../shared/boards/reads/model.ts';
+import { setupForm } from '../../shared/boards/setups.ts';
+import { ShoppingClass, viewOf } from '../shop/shopping-class.ts';
+import { CUT } from '../support/guided-run.ts';
+import { POLL, STAGED } from './example.ts';
+import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
+
+const open = (nodes = 5) => VirtualClass.open({ form: { system: 'single-copy', nodes } });
+
+function seated({ classroom: { stored } }: VirtualClass): string[] {
+  return stored.roster.present.map((person) => `${person} ${stored.roster.nameOf(person)}`);
+}
+
+describe('somebody who joins again', () => {
+  test.each([
+    ['the same name and ID', ['Ana', '7'], ['Ana', '007'], ['p2 Ana']],
+    ['the same name', ['Ana'], ['ana'], ['p2 ana']],
+    ['an ID that they had not given', ['Ana'], ['Ana', '7'], ['p2 Ana']],
+    ['the same ID', ['Ana', '7'], ['Brave Otter', '7'], ['p2 Brave Otter']],
+    ['another ID', ['Ana', '7'], ['Ana', '8'], ['p1 Ana', 'p2 Ana 2']],
+    ['the same placeholder', ['Ana', '-'], ['Ben', '-'], ['p1 Ana', 'p2 Ben']],
+    ['the same offered name', ['Brave Otter'], ['Brave Otter'], ['p1 Brave Otter', 'p2 Brave Otter 2']],
+  ])('with %s', async (_, [name, id], [nameAgain, idAgain], expected) => {
+    const room = await open();
+    (await room.join(name, id)).disconnect();
+    await room.join(nameAgain, idAgain);
+    expect(seated(room)).toEqual(expected);
+  });
+
+  test('gets into a full class, but frees no seat of a locked one', async () => {
+    const room = await open(2);
+    const [ana, ben] = [await room.join('Ana'), await room.join('Ben')];
+    for (const student of [ana, ben]) student.disconnect();
+    await room.join('Ana');
+    await room.settle(
+      room.teacher.send('command', { ref: newRef(), command: { kind: 'lock', locked: true } }),
+    );
+    await expect(room.join('Ben')).rejects.toThrow('locked');
+    expect(seated(room)).toEqual(['p2 Ben', 'p3 Ana']);
+  });
+
+  test('takes no connected student’s seat, until that connection turns out to be dead', async () => {
+    const room = await open();
+    const phone = await room.join('Ana');
+    await room.join('Ana');
+    expect([seated(room), phone.connection.open]).toEqual([['p1 Ana', 'p2 Ana 2'], true]);
+    await room.pass(30_000);
+    phone.disconnect();
+    await room.pass(300);
+    expect(seated(room)).toEqual(['p2 Ana']);
+  });
+
+  test('is replaced in turn if they go back to their first browser', async () => {
+    const room = await open();
+    const phone = await room.join('Ana');
+    phone.disconnect();
+    (await room.join('Ana')).disconnect();
+    await room.comeBack(phone);
+    expect(seated(room)).toEqual(['p1 Ana']);
+  });
+
+  test('is one student on the podium, and sees none of the earlier answers', async () => {
+    const room = await VirtualClass.open(STAGED);
+    const phone = await room.join('Ana', '7');
+    await room.playTo('predict');
+    await room.vote(phone, 1);
+    await room.playTo('apply', 'question');
+    phone.disconnect();
+    const laptop = await room.join('Ana', '7');
+    await room.pass(300);
+    await room.vote(laptop, 0);
+    await room.playTo('summary');
+    expect(endingView(room.classroom.stored, true).podium).toEqual([{ right: 2, names: ['Ana'] }]);
+    expect(room.pastQuestions(laptop).map(({ mine }) => mine)).toEqual([[null], [0]]);
+  });
+});
+
+test('a namesake whose phone slept gets back her name, seat and vote, and keeps a row of her own', async () => {
+  const room = await open();
+  const first = await room.join('Ana');
+  await room.cue({ kind: 'ask', question: POLL });
+  await room.vote(first, 0);
+  first.disconnect();
+  const second = await room.join('Ana');
+  await room.vote(second, 1);
+  await room.pass(300);
+  expect(room.wall.question.answered).toEqual({ count: 1, of: 1 });
+  await room.comeBack(first);
+  expect(room.wall.question.answered).toEqual({ count: 2, of: 2 });
+  await room.pass(61_000);
+  first.disconnect();
+  await room.pass(300);
+  expect(seated(room)).toEqual(['p1 Ana', 'p2 Ana 2']);
+
+  await room.later(7 * 24);
+  await room.join('Ana');
+  expect(gradebookOf(room.classroom.stored).students.map(({ name }) => name)).toEqual([
+    'Ana',
+    'Ana 2',
+    'Ana',
+  ]);
+});
+
+test('the teacher is told of a new address, and can free the seats of those who came back under other names', async () => {
+  const room = await open();
+  await room.join('Ana');
+  const [from, to] = [room.origin, 'http://10.0.0.5:3000'];
+  room.origin = to;
+  await room.later(1);
+  await room.join('Anita');
+  await room.pass(300);
+  expect(room.teacher.latest['address-change']).toEqual({ change: { from, to } });
+  await room.cue({ kind: 'accept-address' });
+  expect([room.teacher.latest['address-change'], seated(room)]).toEqual([{ change: null }, ['p2 Anita']]);
+});
+
+describe.each(['leaves', 'loses their phone'])('someone who %s and votes again counts once', (how) => {
+  async function joinAgain(room: VirtualClass, student: Screen): Promise<Screen> {
+    const name = room.classroom.stored.roster.nameOf(student.person);
+    if (how === 'leaves') await room.settle(student.send('leave', { keepMarks: true }));
+    student.disconnect();
+    const again = await room.join(name);
+    await room.pass(300);
+    return again;
+  }
+
+  test('in the shop', async () => {
+    const shop = await ShoppingClass.open(3, 5);
+    const design = (student: Screen, choice: string) =>
+      shop.send(student, { kind: 'design', design: byFeature(() => choice) });
+    for (const [i, student] of shop.room.students.entries()) await design(student, i < 2 ? 'ap' : 'cp');
+    await design(await joinAgain(shop.room, shop.room.students[2]), 'cp');
+    await shop.move('warm-up');
+    expect(shop.view).toMatchObject({ designs: 3, tally: { stock: { ap: 2, cp: 1, choice: 'ap' } } });
+  });
+
+  test('in the prediction about reads', async () => {
+    const room = await VirtualClass.open({ form: { ...setupForm(READS_SETUP, 2), overflow: 'share' } }, 2);
+    await room.cue({ kind: 'round', act: 1, round: 1, move: 'predict' });
+    const request = { kind: 'predict', prediction: 'stale-error' };
+    const predict = (student: Screen) =>
+      room.settle(student.send('round-request', { act: 1, round: 1, request }));
+    for (const student of room.students) await predict(student);
+    await predict(await joinAgain(room, room.students[0]));
+    await room.pass(300);
+    expect(room.wall.latest['round'].round.content.voters).toBe(2);
+    await room.settle(room.teacher.send('command', { ref: newRef(), command: CUT }));
+    await room.pass(300);
+    expect(room.wall.latest['round'].round).toMatchObject({ phase: 'paint', content: { voters: 2 } });
+  });
+});
+
+test('each choice of an unfinished design outlasts a restart and counts, and the class’s choices complete it', async () => {
+  const shop = await ShoppingClass.open(2, 5);
+  const [slow, quick] = shop.room.students;
+  await shop.send(slow, { kind: 'draft', draft: { price: 'cp' } });
+  await shop.send(slow, { kind: 'draft', draft: { stock: 'ap' } });
+  await shop.send(quick, { kind: 'draft', draft: byFeature(() => 'ap') });
+  await shop.room.restart('kill');
+  expect(viewOf(shop.room.reload(slow))).toMatchObject({ design: null, draft: { price: 'cp', stock: 'ap' } });
+  await shop.move('warm-up');
+  expect(shop.view).toMatchObject({ designs: 1, tally: { stock: { ap: 2, cp: 0 }, card: { ap: 1, cp: 0 } } });
+  expect(viewOf(slow).design).toEqual({ price: 'cp', review: 'ap', stock: 'ap', card: 'ap' });
+});

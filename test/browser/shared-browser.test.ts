@@ -99,6 +99,7 @@ test('a link takes the story out of a browser that drops downloads, and leaves n
     opened.room.secret,
   );
   await other.reload();
+  await other.getByText('Open your link again to see your part.').waitFor();
   await other.goto(link);
   await other.getByText('This link doesn’t work.').waitFor();
 });

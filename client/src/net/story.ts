@@ -45,6 +45,13 @@ export async function fetchLinkedStory(
   return read(fetchWith(key, `/api/classes/${encodeURIComponent(id)}/linked-story`), LinkedReply);
 }
 
+/** False if the link may still work. One that was already revoked counts as revoked. */
+export async function revokeStoryLink(id: string, key: string): Promise<boolean> {
+  const path = `/api/classes/${encodeURIComponent(id)}/linked-story`;
+  const response = await fetchWith(key, path, { method: 'DELETE' }).catch(() => null);
+  return response?.status === 204 || response?.status === 403;
+}
+
 async function fetchForSeat(
   { code, token }: StoredSeat,
   route: string,

@@ -34,7 +34,7 @@ class Router {
 
   /** Records a place within the current screen in the address bar, so that a reload returns there. */
   remember(address: string): void {
-    if (this.#onLeave === null) history.replaceState(null, '', address);
+    if (this.#onLeave === null) history.replaceState(history.state, '', address);
   }
 
   #follow(): void {

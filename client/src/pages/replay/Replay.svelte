@@ -9,16 +9,20 @@
   /** `/replay/ID` tells a class's story, and with `?tools` analyses one of its recordings. `/replay` opens a file. */
   const { id }: { readonly id: string | null } = $props();
 
+  const LINKED = 'story-link';
   const loadTools = () => import('./Tools.svelte');
   /** Phones up to release 0.5.0 linked to their node's view. */
   const wantsTools = $derived(router.query.has('tools') || router.query.has('node'));
 
-  /** The key of a student's link lives only in this page, so that neither Back nor a reload shows it to the next person. */
+  /** The key of a student's link lives only in this page, so that neither Back nor a reload shows it to the next person. The browser's history still has it. */
   let storyKey = $state(takeStoryKey());
+
+  /** All that a reload knows of the link. */
+  const wasLinked = (): boolean => history.state === LINKED;
 
   function takeStoryKey(): string | null {
     const key = storyKeyIn(location.hash);
-    if (key !== null) router.remember(location.pathname + location.search);
+    if (key !== null) history.replaceState(LINKED, '', location.pathname + location.search);
     return key;
   }
 </script>
@@ -43,7 +47,7 @@
 {:else if storyKey !== null}
   {#key storyKey}<LinkedStory {id} {storyKey} />{/key}
 {:else}
-  <StoryPage recording={id} fallback={tools} />
+  <StoryPage recording={id} fallback={tools} wasLinked={wasLinked()} />
 {/if}
 
 <style>

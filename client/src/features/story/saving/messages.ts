@@ -20,9 +20,20 @@ export const t = defineMessages({
   'link.label': 'Link to your class',
   'link.text':
     'Open it in the other browser and save your class there, while your teacher’s server is still running. Anybody with this link can see your name, answers and marks, but cannot vote as you.',
+  'link.shared':
+    'The link stays in a browser’s history. On a shared computer, use a private window, or revoke it afterwards.',
+  'link.reopen': 'Open your link again to see your part.',
+  'revoke.open': 'Revoke link',
+  'revoke.title': 'Revoke this link?',
+  'revoke.text':
+    'It stops working in every browser. Only the browser that you joined with can get a new one.',
+  'revoke.cancel': 'Keep it',
+  'revoke.confirm': 'Revoke it',
+  'revoke.done': 'The link is revoked.',
+  'revoke.failed': 'Couldn’t revoke the link. Check your connection, then try again.',
   'link.failed': 'Couldn’t get the link. Check your connection, then try again.',
   'link.invalid':
-    'This link doesn’t work. Check that you copied all of it. A link stops working when its student is erased or its class expires.',
+    'This link doesn’t work. Check that you copied all of it. A link stops working when it is revoked, its student is erased or its class expires.',
   earlierAnswers:
     'Any answers from before you last joined aren’t shown here. Your instructor keeps their marks.',
 });

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { t } from '../../../features/story/messages.ts';
   import { t as savingText } from '../../../features/story/saving/messages.ts';
+  import RevokeLink from '../../../features/story/saving/RevokeLink.svelte';
   import { StoryLoader } from '../../../features/story/story-loader.svelte.ts';
   import StoryStatus from '../../../features/story/StoryStatus.svelte';
   import { fetchLinkedStory } from '../../../net/story.ts';
@@ -13,14 +14,22 @@
   const request = () => fetchLinkedStory(id, storyKey);
   const loader = new StoryLoader(() => id, request);
   const { loaded, failure } = $derived(loader);
+  let isRevoked = $state(false);
 </script>
 
-{#if loaded !== null && loaded.story.chapters.length > 0}
-  <StoryPlayer {loaded} start="1" {request} isLinked />
+{#snippet notice(isFirstOrLast: boolean)}
+  {#if isFirstOrLast}<RevokeLink {id} {storyKey} onrevoked={() => (isRevoked = true)} />{/if}
+{/snippet}
+
+{#if isRevoked}
+  <Page title={t('myClass')}><p role="status">{savingText('revoke.done')}</p></Page>
+{:else if loaded !== null && loaded.story.chapters.length > 0}
+  <StoryPlayer {loaded} start="1" {request} {notice} isLinked />
 {:else}
   <Page title={t('myClass')}>
     {#if loaded !== null}
       <p>{t('empty')}</p>
+      {@render notice(true)}
     {:else if failure === 'private' || failure === 'none'}
       <p role="alert">{savingText('link.invalid')}</p>
     {:else}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { t } from '../../../features/story/messages.ts';
   import SaveButton from '../../../features/story/saving/SaveButton.svelte';
@@ -22,8 +23,10 @@
     readonly request: StoryRequest;
     /** A student's link opens no recording, and its reader came to save the file. */
     readonly isLinked?: boolean;
+    /** Shown above each step. It is told whether the step is the first or the last. */
+    readonly notice?: Snippet<[boolean]>;
   };
-  const { loaded, start, request, isLinked = false }: Props = $props();
+  const { loaded, start, request, isLinked = false, notice }: Props = $props();
 
   const FORWARD = ['ArrowRight', 'PageDown'];
   const BACKWARD = ['ArrowLeft', 'PageUp'];
@@ -100,6 +103,7 @@
       <!-- A part that scrolls must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <main tabindex="0" data-step={step.key}>
+        {@render notice?.(index === 0 || index === places.length - 1)}
         <StepView {step} isWide={wide.current} />
         {#if step.figure?.kind === 'cut' || step.figure?.kind === 'moment'}
           <button class="again" type="button" onclick={() => showing++}>{playerText('again')}</button>

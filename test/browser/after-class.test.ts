@@ -62,7 +62,7 @@ test('after a lobby, two systems and a merge, the wall, phone, replay and report
   await phone.getByRole('checkbox', { name: /figs/ }).check();
   await phone.getByRole('button', { name: 'Propose this' }).click();
   await wall.getByText('1 of 1 proposed').waitFor();
-  await expectNow(wall.getByRole('region', { name: /^Version/ }).count()).toBe(2);
+  await expect.poll(() => wall.getByRole('region', { name: /^Version/ }).count()).toBe(2);
   await expectNow(wall.getByRole('main').innerText()).not.toMatch(/remove|lost|to keep/i);
   await send('cue', { kind: 'end-merge', merge: 1, write: 'class' }, 2000);
   await wall

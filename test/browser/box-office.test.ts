@@ -69,10 +69,17 @@ test('a student sells during a hidden partition, and sees what came of it', asyn
   await wall.getByText('If all five agree').waitFor();
   // The rule plays the rest.
   await phone.close();
-  for (let i = 0; i < 5; i++) await next();
+  await stage.clock.until('the end of the round', () => view().notes.next.does === 'slide');
+  async function watch(slides: number) {
+    for (let i = 0; i < slides; i++) {
+      await next();
+      await stage.clock.until('the end of the slide', () => view().notes.next.does === 'slide');
+    }
+  }
+  await watch(5);
   await wall.getByRole('row', { name: /Ants.*29/ }).waitFor();
   await expectAccessible(wall);
-  for (let i = 0; i < 4; i++) await next();
+  await watch(4);
   await wall
     .getByRole('listitem')
     .filter({ hasText: /Right answer:\s*Neither/ })

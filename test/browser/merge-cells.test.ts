@@ -63,6 +63,7 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
   await button(ben, 'The last painter').click();
   await wall.getByText('1 of 2 have voted').waitFor();
   await press('Apply the rule');
+  await stage.clock.pass(5000);
   await heading(ada, 'The rule cost you 1 cell');
   await heading(ben, 'The rule cost you nothing');
   await wall.getByText('A lost 1 cell').waitFor();

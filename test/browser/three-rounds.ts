@@ -166,7 +166,8 @@ async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.tap(phone.getByText(live.text('The first painter')));
   await live.othersVote(0, 0, 1, 2);
   await reached('rule vote');
-  await live.press('Apply the rule');
+  await stage.clock.request(() => live.press('Apply the rule'));
+  await stage.clock.pass(15_000);
   await live.heading(wall, 'promises had to be broken.');
   await live.heading(phone, 'The rule cost you');
   await reached('merged');

@@ -4,6 +4,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { HEAL } from '../support/guided-run.ts';
+import { sweepRow } from '../support/sweep.ts';
 import { WallClass } from './wall-class.ts';
 
 const stage = new SteppedStage();
@@ -111,13 +112,14 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
   const verdict = wall.getByRole('heading', { level: 1 }).filter({ hasNotText: 'Loading…' });
   await expectNow(verdict.textContent()).toBe(`${lost} strokes were confirmed, then lost.`);
 
-  for (const [skip, expected] of [
+  const skips = [
     [() => wall.emulateMedia({ reducedMotion: 'reduce' }), 'reduced motion'],
     [
       () => wall.emulateMedia({ reducedMotion: 'no-preference' }).then(() => room.move('skip-motion')),
       'the switch',
     ],
-  ] as const) {
+  ] as const;
+  for (const [skip, expected] of sweepRow(skips, 1)) {
     await skip();
     await playUntilHealed(room);
     const shown = await recordHeadlines(wall);

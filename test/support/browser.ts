@@ -208,10 +208,9 @@ export class BrowserClass {
   /** Opens a page for a student who has joined as a socket, and closes that socket. */
   async moveToPhone({ line, token }: Seated): Promise<Page> {
     line.close();
-    const key = `quorum-call:seat:${this.room.code.replace('-', '')}`;
-    const page = await this.page(this.room.joinUrl, PHONE, async (context) => {
-      await context.addInitScript(`localStorage.setItem('${key}', '${token}')`);
-    });
+    const seat = { name: `quorum-call:seat:${this.room.code.replace('-', '')}`, value: token };
+    const storageState = { cookies: [], origins: [{ origin: this.origin, localStorage: [seat] }] };
+    const page = await this.page(this.room.joinUrl, { ...PHONE, storageState });
     await page.getByRole('button', { name: 'Menu', exact: true }).waitFor();
     return page;
   }

@@ -13,8 +13,10 @@ export type NamedGroup = { readonly name: string; readonly nodes: readonly NodeI
 /** What a side can do about writes. */
 export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
-/** A side, or a part of one that a partial partition treats differently. It lacks the engine's sentence. */
+/** A side, or a part of one that a partial partition treats differently. */
 export type SideView = Omit<SideReport, 'text'> & {
+  /** The engine's sentence, which a part lacks. */
+  readonly text?: string;
   /** The leader that the rest of the side still follows. */
   readonly unreachableLeader?: NodeId;
 };

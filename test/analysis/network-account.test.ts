@@ -66,6 +66,17 @@ describe('who can be served in three regions', () => {
     expect(obstaclesOf(cluster.after(0))).toEqual([null, 'no-route-to-owner', null]);
   });
 
+  test('nobody is served by a leader that itself reaches no majority', () => {
+    const cluster = regions('etcd');
+    cluster.give({
+      kind: 'cut',
+      from: { nodes: ['n1'] },
+      to: { nodes: ['n2', 'n3', 'n4', 'n5', 'n6'] },
+      oneWay: false,
+    });
+    expect(cluster.after(0).groups.map(({ ability }) => ability)).toEqual(Array(3).fill('not yet'));
+  });
+
   test('crashes alone can cost the majority', () => {
     const cluster = regions('etcd');
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) cluster.give({ kind: 'crash', node, disk: 'kept' });

@@ -43,13 +43,15 @@ test('phones that are cut off from every member cannot paint, however many they 
   expect(headline('paint').detail).toMatch(/reaches none of the 5 members\.$/);
 });
 
-test('a cache that is cut off from the leader is not stranded while another member serves it', () => {
+test('a cache is stranded with its member only until it has moved to one that reaches the leader', () => {
   const { simulation, give } = start('etcd');
   const { leader } = simulation.world;
   const member = leader === 'n1' ? 'n2' : 'n1';
+  const stranded = () => accountOf(simulation).sides.find((side) => side.unreachableLeader === leader).nodes;
   give(cut([leader], [member, 'n6']));
-  const { sides } = accountOf(simulation);
-  expect(sides.find(({ unreachableLeader }) => unreachableLeader === leader).nodes).toEqual([member]);
+  expect(stranded()).toEqual(member === 'n1' ? ['n1', 'n6', 'n7'] : ['n2', 'n8', 'n9']);
+  simulation.advance(simulation.now + 12_000);
+  expect(stranded()).toEqual([member]);
 });
 
 test('when the last relay crashes, the wall says that everybody paints alone', () => {

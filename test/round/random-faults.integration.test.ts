@@ -43,7 +43,10 @@ const BOARDS = {
     wall: ({ round }) => verdictHeadline(round.content.verdicts[0]),
     chapter: (_, { verdicts }) => verdictHeadline(verdicts[0]),
     phone(view, { world, round }) {
-      expect(view.runs[0].verdict).toEqual(round.content.verdicts[0]);
+      const [verdict] = round.content.verdicts;
+      expect(view.runs[0].verdict).toEqual(verdict);
+      const evidence = verdict.stale + verdict.lost + verdict.conflicts + (verdict.witness?.length ?? 0);
+      expect(evidence > 0).toBe(verdict.consistency === 'given-up');
       const worst = worstOf(resultLines(view.truths, world.operations, []));
       return {
         requests: view.truths.length,
@@ -133,69 +136,76 @@ function drawCut(groups: readonly string[], nodes: readonly string[], below: Bel
   );
 }
 
-test.each(sweepSeeds(96, 8))('seed %i: the reveal agrees with the raw requests', async (seed) => {
-  let draws = 0;
-  const below: Below = (count) => randomBelow(randomAt(seed, draws++), count);
-  const board = Object.values(BOARDS)[seed % 4];
-  const form = { ...board.form(below), nodes: 6 + below(3), seed };
-  const faulty = await FaultyClass.open(form, 2 + below(5));
-  const { room, world } = faulty;
-  const [groups, { nodes }] = [Object.keys(world.groups), world];
+/** In this round, a stroke that has timed out takes effect after the reveal. */
+const LATE_EFFECT = 157;
 
-  // One round in six has crashes alone, and two have cuts too.
-  const mix = below(6);
-  const cuts = mix === 0 ? [] : Array.from({ length: 1 + below(3) }, () => drawCut(groups, nodes, below));
-  const crashed = mix > 2 ? [] : [...new Set(Array.from({ length: 1 + below(5) }, () => pick(nodes, below)))];
-  const [firstCut, ...laterCuts] = cuts;
-  const crashAt = firstCut === undefined ? 0 : below(3);
-  const accepted = new Map(room.students.map((student) => [student, new Set()]));
-  if (firstCut !== undefined) await faulty.give(firstCut);
-  faulty.startCounting();
-  for (let turn = 0; turn < 3; turn++) {
-    if (turn === crashAt) await faulty.give(...crashed.map(crash));
-    if (turn > 0 && laterCuts.length > 0) await faulty.give(laterCuts.pop());
-    await room.pass(500 + 1000 * below(4));
-    for (const student of room.students.filter(() => below(4) > 0)) {
-      const [event, body] = board.request(faulty, student, turn, below);
-      if (await faulty.send(student, event, body))
-        accepted.get(student).add(JSON.stringify([event === 'operate' && turn, body]));
-      await room.pass(100);
+test.each([...sweepSeeds(156, 8), LATE_EFFECT])(
+  'seed %i: the reveal agrees with the raw requests',
+  async (seed) => {
+    let draws = 0;
+    const below: Below = (count) => randomBelow(randomAt(seed, draws++), count);
+    const board = Object.values(BOARDS)[seed % 4];
+    const form = { ...board.form(below), nodes: 6 + below(3), seed };
+    const faulty = await FaultyClass.open(form, 2 + below(5));
+    const { room, world } = faulty;
+    const [groups, { nodes }] = [Object.keys(world.groups), world];
+
+    // One round in six has crashes alone, and two have cuts too.
+    const mix = below(6);
+    const cuts = mix === 0 ? [] : Array.from({ length: 1 + below(3) }, () => drawCut(groups, nodes, below));
+    const crashed =
+      mix > 2 ? [] : [...new Set(Array.from({ length: 1 + below(5) }, () => pick(nodes, below)))];
+    const [firstCut, ...laterCuts] = cuts;
+    const crashAt = firstCut === undefined ? 0 : below(3);
+    const accepted = new Map(room.students.map((student) => [student, new Set()]));
+    if (firstCut !== undefined) await faulty.give(firstCut);
+    faulty.startCounting();
+    for (let turn = 0; turn < 3; turn++) {
+      if (turn === crashAt) await faulty.give(...crashed.map(crash));
+      if (turn > 0 && laterCuts.length > 0) await faulty.give(laterCuts.pop());
+      await room.pass(500 + 1000 * below(4));
+      for (const student of room.students.filter(() => below(4) > 0)) {
+        const [event, body] = board.request(faulty, student, turn, below);
+        if (await faulty.send(student, event, body))
+          accepted.get(student).add(JSON.stringify([event === 'operate' && turn, body]));
+        await room.pass(100);
+      }
     }
-  }
-  await room.pass(11_000);
-  await faulty.reveal();
+    await room.pass(11_000);
+    await faulty.reveal();
 
-  const what = JSON.stringify({ form, groups, cuts, crashed });
-  const requests = faulty.requests.filter(board.isCounted);
-  const { finding } = faulty;
-  const { chapter, partOf } = faulty.story();
-  const wall = board.wall(faulty);
-  expect(board.chapter(faulty, chapter), what).toEqual(wall);
+    const what = JSON.stringify({ form, groups, cuts, crashed });
+    const requests = faulty.requests.filter(board.isCounted);
+    const { finding } = faulty;
+    const { chapter, partOf } = faulty.story();
+    const wall = board.wall(faulty);
+    expect(board.chapter(faulty, chapter), what).toEqual(wall);
 
-  const failures = requests.filter(hasFailed);
-  expect(finding.harmed.cuts + finding.harmed.crashes, what).toBeGreaterThanOrEqual(failures.length);
-  if (failures.length > 0) expect(wall.text, what).not.toMatch(/no harm|harmed nobody|did not test/i);
-  if (cuts.length === 0) expect([finding.partition, finding.harmed.cuts], what).toEqual([null, 0]);
-  if (crashed.length === 0) expect(finding.harmed.crashes, what).toBe(0);
+    const failures = requests.filter(hasFailed);
+    expect(finding.harmed.cuts + finding.harmed.crashes, what).toBeGreaterThanOrEqual(failures.length);
+    if (failures.length > 0) expect(wall.text, what).not.toMatch(/no harm|harmed nobody|did not test/i);
+    if (cuts.length === 0) expect([finding.partition, finding.harmed.cuts], what).toEqual([null, 0]);
+    if (crashed.length === 0) expect(finding.harmed.crashes, what).toBe(0);
 
-  for (const student of room.students) {
-    const node = faulty.nodeOf(student);
-    const own = requests.filter((request) => request.node === node);
-    const phone = board.phone(faulty.viewOf(student), faulty);
-    const where = `${node} in ${what}`;
-    expect([phone.requests, own.length], where).toEqual(Array(2).fill(accepted.get(student).size));
-    expect(board.reasonsInStory(partOf(student)), where).toEqual(phone.reasons);
-    if (own.length > 0) expect(textOf(whyParts(phone.reasons)), where).toMatch(/^Why\? \w/);
-    for (const { kind, votes } of phone.reasons ?? []) {
-      if (kind === 'down') expect(crashed, where).toContain(node);
-      if (votes !== undefined) expect(2 * votes.here > votes.of, where).toBe(kind !== 'no-majority');
+    for (const student of room.students) {
+      const node = faulty.nodeOf(student);
+      const own = requests.filter((request) => request.node === node);
+      const phone = board.phone(faulty.viewOf(student), faulty);
+      const where = `${node} in ${what}`;
+      expect([phone.requests, own.length], where).toEqual(Array(2).fill(accepted.get(student).size));
+      expect(board.reasonsInStory(partOf(student)), where).toEqual(phone.reasons);
+      if (own.length > 0) expect(textOf(whyParts(phone.reasons)), where).toMatch(/^Why\? \w/);
+      for (const { kind, votes } of phone.reasons ?? []) {
+        if (kind === 'down') expect(crashed, where).toContain(node);
+        if (votes !== undefined) expect(2 * votes.here > votes.of, where).toBe(kind !== 'no-majority');
+      }
+      if (!own.some(hasFailed)) continue;
+      expect(phone.isFine, where).toBe(false);
+      expect(phone.reasons[0].cause, where).toBeDefined();
+      expect(
+        finding.groups.find(({ name }) => world.groups[name].includes(node)).harmed,
+        where,
+      ).toBeGreaterThan(0);
     }
-    if (!own.some(hasFailed)) continue;
-    expect(phone.isFine, where).toBe(false);
-    expect(phone.reasons[0].cause, where).toBeDefined();
-    expect(
-      finding.groups.find(({ name }) => world.groups[name].includes(node)).harmed,
-      where,
-    ).toBeGreaterThan(0);
-  }
-});
+  },
+);

@@ -47,17 +47,22 @@ describe('three regions on the canvas, with n1 leading in A, n3 in B and n5 in C
     [
       ['AB'],
       /^A \+ C can paint\. B cannot\. B cannot reach the leader/,
-      /2 strokes were turned away\. There was no route from B to the leader\.$/,
+      /2 strokes were turned away\. Nodes in B had no route to the leader\.$/,
       /reached 4 of 6 nodes, but not the leader, n1\. .* ignored its calls for votes\.$/,
     ],
-    [['AB', 'BC'], /B cannot\./, /No majority was within reach of B\.$/, /reached only 2 of 6 nodes/],
+    [['AB', 'BC'], /B cannot\./, /Nodes in B reached no majority\.$/, /reached only 2 of 6 nodes/],
     [
       ['AB', 'AC'],
       /^B \+ C can paint\. A cannot\./,
-      /No majority was within reach of A\.$/,
+      /Nodes in A reached no majority\.$/,
       /a leader|the leader/,
     ],
-    [['AB', 'AC', 'BC'], /^Nobody can paint/, /6 strokes .* within reach of A, B, and C\.$/, /only 2 of 6/],
+    [
+      ['AB', 'AC', 'BC'],
+      /^Nobody can paint/,
+      /6 strokes .* in A, B, and C reached no majority\.$/,
+      /only 2 of 6/,
+    ],
   ])('etcd with %j cut', async (links, during, after, why) => {
     const round = await paint('etcd', {}, links);
     expect(round.during).toMatch(during);
@@ -91,12 +96,12 @@ describe('free play on etcd', () => {
   test('one cut link costs availability, and a harmless one says why', async () => {
     const { verdict, wall } = await play([cutBetween('A', 'B')], ['n1', 'n3', 'n4', 'n5']);
     expect(verdict).toMatchObject({ availability: 'given-up', requests: 4, unserved: 2 });
-    expect(wall).toMatch(/gave up availability.*no route from B to the leader/);
+    expect(wall).toMatch(/gave up availability.*in B had no route to the leader/);
     expect((await play([cutBetween('B', 'C')], ['n1', 'n3', 'n5'])).wall).toBe(
       'The cut harmed nobody. Every group could still reach a leader.',
     );
     expect((await play([cutBetween('A', 'B')], ['n1'])).wall).toBe(
-      'The cut harmed nobody. There was no route from B to the leader. But no request ran into that.',
+      'The cut harmed nobody. Nodes in B had no route to the leader. But no request ran into that.',
     );
   });
 
@@ -104,13 +109,35 @@ describe('free play on etcd', () => {
     const { faulty, verdict, wall } = await play(['n1', 'n2', 'n3'].map(crash), ['n5']);
     expect(verdict).toMatchObject({ availability: 'untested', unserved: 0 });
     expect(wall).toBe(
-      'Crashes did the harm, not a partition. No majority was within reach of C. Crashes harmed 1 request.',
+      'Crashes did the harm, not a partition. Nodes in C reached no majority. Crashes harmed 1 request.',
     );
     expect(whyAt(faulty, 'n5')).toMatch(/only 3 of 6 nodes.*Crashes caused this/);
     await faulty.give(...['n1', 'n2', 'n3'].map((node) => ({ kind: 'restart', node })));
     await faulty.move('warm-up');
     expect(await faulty.tryMove('reveal')).toMatchObject({ reason: 'round-not-played' });
   });
+});
+
+test('a verdict without a stale read, a lost write or a conflict names the requests that prove it', async () => {
+  const faulty = await FaultyClass.open({ system: 'mongodb', workload: 'key-value', nodes: 5 }, 2);
+  await faulty.room.until(() => faulty.world.leader !== null);
+  const { leader, nodes } = faulty.world;
+  const send = async (request: object, waitMs: number, node = leader): Promise<void> => {
+    await faulty.send(faulty.room.at(node), 'operate', request);
+    await faulty.room.pass(waitMs);
+  };
+  await send(write('red'), 2000);
+  const others = nodes.filter((node) => node !== leader);
+  await faulty.give({ kind: 'cut', from: { nodes: [leader] }, to: { nodes: others }, oneWay: true });
+  // The old primary shows a write that no majority has, and that is rolled back.
+  await send(write('blue'), 500);
+  await send({ kind: 'read', key: 'colour' }, 25_000);
+  await send({ kind: 'read', key: 'colour' }, 2000, others[0]);
+  await faulty.reveal();
+  const [verdict] = faulty.round.content.verdicts;
+  expect(verdict).toMatchObject({ consistency: 'given-up', stale: 0, lost: 0, conflicts: 0 });
+  expect(verdictHeadline(verdict).detail).toMatch(/No single copy.*gave blue\..*gave red\./);
+  expect(faulty.viewOf(faulty.room.at(others[0])).truths).toMatchObject([{ isContradicted: true }]);
 });
 
 describe('the shop', () => {

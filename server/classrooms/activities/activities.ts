@@ -57,18 +57,18 @@ export class Activities {
   }
 
   resume(): void {
-    for (const cluster of this.#act.clusters) this.#cuts.set(cluster, cutsOf(cluster));
+    for (const cluster of this.#act.clusters) this.#cuts.set(cluster, cutIdsOf(cluster));
     for (const activity of this.#all) this.#logFailure(activity.resume?.(), 'failed to resume an activity');
   }
 
   clusterAdded(cluster: Cluster): void {
-    this.#cuts.set(cluster, cutsOf(cluster));
+    this.#cuts.set(cluster, cutIdsOf(cluster));
     for (const activity of this.#all) activity.clusterAdded?.(cluster);
   }
 
   applied(cluster: Cluster, entries: readonly Entry[]): void {
     for (const activity of this.#all) activity.applied?.(cluster, entries);
-    const cuts = cutsOf(cluster);
+    const cuts = cutIdsOf(cluster);
     if (cuts === this.#cuts.get(cluster)) return;
     this.#cuts.set(cluster, cuts);
     for (const activity of this.#all)
@@ -92,6 +92,6 @@ export class Activities {
 }
 
 /** Identifies the active cuts. A slow or lossy link is not one. */
-function cutsOf({ sequencer }: Cluster): string {
+function cutIdsOf({ sequencer }: Cluster): string {
   return sequencer.simulation.world.faults.flatMap(({ kind, id }) => (kind === 'link' ? [] : id)).join();
 }

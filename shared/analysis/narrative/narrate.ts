@@ -26,7 +26,7 @@ type Cluster = {
  * moments, the replay and the report all take their facts from here.
  */
 export function narrate(before: Narrative, simulation: Simulation, assessed: ClusterStatus): Narrative {
-  const { now, world } = simulation;
+  const { now } = simulation;
   const situation = accountOf(simulation, assessed);
   if (situation.fault.partition !== null) {
     const from = before.partition?.until === null ? before.partition.from : null;

@@ -32,6 +32,8 @@ export type FaultLog = {
   readonly hasCrashes: boolean;
   /** Every node answers from its own copy, without asking another. */
   readonly answersAlone: boolean;
+  /** Concurrent writes are kept side by side. */
+  readonly keepsSiblings: boolean;
   /** A node that hears the leader ignores calls for votes. */
   readonly ignoresCandidates: boolean;
 };
@@ -77,6 +79,7 @@ export class FaultLogger {
         system.family === 'textbook' &&
         system.isExternal !== true &&
         world.nodes.slice(-2).every(servesAlone),
+      keepsSiblings: system.canMerge === true,
       ignoresCandidates: system.id === 'etcd' && knobs['checkQuorum'] !== false,
     };
   }

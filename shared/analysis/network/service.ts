@@ -87,17 +87,28 @@ function serviceWithin(
   const atMember = perZone((node) => {
     const followed = working.find((leader) => areLinked(node, leader));
     const [unreachableLeader] = working;
-    if (followed !== undefined || unreachableLeader === undefined) return amongNeighbours(followed ?? node);
+    if (followed !== undefined) return amongNeighbours(followed);
+    if (unreachableLeader === undefined) return withoutLeader(amongNeighbours(node));
     const stranded = { ...amongNeighbours(node), leader: null, obstacle: 'no-route-to-leader' } as const;
     // A second store, which has no leader, goes on serving its keys.
     return stranded.state === 'partly' ? stranded : { ...stranded, state: 'electing', unreachableLeader };
   });
   const hubs = hubsIn(simulation)?.nodes.filter((hub) => side.nodes.includes(hub)) ?? [];
-  // A cache needs no link to the leader, only one to a member that has it.
+  // A cache needs no link to the leader. It fares like its member, and looks for another if that one is out of reach.
+  const attachedTo = new Map(members.map(({ node, view }) => [node, view.hub?.node]));
   return (node) => {
-    const serving = hubs.find((hub) => atMember(hub).obstacle === null && areLinked(node, hub));
-    return atMember(hubs.includes(node) ? node : (serving ?? node));
+    const reached = hubs.includes(node) ? [] : hubs.filter((hub) => areLinked(node, hub));
+    const member =
+      reached.find((hub) => hub === attachedTo.get(node)) ??
+      reached.find((hub) => atMember(hub).obstacle === null);
+    return atMember(member ?? node);
   };
+}
+
+/** A leader that the node reaches cannot serve it, because that leader itself reaches too few. */
+function withoutLeader(service: Service): Service {
+  if (service.leader === null) return service;
+  return { ...service, state: 'electing', leader: null, obstacle: 'electing' };
 }
 
 function serviceAmong(

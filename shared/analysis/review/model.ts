@@ -7,7 +7,8 @@ const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /**
  * Why a request came to harm, beyond the account's obstacles. `ignored-votes`: its node reached a majority but not the
- * leader. `interrupted`: its node could be served, but messages were held up.
+ * leader. `interrupted`: its node could be served, but messages were held up. `unsettled`: the copies still differ, in a
+ * system that will let one of them win.
  */
 const HARM_REASONS = [
   'ignored-votes',
@@ -15,6 +16,7 @@ const HARM_REASONS = [
   'deposed-leader',
   'overwritten',
   'conflict',
+  'unsettled',
   'stale',
   'anyway',
 ] as const;
@@ -92,7 +94,7 @@ export function isServing(kind: ReasonKind): boolean {
 
 /** The request was answered, but the answer did not hold. */
 export function isBrokenPromise(kind: ReasonKind): boolean {
-  return kind === 'deposed-leader' || kind === 'overwritten' || kind === 'conflict' || kind === 'stale';
+  return ['deposed-leader', 'overwritten', 'conflict', 'unsettled', 'stale'].includes(kind);
 }
 
 /** One clean cut between two groups and nothing else, which a board's own words describe fully. */

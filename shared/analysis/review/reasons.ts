@@ -18,14 +18,17 @@ export function reasonForHarm(log: FaultLog, operation: OperationRecord, harm: H
   if (cause === 'neither') return { kind: 'anyway' };
   const alone = log.answersAlone ? ({ isAlone: true } as const) : {};
   if (harm === 'stale') return { kind: 'stale', cause };
-  if (harm === 'conflicting') return { kind: 'conflict', cause, ...alone };
+  if (harm === 'conflicting') return { kind: log.keepsSiblings ? 'conflict' : 'unsettled', cause, ...alone };
   if (harm === 'lost')
     return { ...(deposedLeaderOf(log, operation) ?? { kind: 'overwritten', ...alone }), cause };
   const { node, invoked, returned } = operation;
   const met = periodsBetween(log, invoked, returned ?? Infinity).map(({ period, ms }) => {
     return { reason: stateOf(log, period, node), ms };
   });
-  const obstacles = met.filter(({ reason }) => !isServing(reason.kind));
+  // If the cuts are to blame, the request would have been answered before its node went down.
+  const obstacles = met.filter(
+    ({ reason: { kind } }) => !isServing(kind) && (kind !== 'down' || cause === 'crashes'),
+  );
   // A request dies with its node, and an election is only the end of whatever else held it up.
   const reason =
     obstacles.find((one) => one.reason.kind === 'down')?.reason ??

@@ -44,7 +44,7 @@ function reasonsOf(log: FaultLog, own: readonly Explained[]): Reason[] {
   const byKind = [
     ...groupBy(
       own.flatMap(({ reason }) => reason ?? []),
-      ({ kind }) => kind,
+      ({ kind }) => (kind === 'ignored-votes' ? 'no-route-to-leader' : kind),
     ).values(),
   ];
   // Harm that a fault did comes first, and a broken promise before an error.
@@ -77,8 +77,11 @@ function findingOf(
       ({ operation, reason }) => members.has(operation.node) && reason?.cause !== undefined,
     );
     const states = nodes.map((node) => usual.get(node));
+    const reasons = harmed.flatMap((one) => one.reason ?? []);
+    // What stood in a group's way says more than that its copies went wrong.
     const reason =
-      commonestOf(harmed.map((one) => one.reason)) ??
+      commonestOf(reasons.filter(({ kind }) => kind === 'deposed-leader' || !isBrokenPromise(kind))) ??
+      commonestOf(reasons) ??
       commonestOf(states.filter((state) => state?.kind !== 'down')) ??
       commonestOf(states);
     return { name, reason: reason?.kind ?? 'reached', harmed: harmed.length };

@@ -7,7 +7,8 @@
   import PowerOff from '@lucide/svelte/icons/power-off';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import Split from '@lucide/svelte/icons/split';
-  import type { Headline, SideReport, ClusterStatus } from '../../../../shared/analysis/situation.ts';
+  import type { SideView, SituationView } from '../../../../shared/analysis/sides.ts';
+  import type { Headline } from '../../../../shared/analysis/situation.ts';
   import KeyServices from './KeyServices.svelte';
   import { headlineTones as tones } from './tones.ts';
   import { sideStateText, situationText } from './situation-text.ts';
@@ -18,7 +19,7 @@
   import { currentLanguage } from '../../text/catalogue.ts';
 
   /** The cluster's status in the wall's wording: a headline, a sentence, and the state of each side. */
-  let { situation }: { readonly situation: ClusterStatus } = $props();
+  let { situation }: { readonly situation: SituationView } = $props();
 
   /** With more sides than this, they are counted instead of listed. */
   const SIDES_MAX = 6;
@@ -37,6 +38,7 @@
   const minority = $derived(
     situation.headline === 'quorum' ? situation.sides.find(({ state }) => state === 'no-quorum') : undefined,
   );
+  const unserved = $derived(minority ?? situation.sides.find((side) => side.unreachableLeader !== undefined));
   const headline = $derived(minority?.state ?? situation.headline);
   const title = $derived(
     headline === 'conflicts' ? t('conflictCount', situation) : t(`headline.${headline}`),
@@ -46,8 +48,8 @@
     situation.sides.slice(0, SIDES_MAX).toSorted((a, b) => sideName(a).localeCompare(sideName(b))),
   );
 
-  function markOf(side: SideReport): (typeof marks)[Headline] {
-    return marks[side.state];
+  function markOf(side: SideView): (typeof marks)[Headline] {
+    return marks[side.unreachableLeader === undefined ? side.state : 'no-quorum'];
   }
 </script>
 
@@ -57,20 +59,24 @@
     <strong>{title}</strong>
   </p>
   <p class="text">
-    {minority === undefined
+    {unserved === undefined
       ? situationText(situation)
-      : t('namedSide', { side: sideName(minority), state: sideStateText(minority) })}
+      : t('namedSide', { side: sideName(unserved), state: sideStateText(unserved) })}
   </p>
   <ul class="h-wrap">
     {#each shown as side (side.nodes.join(' '))}
       {@const SideMark = markOf(side)}
       <!-- The engine's own account has more detail, but only in English. -->
-      <li class={tones[side.state]} title={sentence(side.text)} lang="en">
+      <li class={tones[side.state]} title={side.text && sentence(side.text)} lang="en">
         <div lang={currentLanguage()}>
           {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
           <span class="name" translate="no">{sideName(side)}</span>
           <span class="count tabular text-soft">{t('status.nodes', { count: side.nodes.length })}</span>
-          <span class="state"><SideMark size={15} aria-hidden="true" />{t(`headline.${side.state}`)}</span>
+          <span class="state"
+            ><SideMark size={15} aria-hidden="true" />{side.unreachableLeader === undefined
+              ? t(`headline.${side.state}`)
+              : sideStateText(side)}</span
+          >
           {#if side.leader !== null}
             <span class="leader text-soft"
               ><Crown size={14} aria-hidden="true" />{t('status.leads', { node: side.leader })}</span

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { accountOf } from '../../../../shared/analysis/network/account.ts';
   import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
   import LiveStage from '../../diagrams/stage/live/LiveStage.svelte';
   import SituationStrip from '../../diagrams/status/SituationStrip.svelte';
@@ -16,7 +17,7 @@
 {:else}
   {@const { simulation, trace, since, situation } = run}
   <div class="what-if v-stack gap-1">
-    <SituationStrip {situation} />
+    <SituationStrip situation={accountOf(simulation, situation)} />
     <div class="box">
       <div class="cluster">
         <LiveStage {simulation} {trace} revision={run} staging={{ since }}>

@@ -10,8 +10,7 @@ export const t = defineMessages({
   'own.no-majority': 'Your node could not reach a majority of the replicas that it needed.',
   'own.ignored-votes':
     'Your node reached {here, number} of {of, number} nodes, but not the leader, <name>{leader}</name>. Those that still heard the leader ignored its calls for votes.',
-  'own.leaderOutOfReach':
-    'Your node had no route to the leader, <name>{leader}</name>, and other nodes do not pass requests on.',
+  'own.leaderOutOfReach': 'Your node had no route to the leader, <name>{leader}</name>.',
   'own.no-route-to-leader': 'Your node could not reach any leader.',
   'own.no-route-to-owner': 'Your node could not reach a working owner of some of the data.',
   'own.too-few-replicas': 'Too few replicas were within reach to serve every request at your node.',
@@ -33,8 +32,8 @@ export const t = defineMessages({
   'own.reached': 'Your node could still reach the nodes that it needed.',
   'own.crashes': 'Crashes caused this, not a cut.',
   'group.down': 'Nodes were down in {groups}.',
-  'group.no-majority': 'No majority was within reach of {groups}.',
-  'group.no-route-to-leader': 'There was no route from {groups} to the leader.',
+  'group.no-majority': 'Nodes in {groups} reached no majority.',
+  'group.no-route-to-leader': 'Nodes in {groups} had no route to the leader.',
   'group.no-route-to-owner': 'Some of the data was out of reach of {groups}.',
   'group.too-few-replicas': 'Too few replicas were within reach of {groups}.',
   'group.electing': 'An election held up {groups}.',
@@ -50,4 +49,5 @@ export const t = defineMessages({
   'crashes.count': 'Crashes harmed {count, plural, one {# request} other {# requests}}.',
   anyway: 'This also happens without cuts and crashes.',
   checking: 'Checking what the crashes did…',
+  'own.unsettled': 'The copies have not yet agreed on one version.',
 });

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
   import { t } from '../../../diagrams/status/messages.ts';
   import type { ConsoleMode, ModeProps } from '../modes/mode.ts';
@@ -10,7 +11,7 @@
 </script>
 
 {#if live.pastView !== null}
-  <SituationStrip situation={live.pastView.situation} />
+  <SituationStrip situation={accountOf(live.pastView.simulation, live.pastView.situation)} />
 {:else if headline !== null}
   <section aria-label={t('status.title')}>
     <div role="status" class={headline.tone}>

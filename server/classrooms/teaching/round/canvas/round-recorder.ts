@@ -8,6 +8,7 @@ import {
   roundResultOf,
   type DropOutRecord,
   type RoundRecord,
+  type RoundResult,
 } from '../../../../../shared/boards/canvas/round-record.ts';
 import { isRevealed } from '../../../../../shared/round/phases.ts';
 import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
@@ -84,8 +85,9 @@ export class RoundRecorder {
     if (!isRevealed(phase) || stored === undefined) return null;
     const result = this.#deps.resultIn(cluster, round);
     if (!this.#isNew(cluster, result)) return null;
-    if (stored.result === undefined)
-      return phase === 'reveal' ? { ...stored, result: roundResultOf(result, simulation) } : null;
+    if (phase === 'reveal' && !isUpToDate(stored.result, result))
+      return { ...stored, result: roundResultOf(result, simulation) };
+    if (stored.result === undefined) return null;
     const merge = roundMergeOf(stored.result, result.cells, simulation.now);
     return merge === null || merge.winners.join() === stored.merge?.winners.join()
       ? null
@@ -103,6 +105,15 @@ export class RoundRecorder {
     this.#seen.set(cluster, state);
     return true;
   }
+}
+
+/** A stroke that timed out can still take effect after the reveal, and the story has to end as the wall does. */
+function isUpToDate(stored: RoundResult | undefined, { strokes }: PictureResult): boolean {
+  return (
+    stored?.strokes.every(
+      ([, , answer, fate], index) => strokes[index]?.answer === answer && strokes[index].fate === fate,
+    ) ?? false
+  );
 }
 
 function withDropOut(

@@ -20,6 +20,8 @@ export class RoundReviews {
   readonly #deps: ComparisonDeps;
   /** `replays` is null if they failed. A second partition changes `basis`. */
   readonly #prepared = new WeakMap<Cluster, { readonly basis: string; replays: Replays | null }>();
+  /** When the result that was reviewed last was stored. A late stroke can still change it. */
+  readonly #reviewed = new WeakMap<Cluster, number>();
   /** Clusters take turns, so that a class with many leaves room for other jobs. */
   #isBusy = false;
 
@@ -43,7 +45,9 @@ export class RoundReviews {
   async update(cluster: Cluster, { phase, picture }: CanvasRound): Promise<void> {
     if (this.#isBusy || (phase !== 'catch-up' && !isRevealed(phase))) return;
     const record = this.#deps.history.current.rounds?.findLast((one) => isRecordOf(one, cluster.id, picture));
-    if (record === undefined || record.review !== undefined) return;
+    if (record === undefined) return;
+    const revealedAt = record.result?.revealedAt;
+    if (record.review !== undefined && (this.#reviewed.get(cluster) ?? revealedAt) === revealedAt) return;
     this.#isBusy = true;
     try {
       const replays = await this.#replaysOf(cluster, picture);
@@ -77,6 +81,7 @@ export class RoundReviews {
         ? { rounds: rounds.map((one) => (isThis(one) ? { ...one, review } : one)) }
         : {},
     );
+    this.#reviewed.set(cluster, result.revealedAt);
   }
 }
 

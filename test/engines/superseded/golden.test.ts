@@ -16,12 +16,12 @@ beforeAll(async () => {
 const headers = new Map(GOLDEN.map((file) => [file, golden(file).header]));
 const engines = [...new Set([...headers.values()].map(({ engine }) => engine))];
 const filesOf = (engine: number) => GOLDEN.filter((file) => headers.get(file).engine === engine);
-/** Frozen engines cannot change, so CI replays a few recordings of each, and other systems for each. */
+/** Frozen engines cannot change, so CI replays a few recordings of each. Every engine has at least four. */
 const replayed = engines.flatMap((engine) =>
   sweepEvery(
     5,
     filesOf(engine).filter((file) => !REPLAYED_DIFFERENTLY.has(file)),
-    engine,
+    engine % 4,
   ),
 );
 

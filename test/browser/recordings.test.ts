@@ -18,12 +18,12 @@ describe('the pages around a class', () => {
     await line.request('command', { ref: newRef(), command: { kind: 'end' } });
 
     // A browser that has taught many other classes.
-    const teacher = await opened.page(consoleUrl, DESKTOP, (context) =>
-      context.addInitScript(() => {
-        for (let i = 0; i < 150; i++)
-          localStorage.setItem(`quorum-call:instructor:X${i}`, `${i}`.padEnd(43, 'x'));
-      }),
-    );
+    const localStorage = Array.from({ length: 150 }, (_, i) => ({
+      name: `quorum-call:instructor:X${i}`,
+      value: `${i}`.padEnd(43, 'x'),
+    }));
+    const storageState = { cookies: [], origins: [{ origin: opened.origin, localStorage }] };
+    const teacher = await opened.page(consoleUrl, { ...DESKTOP, storageState });
     await teacher.waitForURL((url) => url.hash === '');
     await teacher.getByRole('link', { name: 'Results, export and deletion' }).click();
     await teacher.getByLabel('Class name').fill('CS 425');

@@ -19,7 +19,7 @@ describe('a saved report', () => {
       .locator('input[type=file]')
       .setInputFiles({ name: 'etcd.jsonl', mimeType: 'application/x-ndjson', buffer });
     await page.getByRole('radio', { name: 'Report' }).check();
-    await addForeignStylesheet(page);
+    await addForeignStylesheet(stage, page);
     const save = page.getByRole('button', { name: 'Report (HTML)' });
     const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
     const file = path.join(tmpdir(), `quorum-call-report-${process.pid}.html`);

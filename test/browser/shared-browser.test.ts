@@ -86,7 +86,7 @@ test('a link takes the story out of a browser that drops downloads, and leaves n
     context.on('request', (one) => sent.push(`${one.url().split('#')[0]} ${one.headers()['referer']}`));
   });
   await button(other, 'Save my class').waitFor();
-  await addForeignStylesheet(other);
+  await addForeignStylesheet(stage, other);
   const html = await download(other, button(other, 'Save my class'));
   expect(html).toMatch(/<style>.*--ink:.*<bdi>Ada<.*Never.*Your answer/s);
   expect([html, other.url(), ...sent].join()).not.toContain(key);

@@ -59,12 +59,9 @@ describe('a server with an instructor password', () => {
     const { id, code } = opened.room;
     const { token, line } = await join(opened.origin, code);
     line.close();
-    const student = await opened.page(`/recordings?class=${id}`, DESKTOP, (context) =>
-      context.addInitScript(
-        ([key, value]) => localStorage.setItem(key, value),
-        [`quorum-call:seat:${code.replace('-', '')}`, token],
-      ),
-    );
+    const seat = { name: `quorum-call:seat:${code.replace('-', '')}`, value: token };
+    const storageState = { cookies: [], origins: [{ origin: opened.origin, localStorage: [seat] }] };
+    const student = await opened.page(`/recordings?class=${id}`, { ...DESKTOP, storageState });
     await student.getByRole('link', { name: 'Replay' }).click();
     await student.getByText('As seen by').waitFor();
     const stranger = await opened.page(`/replay/${id}`, DESKTOP);

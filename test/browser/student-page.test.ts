@@ -46,16 +46,17 @@ describe('the student’s page', () => {
     const sum = scripts.reduce((all, name) => all + bytesOf(name), 0);
     expect(scripts.filter((name) => name.startsWith('/assets/')).length).toBeLessThan(10);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
-    expect(sum).toBeLessThan(SCRIPTS_MAX);
+    expect(sum, scripts.join('\n')).toBeLessThan(SCRIPTS_MAX);
   });
 
   test('is little larger for the shop', async () => {
     const shop = await stage.open(setupForm(SHOP_SETUP, 1));
     const student = await shop.student('Ada');
     await student.getByText('Get ready to design a shop').waitFor();
-    const sum = (await scriptsOf(student)).reduce((all, name) => all + bytesOf(name), 0);
+    const scripts = await scriptsOf(student);
+    const sum = scripts.reduce((all, name) => all + bytesOf(name), 0);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
-    expect(sum).toBeLessThan(SHOP_SCRIPTS_MAX);
+    expect(sum, scripts.join('\n')).toBeLessThan(SHOP_SCRIPTS_MAX);
   });
 
   test('has one small file for each language', () => {

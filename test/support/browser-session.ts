@@ -22,7 +22,8 @@ const SKIP_TAP_GUARD = `{
 export class BrowserSession {
   /** The failed requests of the current test. Only tests about the network assert on them. */
   readonly networkErrors: string[] = [];
-  readonly #errors: string[] = [];
+  /** What would fail the current test. */
+  readonly errors: string[] = [];
   #browser: Browser | null = null;
   #keepsTapGuard = false;
 
@@ -66,23 +67,23 @@ export class BrowserSession {
 
   /** For a test that provokes errors: returns them, so that they do not fail it. */
   takeErrors(): string[] {
-    return this.#errors.splice(0);
+    return this.errors.splice(0);
   }
 
   #prepare(context: BrowserContext): void {
     context.setDefaultTimeout(WAIT_TIMEOUT_MS);
     void limitFrameRate(context);
     if (!this.#keepsTapGuard) void context.addInitScript(SKIP_TAP_GUARD);
-    context.on('weberror', (error) => this.#errors.push(`${error.page()?.url()}: ${error.error().message}`));
+    context.on('weberror', (error) => this.errors.push(`${error.page()?.url()}: ${error.error().message}`));
     context.on('console', (message) => {
       if (message.type() !== 'error') return;
-      const list = NETWORK_ERROR.test(message.text()) ? this.networkErrors : this.#errors;
+      const list = NETWORK_ERROR.test(message.text()) ? this.networkErrors : this.errors;
       list.push(`${message.location().url}: ${message.text()}`);
     });
     context.on('request', (request) => {
       const { protocol, hostname } = new URL(request.url());
       if (protocol.startsWith('http') && !OWN_HOSTS.includes(hostname))
-        this.#errors.push(`a page asks ${request.url()}`);
+        this.errors.push(`a page asks ${request.url()}`);
     });
   }
 }

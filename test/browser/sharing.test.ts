@@ -17,7 +17,10 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 /** A console whose lobby has been empty for a minute. */
 async function openEmptyLobby(form: object, host: string) {
   // The page's clock jumps, which must not look like a lost connection.
-  const server = await startShareableApp({ env: { PING_INTERVAL_MS: '60000', PING_TIMEOUT_MS: '60000' } });
+  const server = await startShareableApp({
+    root: process.cwd(),
+    env: { PING_INTERVAL_MS: '60000', PING_TIMEOUT_MS: '60000' },
+  });
   const { body: room } = await server.wait(request(server.url, 'POST /api/classrooms', null, form));
   const local = new BrowserClass(session.browser, server.url.replace('127.0.0.1', host), room);
   const page = await local.page(room.consoleUrl, LAPTOP, (context) => context.clock.install());

@@ -14,7 +14,7 @@ test('a student replays their class and saves it, and the file opens', async () 
   const [student] = await painting.paintOnBothSides(7, 8);
   await painting.healAndReveal();
   await painting.command({ kind: 'end' });
-  const { url, id, code } = await ServedClass.of(painting.room);
+  const { url, id, code } = await ServedClass.of(painting.room, undefined, { root: process.cwd() });
   const phone = await WebKit.start({ width: 447, height: 664 });
   await phone.open(`${url}/check`);
   await phone.evaluate(

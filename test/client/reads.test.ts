@@ -96,9 +96,9 @@ test('the wall counts each choice, and names the trade-off only if the partition
 
 test('the plot puts a stale read below the true price and an error below both, and has the table for screen readers', () => {
   const dots = [
-    ['own', 'A', 60, 25],
-    ['own', 'B', 60, 40],
-    ['majority', 'A', 60, null],
+    ['own', 'A', 60, 25, 2],
+    ['own', 'B', 60, 40, 1],
+    ['majority', 'A', 60, null, 1],
   ];
   const plot = {
     seconds: 40,

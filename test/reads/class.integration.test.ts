@@ -122,6 +122,7 @@ test.each([4, 30, 130])('%i students feel the wait, the stale answer and the err
   expect(majority).toEqual(['cut', 'majority', 'error', null, own[4], 10_000, true]);
 
   const { cut, prices, dots } = auction.round().content.plot;
+  expect(dots.reduce((sum, dot) => sum + dot[4], 0)).toBe(4 * students);
   const toldInCut = (choice: string, group: string) => [
     ...new Set(
       dots.filter((dot) => dot[0] === choice && dot[1] === group && dot[2] > cut[0]).map((dot) => dot[3]),

@@ -81,8 +81,8 @@ const Plot = v.strictObject({
   cut: v.strictTuple([Count, Count]),
   /** The true price from each column on. */
   prices: v.array(v.strictTuple([Count, v.number()])),
-  /** The choice, the reader's group, the column, and the price that was told: null for an error. */
-  dots: v.array(v.strictTuple([v.picklist(CHOICES), v.string(), Count, Price])),
+  /** The choice, the reader's group, the column, the price that was told (null for an error), and how many reads. */
+  dots: v.array(v.strictTuple([v.picklist(CHOICES), v.string(), Count, Price, Count])),
 });
 export type Plot = v.InferOutput<typeof Plot>;
 

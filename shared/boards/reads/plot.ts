@@ -40,13 +40,8 @@ export function plotOf(
     if (verdict !== 'error' && told === null) continue;
     // A fresh answer may include a bid that was confirmed while the read was under way.
     const at = verdict === 'fresh' ? (operation.returned ?? now) : operation.invoked;
-    const dot: Plot['dots'][number] = [
-      choice,
-      groupOf.get(operation.node) ?? '',
-      columnOf(Math.min(at, until)),
-      told,
-    ];
-    dots.set(dot.join(), dot);
+    const place = [choice, groupOf.get(operation.node) ?? '', columnOf(Math.min(at, until)), told] as const;
+    dots.set(place.join(), [...place, (dots.get(place.join())?.[4] ?? 0) + 1]);
   }
   return {
     seconds: Math.round((until - from) / 1000),

@@ -15,7 +15,13 @@
 
   /** Distances from the top, in percent. Errors have a row of their own below the prices. */
   const Y = { highest: 13, lowest: 76, errorRow: 83, error: 91.5 };
+  /** A dot's area shows how many reads coincide, up to this multiple of the usual diameter. */
+  const SCALE_MAX = 1.8;
 
+  /** Small dots lie on top of large ones. */
+  const dots = $derived(plot.dots.toSorted((a, b) => b[4] - a[4] || b[1].localeCompare(a[1])));
+  /** The reads in a dot of the usual size: one, unless a large class's dots would all be at the limit. */
+  const unit = $derived(Math.max(1, (dots[0]?.[4] ?? 1) / (2 * SCALE_MAX ** 2)));
   const prices = $derived([
     ...plot.prices.map(([, price]) => price),
     ...plot.dots.flatMap(([, , , told]) => told ?? []),
@@ -69,8 +75,13 @@
         <path class="rule" d="M0 {Y.errorRow}H100" />
         {#if line !== ''}<path d="{line}H100" />{/if}
       </svg>
-      {#each plot.dots.filter(([one]) => one === choice) as [, group, column, told], i (i)}
-        <span class="dot" style:left="{xOf(column)}%" style:top="{yOf(told)}%">
+      {#each dots.filter(([one]) => one === choice) as [, group, column, told, count], i (i)}
+        <span
+          class="dot"
+          style:scale={Math.min(SCALE_MAX, Math.sqrt(Math.max(1, count / unit)))}
+          style:left="{xOf(column)}%"
+          style:top="{yOf(told)}%"
+        >
           <GroupShape group={group === '' ? null : group} letter={false} />
         </span>
       {/each}

@@ -6,7 +6,14 @@ test('each old event arrives just before the one that has replaced it', async ()
   const room = await VirtualClass.open(EXAMPLE, 1);
   const eventsOnReload = (screen: Screen) => Object.keys(room.reload(screen).latest);
   expect(eventsOnReload(room.students[0])).toEqual(['part', 'question', 'card', 'activity', 'class']);
-  expect(eventsOnReload(room.teacher)).toEqual(['language', 'classroom', 'question', 'lesson', 'slide']);
+  expect(eventsOnReload(room.teacher)).toEqual([
+    'address-change',
+    'language',
+    'classroom',
+    'question',
+    'lesson',
+    'slide',
+  ]);
   expect(eventsOnReload(room.wall)).toEqual(['language', 'classroom', 'question', 'slide']);
 });
 
@@ -16,6 +23,7 @@ test('a console that follows slides is not sent the `lesson` event', async () =>
   room.reload(room.teacher);
   await room.playTo('predict');
   expect(Object.keys(room.teacher.latest)).toEqual([
+    'address-change',
     'language',
     'classroom',
     'question',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { gradebookCsv } from '../../client/src/features/report/gradebook.ts';
-import { daysOf } from '../../client/src/features/results/scope/scopes.ts';
+import { daysOf } from '../../client/src/features/report/scope/scopes.ts';
 import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
 import { planFill } from '../../client/src/features/results/course-gradebook/fill.ts';
 import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';

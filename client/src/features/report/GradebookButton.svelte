@@ -7,8 +7,8 @@
   import { isSolo } from '../../ui/site.ts';
   import { toasts } from '../../ui/toast-list.svelte.ts';
   import FillGradebook from '../results/course-gradebook/FillGradebook.svelte';
-  import ScopedMarks from '../results/scope/ScopedMarks.svelte';
-  import { coverageText } from '../results/scope/scopes.ts';
+  import ScopedMarks from './scope/ScopedMarks.svelte';
+  import { coverageText } from './scope/scopes.ts';
   import { gradebookCsv, hasColumns } from './gradebook.ts';
   import { reportWords } from './words.ts';
 

@@ -1,6 +1,6 @@
 import type { Gradebook } from '../../../../shared/wire/gradebook.ts';
 import { toCsv } from '../analysis/csv.ts';
-import { partTitle } from '../results/scope/scopes.ts';
+import { partTitle } from './scope/scopes.ts';
 import { reportWords } from './words.ts';
 
 const words = reportWords.gradebook;

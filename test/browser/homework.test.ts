@@ -68,7 +68,9 @@ test('progress outlasts lost connections, stays with its site, is handed in as t
   await other.goto(`${host.origin}/spring/solo.html#results`);
   await other.getByLabel('Or paste results').press('ControlOrMeta+V');
   await button(other, 'Add pasted results').click();
-  await other.getByRole('row', { name: /^Zoë 1 1 of 2 Right Nothing Wrong Still nothing/ }).waitFor();
+  await other
+    .getByRole('row', { name: /^Zoë 1 1 of 2 Finished Right Nothing Wrong Still nothing/ })
+    .waitFor();
   await expectAccessible(other);
 
   await other.goto(homeworkAt('autumn'));

@@ -78,7 +78,7 @@ test('homework embedded from the exported site survives a reload in mid-step, an
 
   await page.goto(`${site.url}solo.html?results`);
   await page.getByLabel('Choose files').setInputFiles([file, 'package.json']);
-  await page.getByRole('row', { name: /Zoë 1 0 of 1 Wrong Only the final value/ }).waitFor();
+  await page.getByRole('row', { name: /Zoë 1 0 of 1 Finished Wrong Only the final value/ }).waitFor();
   await page.getByText('package.json: It is not a result file.').waitFor();
 });
 

@@ -224,7 +224,7 @@ test.each(VERSIONS)(
 test.each(VERSIONS)('the results page shows the marks in a result file of version %s', async (version) => {
   const page = await open('/solo.html?results');
   await page.getByLabel('Choose files').setInputFiles(path.join(fixturesOf(version), 'result.json'));
-  const name = /^Zoë 1 1 of 2 Wrong Green everywhere Right The laptop’s name/;
+  const name = /^Zoë 1 1 of 2 Finished Wrong Green everywhere Right The laptop’s name/;
   await page.getByRole('row', { name }).waitFor();
 });
 

@@ -214,7 +214,7 @@ describe('the teacher’s table', () => {
 
   test('keeps a name as text in the CSV file, and leaves unreached questions empty', () => {
     const csv = resultsCsv(tabulate([zoe, result('=1+1', 'e', 8, lesson('a', false))]));
-    expect(csv.split('\r\n')[1]).toMatch(/^"'=1\+1","0","0","1",.*"0","no","","","[01]",""$/);
+    expect(csv.split('\r\n')[1]).toMatch(/^"'=1\+1","0","0","1",.*"0","no","","","0"$/);
   });
 
   test('names each part that is finished, also if it has no questions', () => {

@@ -66,7 +66,7 @@
     <Button size="s" onclick={() => void choose(periodId, partIds)}>{t.retry}</Button>
   </p>
 {:else}
-  <p class="callout text-s break-anywhere" role="status">
+  <p class="callout tint-accent text-s break-anywhere" role="status">
     {status === 'ready' ? coverageText(marks) : t.loading}
   </p>
 {/if}

@@ -1,11 +1,12 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { linkCommands } from '../../client/src/diagrams/map/link-commands.ts';
-import { mapViewOf } from '../../client/src/diagrams/map/map-view.ts';
+import { findingMapOf, mapViewOf } from '../../client/src/diagrams/map/map-view.ts';
 import SmallMap from '../../client/src/diagrams/map/SmallMap.svelte';
 import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
 import { TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
 import { accountOf } from '../../shared/analysis/network/account.ts';
+import type { Finding } from '../../shared/analysis/review/model.ts';
 import { cellKey } from '../../shared/boards/canvas/picture.ts';
 import type { Command } from '../../shared/engine/command.ts';
 import { Simulation } from '../../shared/engine/simulation.ts';
@@ -130,6 +131,25 @@ describe('the picture', () => {
     await rerender({ revision: 1 });
     expect(all('[data-traffic=moving]')).toEqual([]);
   });
+});
+
+test('a story’s map has the round’s cut links, its leaders and who was turned away', () => {
+  const blocked = { state: 'cut', delayMs: null, loss: 0 };
+  const map = findingMapOf({
+    brokenLinks: [{ from: 'A', to: 'C', forward: blocked, backward: blocked }],
+    groups: [
+      { name: 'A', reason: 'led', requests: 0, harmed: 0, leaders: ['n2'] },
+      { name: 'B', reason: 'too-few-replicas', requests: 5, harmed: 2 },
+      { name: 'C', reason: 'ignored-votes', requests: 5, harmed: 5 },
+    ],
+  } as Finding);
+  render(SmallMap, { map });
+  expect(cables()).toEqual({ 'A B': 'up', 'A C': 'cut', 'B C': 'up' });
+  expect(screen.getAllByRole('img').map((disc) => disc.title)).toEqual([
+    'Group A, leader n2, served',
+    'Group B, partly served, too few replicas',
+    'Group C, not served, leader out of reach',
+  ]);
 });
 
 describe('a tap on a link', () => {

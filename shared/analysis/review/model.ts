@@ -63,7 +63,16 @@ export const Finding = v.strictObject({
   requests: Count,
   harmed: v.strictObject({ cuts: Count, crashes: Count, neither: Count }),
   /** For each group, the commonest reason for the harm that faults did to it, or else how its nodes fared. */
-  groups: v.array(v.strictObject({ name: v.string(), reason: ReasonKind, harmed: Count })),
+  groups: v.array(
+    v.strictObject({
+      name: v.string(),
+      reason: ReasonKind,
+      /** Those that met a fault. */
+      requests: Count,
+      harmed: Count,
+      leaders: v.optional(v.array(v.string())),
+    }),
+  ),
 });
 export type Finding = v.InferOutput<typeof Finding>;
 
@@ -128,7 +137,9 @@ export function combineFindings(findings: readonly Finding[]): Finding | undefin
       neither: sum(({ harmed }) => harmed.neither),
     },
     groups: (areAlike ? first.groups : []).map((group, index) => {
-      return { ...group, harmed: sum(({ groups }) => groups[index]?.harmed ?? 0) };
+      const total = (count: 'requests' | 'harmed'): number =>
+        sum(({ groups }) => groups[index]?.[count] ?? 0);
+      return { ...group, requests: total('requests'), harmed: total('harmed') };
     }),
   };
 }

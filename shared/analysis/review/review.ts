@@ -71,6 +71,9 @@ function findingOf(
   const countDueTo = (cause: Cause): number => requests.filter(({ harm }) => harm?.cause === cause).length;
   const commonestOf = (reasons: readonly (Reason | null | undefined)[]): Reason | null =>
     longestOf(reasons.flatMap((reason) => (reason ? { reason, ms: 1 } : [])));
+  const metFault = ({ operation: { invoked, returned }, reason }: Explained): boolean =>
+    reason?.cause !== undefined ||
+    periodsBetween(log, invoked, returned ?? Infinity).some(({ period }) => isFaulty(period));
   const groups = log.groups.map(({ name, nodes }) => {
     const members = new Set(nodes);
     const harmed = requests.filter(
@@ -84,11 +87,15 @@ function findingOf(
       commonestOf(reasons) ??
       commonestOf(states.filter((state) => state?.kind !== 'down')) ??
       commonestOf(states);
-    return { name, reason: reason?.kind ?? 'reached', harmed: harmed.length };
+    const leaders = (main?.leaders ?? []).filter((node) => members.has(node));
+    return {
+      name,
+      reason: reason?.kind ?? 'reached',
+      requests: requests.filter((one) => members.has(one.operation.node) && metFault(one)).length,
+      harmed: harmed.length,
+      ...(leaders.length > 0 && { leaders }),
+    };
   });
-  const metFault = ({ operation: { invoked, returned }, reason }: Explained): boolean =>
-    reason?.cause !== undefined ||
-    periodsBetween(log, invoked, returned ?? Infinity).some(({ period }) => isFaulty(period));
   return {
     partition: main?.fault.partition ?? null,
     isFlapping: main?.fault.isFlapping ?? false,

@@ -1,7 +1,10 @@
 import type { NetworkAccount } from '../../../../shared/analysis/network/account.ts';
+import { OBSTACLES } from '../../../../shared/analysis/network/kinds.ts';
 import { isBroken, type GroupLink } from '../../../../shared/analysis/network/links.ts';
+import { isBrokenPromise, isServing, type Finding } from '../../../../shared/analysis/review/model.ts';
+import type { Trip } from '../../../../shared/boards/shop/trip.ts';
 import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { MapLink, MapView, Service, TrafficState } from './model.ts';
+import type { MapGroup, MapLink, MapView, Service, TrafficState } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;
 
@@ -11,13 +14,53 @@ const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' }
  */
 export function mapViewOf({ groups, links }: NetworkAccount, atLeast: Service = 'no'): MapView {
   return {
-    groups: groups.map(({ name, leaders, ability, obstacle }) => {
-      const isRaised = obstacle !== 'down' && (atLeast === 'yes' || SERVICES[ability] === 'no');
-      const service = isRaised ? atLeast : SERVICES[ability];
-      return { name, leaders, service, obstacle: service === 'yes' ? null : obstacle };
-    }),
+    groups: groups.map(({ name, leaders, ability, obstacle }) =>
+      raised({ name, leaders, service: SERVICES[ability], obstacle }, atLeast),
+    ),
     links: links.map(mapLinkOf),
   };
+}
+
+/** The map of a round that is over. Null if no link was cut, or its clusters fared differently. */
+export function findingMapOf(finding: Finding | undefined, atLeast: Service = 'no'): MapView | null {
+  if (finding === undefined || finding.brokenLinks.length === 0 || finding.groups.length < 2) return null;
+  const { groups, brokenLinks } = finding;
+  return {
+    groups: groups.map((group) =>
+      raised({ name: group.name, leaders: group.leaders ?? [], ...serviceOf(group) }, atLeast),
+    ),
+    links: groups.flatMap(({ name: a }, i) =>
+      groups.slice(i + 1).map(({ name: b }): MapLink => {
+        const broken = brokenLinks.find(({ from, to }) => from === a && to === b);
+        return broken === undefined ? { a, b, state: 'up', delay: 0, loss: 0 } : mapLinkOf(broken);
+      }),
+    ),
+  };
+}
+
+/** By what became of its requests. A group that sent none is judged by the state of its nodes. */
+function serviceOf({
+  reason,
+  requests,
+  harmed,
+}: Finding['groups'][number]): Pick<MapGroup, 'service' | 'obstacle'> {
+  if (isServing(reason) || isBrokenPromise(reason) || (requests > 0 && harmed === 0))
+    return { service: 'yes', obstacle: null };
+  const obstacle =
+    reason === 'ignored-votes' ? 'no-route-to-leader' : (OBSTACLES.find((one) => one === reason) ?? null);
+  return { service: obstacle === null || harmed < requests ? 'partly' : 'no', obstacle };
+}
+
+function raised(group: MapGroup, atLeast: Service): MapGroup {
+  if (group.obstacle === 'down') return group;
+  if (atLeast === 'yes') return { ...group, service: 'yes', obstacle: null };
+  return group.service === 'no' ? { ...group, service: atLeast } : group;
+}
+
+/** Any running node serves the shop's features that are AP. */
+export function shopServiceOf({ design }: Trip): Service {
+  const choices = Object.values(design);
+  return !choices.includes('ap') ? 'no' : choices.includes('cp') ? 'partly' : 'yes';
 }
 
 /** Any running node answers a local read, and the shop's requests to its AP store. */

@@ -1,7 +1,7 @@
 import { accountOf } from '../../../../shared/analysis/network/account.ts';
 import type { Trip } from '../../../../shared/boards/shop/trip.ts';
-import { leastServiceOf, mapViewOf } from '../../diagrams/map/map-view.ts';
-import type { MapView, Service } from '../../diagrams/map/model.ts';
+import { leastServiceOf, mapViewOf, shopServiceOf } from '../../diagrams/map/map-view.ts';
+import type { MapView } from '../../diagrams/map/model.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 
 /** A class's map as it is now, or at the past moment that the teacher shows. `trip`: the shop's, if it is open. */
@@ -10,12 +10,6 @@ export function liveMapOf(live: LiveCluster, trip: Trip | null): MapView | null 
   if (simulation === null || situation === null) return null;
   return mapViewOf(
     accountOf(simulation, situation),
-    trip === null ? leastServiceOf(simulation) : serviceOf(trip),
+    trip === null ? leastServiceOf(simulation) : shopServiceOf(trip),
   );
-}
-
-/** Any running node serves the features that are AP. */
-function serviceOf({ design }: Trip): Service {
-  const choices = Object.values(design);
-  return !choices.includes('ap') ? 'no' : choices.includes('cp') ? 'partly' : 'yes';
 }

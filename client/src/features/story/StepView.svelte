@@ -1,4 +1,5 @@
 <script lang="ts">
+  import SmallMap from '../../diagrams/map/SmallMap.svelte';
   import AnswerList from './AnswerList.svelte';
   import ComparisonFigure from './figures/ComparisonFigure.svelte';
   import CutFigure from './figures/CutFigure.svelte';
@@ -18,8 +19,8 @@
   };
   const { step, isStill = false, isWide = false }: Props = $props();
 
-  const { figure, notes, questions = [] } = $derived(step);
-  const hasText = $derived(notes.length + questions.length > 0);
+  const { figure, map = null, notes, questions = [] } = $derived(step);
+  const hasText = $derived(notes.length + questions.length > 0 || map !== null);
 </script>
 
 <div class={['step', figure?.kind, { isWide: isWide && figure !== undefined && hasText }]}>
@@ -49,7 +50,11 @@
       {/if}
     </div>
   {/if}
-  {#if hasText}<div class="text"><Notes {notes} /><AnswerList {questions} /></div>{/if}
+  {#if hasText}<div class="text">
+      {#if map !== null}<div class="map"><SmallMap {map} isCaptioned /></div>{/if}<Notes {notes} /><AnswerList
+        {questions}
+      />
+    </div>{/if}
 </div>
 
 <style>
@@ -59,6 +64,10 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 0.6em;
     align-content: start;
+  }
+  .map {
+    justify-self: center;
+    font-size: min(0.8em, 15px);
   }
   .label {
     margin-bottom: -0.6em;

@@ -32,6 +32,12 @@ export function strokesOf({ strokes }: Round): Stroke[] {
   return strokes.map(([cell, group, answer, fate, waitedMs]) => ({ cell, group, answer, fate, waitedMs }));
 }
 
+/** Whether a zigzag between the groups' pictures shows the whole fault. Otherwise it takes the map. */
+export function isTorn(round: Round): boolean {
+  const { finding, groups } = round;
+  return sidesOf(round).length > 0 && (finding === undefined || (groups.length === 2 && !finding.isFlapping));
+}
+
 /** The groups from left to right if the cut ran between them, and otherwise none. */
 export function sidesOf({ cut: { sides }, groups }: Round): readonly string[] {
   return sides.length === groups.length && sides.every((side) => groups.includes(side)) ? sides : [];

@@ -1,6 +1,7 @@
 import { hasError } from '../../../../shared/boards/canvas/strokes.ts';
 import type { OwnPart, Round, RoundChapter } from '../../../../shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
+import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { shortTitle } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 import { headlineText } from '../boards/canvas/headline-text.ts';
@@ -9,7 +10,7 @@ import { t as canvasText } from '../boards/canvas/messages.ts';
 import { statusText, verdictOn } from '../boards/canvas/own-result/result-text.ts';
 import { t } from './messages.ts';
 import { roleNotes, whyNotes } from './node-notes.ts';
-import { ANSWERS_DURING_CUT, answerDuringCut, sidesOf, strokesOf } from './round-pictures.ts';
+import { ANSWERS_DURING_CUT, answerDuringCut, isTorn, sidesOf, strokesOf } from './round-pictures.ts';
 import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
 
 /** A round: the painting during the cut, the result, how the prediction fared, and any merge or switching off. */
@@ -74,6 +75,7 @@ function cutStep(
           ? t('cut.blocked', { blocked: formatList(blocked) })
           : t(isServed ? 'cut.confirmed' : 'cut.heading'),
     figure: { kind: 'cut', round, own },
+    map: isTorn(round) ? null : findingMapOf(round.finding),
     notes: [
       ...(own === null ? [] : ownCutNotes(round, own, roleNotes(chapter, own))),
       ...ruleNotes(chapter, own, rule),

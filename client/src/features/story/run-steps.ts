@@ -1,5 +1,6 @@
 import { reasonNotes } from './node-notes.ts';
 import type { FreePlayChapter, Moment, OwnPart } from '../../../../shared/story/model.ts';
+import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';
 import { t } from './messages.ts';
@@ -31,6 +32,7 @@ export function freePlaySteps(
     key: 'result',
     entrance: 'result',
     heading: t('freePlay.result'),
+    map: findingMapOf(verdicts.at(-1)?.finding),
     notes: [...outcome, ...reasonNotes(own?.reasons), ...requestNotes(own)],
     questions,
     at: moments.at(-1)?.at,

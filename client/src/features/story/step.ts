@@ -2,6 +2,7 @@ import type { Component } from 'svelte';
 import type { Chapter, ComparisonChapter, Moment, OwnPart, Round } from '../../../../shared/story/model.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
+import type { MapView } from '../../diagrams/map/model.ts';
 import type { MessagePart } from '../../text/message-types.ts';
 
 /** Set on text that stays English in every language, such as a lesson's, so that screen readers pronounce it. */
@@ -22,6 +23,8 @@ export type StoryStep = {
   /** Of the heading. */
   readonly lang?: Lang;
   readonly figure?: Figure;
+  /** The round's links, above the notes. */
+  readonly map?: MapView | null;
   readonly notes: readonly Note[];
   /** Shown below the notes, with their answers. */
   readonly questions?: readonly Question[];

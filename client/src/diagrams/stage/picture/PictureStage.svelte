@@ -24,8 +24,11 @@
     void revision;
     const { simulation, picture, isLive = false } = rest;
     const account = accountOf(simulation, situation ?? undefined);
+    const { groups, links } = mapViewOf(account);
+    // Beside a round's result, “served” would seem to describe the round.
+    const isAllWell = isRevealed && groups.every(({ service }) => service === 'yes');
     return {
-      map: mapViewOf(account),
+      map: { links, groups: isAllWell ? groups.map((group) => ({ ...group, service: null })) : groups },
       leaders: account.leaders,
       pictures: (account.groups.length > 2 ? groupPanelsOf : panelsOf)(simulation, picture, isRevealed),
       traffic: trafficOf(simulation, isLive),

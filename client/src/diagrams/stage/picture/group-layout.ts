@@ -76,7 +76,10 @@ export function arrangeInGroups(
     const { width, height } = tileWith(count);
     return width >= (hubs === null ? TILE : HUB).nameWidthMin && height >= TILE.nameHeightMin;
   });
-  const perRow = cheapest(named.length > 0 ? named : options, (count) => -fontWith(count));
+  // Among equally legible rows, the first that fills the width wins.
+  const costOf = (count: number): number =>
+    -fontWith(count) + (count * tileWith(count).width < 0.85 * room.width ? 0.01 : 0);
+  const perRow = cheapest(named.length > 0 ? named : options, costOf);
   const tile = tileWith(perRow);
   const tiles = new Map<NodeId, Area>();
   const fill = (nodes: readonly NodeId[], corner: Area, across: number): void => {

@@ -7,7 +7,7 @@
   import { everyFrame } from '../../../ui/frames.ts';
   import { groupStyle } from '../../../ui/groups.ts';
   import { t } from '../messages.ts';
-  import { duringCut, sidesOf } from '../round-pictures.ts';
+  import { duringCut, isTorn, sidesOf } from '../round-pictures.ts';
 
   /** A round's strokes in the order of painting, on each side of the cut, with the answers that they got. */
   type Props = { readonly round: Round; readonly own: OwnPart | null; readonly isStill: boolean };
@@ -19,7 +19,9 @@
   let progress = $state(0);
   const total = $derived(round.strokes.length);
   const count = $derived(isStill ? total : Math.ceil(progress * total));
-  const sides = $derived(sidesOf(round));
+  const hasTears = $derived(isTorn(round));
+  /** Beside the map, each group has a picture of its own strokes. */
+  const sides = $derived(hasTears || round.finding === undefined ? sidesOf(round) : round.groups);
 
   $effect(() => {
     if (isStill) return;
@@ -37,10 +39,10 @@
 {#if round.isHidden}
   <p class="hidden">{canvasText('hidden')}</p>
 {:else}
-  <div class="sides" data-moving={count < total}>
+  <div class={['sides', { apart: !hasTears && sides.length > 1 }]} data-moving={count < total}>
     {#each sides.length === 0 ? [null] : sides as side, i (side)}
       {@const label = side === null ? t('cut.all') : t('cut.side', { side })}
-      {#if i > 0}
+      {#if i > 0 && hasTears}
         {@const openWay = round.cut.openWays[i - 1] ?? null}
         {@const [from = '', to = ''] =
           openWay === 'right' ? [sides[i - 1], sides[i]] : [sides[i], sides[i - 1]]}
@@ -68,6 +70,13 @@
   .side {
     flex: 0 1 var(--picture-size);
     min-width: 0;
+  }
+  .apart {
+    flex-wrap: wrap;
+    gap: 0.5em;
+  }
+  .apart .side {
+    flex-basis: min(var(--picture-size), 30%);
   }
   .tear {
     position: relative;

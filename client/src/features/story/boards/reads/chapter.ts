@@ -1,5 +1,6 @@
 import { reasonNotes } from '../../node-notes.ts';
 import { rightPredictionOf } from '../../../../../../shared/boards/reads/model.ts';
+import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
 import { t } from '../../../boards/reads/messages.ts';
 import OwnReads from '../../../boards/reads/OwnReads.svelte';
 import PredictionChart from '../../../boards/reads/PredictionChart.svelte';
@@ -19,6 +20,7 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
       heading: text,
       tone,
       figure: boardFigure(ResultTable, { summary }),
+      map: findingMapOf(summary.finding, 'partly'),
       notes: [plain(t('story.setting')), plain(detail), { kind: 'takeaway', text: t('takeaway') }],
       questions,
     },

@@ -1,3 +1,4 @@
+import { findingMapOf, shopServiceOf } from '../../../../diagrams/map/map-view.ts';
 import { scoresOf } from '../../../../../../shared/boards/shop/costs.ts';
 import ComparisonBoard from '../../../boards/shop/ComparisonBoard.svelte';
 import DesignBoard from '../../../boards/shop/DesignBoard.svelte';
@@ -36,6 +37,7 @@ export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) 
       heading: revealed.text,
       tone: revealed.tone,
       figure: boardFigure(ResultBoard, { result, design: trip.design, comparison }),
+      map: findingMapOf(finding, shopServiceOf(trip)),
       notes: revealed.detail === '' ? [] : [plain(revealed.detail)],
       questions,
     },

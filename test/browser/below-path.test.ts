@@ -40,6 +40,7 @@ describe('below a path of another server', () => {
     await home.waitForURL(`${url}/replay/${room.id}`);
     await home.getByRole('link', { name: 'Analyse' }).click();
     await home.getByText('As seen by').waitFor();
-    expect(stage.networkErrors).toEqual([]);
+    // This proxy carries no WebSockets, so the pages poll.
+    expect(stage.networkErrors.filter((error) => !error.includes('WebSocket connection'))).toEqual([]);
   });
 });

@@ -4,10 +4,10 @@ import type { Rolldown } from 'vite';
 export const PHONE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // What the page shares with its lazy parts would otherwise be split into many small files.
   { name: 'common', tags: ['$initial'] },
-  // Most systems use these few lines, and those of the live class use hubs.
+  // Most systems use these few lines and the workloads' programs, and those of the live class use hubs.
   {
     name: 'replica-support',
-    test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol)\.ts$/,
+    test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol|workloads.programs)\.ts$/,
   },
   // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
   {
@@ -22,6 +22,8 @@ export const PHONE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     name: 'node-screen',
     test: /(pages.student.(frame.NodeScreen|node.overview.NodeOverview)\.svelte|stage.parts.value-colours\.ts)$/,
   },
+  // Every board explains its result, and the shop must not load the canvas for that.
+  { name: 'reasons', test: /features.boards.review.(reason-text\.ts|Why\.svelte)$/ },
   // What its closing screens share with it would otherwise be one more file.
   { name: 'canvas', test: /pages.student.modes.canvas\.ts$/ },
   // Only for a challenge, whose screen would otherwise be one very large file.

@@ -4,10 +4,10 @@ import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { shortTitle } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
-import { headlineText } from '../boards/canvas/headline-text.ts';
 import { t as mergeText } from '../boards/canvas/merge/messages.ts';
-import { t as canvasText } from '../boards/canvas/messages.ts';
 import { statusText, verdictOn } from '../boards/canvas/own-result/result-text.ts';
+import { t as canvasText } from '../boards/canvas/verdict/messages.ts';
+import { verdictText } from '../boards/canvas/verdict/verdict-text.ts';
 import { t } from './messages.ts';
 import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, isTorn, sidesOf, strokesOf } from './round-pictures.ts';
@@ -26,7 +26,7 @@ export function roundSteps(
   const others = questions.filter(
     (one) => one !== prediction && (round.merge === null || !mergeVotes.includes(one)),
   );
-  const { text, detail } = headlineText({ ...round.verdict, finding: round.finding });
+  const { text, detail } = verdictText(round.verdict, round.finding);
   const result = resultStep(chapter, round, own);
   const last = prediction === undefined ? result : { ...answerStep(prediction), at: round.revealedAt };
   return {
@@ -110,7 +110,7 @@ function ownCutNotes(round: Round, own: OwnPart, role: readonly Note[]): Note[] 
 
 /** What became of the strokes, and why. */
 function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): StoryStep {
-  const headline = headlineText({ ...round.verdict, finding: round.finding });
+  const headline = verdictText(round.verdict, round.finding);
   const strokes = own?.strokes ?? [];
   const verdict = strokes.length === 0 ? headline : verdictOn(strokes);
   const statuses = byStatus(strokes);

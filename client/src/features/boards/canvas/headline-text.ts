@@ -1,28 +1,13 @@
-import { harmText, joinSentences, sparedText } from '../review/finding-text.ts';
 import type { CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
 import type { HeadlineText } from '../../round/headline.ts';
-import { t as reviewText } from '../review/messages.ts';
 import { t } from './messages.ts';
+import { t as resultText } from './verdict/messages.ts';
+import { verdictText } from './verdict/verdict-text.ts';
 
 type Fact<Kind> = CanvasHeadline & { readonly kind: Kind };
 
 /** Words a round's headline, for every screen that shows one. */
 export function headlineText(fact: CanvasHeadline): HeadlineText {
-  const headline = factText(fact);
-  const finding = 'finding' in fact ? fact.finding : undefined;
-  if (finding === undefined || fact.kind === 'nobody-painted') return headline;
-  const { term: _, ...blameless } = headline;
-  if (fact.kind === 'no-harm')
-    return { ...headline, detail: joinSentences(headline.detail, sparedText(finding)) };
-  if (finding.harmed.cuts > 0)
-    return { ...headline, detail: joinSentences(headline.detail, harmText(finding)) };
-  // The system gave nothing up to a partition.
-  const cause =
-    finding.harmed.crashes > 0 ? harmText(finding) : finding.harmed.neither > 0 && reviewText('anyway');
-  return cause === false ? headline : { ...blameless, detail: joinSentences(headline.detail, cause) };
-}
-
-function factText(fact: CanvasHeadline): HeadlineText {
   switch (fact.kind) {
     case 'lobby':
     case 'blank':
@@ -53,7 +38,7 @@ function factText(fact: CanvasHeadline): HeadlineText {
       return {
         text:
           fact.errors > 0
-            ? t('errors', { strokes: fact.errors })
+            ? resultText('errors', { strokes: fact.errors })
             : t('failing.waiting', { strokes: fact.waiting }),
         tone: 'fail',
         term: t('term.unavailable'),
@@ -74,18 +59,13 @@ function factText(fact: CanvasHeadline): HeadlineText {
         detail: catchUpText(fact),
       };
     case 'nobody-painted':
-      return { text: t('nobodyPainted'), tone: 'info', detail: t('nobodyPainted.next') };
     case 'no-harm':
-      return { text: t('noHarm'), tone: 'ok', detail: t('noHarm.why') };
     case 'disputed':
-      return inconsistent(t('disputed', { owners: fact.mostOwners }), disputeText(fact));
     case 'lost':
-      return inconsistent(t('lost', { strokes: fact.strokes }), lossText(fact));
     case 'unsettled':
-      return inconsistent(t('unsettled', { cells: fact.cells }), t('unsettled.why', { cells: fact.cells }));
     case 'errors':
     case 'waited':
-      return unavailableText(fact);
+      return verdictText(fact, fact.finding);
   }
 }
 
@@ -95,7 +75,7 @@ function copiesText({ hubs }: Fact<'warm-up'>): string {
 
 function partitionedText({ sides, oneWay, tracksCausality }: Fact<'partitioned'>): HeadlineText {
   const common = { text: t('partitioned'), tone: 'info' } as const;
-  if (oneWay !== null) return { ...common, term: t('term.oneWay'), detail: t('oneWay', oneWay) };
+  if (oneWay !== null) return { ...common, term: t('term.oneWay'), detail: resultText('oneWay', oneWay) };
   return {
     ...common,
     term: t('term.partition'),
@@ -132,7 +112,7 @@ function blockedText(fact: Fact<'blocked'>): HeadlineText {
           count,
           blocked,
         });
-  const detail = oneWay === null ? reason : t('oneWay', oneWay);
+  const detail = oneWay === null ? reason : resultText('oneWay', oneWay);
   if (count > 1) return { ...common, text: t('blocked.several', { count, sides }), detail };
   const text =
     sides === 2 && able[0] !== undefined
@@ -146,38 +126,4 @@ function catchUpText({ state, differing, waiting }: Fact<'healed'>): string {
   return differing > 0
     ? t('catchUp.differing', { cells: differing })
     : t('catchUp.waiting', { strokes: waiting });
-}
-
-function disputeText({ cells, mostOwners: owners, errors, sameSide }: Fact<'disputed'>): string {
-  const owned =
-    sameSide === undefined
-      ? t('disputed.owners', { cells, owners })
-      : t('disputed.sides', { cells, owners, across: cells - sameSide, sameSide });
-  return errors === 0 ? owned : `${owned} ${t('errors', { strokes: errors })}`;
-}
-
-/** The errors were on the wall all along, so what they bought comes first, if the system guarantees it. */
-function unavailableText({
-  kind,
-  strokes,
-  tookEffect,
-  isGuaranteed,
-}: Fact<'errors' | 'waited'>): HeadlineText {
-  const term = t('term.availability');
-  // A stroke that was stored despite its error was not turned away.
-  const cost = t(kind === 'errors' && tookEffect === 0 ? 'turnedAway' : kind, { strokes });
-  const late = tookEffect === 0 ? '' : ` ${t('tookEffect', { strokes: tookEffect })}`;
-  return isGuaranteed
-    ? { text: t('noDoublePromise.guaranteed'), tone: 'info', term, detail: t('price', { cost }) + late }
-    : { text: cost, tone: 'fail', term, detail: t('noDoublePromise.luck') + late };
-}
-
-function lossText({ promisedTwice: cells, errors, waiting, sameSide }: Fact<'lost'>): string {
-  if (cells === 0) return t('lost.dropped');
-  if (sameSide !== undefined) return t('lost.sides', { across: cells - sameSide, sameSide });
-  return t(errors + waiting === 0 ? 'lost.answered' : 'lost.twice', { cells });
-}
-
-function inconsistent(text: string, detail: string): HeadlineText {
-  return { text, tone: 'fail', term: t('term.consistency'), detail };
 }

@@ -1,5 +1,6 @@
 import { defineMessages } from '../../../text/define-messages.ts';
 
+/** The headlines of a round before its reveal, which no phone shows. */
 export const t = defineMessages({
   rule: 'The first to paint a cell keeps it.',
 
@@ -10,8 +11,6 @@ export const t = defineMessages({
   'term.noQuorum': 'NO QUORUM',
   'term.unavailable': 'UNAVAILABLE',
   'term.healed': 'HEALED',
-  'term.consistency': 'GAVE UP CONSISTENCY',
-  'term.availability': 'GAVE UP AVAILABILITY',
   'term.concurrent': 'CONCURRENT WRITES',
 
   lobby: 'The class will paint one picture.',
@@ -32,7 +31,6 @@ export const t = defineMessages({
   partitioned: 'The network is cut. Paint!',
   'partitioned.apart': 'Messages stop at the cut.',
   'partitioned.connected': 'Some links are cut, but others still connect the nodes.',
-  oneWay: '{listener} cannot hear {speaker}, but {speaker} hears {listener}.',
   promisedTwice:
     '{cells, plural, one {# cell is} other {# cells are}} promised to {owners, plural, =2 {two} other {two or more}} people.',
   'promisedTwice.apart':
@@ -62,35 +60,9 @@ export const t = defineMessages({
   'catchUp.differing': 'The copies of {cells, plural, one {# cell} other {# cells}} still differ.',
   'catchUp.waiting': '{strokes, plural, one {# stroke has} other {# strokes have}} no answer yet.',
 
-  nobodyPainted: 'Nobody painted.',
-  'nobodyPainted.next': 'Cut again for another try.',
-  noHarm: 'No harm this time.',
-  'noHarm.why': 'Nobody was turned away, and no cell was promised twice.',
-  disputed: '{owners, plural, =2 {Both} other {All}} versions were kept.',
-  'disputed.owners':
-    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners, so somebody must choose.',
-  'disputed.sides':
-    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners: {across, number} across the cut, {sameSide, number} within one side.',
-  lost: '{strokes, plural, one {# stroke was} other {# strokes were}} confirmed, then lost.',
-  'lost.answered':
-    'Every stroke was answered, but {cells, plural, one {# cell was} other {# cells were}} promised twice.',
-  'lost.twice': '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
-  'lost.dropped': 'The copies dropped writes that had been confirmed.',
-  'lost.sides':
-    '{across, plural, one {# cell was} other {# cells were}} promised twice across the cut, and {sameSide, number} within one side.',
-  unsettled: '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
-  'unsettled.why': 'The copies have not settled who keeps {cells, plural, one {it} other {them}}.',
-  turnedAway: '{strokes, plural, one {# stroke was} other {# strokes were}} turned away.',
-  errors: '{strokes, plural, one {# stroke} other {# strokes}} got an error.',
-  tookEffect: '{strokes, plural, one {# stroke} other {# strokes}} took effect despite the error.',
-  waited: '{strokes, plural, one {# stroke} other {# strokes}} had to wait.',
-  'noDoublePromise.guaranteed': 'No cell was promised twice.',
-  'noDoublePromise.luck': 'No cell was promised twice, but this system does not guarantee that.',
-
   concurrent: '{cells, plural, one {# cell} other {# cells}} promised twice: neither stroke saw the other.',
   'concurrent.why': 'Each stroke carries what its node had seen.',
 
-  price: 'The price: {cost}',
   'blocked.leader':
     '{count, plural, one {{blocked} cannot} other {They cannot}} reach the leader, which decides who gets a cell.',
 });

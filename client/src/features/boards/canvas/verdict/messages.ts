@@ -1,0 +1,34 @@
+import { defineMessages } from '../../../../text/define-messages.ts';
+
+/** How a round ended: on the wall and the console, and in the story, which phones show too. */
+export const t = defineMessages({
+  oneWay: '{listener} cannot hear {speaker}, but {speaker} hears {listener}.',
+  'term.consistency': 'GAVE UP CONSISTENCY',
+  'term.availability': 'GAVE UP AVAILABILITY',
+  price: 'The price: {cost}',
+
+  nobodyPainted: 'Nobody painted.',
+  'nobodyPainted.next': 'Cut again for another try.',
+  noHarm: 'No harm this time.',
+  'noHarm.why': 'Nobody was turned away, and no cell was promised twice.',
+  disputed: '{owners, plural, =2 {Both} other {All}} versions were kept.',
+  'disputed.owners':
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners, so somebody must choose.',
+  'disputed.sides':
+    '{cells, plural, one {# cell has} other {# cells have}} {owners, plural, =2 {two} other {two or more}} owners: {across, number} across the cut, {sameSide, number} within one side.',
+  lost: '{strokes, plural, one {# stroke was} other {# strokes were}} confirmed, then lost.',
+  'lost.answered':
+    'Every stroke was answered, but {cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'lost.twice': '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'lost.dropped': 'The copies dropped writes that had been confirmed.',
+  'lost.sides':
+    '{across, plural, one {# cell was} other {# cells were}} promised twice across the cut, and {sameSide, number} within one side.',
+  unsettled: '{cells, plural, one {# cell was} other {# cells were}} promised twice.',
+  'unsettled.why': 'The copies have not settled who keeps {cells, plural, one {it} other {them}}.',
+  turnedAway: '{strokes, plural, one {# stroke was} other {# strokes were}} turned away.',
+  errors: '{strokes, plural, one {# stroke} other {# strokes}} got an error.',
+  tookEffect: '{strokes, plural, one {# stroke} other {# strokes}} took effect despite the error.',
+  waited: '{strokes, plural, one {# stroke} other {# strokes}} had to wait.',
+  'noDoublePromise.guaranteed': 'No cell was promised twice.',
+  'noDoublePromise.luck': 'No cell was promised twice, but this system does not guarantee that.',
+});

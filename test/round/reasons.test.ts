@@ -9,6 +9,7 @@ import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
 import { setupForm } from '../../shared/boards/setups.ts';
 import { byFeature } from '../../shared/boards/shop/design.ts';
 import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { decideCanvas } from '../../shared/teaching/guidance/decide-canvas.ts';
 import { crash, cutBetween, FaultyClass, textOf } from './faulty-class.ts';
 
 const FAILOVER = { mode: 'asynchronous', failover: 'automatic', majority: false, failoverAfter: 3000 };
@@ -183,5 +184,25 @@ describe('the shop', () => {
     expect(stock).toBeLessThan(4);
     expect(lineAt('n1')).toMatchObject({ verdict: 'anomaly', truth: 8, isDueToCut: true });
     expect(blameText(lineAt('n1'))).toBe('Without the cut, it would have been 4.');
+  });
+});
+
+describe('the reason for a prediction, with three groups of four on etcd', () => {
+  test.each([
+    [['AB', 'AC'], ['n2', 'n6', 'n10'], /^A had only 4 of the 12 nodes.* So 1 of its strokes/],
+    [['AC', 'BC'], ['n2', 'n6', 'n10'], /^C had only 4 of the 12 nodes.* So 1 of its strokes/],
+    // B still reaches a majority through C.
+    [['AB'], ['n2', 'n6', 'n10'], /did not answer in time/],
+    // No stroke shows which side C was on.
+    [['AB', 'AC'], ['n2', 'n6'], /did not answer in time/],
+  ])('with %j cut and strokes at %j', async (links, painters, reason) => {
+    const faulty = await FaultyClass.open({ system: 'etcd', workload: 'canvas', nodes: 12 }, 3);
+    await faulty.give(...links.map(([from, to]) => cutBetween(from, to)));
+    await faulty.room.pass(8000);
+    for (const [cell, node] of painters.entries()) await faulty.send(faulty.room.at(node), 'paint', cell);
+    await faulty.room.pass(12_000);
+    await faulty.reveal();
+    const topic = { kind: 'canvas', picture: faulty.round.picture.number } as const;
+    expect(decideCanvas(faulty.simulation, topic).why).toMatch(reason);
   });
 });

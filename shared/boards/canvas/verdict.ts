@@ -3,7 +3,7 @@ import type { Simulation } from '../../engine/api.ts';
 import { harmOf } from './harm.ts';
 import { authorOf } from './picture.ts';
 import type { PictureResult } from './results.ts';
-import { wasCutBetweenGroups } from './sides.ts';
+import { areOnOneSide, sidesBetweenGroups } from './sides.ts';
 import { preventsDoublePromise } from './stroke-rule.ts';
 import { hasError, rivalStrokes } from './strokes.ts';
 
@@ -49,8 +49,9 @@ export function verdictOn(result: PictureResult, simulation: Simulation): RoundV
   const rivals = [...rivalStrokes(strokes).values()];
   const twice = rivals.length;
   const countSameSide = (groupsByCell: readonly string[][]): { sameSide?: number } => {
-    const count = groupsByCell.filter((groups) => new Set(groups).size === 1).length;
-    return count > 0 && wasCutBetweenGroups(simulation, strokes) ? { sameSide: count } : {};
+    const sides = sidesBetweenGroups(simulation, strokes);
+    const count = groupsByCell.filter((groups) => areOnOneSide(groups, sides)).length;
+    return count > 0 && sides !== null ? { sameSide: count } : {};
   };
   const unanswered = {
     errors: strokes.filter(hasError).length,

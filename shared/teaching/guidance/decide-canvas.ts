@@ -1,3 +1,4 @@
+import { sideName } from '../../analysis/sides.ts';
 import { assess } from '../../analysis/situation.ts';
 import { latestPicture } from '../../boards/canvas/picture.ts';
 import {
@@ -8,7 +9,7 @@ import {
 } from '../../boards/canvas/prediction.ts';
 import { catchUpOf, resultOf, type JudgedStroke } from '../../boards/canvas/results.ts';
 import { impliedOutcome } from '../../boards/canvas/rule-statements.ts';
-import { wasCutBetweenGroups } from '../../boards/canvas/sides.ts';
+import { areOnOneSide, hasGroup, sidesBetweenGroups, type GroupSide } from '../../boards/canvas/sides.ts';
 import { hasError, isDelayed, promisedTwice } from '../../boards/canvas/strokes.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { Simulation } from '../../engine/api.ts';
@@ -16,7 +17,7 @@ import type { ClusterGrade } from '../questions/asked-question.ts';
 import type { CanvasTopic } from '../questions/question.ts';
 import { premiseOf } from './canvas-question.ts';
 import { reasonText } from './canvas-words.ts';
-import { votersOf } from './layout.ts';
+import { countOn, votersOf } from './layout.ts';
 
 type Strokes = readonly JudgedStroke[];
 
@@ -61,11 +62,16 @@ function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Ob
   const contested = [...groupBy(promises, ({ cell }) => cell).values()];
   const heldUp = strokes.filter((stroke) => hasError(stroke) || isDelayed(stroke, simulation.now));
   const count = heldUp.length;
+  const sides = sidesBetweenGroups(simulation, strokes);
   // Without a conditional write, strokes can also cross within one side, or after they have waited for the heal.
   const isIncidental = (rivals: Strokes): boolean =>
     expectsWaiting &&
     count > 0 &&
-    (new Set(rivals.map(({ group }) => group)).size === 1 || rivals.some((rival) => heldUp.includes(rival)));
+    (areOnOneSide(
+      rivals.map(({ group }) => group),
+      sides,
+    ) ||
+      rivals.some((rival) => heldUp.includes(rival)));
   if (!contested.every(isIncidental)) return afterDoublePromises(contested);
   if (count === 0) return { outcome: null, reason: { kind: 'untested' } };
   const outcome = 'unavailable';
@@ -73,7 +79,7 @@ function observe(simulation: Simulation, strokes: Strokes, premise: Premise): Ob
   if (premise.rule.needs.kind === 'impossible') return { outcome, reason: { kind: 'refused', count } };
   return {
     outcome,
-    reason: minorityReason(simulation, strokes, heldUp, premise) ?? { kind: 'unreachable', count },
+    reason: minorityReason(simulation, sides, strokes, heldUp, premise) ?? { kind: 'unreachable', count },
   };
 }
 
@@ -88,23 +94,26 @@ function afterDoublePromises(contested: readonly Strokes[]): Observation {
   return { outcome: 'lost', reason: { kind: hasLaterWon ? 'later-won' : 'one-kept', count } };
 }
 
-/** Null unless the cut ran between the groups, and held up a group that lacks a majority. */
+/** Null unless the cut ran between the groups, and held up a side that lacks a majority. */
 function minorityReason(
   simulation: Simulation,
+  sides: readonly GroupSide[] | null,
   strokes: Strokes,
   heldUp: Strokes,
   { rule }: Premise,
 ): Reason | null {
   const kind = MINORITY_REASONS[rule.needs.kind];
-  if (kind === undefined || !wasCutBetweenGroups(simulation, strokes)) return null;
+  if (kind === undefined || sides === null) return null;
   const allVoters = votersOf(simulation);
-  const votersIn = (group: string): number =>
-    (simulation.world.groups[group] ?? []).filter((node) => allVoters.includes(node)).length;
-  const side = heldUp.find(({ group }) => 2 * votersIn(group) <= allVoters.length)?.group;
+  const votersOn = (side: GroupSide): number =>
+    side.reduce((sum, group) => sum + countOn(group, allVoters), 0);
+  const minorities = sides.filter((side) => 2 * votersOn(side) <= allVoters.length);
+  const [side] = heldUp.flatMap(({ group }) => minorities.filter((minority) => hasGroup(minority, group)));
   if (side === undefined) return null;
-  const count = heldUp.filter(({ group }) => group === side).length;
-  const others = strokes.filter(({ group }) => group !== side);
+  const count = heldUp.filter(({ group }) => hasGroup(side, group)).length;
+  const others = strokes.filter(({ group }) => !hasGroup(side, group));
   // An election holds up a few strokes on the other side too. If it held up all, the minority is not the whole story.
   if (others.length > 0 && others.length === heldUp.length - count) return null;
-  return { kind, side, voters: votersIn(side), of: allVoters.length, count };
+  const name = sideName({ nodes: side.flatMap(({ nodes }) => nodes) }, side, []);
+  return { kind, side: name, voters: votersOn(side), of: allVoters.length, count };
 }

@@ -1,5 +1,7 @@
 import { isConfirmed, isSame, itemsOf, valuesAt } from '../../analysis/narrative/data.ts';
 import type { Narrative, Partition } from '../../analysis/narrative/model.ts';
+import { narrate } from '../../analysis/narrative/narrate.ts';
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import type { ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { ClusterCommand } from '../../sim/command.ts';
@@ -50,7 +52,9 @@ export function nextMove(
   simulation: Simulation,
   situation: ClusterStatus,
 ): NextMove | null {
-  const { partition } = narrative;
+  // The narrative of a page that has just opened may not have reached the cut yet.
+  const isBehind = isPartitioned(simulation.world) && narrative.partition?.until !== null;
+  const { partition } = isBehind ? narrate(narrative, simulation, situation) : narrative;
   if (partition?.until === null) return duringPartition(simulation, partition);
   const restoring = restoreCommands(simulation);
   if (restoring.length > 0) return { kind: 'restore', commands: restoring };

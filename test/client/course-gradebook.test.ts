@@ -125,6 +125,21 @@ test.each(['', 'sep=\t\r\n'])(
   },
 );
 
+test.each([
+  ['Student,ID,SIS User ID,Root Account,Notes,Section', 'Student,ID,SIS User ID,Root Account,Section'],
+  ['Notes,Student,Seat,ID,SIS User ID,Section', 'Student,ID,SIS User ID,Section'],
+  // The section's title is in a language that is not known.
+  ['Student,ID,SIS User ID,Notes,Osio', 'Student,ID,SIS User ID,Osio'],
+])('Canvas gets no custom column of %s', (exported, kept) => {
+  const cells = { Student: 'María Fernández', ID: '501', 'SIS User ID': '0012345', Notes: 'Call her' };
+  const fileOf = (header: string, points: string) => {
+    const titles = header.split(',');
+    const pointsRow = titles.map((title) => (title === 'Student' ? 'Points Possible' : ''));
+    return `${header},CAP (12)\n${pointsRow},10.00\n${titles.map((title) => cells[title] ?? 'A1')},${points}`;
+  };
+  expect(fill(Buffer.from(fileOf(exported, '')), CLASS).bytes.toString()).toBe(fileOf(kept, '7.5'));
+});
+
 test('calculated columns and personal details are not offered for filling', () => {
   const { Canvas, Moodle, Blackboard, Brightspace } = EXPORTS;
   const counts = [Canvas, Moodle, Blackboard, Brightspace].map(

@@ -1,10 +1,13 @@
 import type { Row } from '../delimited-file.ts';
-import { parseMaximum, textAt, type Table } from '../table.ts';
+import { parseMaximum, textAt, type Column, type Table } from '../table.ts';
 import { gradeColumn, type Layout } from './layout.ts';
 
 /** An assignment's title ends with its ID. */
 const ASSIGNMENT = /\(\d+\)$/;
 const SECTION = /^(?:sections?|secci[oó]n?|se[cç]?ção|sezione|sectie|seksjon|sektion|abschnitt)$/i;
+const NOTES = /^(?:notes|notas|note|notizen|anmerkungen|notities|notater|anteckningar)$/i;
+/** In an export with these columns, they are part of a student's ID. */
+const ACCOUNT = /^(?:root account|integration id)$/i;
 
 export function canvasLayout({ columns, rows }: Table): Layout | null {
   const assignments = columns.filter(({ title }) => ASSIGNMENT.test(title));
@@ -25,10 +28,15 @@ export function canvasLayout({ columns, rows }: Table): Layout | null {
   const grades = results
     .filter(({ index }) => !textAt(pointsRow, index).startsWith('('))
     .map((column) => gradeColumn(column, parseMaximum(textAt(pointsRow, column.index))));
-  // Notes and other custom columns follow the section, and are imported too.
-  const section = columns.find(({ title }) => SECTION.test(title))?.index ?? Infinity;
-  const imported = columns.filter(
-    (column) => results.includes(column) || (column.index > section && !ids.includes(column)),
-  );
+  // Notes and other custom columns are imported too. If no title is known as the section's, any other column may be it.
+  const section = columns.find(({ title }) => SECTION.test(title));
+  const isAboutStudent = (column: Column): boolean =>
+    column === section ||
+    ids.includes(column) ||
+    ACCOUNT.test(column.title) ||
+    textAt(pointsRow, column.index) !== '';
+  const isCustom = (column: Column): boolean =>
+    section === undefined ? NOTES.test(column.title) : !isAboutStudent(column);
+  const imported = columns.filter((column) => results.includes(column) || isCustom(column));
   return { site: 'canvas', results, grades, imported, headerRows: [pointsRow] };
 }

@@ -118,3 +118,18 @@ test('the plot puts a stale read below the true price and an error below both, a
   expect(container.querySelector('.area path:not(.rule)').getAttribute('d')).toContain(`H50V${fresh}`);
   expect(rows()).toContain('Own copy | 0 | 1 | 0 | 0 ms | 0 ms');
 });
+
+test.each([
+  [null, 'Nodes down'],
+  ['complete', 'Network cut'],
+])('with crashes and the partition %s, the plot and its table say: %s', (partition, label) => {
+  const plot = { seconds: 10, cut: [10, 20], prices: [], dots: [] };
+  const { container } = render(ResultPlot, {
+    plot,
+    summary: { ...summary, finding: { partition, hasCrashes: true } },
+  });
+  const labels = [...container.querySelectorAll('.cut, [scope=rowgroup]')].map(({ textContent }) =>
+    textContent.trim(),
+  );
+  expect(labels).toEqual(['Healthy network', label, label, label]);
+});

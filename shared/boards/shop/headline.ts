@@ -9,23 +9,31 @@ export type ShoppingHeadline =
   | { readonly kind: 'open'; readonly sides: number }
   /** No errand has failed. */
   | { readonly kind: 'serving'; readonly sides: number; readonly errands: number }
-  /** `blocked` names the sides without a majority on which these CP features fail or wait. */
+  /** `blocked` names the unserved sides on which these CP features fail or wait. */
   | {
       readonly kind: 'blocked';
       readonly sides: number;
       readonly blocked: readonly string[];
       readonly features: readonly Feature[];
+      /** None of them has a majority. Otherwise, one has no route to the leader. */
+      readonly lacksMajority: boolean;
     }
   /** Errands fail for another reason, such as an election or nodes that are down. */
   | { readonly kind: 'failing'; readonly sides: number; readonly errors: number };
 
 export function shoppingHeadline(sides: readonly ShopSide[], design: Design): ShoppingHeadline {
-  const isBlocked = ({ hasMajority, errands }: ShopSide, feature: Feature): boolean =>
-    !hasMajority && design[feature] === 'cp' && errands[feature].errors + errands[feature].waiting > 0;
+  const isBlocked = ({ isServed, errands }: ShopSide, feature: Feature): boolean =>
+    !isServed && design[feature] === 'cp' && errands[feature].errors + errands[feature].waiting > 0;
   const features = FEATURES.filter((feature) => sides.some((side) => isBlocked(side, feature)));
   if (features.length > 0) {
     const blocked = sides.filter((side) => features.some((feature) => isBlocked(side, feature)));
-    return { kind: 'blocked', sides: sides.length, blocked: blocked.map(({ name }) => name), features };
+    return {
+      kind: 'blocked',
+      sides: sides.length,
+      blocked: blocked.map(({ name }) => name),
+      features,
+      lacksMajority: blocked.every(({ hasMajority }) => !hasMajority),
+    };
   }
   const counts = sides.flatMap(({ errands }) => FEATURES.map((feature) => errands[feature]));
   const errors = counts.reduce((sum, count) => sum + count.errors, 0);

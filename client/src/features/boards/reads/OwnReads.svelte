@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { JudgedRead } from '../../../../../shared/boards/reads/model.ts';
+  import type { JudgedRead, Summary } from '../../../../../shared/boards/reads/model.ts';
   import { t } from './messages.ts';
-  import { priceText, waitText } from './texts.ts';
+  import { priceText, stageText, waitText } from './texts.ts';
 
   /** What one student was told, beside what was true. */
-  const { reads }: { readonly reads: readonly JudgedRead[] } = $props();
+  const { reads, summary }: { readonly reads: readonly JudgedRead[]; readonly summary: Summary } = $props();
 
   const TINTS = { fresh: '', stale: 'tint-info', error: 'tint-fail' };
   const stages = $derived(
@@ -16,7 +16,7 @@
   {#each stages as shown (shown)}
     <tbody>
       <tr class="text-soft">
-        <th class="text-accent" scope="col">{t(`stage.${shown}`)}</th>
+        <th class="text-accent" scope="col">{stageText(shown, summary)}</th>
         {#each ['told', 'truth', 'wait'] as const as column (column)}<th scope="col"
             >{t(`column.${column}`)}</th
           >{/each}

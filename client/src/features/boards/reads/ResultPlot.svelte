@@ -8,7 +8,7 @@
   import GroupShape from '../../../ui/GroupShape.svelte';
   import { t } from './messages.ts';
   import ResultTable from './ResultTable.svelte';
-  import { priceText, waitText } from './texts.ts';
+  import { priceText, stageText, waitText } from './texts.ts';
 
   /** For each choice: the true price over time, and what each read was told. Screen readers get the table. */
   const { plot, summary }: { readonly plot: Plot; readonly summary: Summary } = $props();
@@ -69,7 +69,7 @@
         style:left="{xOf(plot.cut[0])}%"
         style:right="{100 - xOf(plot.cut[1])}%"
       >
-        <span>{t('stage.cut')}</span>
+        <span>{stageText('cut', summary)}</span>
       </div>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         <path class="rule" d="M0 {Y.errorRow}H100" />

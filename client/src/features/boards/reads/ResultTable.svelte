@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CHOICES, STAGES, type Summary } from '../../../../../shared/boards/reads/model.ts';
   import { t } from './messages.ts';
-  import { waitText } from './texts.ts';
+  import { stageText, waitText } from './texts.ts';
 
   /** The class's reads by choice, before and during the partition. It is sized in `em`. */
   const { summary }: { readonly summary: Summary } = $props();
@@ -17,7 +17,7 @@
   </thead>
   {#each STAGES as stage (stage)}
     <tbody>
-      <tr><th class="text-accent" colspan="6" scope="rowgroup">{t(`stage.${stage}`)}</th></tr>
+      <tr><th class="text-accent" colspan="6" scope="rowgroup">{stageText(stage, summary)}</th></tr>
       {#each CHOICES as choice (choice)}
         {@const { fresh, stale, errors, medianMs, longestMs } = summary[stage][choice]}
         <tr class="choice">

@@ -9,6 +9,7 @@ export const t = defineMessages({
   'choice.majority': 'Majority',
   'stage.healthy': 'Healthy network',
   'stage.cut': 'Network cut',
+  'stage.crashes': 'Nodes down',
   'predict.headline': 'What will the smaller side be told?',
   'predict.detail': 'The network will be cut, and the bidding continues on the side with the majority.',
   'prediction.fresh-fresh': 'Both buttons: the current price',

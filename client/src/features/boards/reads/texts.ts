@@ -3,6 +3,7 @@ import {
   PREDICTIONS,
   rightPredictionOf,
   type OwnResult,
+  type Stage,
   type Summary,
 } from '../../../../../shared/boards/reads/model.ts';
 import type { HeadlineText } from '../../round/headline.ts';
@@ -14,6 +15,12 @@ export function priceText(price: number | null): string {
 
 export function waitText(ms: number): string {
   return ms < 1000 ? t('milliseconds', { ms }) : t('seconds', { seconds: Math.round(ms / 100) / 10 });
+}
+
+/** A round of crashes alone has the stage `cut` too. */
+export function stageText(stage: Stage, { finding }: Summary): string {
+  const isCrashesAlone = finding?.partition === null && finding.hasCrashes;
+  return t(stage === 'cut' && isCrashesAlone ? 'stage.crashes' : `stage.${stage}`);
 }
 
 export function predictionTexts(): string[] {

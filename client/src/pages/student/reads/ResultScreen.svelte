@@ -17,7 +17,7 @@
 </script>
 
 <RoundFrame heading={own.text} tone={own.tone} buttons={inside}>
-  {#if result.reads.length > 0}<OwnReads reads={result.reads} />{/if}
+  {#if result.reads.length > 0}<OwnReads reads={result.reads} summary={result.summary} />{/if}
   <div class="text-s"><Why reasons={result.reasons} /></div>
   <p class="text-s"><b>{t('wholeClass')}</b><br />{resultHeadline(result.summary).text}</p>
   {#if right !== null && result.prediction !== null}

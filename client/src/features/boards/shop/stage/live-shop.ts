@@ -54,7 +54,9 @@ export function headlineOf(live: LiveCluster, { phase, content, hadCrash }: Roun
     return {
       text: fact.sides > 1 ? t('blocked', { sides: formatList(fact.blocked) }) : t('blocked.all'),
       tone: 'fail',
-      detail: t('blocked.detail', { features: featureList(fact.features) }),
+      detail: t(fact.lacksMajority ? 'blocked.detail' : 'blocked.noRoute', {
+        features: featureList(fact.features),
+      }),
     };
   const detail = t('errands', { count: fact.kind === 'serving' ? fact.errands : 0 });
   if (phase === 'warm-up') return { text: t('open'), tone: 'ok', detail };

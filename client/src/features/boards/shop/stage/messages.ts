@@ -13,6 +13,7 @@ export const t = defineMessages({
   blocked: 'The shop is turning customers away in {sides}.',
   'blocked.all': 'The shop is turning customers away.',
   'blocked.detail': 'Without a majority, CP gives no answer: {features}.',
+  'blocked.noRoute': 'Without a route to the leader, CP gives no answer: {features}.',
   failing: '{count, plural, one {# errand has} other {# errands have}} failed.',
   healed: 'The network is healed.',
   'healed.detail': 'The copies merge into one shop. Was every answer true?',

@@ -40,7 +40,7 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
   }
   if (reads.length > 0) {
     const headline = ownHeadline({ reads, prediction, reasons });
-    const figure = boardFigure(OwnReads, { reads });
+    const figure = boardFigure(OwnReads, { reads, summary });
     steps.push({
       key: 'own',
       entrance: 'step',

@@ -123,13 +123,20 @@
     flex-direction: column;
     justify-content: flex-end;
     height: 100%;
+    container-type: size;
     text-align: start;
   }
   .lines .total {
     display: flex;
-    gap: 0.3em;
+    gap: 0 0.3em;
     align-items: center;
     font-size: var(--type-xs);
+  }
+  /* Without nodes above it, a long label has room for a line of its own. */
+  @container (min-height: 4.5em) {
+    .lines .total {
+      flex-wrap: wrap;
+    }
   }
   .lines b {
     font-size: var(--type-l);

@@ -77,7 +77,7 @@
 {/each}
 {#each drawn as { cable, link, key } (key)}
   {@const state = isCrowded ? null : stateLabel(link)}
-  {@const texts = [state ?? [], qualityTexts(link, isCrowded)].flat()}
+  {@const texts = [state ?? [], qualityTexts(link, isCrowded && controls !== undefined)].flat()}
   {#if texts.length > 0}
     <div
       class="label"

@@ -11,7 +11,7 @@ export const t = defineMessages({
   'state.partly': 'partly cut',
   'state.flapping': 'flapping',
   oneWay: 'one way only, from {from} to {to}',
-  only: 'only {from} → {to}',
+  only: 'only {from} to {to}',
   delay: '{ms} ms',
   loss: '{percent, number} % lost',
   lossFigure: '−{percent, number} %',

@@ -122,8 +122,8 @@
     translate: 0 -50%;
   }
   .area {
-    border: solid var(--line-strong);
-    border-width: 0 0 0.08em 0.08em;
+    border-bottom: 0.08em solid var(--line-strong);
+    border-left: 0.08em solid var(--line-strong);
   }
   .cut {
     position: absolute;

@@ -132,7 +132,7 @@ export default defineConfig({
           include: browser,
           ...nativeModules,
           testTimeout: 300_000,
-          expect: { poll: { timeout: 90_000 } },
+          expect: { poll: { timeout: 60_000 } },
           // Browsers would slow down the other projects' tests, some of which measure time.
           sequence: { groupOrder: 1 },
         },

@@ -72,7 +72,7 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
   await page.getByText('cannot be both consistent and available').waitFor();
   await expectNow(page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
   await expectNow(page.getByRole('main').innerText()).toMatch(
-    /Why\? Your side had.*Your prediction was right.*among those switched off.*answered from its own copy/s,
+    /Why\? Your node reached only \d+ of 12 nodes.*Your prediction was right.*among those switched off.*answered from its own copy/s,
   );
 
   // Some mail viewers drop the style sheet.

@@ -40,7 +40,7 @@ async function play(page: Page, isDone: () => Promise<boolean>): Promise<void> {
     await target.click({ timeout: 1000 }).catch(() => undefined);
     return false;
   };
-  await expect.poll(step, { timeout: 240_000, interval: 150 }).toBe(true);
+  await expect.poll(step, { interval: 150 }).toBe(true);
 }
 
 test('homework embedded from the exported site survives a reload in mid-step, and reaches the teacher', async () => {

@@ -1,4 +1,5 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
+import { expect } from 'vitest';
 import { STEP_MS, SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
 import { realClock } from '../../server/base/clock.ts';
 
@@ -46,7 +47,7 @@ export class StageClock {
   readonly #hooks: StageHooks;
   #queue: Promise<unknown> = Promise.resolve();
   #isBatching = false;
-  #onNextRequest: () => void = () => undefined;
+  #requests = 0;
 
   constructor(hooks: StageHooks) {
     this.#hooks = hooks;
@@ -54,7 +55,7 @@ export class StageClock {
 
   /** Called by the server for each request. */
   onRequest(handle: () => void = () => undefined): void {
-    this.#onNextRequest();
+    this.#requests++;
     if (this.#isBatching) return handle();
     void this.#enqueue(() => {
       handle();
@@ -64,9 +65,11 @@ export class StageClock {
 
   /** Makes a page send a request, and resolves when it has been handled. What the test does next cannot overtake it. */
   async request(action: () => Promise<unknown>): Promise<void> {
-    const arrived = new Promise<void>((resolve) => (this.#onNextRequest = resolve));
+    const before = this.#requests;
     await action();
-    await arrived;
+    await expect
+      .poll(() => this.#requests, { interval: 10, message: 'the page sent no request' })
+      .toBeGreaterThan(before);
     await this.settled();
   }
 

@@ -4,7 +4,7 @@ import { TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
 import { launchBrowser, limitFrameRate } from './chromium.ts';
 
 /** How long a test waits for a page, in real time. Only a failing test reaches it. */
-export const WAIT_TIMEOUT_MS = 90_000;
+export const WAIT_TIMEOUT_MS = 60_000;
 
 /** How Chromium reports a request that failed. */
 const NETWORK_ERROR = /^(Failed to load resource|WebSocket connection to)/;

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ElementHandle, FrameLocator, Page } from 'playwright-core';
 import { stepSoloClock } from '../support/solo-clock.ts';
 
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 90_000;
 
 /** Just wide enough to show the picture beside the text. */
 export const SMALL_LAPTOP = { viewport: { width: 900, height: 640 }, reducedMotion: 'reduce' } as const;

@@ -9,7 +9,7 @@ import { find, WEBKIT_DRIVER, XVFB } from '../../scripts/test-tools.mjs';
 import { freePort } from '../support/redis-process.ts';
 
 /** Only a failing test reaches it. */
-const TIMEOUT_MS = 120_000;
+const TIMEOUT_MS = 60_000;
 /** The height of the browser's toolbar, in pixels. */
 const TOOLBAR = 38;
 

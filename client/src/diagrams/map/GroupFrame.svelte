@@ -2,7 +2,7 @@
   import Crown from '@lucide/svelte/icons/crown';
   import { groupStyle } from '../../ui/groups.ts';
   import { boxStyle, type Box } from '../base/geometry.ts';
-  import { groupLabel } from '../status/labels.ts';
+  import { groupLabel } from '../base/group-label.ts';
   import { describeGroup, letterOf } from './describe.ts';
   import { HEADER_HEIGHT } from './layout.ts';
   import { t } from './messages.ts';

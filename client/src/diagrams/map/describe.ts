@@ -1,6 +1,6 @@
 import { formatList } from '../../text/lists.ts';
 import { groupStyle } from '../../ui/groups.ts';
-import { groupLabel } from '../status/labels.ts';
+import { groupLabel } from '../base/group-label.ts';
 import { t } from './messages.ts';
 import type { MapGroup, MapLink } from './model.ts';
 

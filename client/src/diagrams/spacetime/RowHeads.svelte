@@ -5,7 +5,7 @@
   import { minus, plus, x } from '../../ui/icons.ts';
   import type { Diagram } from './diagram-state.svelte.ts';
   import type { Rows } from './rows.ts';
-  import { groupLabel } from '../status/labels.ts';
+  import { groupLabel } from '../base/group-label.ts';
 
   /** The names of the lines: groups can be drawn as one line, nodes can be left out. */
   let { diagram, rows }: { readonly diagram: Diagram; readonly rows: Rows } = $props();

@@ -1,6 +1,7 @@
 import { t } from './messages.ts';
 import type { NodeView, NetworkView } from './network-view.ts';
-import { groupLabel, roleLabel } from './labels.ts';
+import { groupLabel } from '../base/group-label.ts';
+import { roleLabel } from './labels.ts';
 
 /** A node in one line, for ears and for the text beside the picture: `n3, Group A, leader, term 4`. */
 export function describeNode(node: NodeView, networkView: NetworkView, name: string | undefined): string {

@@ -8,6 +8,7 @@
   import GroupShape from '../../../ui/GroupShape.svelte';
   import { t } from './messages.ts';
   import ResultTable from './ResultTable.svelte';
+  import { t as plotText } from './stage/messages.ts';
   import { priceText, stageText, waitText } from './texts.ts';
 
   /** For each choice: the true price over time, and what each read was told. Screen readers get the table. */
@@ -55,13 +56,15 @@
     {#each prices.length === 0 ? [] : new Set([highest, lowest]) as price (price)}
       <span style:top="{yOf(price)}%">{priceText(price)}</span>
     {/each}
-    <span class="text-fail text-strong" style:top="{Y.error}%">{t('plot.error')}</span>
+    <span class="text-fail text-strong" style:top="{Y.error}%">{plotText('plot.error')}</span>
   </div>
   {#each CHOICES as choice, index (choice)}
     {@const { fresh, stale, medianMs } = summary.healthy[choice]}
     <header style:grid-column={index + 2}>
       <b>{t(`choice.${choice}`)}</b>
-      {#if fresh + stale > 0}<p class="text-soft">{t('plot.wait', { wait: waitText(medianMs) })}</p>{/if}
+      {#if fresh + stale > 0}<p class="text-soft">
+          {plotText('plot.wait', { wait: waitText(medianMs) })}
+        </p>{/if}
     </header>
     <div class="area" style:grid-column={index + 2}>
       <div
@@ -88,11 +91,13 @@
     </div>
   {/each}
   <footer class="h-stack h-wrap">
-    <span class="h-stack gap-1"><i></i>{t('plot.truth')}</span>
+    <span class="h-stack gap-1"><i></i>{plotText('plot.truth')}</span>
     {#each groups as group (group)}
-      <span class="h-stack gap-1"><GroupShape {group} letter={false} />{t('plot.read', { group })}</span>
+      <span class="h-stack gap-1"
+        ><GroupShape {group} letter={false} />{plotText('plot.read', { group })}</span
+      >
     {/each}
-    <span class="time text-soft">{t('plot.time', { seconds: plot.seconds })}</span>
+    <span class="time text-soft">{plotText('plot.time', { seconds: plot.seconds })}</span>
   </footer>
 </div>
 

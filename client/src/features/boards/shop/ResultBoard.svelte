@@ -11,6 +11,7 @@
   import Sentence from '../../../ui/Sentence.svelte';
   import FeatureTitle from './FeatureTitle.svelte';
   import { t } from './messages.ts';
+  import { t as resultText } from './reveal/messages.ts';
   import Pictogram from './Pictogram.svelte';
   import PriceTag from './PriceTag.svelte';
   import Shelves from './Shelves.svelte';
@@ -34,7 +35,7 @@
     result.products.map((shelf) => ({
       ...shelf,
       left: shelf.stock,
-      label: t(
+      label: resultText(
         shelf.oversold > Math.max(0, shelf.sold - shelf.stock) ? 'result.excess' : 'result.sold',
         shelf,
       ),
@@ -51,9 +52,9 @@
       <div class="line">
         <p class="name"><FeatureTitle {feature} choice={design[feature]} /></p>
         {#if total.errands === 0}
-          <p>{t('result.unused')}</p>
+          <p>{resultText('result.unused')}</p>
         {:else if anomalies === 0 || errors === 0}
-          <p class="text-ok text-strong">{t(anomalies === 0 ? 'result.true' : 'result.served')}</p>
+          <p class="text-ok text-strong">{resultText(anomalies === 0 ? 'result.true' : 'result.served')}</p>
         {/if}
       </div>
       <div class="line">
@@ -67,7 +68,7 @@
           </p>
           {#if anyway > 0}<p>{t('harm.anyway', { count: anyway })}</p>{/if}
         {/each}
-        {#if total.tookEffect > 0}<p>{t('result.tookEffect', { count: total.tookEffect })}</p>{/if}
+        {#if total.tookEffect > 0}<p>{resultText('result.tookEffect', { count: total.tookEffect })}</p>{/if}
       </div>
       <div class="picture">
         {#if feature === 'price'}

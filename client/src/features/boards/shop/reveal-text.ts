@@ -5,8 +5,9 @@ import { FEATURES, type Design } from '../../../../../shared/boards/shop/design.
 import { revealHeadline } from '../../../../../shared/boards/shop/headline.ts';
 import type { ShopResult } from '../../../../../shared/boards/shop/receipts.ts';
 import type { HeadlineText } from '../../round/headline.ts';
-import { t } from './messages.ts';
+import { t as shopText } from './messages.ts';
 import { ANOMALY_ORDER } from './receipt-text.ts';
+import { t } from './reveal/messages.ts';
 import { featureList } from './shop-text.ts';
 
 /** Leads with a wrong answer, which nobody could see during the cut. Without the replays, nothing is blamed on the cut. */
@@ -18,7 +19,8 @@ export function revealText(
 ): HeadlineText {
   const { totals } = result;
   const { kind, inconsistent, unavailable } = revealHeadline(result, design, comparison);
-  if (kind === 'no-errands') return { text: t('reveal.nobody'), tone: 'info', detail: t('best.untested') };
+  if (kind === 'no-errands')
+    return { text: t('reveal.nobody'), tone: 'info', detail: shopText('best.untested') };
   const errors = FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0);
   const wrong = ANOMALY_ORDER.filter((feature) => totals[feature].anomalies > 0);
   if (kind === 'unharmed') {
@@ -27,7 +29,7 @@ export function revealText(
     const anyway = errors + wrong.length > 0 && t('reveal.harmAnyway');
     if (harmless !== null && finding?.partition !== 'complete')
       return { ...harmless, detail: joinSentences(harmless.detail, anyway) };
-    const detail = anyway || t('best.untested');
+    const detail = anyway || shopText('best.untested');
     return { text: t('reveal.unharmed'), tone: 'ok', detail };
   }
   const detail = joinSentences(

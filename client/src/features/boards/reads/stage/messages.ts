@@ -12,4 +12,9 @@ export const t = defineMessages({
   'catch-up.headline': 'The network is healed',
   'catch-up.detail': 'The auction is over. Which of your answers were true?',
   voters: '{voters, number} answered',
+  'plot.truth': 'True price',
+  'plot.read': 'Read in {group}',
+  'plot.error': 'Error',
+  'plot.wait': 'Usual wait: {wait}',
+  'plot.time': 'Time → {seconds, number} s',
 });

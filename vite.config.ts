@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { build, defineConfig, type ViteBuilder } from 'vite';
 import { compressPages } from './scripts/support/build/compress.ts';
 import { svelteCompiler } from './scripts/support/build/svelte-compiler.ts';
@@ -15,20 +16,26 @@ export default defineConfig(async ({ command }) => {
   };
 });
 
+/** The bundles are built side by side, which keeps a second core busy. */
 async function buildApp(builder: ViteBuilder): Promise<void> {
   const options = { configFile: false, logLevel: builder.config.logLevel } as const;
+  rmSync('dist/client', { recursive: true, force: true });
 
-  console.error('Step 1 of 3: building the server and the teacher’s pages …');
-  await Promise.all([
-    ...Object.values(builder.environments).map((pages) => builder.build(pages)),
-    build({ ...serverConfig(), ...options }),
-  ]);
-  // These two write into the folder that the first step empties.
-  console.error('Step 2 of 3: building the student’s page and the saved report …');
-  await Promise.all([
-    build({ ...phoneConfig(svelteCompiler()), ...options }),
-    build({ ...reportConfig(svelteCompiler()), ...options }),
-  ]);
-  console.error('Step 3 of 3: compressing the pages …');
+  console.error('Step 1 of 2: building the server and the pages …');
+  const bundles = Object.entries({
+    'the server': build({ ...serverConfig(), ...options }),
+    'the student’s page': build({ ...phoneConfig(svelteCompiler()), ...options }),
+    'the replay for saved reports': build({ ...reportConfig(svelteCompiler()), ...options }),
+    'the other pages': Promise.all(Object.values(builder.environments).map((one) => builder.build(one))),
+  });
+  let done = 0;
+  await Promise.all(
+    bundles.map(async ([name, bundle]) => {
+      await bundle;
+      console.error(`  Built ${name} (${++done} of ${bundles.length})`);
+    }),
+  );
+
+  console.error('Step 2 of 2: compressing the pages …');
   await compressPages('dist/client');
 }

@@ -22,7 +22,6 @@ export function pagesConfig(svelte: PluginOption): UserConfig {
   return mergeConfig(clientConfig(svelte), {
     plugins: [pageChunks(), manual(path.join(import.meta.dirname, '../../../docs')), packageList()],
     build: {
-      emptyOutDir: true,
       // The simulator is one file. `test/browser/page-loads.test.ts` limits what each page downloads.
       chunkSizeWarningLimit: 1500,
       rolldownOptions: {
@@ -37,7 +36,6 @@ export function phoneConfig(svelte: PluginOption): UserConfig {
   return mergeConfig(clientConfig(svelte), {
     plugins: [withoutDocs()],
     build: {
-      emptyOutDir: false,
       copyPublicDir: false,
       rolldownOptions: { input: 'client/join.html', output: { codeSplitting: { groups: PHONE_CHUNKS } } },
       modulePreload: {
@@ -56,6 +54,8 @@ function clientConfig(svelte: PluginOption): UserConfig {
     plugins: [svelte, loaders(), messages(), translationHook(), chunkImports(), phoneFiles()],
     build: {
       outDir: '../dist/client',
+      // Three bundles share it.
+      emptyOutDir: false,
       target: BROWSERS,
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },

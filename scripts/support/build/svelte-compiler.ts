@@ -25,6 +25,7 @@ const COMPILER = digest(
 const STYLE_SUFFIX = '?style&lang.css';
 const STYLE_ID = /\.svelte\?style&lang\.css$/;
 
+const compilations = new Map<string, Promise<Compiled>>();
 /** Started for the first file that the cache lacks. */
 let thread: CompilerThread | undefined;
 
@@ -41,7 +42,7 @@ export function svelteCompiler(): Plugin[] {
       transform: {
         filter: { id: /\.svelte$/ },
         async handler(source, id) {
-          const compiled = await compileCached(id, source);
+          const compiled = await compileOnce(id, source);
           components.set(id, compiled);
           for (const warning of compiled.warnings) this.warn(warning);
           const style = compiled.css.trim() === '' ? '' : `\nimport ${JSON.stringify(id + STYLE_SUFFIX)};`;
@@ -68,13 +69,21 @@ export function svelteCompiler(): Plugin[] {
       transform: {
         filter: { id: /\.svelte\.[jt]s$/ },
         async handler(source, id) {
-          const { js, warnings } = await compileCached(id, source);
+          const { js, warnings } = await compileOnce(id, source);
           for (const warning of warnings) this.warn(warning);
           return { code: js, map: null };
         },
       },
     },
   ];
+}
+
+/** The bundles ask for the same files at the same time. */
+function compileOnce(file: string, source: string): Promise<Compiled> {
+  const key = `${file}\0${source}`;
+  const compiling = compilations.get(key) ?? compileCached(file, source);
+  compilations.set(key, compiling);
+  return compiling;
 }
 
 /** A source file has one entry, which its next version replaces. */

@@ -92,6 +92,7 @@ export const sceneWords = {
     side: (have: number, of: number, isMajority: boolean): string =>
       `${have} of ${of}: ${isMajority ? 'majority' : 'no majority'}`,
     leaderOutOfReach: 'cannot reach the leader',
+    memberOutOfReach: (member: string): string => `member ${member} cannot reach the leader`,
     request: (have: number, need: number): string => `has\u00a0${have}, needs\u00a0${need}`,
     waitedFor: (need: number, of: number): string => `waited for ${need}\u00a0of\u00a0${of}`,
     withStandIns: (home: number, standIns: number): string =>

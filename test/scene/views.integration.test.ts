@@ -91,6 +91,20 @@ describe('the base picture', () => {
     expect(bridge.groups[2]?.meter).toMatchObject({ have: 2, tone: 'bad', text: 'cannot reach the leader' });
   });
 
+  test('with hubs, only a group’s member is said not to reach the leader, since its caches turn to another', () => {
+    const bridge = run({
+      system: 'etcd',
+      nodes: 6,
+      knobs: { hubs: 3 },
+      groups: { A: ['n1', 'n4'], B: ['n2', 'n5'], C: ['n3', 'n6'] },
+      steps: [
+        { at: 3000, do: 'lead', node: 'n1' },
+        { at: 9000, do: 'cut', between: ['A', 'C'] },
+      ],
+    }).at(15_000);
+    expect(bridge.groups[2]?.meter?.text).toBe('member n3 cannot reach the leader');
+  });
+
   test('a view can choose its nodes, unless the run has none of them', () => {
     const drawn = (nodes: string[]) =>
       splitEtcd().at(30_000, { since: 12_000, view: { kind: 'quorum', nodes } });

@@ -1,3 +1,4 @@
+import { hubsIn } from '../../analysis/hubs.ts';
 import { keysOf } from '../../base/table.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../sim/operation.ts';
 import { quorumOf } from '../../systems/cassandra/consistency.ts';
@@ -98,7 +99,10 @@ function sideMeter(subject: SceneContext, rule: QuorumRule, nodes: readonly Node
     leader !== null &&
     !subject.reaches(from, leader) &&
     reachOf(subject, rule, leader) >= need;
-  const text = isShutOut ? words.leaderOutOfReach : words.side(have, of, have >= need);
+  // A member's caches turn to another member, so its group may still be served.
+  const isMember = hubsIn(subject.simulation)?.nodes.includes(from) ?? false;
+  const shutOutText = isMember ? words.memberOutOfReach(from) : words.leaderOutOfReach;
+  const text = isShutOut ? shutOutText : words.side(have, of, have >= need);
   return { kind: 'count', have, need, of, text, tone: have >= need && !isShutOut ? 'good' : 'bad' };
 }
 

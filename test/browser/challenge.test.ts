@@ -245,5 +245,10 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
     const [left, right] = [await runs.first().boundingBox(), await runs.last().boundingBox()];
     expect(right!.y).toBe(left!.y);
     expect(host.missing).toEqual([]);
+    // This host does not know the type of WebAssembly files, so the sandbox loads its own the slow way.
+    expect(stage.takeErrors()).toEqual([
+      expect.stringContaining('Incorrect response MIME type'),
+      expect.stringContaining('falling back'),
+    ]);
   });
 });

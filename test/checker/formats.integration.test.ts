@@ -6,7 +6,6 @@ import { MODELS, type HistoryLine } from '../../shared/checker/history.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';
-import { sweepSize } from '../support/sweep.ts';
 
 const textOf = (lines: readonly HistoryLine[]) => lines.map((line) => JSON.stringify(line)).join('\n');
 const json = (...lines: object[]) => lines.map((line) => JSON.stringify(line)).join('\n');
@@ -243,7 +242,7 @@ const GET =
 const CHANGE = /^{:process \d+, :type :(invoke|ok), :f :(put|append), :key ".*", :value ".*"}$/;
 
 describe('our own exports', () => {
-  const seeds = [...Array(sweepSize(40, 10)).keys()];
+  const seeds = [...Array(40).keys()];
 
   test.each(['register', 'kv', 'append'] as const)(
     'keep their verdict through Porcupine’s format: %s',

@@ -31,7 +31,7 @@ export class Participation {
       people: [...sitting.people, person],
     });
     this.#history
-      .changeCurrent((act) =>
+      .changeSittings((act) =>
         isNew(act) ? { sittings: updateSitting(act.sittings ?? [], { at, people: [] }, addPerson) } : {},
       )
       .catch(() => undefined);

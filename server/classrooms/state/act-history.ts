@@ -83,12 +83,12 @@ export class ActHistory {
   }
 
   changeCurrent(change: (act: Act) => Partial<Act>): Promise<void> {
-    return this.#file.append((state) => {
-      const acts = state.acts.map((act, i) =>
-        i === state.acts.length - 1 ? { ...act, ...change(act) } : act,
-      );
-      return { ...state, acts };
-    });
+    return this.#file.append((state) => withCurrentAct(state, change));
+  }
+
+  /** Only the gradebook reads who took part, so no view is rebuilt. */
+  changeSittings(change: (act: Act) => Pick<Act, 'sittings'>): Promise<void> {
+    return this.#file.appendSilently((state) => withCurrentAct(state, change));
   }
 
   /** Stores the results of an act. `number`: from 1. */
@@ -98,6 +98,11 @@ export class ActHistory {
       acts: state.acts.map((act, i) => (i === number - 1 ? { ...act, results } : act)),
     }));
   }
+}
+
+function withCurrentAct(state: ClassroomState, change: (act: Act) => Partial<Act>): ClassroomState {
+  const acts = state.acts.map((act, i) => (i === state.acts.length - 1 ? { ...act, ...change(act) } : act));
+  return { ...state, acts };
 }
 
 /** The acts, with what the class has seen of the current one's lesson. */

@@ -17,7 +17,7 @@ const APPENDED_MIN = 64 * 1024;
 export type Change = (state: ClassroomState) => ClassroomState;
 type Waiting = {
   readonly change: Change;
-  readonly mode: 'rewrite' | 'append';
+  readonly mode: 'rewrite' | 'append' | 'append-silently';
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 };
@@ -86,6 +86,11 @@ export class ClassroomFile {
     return this.#accept(change, 'append');
   }
 
+  /** Like `append`, for what no screen shows. It does not call the listener, which rebuilds every view. */
+  appendSilently(change: Change): Promise<void> {
+    return this.#accept(change, 'append-silently');
+  }
+
   /** Whether a change that is queued now would be accepted, and would run directly after `change`. */
   canQueueBehind(change: Change): boolean {
     return this.#waiting.length < WAITING_MAX && this.#waiting.at(-1)?.change === change;
@@ -123,10 +128,10 @@ export class ClassroomFile {
         if (next !== this.#state) {
           await this.#save(
             next,
-            batch.every(({ mode }) => mode === 'append'),
+            batch.every(({ mode }) => mode !== 'rewrite'),
           ).catch((error: unknown) => this.#undo(error));
           this.#state = next;
-          this.#onChange();
+          if (batch.some(({ mode }) => mode !== 'append-silently')) this.#onChange();
         }
         for (const { resolve } of batch) resolve();
       } catch (error) {

@@ -53,7 +53,10 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   }
   if (saved.instructor.question?.is === 'open' || saved.instructor.lesson !== null) {
     const { text, choices, counts } = saved.instructor.question;
-    expect((await instructor.waitFor('question')).question).toMatchObject({ text, choices, counts });
+    // A week later, each vote counts again once its student is back, which the next update shows.
+    await expect
+      .poll(async () => (await instructor.waitFor('question')).question, { timeout: 60_000 })
+      .toMatchObject({ text, choices, counts });
   }
   if (saved.instructor.slide) {
     const { lesson, index, count } = saved.instructor.slide;

@@ -68,7 +68,7 @@
     canRead={!isReadOnly}
     hasNames={isTakenByNodes(nodeView.workload)}
   >
-    {#snippet details({ key, values, version, fromRead })}
+    {#snippet details({ key, values, version })}
       <div class="v-stack contained gap-1 text-s text-soft">
         {#if version !== ''}<p class="mono"><Term text={version} kind="version" of={key} /></p>{/if}
         {#if values.length > 1}

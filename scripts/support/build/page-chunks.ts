@@ -1,5 +1,8 @@
-import type { Plugin, Rolldown } from 'vite';
+import path from 'node:path';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { planChunks, type ModuleGraph, type Parts } from './chunk-plan.ts';
+
+const ROOT = normalizePath(path.join(import.meta.dirname, '../../..'));
 
 const SHELL = /\/entries\/main\.ts$/;
 const SOLO = /\/entries\/solo\.ts$/;
@@ -63,7 +66,9 @@ function moduleGraph(context: Rolldown.PluginContext): ModuleGraph {
   return new Map(
     [...context.getModuleIds()].map((id) => {
       const info = context.getModuleInfo(id);
-      return [id, { imports: info?.importedIds ?? [], size: info?.code?.length ?? 0 }];
+      // Generated imports have absolute paths, and the plan must not depend on the checkout's folder.
+      const size = info?.code?.replaceAll(ROOT, '').length ?? 0;
+      return [id, { imports: info?.importedIds ?? [], size }];
     }),
   );
 }

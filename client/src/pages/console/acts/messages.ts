@@ -11,8 +11,7 @@ export const t = defineMessages({
   'groups.open': 'Groups: {count}',
   'groups.title': 'How many groups?',
   'groups.count': '{count, plural, one {# group} other {# groups}}',
-  'groups.text':
-    'The cluster restarts without its data, and students are regrouped. Nobody has to rejoin.',
+  'groups.text': 'The cluster restarts without its data, and students are regrouped. Nobody has to rejoin.',
   'groups.sizes': 'Two groups are a minority and a majority. Three or more are equal in size.',
   'groups.hubs':
     'In a class this large, each of them then has one hub: the server to which its phones connect.',

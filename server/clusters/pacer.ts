@@ -185,6 +185,7 @@ export class Pacer {
 
   /**
    * A decision may open at any time. The horizon moves in steps shorter than its timer, so that it survives a restart.
+   * That costs ten lines of the recording per virtual second.
    */
   #decisionHorizon(): number {
     if (this.#decisions === null) return Infinity;

@@ -16,7 +16,10 @@ export function storageViews({ world }: Simulation, onlyKey?: string): Views {
   );
 }
 
-/** The data of these replicas. Data that several of them share is listed once. */
+/**
+ * The data of these replicas, with each object listed once. In a large cluster, replicas with equal data share one
+ * object, so code that reads every replica should use this.
+ */
 export function distinctData(views: readonly ReplicaView[]): ReplicaView['data'][] {
   return [...new Set(views.map(({ data }) => data))];
 }

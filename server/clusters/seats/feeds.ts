@@ -109,6 +109,7 @@ export class Feeds {
             asShared(simulation)?.openRequestsAt(node) ?? simulation.world.node(node).pending?.length ?? 0
           );
         },
+        // Between its stops, a shared run would have to copy the whole world for one digest.
         nodeDigest: () =>
           asShared(simulation)?.isBetweenStops === true ? null : simulation.world.nodeDigest(node),
         sendSeat: (connection) => this.#sendSeat(person, node, connection),

@@ -100,8 +100,8 @@ export function wireText(): string {
     LIVE_CLASS,
     '## From a browser to the server',
     'Each event may request an acknowledgement, which carries a `Refusal` or the reply: `{ ok: true }`, unless another is shown. A refusal ' +
-      'always means that nothing was changed. Rate limits are per socket: events per second, and burst ' +
-      'size.',
+      'always means that nothing was changed. Each heading has the event’s rate limit. It applies per ' +
+      'student once they have a seat, and otherwise per socket.',
     REASONS,
     ...Object.entries(CLIENT_EVENTS).map(([name, event]) => clientEvent(name, event, textOf(name))),
     '## From the server to a browser',

@@ -21,7 +21,7 @@ export const DECISION_EVENTS = {
       schema: v.strictObject({}),
       reply: Reply({}),
       limit: { perSecond: 1, burst: 5 },
-      text: 'Takes the decisions back from the rule, after the student has missed two in a row.',
+      text: 'Lets the student decide again, after they missed two decisions in a row and the rule took over.',
     },
   },
   server: {

@@ -56,7 +56,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     path: '/api/classrooms/:code/given',
     access: 'instructor',
     doc: {
-      request: 'Lists what a class has had.',
+      request: 'Lists the lessons and live rounds that a class has played.',
       response:
         'Returns `{given}`: the IDs of its lessons that closed a vote, and of its revealed live rounds (`live-class`, `live-reads`, `live-shop`), oldest first.',
       errors: '403 `not-allowed`, 404 `no-room`',

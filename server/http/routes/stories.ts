@@ -17,7 +17,7 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
   access: 'member',
   isPaced: true,
   doc: {
-    request: 'Tells what a class has done so far: its rounds, lessons, free play and comparisons.',
+    request: 'Describes what a class has done so far: its rounds, lessons, free play and comparisons.',
     response:
       "Returns `{id, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without anybody's name or answers. While a chapter's `state` is `preparing`, ask again in a second.",
     errors: '404 `not-found`, 503 `overloaded`',
@@ -73,7 +73,7 @@ export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
     access: 'student',
     isPaced: true,
     doc: {
-      request: 'Tells which class a seat token belongs to, without replaying anything.',
+      request: 'Says which class a seat token belongs to, without replaying anything.',
       response: 'Returns `{id, name, opened, isOver, studentName}`.',
       errors: '403 `not-allowed`, 404 `no-room`',
     },

@@ -13,9 +13,9 @@ or HTTPS, but not from file://. Live classes need the server. Prints a summary a
 FOLDER must be new, empty, or an earlier export, which is updated in place.
 
   --scorm LESSON   write a SCORM 1.2 package instead, which reports scores to a course site. LESSON is a
-                   lesson's ID, a lesson file, a round (live-class, live-reads, live-shop), or a course:
-                   core-live or ten-weeks. Without
-                   PACKAGE.zip, or with a folder in its place, the package is called ID-scorm.zip
+                   lesson's ID, a lesson file, a round (live-class, live-regions, live-reads, live-shop),
+                   or a course (core-rounds, ten-weeks). Without PACKAGE.zip, or with a folder in its
+                   place, the package is called ID-scorm.zip
   --help, --version
 
 Exit status: 0 success, 2 unusable folder, invalid lesson or invalid option.`,

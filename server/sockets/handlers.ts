@@ -58,6 +58,8 @@ export const HANDLERS: Handlers = {
 
   'merge-cell': asStudent(({ classroom }, seat, choice) => classroom.studentActions.mergeCell(seat, choice)),
 
+  plan: asStudent(({ classroom }, seat, plan) => classroom.studentActions.plan(seat, plan)),
+
   'switch-node': asStudent(({ classroom }, seat, { isOn }) =>
     classroom.studentActions.switchNode(seat, isOn),
   ),

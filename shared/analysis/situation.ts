@@ -12,6 +12,9 @@ import { distinctData } from '../engine/key-snapshot.ts';
 import { expectedReplicas } from '../engine/replicas.ts';
 import { partName } from './part-name.ts';
 
+/** What a system that has a leader calls it. */
+export const LEADING_ROLES: readonly string[] = ['leader', 'primary'];
+
 /** Nodes that can talk to each other both ways, directly or through each other, and what they can do. */
 export type SideReport = SideStatus & {
   readonly nodes: readonly NodeId[];
@@ -115,7 +118,7 @@ export function assess(simulation: Simulation): ClusterStatus {
     );
     return { ...status, nodes, groups, parts, keys: service, votes: votesOn(simulation, members, status) };
   });
-  const leading = system.hasLeader ? ['leader', 'primary'] : ['leader'];
+  const leading = system.hasLeader ? LEADING_ROLES : ['leader'];
   const leaders = header.nodes.filter((node) => leading.includes(views.get(node)?.role ?? ''));
   const compared = compareData(views, expectedReplicas(simulation), isBoxOffice(simulation));
   const [conflicts, diverged] = [compared.conflictingKeys.length, compared.divergedKeys.length];

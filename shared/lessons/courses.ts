@@ -9,25 +9,53 @@ export const CORE_CLASSES = [
  * The round that opens each of `CORE_CLASSES`, with the ready set-up that starts it. Links, courses and homework
  * results name a round by its `id`, like a lesson.
  */
-export const LIVE_ROUNDS = [
+export const OPENING_ROUNDS = [
   { id: 'live-class', setup: 'quorum-loss', minutes: 15, minutesAlone: 5 },
   { id: 'live-reads', setup: 'reads', minutes: 5, minutesAlone: 2 },
   { id: 'live-shop', setup: 'shop', minutes: 12, minutesAlone: 4 },
 ] as const;
+
+/** In class 1, it takes the place of a lesson. A larger class keeps the lesson, in which everybody has a node. */
+export const REGIONS_ROUND = {
+  id: 'live-regions',
+  setup: 'regions',
+  minutes: 10,
+  minutesAlone: 5,
+  replaces: '01-who-may-write',
+  studentsMax: 100,
+} as const;
+
+/** In teaching order. */
+export const LIVE_ROUNDS = [OPENING_ROUNDS[0], REGIONS_ROUND, OPENING_ROUNDS[1], OPENING_ROUNDS[2]] as const;
 export type LiveRound = (typeof LIVE_ROUNDS)[number];
 
 export const JOINING_MINUTES = 5;
 
-/** The rounds and lessons of the core course, in order. */
-const CORE_PARTS = LIVE_ROUNDS.flatMap(({ id }, index) => [id, ...(CORE_CLASSES[index] ?? [])]);
+/** The opening rounds and the lessons of the core course, in order. */
+const CORE_PARTS: readonly string[] = OPENING_ROUNDS.flatMap(({ id }, index) => [
+  id,
+  ...(CORE_CLASSES[index] ?? []),
+]);
 
 export function findLiveRound(id: unknown): LiveRound | null {
   return LIVE_ROUNDS.find((round) => round.id === id) ?? null;
 }
 
+/** The round that an act belongs to, by its ready set-up. Any other painting counts as the live class. */
+export function liveRoundOf(setup: string | null | undefined, isOnCanvas: boolean): LiveRound | null {
+  if (setup === 'regions' || setup === 'regions-failover') return REGIONS_ROUND;
+  return isOnCanvas ? OPENING_ROUNDS[0] : (OPENING_ROUNDS.find((round) => round.setup === setup) ?? null);
+}
+
+/** The number of the class in which a round is played, from 1. */
+export function classNumberOf(round: LiveRound): number {
+  const opening = 'replaces' in round ? roundBefore(round.replaces) : round;
+  return OPENING_ROUNDS.findIndex((one) => one === opening) + 1;
+}
+
 /** The round that opens this lesson's class; null outside the core course. */
 export function roundBefore(lesson: unknown): LiveRound | null {
-  return LIVE_ROUNDS[CORE_CLASSES.findIndex((ids) => ids.some((id) => id === lesson))] ?? null;
+  return OPENING_ROUNDS[CORE_CLASSES.findIndex((ids) => ids.some((id) => id === lesson))] ?? null;
 }
 
 /** How long a class of the core course takes, if its lessons take `lessonMinutes` in all after its round. */
@@ -39,10 +67,12 @@ export function classMinutes(round: LiveRound, lessonMinutes: number): number {
  * Where a class continues the core course: after the last part that it had, because it may have had the earlier ones
  * under another room code. `given`: IDs of rounds and lessons, oldest first. Null at the end of the course.
  */
-export function nextCorePart(given: readonly string[]): string | null {
-  const parts: readonly string[] = CORE_PARTS;
-  const last = given.filter((id) => parts.includes(id)).at(-1) ?? '';
-  return parts.slice(parts.indexOf(last) + 1).find((id) => !given.includes(id)) ?? null;
+export function nextCorePart(given: readonly string[], students: number): string | null {
+  const { id: regions, replaces, studentsMax } = REGIONS_ROUND;
+  const had = given.map((id) => (id === regions ? replaces : id));
+  const last = had.findLast((id) => CORE_PARTS.includes(id)) ?? '';
+  const next = CORE_PARTS.slice(CORE_PARTS.indexOf(last) + 1).find((id) => !had.includes(id)) ?? null;
+  return next === replaces && students <= studentsMax ? regions : next;
 }
 
 /**
@@ -90,7 +120,15 @@ export const SEMESTER: readonly (readonly string[])[] = [
   UNITS.failover,
 ];
 
-export const COURSE_IDS = ['core-live', 'ten-weeks', 'core', 'semester', 'evening', 'seminar'] as const;
+export const COURSE_IDS = [
+  'core-rounds',
+  'ten-weeks',
+  'core-live',
+  'core',
+  'semester',
+  'evening',
+  'seminar',
+] as const;
 
 export type CourseId = (typeof COURSE_IDS)[number];
 
@@ -99,8 +137,9 @@ export type CourseId = (typeof COURSE_IDS)[number];
  * Only the first two are offered, but earlier releases handed out links to the others.
  */
 export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
-  'core-live': CORE_PARTS,
+  'core-rounds': CORE_PARTS.flatMap((id) => (id === REGIONS_ROUND.replaces ? [REGIONS_ROUND.id, id] : [id])),
   'ten-weeks': SEMESTER.flat(),
+  'core-live': CORE_PARTS,
   core: [
     '31-box-office',
     '01-who-may-write',

@@ -17,7 +17,7 @@ export type ClusterKind = { readonly system: string; readonly workload: string }
 /** A ready set-up's cluster. `stores`: the system of each further store, which gets the same hubs. */
 export type ReadyCluster = ClusterKind & { readonly stores?: Readonly<Record<string, string>> };
 
-type HubKnobs = { readonly hubs?: number };
+type ReadyKnobs = Readonly<Record<string, string | number | boolean>>;
 
 /** The fields of a `ClusterSetup` that a ready set-up decides. */
 export type ReadyForm = ClusterKind & {
@@ -25,8 +25,8 @@ export type ReadyForm = ClusterKind & {
   readonly spares: number;
   /** Missing for two, which the server lays out as a minority and a majority. */
   readonly groups?: GroupCount;
-  readonly knobs: HubKnobs;
-  readonly stores?: Record<string, { readonly system: string; readonly knobs: HubKnobs }>;
+  readonly knobs: ReadyKnobs;
+  readonly stores?: Record<string, { readonly system: string; readonly knobs: ReadyKnobs }>;
 };
 
 /** How many nodes a class needs for its students. Hubs are not counted. */
@@ -45,7 +45,7 @@ export function readyForm(
   const hubs = hubsFor(groups);
   const wanted = nodesFor(students);
   const hasHubs = wanted > FULL_MEMBERS_MAX && limits.classroom > FULL_MEMBERS_MAX + hubs;
-  const knobs = hasHubs ? { hubs } : {};
+  const knobs: ReadyKnobs = hasHubs ? { hubs } : {};
   const nodes = hasHubs ? wanted + hubs : Math.min(wanted, FULL_MEMBERS_MAX, limits.cluster);
   const further: ReadyForm['stores'] = {};
   for (const name of keysOf(stores ?? {})) further[name] = { system: stores?.[name] ?? system, knobs };

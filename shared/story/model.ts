@@ -9,6 +9,8 @@ import type { Comparison, StrokeOutcome } from '../boards/canvas/comparison.ts';
 import type { Ruling } from '../boards/canvas/merge/model.ts';
 import type { RuleCost } from '../boards/canvas/merge/rules.ts';
 import type { Picture } from '../boards/canvas/picture.ts';
+import type { TaskRecord } from '../boards/canvas/regions/model.ts';
+import type { RegionsSetup } from '../boards/canvas/regions/setups.ts';
 import type { DropOutRecord, RoundCut, RoundResult } from '../boards/canvas/round-record.ts';
 import type { Answer } from '../boards/canvas/strokes.ts';
 import type { SystemChoice } from '../boards/canvas/votes.ts';
@@ -56,9 +58,11 @@ export type PublicStroke = readonly [number, string, Answer, Fate, number];
 
 export type RoundChapter = ChapterBase & {
   readonly kind: 'round';
-  /** Null for a system that none of the three rounds uses. */
-  readonly setup: CanvasSetup['id'] | null;
-  /** How often its cluster has played a round, this one included. */
+  /** Null outside the ready set-ups. */
+  readonly setup: CanvasSetup['id'] | RegionsSetup['id'] | null;
+  /** In Three regions, unless the class cut freely. */
+  readonly task?: Pick<TaskRecord, 'id' | 'counts' | 'outcomes'>;
+  /** How often its cluster has played this task, or a round without one, this one included. */
   readonly attempt: number;
   /** Null unless its act had several clusters. */
   readonly cluster: number | null;
@@ -188,6 +192,8 @@ export type OwnPart = {
   /** In a round. `index`: among the round's strokes. */
   readonly strokes?: readonly (OwnStroke & { readonly index: number })[];
   readonly merge?: OwnMerge;
+  /** In a task of Three regions, if they made one. */
+  readonly plan?: number;
   /** In a round on etcd, unless release 0.6.0 or earlier stored it. */
   readonly part?: NodePart;
   /** In a round, and after a reveal in free play: why their requests fared as they did. */

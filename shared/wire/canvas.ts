@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Finding } from '../analysis/review/model.ts';
 import type { Comparison } from '../boards/canvas/comparison.ts';
+import type { RegionsView } from '../boards/canvas/regions/model.ts';
 import type { CanvasRound } from '../boards/canvas/round.ts';
 import type { CanvasVote } from '../boards/canvas/votes.ts';
 import type { MergeOverview } from './cell-merge.ts';
@@ -32,6 +33,8 @@ export const CanvasCue = v.strictObject({
     'vote-rule',
     'vote-seats',
     'vote-drawing',
+    'next-task',
+    'show-plans',
   ]),
   /** For `merge`: each student gets at most one cell and waits for their rival. The rule decides the rest. */
   pairsOnly: v.optional(v.boolean()),
@@ -49,10 +52,12 @@ export type CanvasView = CanvasRound & {
   readonly findings?: Readonly<Record<string, Finding>>;
   /** In the phase `compare`, once its replays have ended. */
   readonly comparison: Comparison | 'failed' | null;
+  /** Only in Three regions. */
+  readonly regions?: RegionsView;
 };
 
 export const CANVAS_EVENT = {
   roles: ['instructor', 'screen'],
   schema: v.strictObject({ act: Count, canvas: uncheckedSchema<CanvasView>() }),
-  text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, the progress of its merge, and at its end the same strokes on three systems.",
+  text: "In an act with the canvas: the round's phase, picture and budget, the class's votes about it, the progress of its merge, and at its end the same strokes on three systems. In Three regions, also the task, the votes for each plan, and what each plan does.",
 } as const satisfies ServerEvent;

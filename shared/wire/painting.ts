@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import type { Reason } from '../analysis/review/model.ts';
 import type { Fate } from '../analysis/fates/model.ts';
 import type { OwnComparison } from '../boards/canvas/comparison.ts';
+import type { OwnRegionsView } from '../boards/canvas/regions/model.ts';
+import { LINKS } from '../boards/canvas/regions/plans.ts';
 import type { CanvasRound } from '../boards/canvas/round.ts';
 import type { Answer } from '../boards/canvas/strokes.ts';
 import type { CanvasVote } from '../boards/canvas/votes.ts';
@@ -34,6 +36,8 @@ export type PaintingView = Pick<CanvasRound, 'phase' | 'picture' | 'budget' | 'i
   readonly cellMerge: OwnMerge | null;
   /** The votes about this picture, in the order in which they were asked. */
   readonly votes: readonly CanvasVote[];
+  /** Only in Three regions. */
+  readonly regions?: OwnRegionsView;
 };
 
 /** A student's part in the shared canvas. */
@@ -52,6 +56,16 @@ export const PAINTING_EVENTS = {
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
       text: "Chooses a version of the cell in `painting.merge`. In a pair, the choice is stored, and can be changed until both have chosen. Equal choices settle the cell, and different ones are written concurrently. Without the cue's `pairsOnly`, a choice waits at most ten seconds for the rival, and anybody may merge any other open cell, which is written within a second.",
+    },
+    plan: {
+      roles: ['student'],
+      schema: v.strictObject({
+        picture: Count,
+        cuts: v.pipe(v.array(v.picklist(LINKS)), v.maxLength(LINKS.length)),
+      }),
+      reply: Reply({}),
+      limit: { perSecond: 5, burst: 15 },
+      text: 'In Three regions: the links that the student would cut. It replaces their earlier plan for this picture, and is refused outside the phase `predict`. The first task allows one cut.',
     },
     'switch-node': {
       roles: ['student'],

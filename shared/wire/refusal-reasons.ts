@@ -60,6 +60,7 @@ export const REFUSAL_REASONS = {
   'nothing-to-merge': [],
   'no-majority-vote': [],
   'not-painting': [],
+  'not-planning': [],
   'cluster-starting': [],
   'no-strokes-left': [],
   'no-reads-left': [],

@@ -1,6 +1,4 @@
 import { test } from 'vitest';
-import { UNITS } from '../../shared/lessons/courses.ts';
-import { english } from '../../shared/lessons/english/index.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectFewControls, expectSameAsWall } from '../support/dashboard.ts';
@@ -10,11 +8,10 @@ import { MARKUP_NAME, replayAfterClass, saveBeforeTheEnd } from './my-class.ts';
 import { playThreeRounds } from './three-rounds.ts';
 
 const stage = new SteppedStage();
-/** What students typed, and the titles of the next lesson and the three systems. */
+/** What students typed, and the titles of the three systems. */
 const NAMES = [
   'Student',
   MARKUP_NAME,
-  english[UNITS.core[0]].title,
   'etcd (Raft)',
   'etcd',
   'Textbook: last write wins',

@@ -39,7 +39,7 @@ async function playAsVisitor(): Promise<void> {
   );
   for (const part of ['Losing the quorum', 'You lost', 'Merging a conflict']) expect(story).toContain(part);
 
-  await visitor.guide.getByRole('link', { name: 'Next: Ask your own copy' }).waitFor();
+  await visitor.guide.getByRole('link', { name: 'Next: Three regions' }).waitFor();
   await visitor.guide.getByRole('link', { name: 'Teach this to a class' }).click();
   await page.waitForURL(/\/console\//);
   await page.goBack();
@@ -75,9 +75,31 @@ async function playAsHomework(): Promise<void> {
   expect(site.missing).toEqual([]);
 }
 
+async function playRegionsAsHomework(): Promise<void> {
+  const site = await hostExportedSite();
+  onTestFinished(() => site.close());
+  const page = await open(`${site.url}solo.html?homework#open=live-regions`, {
+    viewport: { width: 320, height: 568 },
+  });
+  await page.getByRole('button', { name: 'Start: Three regions' }).click();
+  const visitor = new Visitor(page, async (step) => {
+    if (step === 'fewest cuts partition') await page.reload();
+  });
+  await visitor.playRegions();
+  await visitor.press('Cut freely');
+  await visitor.isPrompted('Tap any link on the wall', 'free');
+
+  await visitor.guide.getByRole('button', { name: 'My results' }).click();
+  await page.getByLabel('Your name').fill('Student');
+  const file = await downloadedBy(page, () => page.getByRole('button', { name: 'Save result file' }).click());
+  expect(JSON.parse(file).lessons).toMatchObject([{ id: 'live-regions', isFinished: true, questions: [] }]);
+  expect(site.missing).toEqual([]);
+}
+
 const WAYS = [
   ['as homework on a small phone without a server, and its marks are handed in', playAsHomework],
   ['from the start page beside the wall, and leads to a saved story and a classroom', playAsVisitor],
+  ['in three regions, as homework that stays finished while the student cuts freely', playRegionsAsHomework],
 ] as const;
 
 test.each(sweepRow(WAYS, 0))('the live class is played alone %s', (_, play) => play());

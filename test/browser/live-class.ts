@@ -18,6 +18,8 @@ type Options = {
   readonly students: number;
   readonly phone: BrowserContextOptions;
   readonly isPseudoLanguage?: boolean;
+  /** The button on the start page. */
+  readonly start?: string;
 };
 
 /** A live class from the start page: the console, the wall and one phone are pages, and the other students sockets. */
@@ -112,12 +114,12 @@ export class LiveClass {
   async othersPaint(wanted: readonly number[]): Promise<void> {
     const { picture, budget } = this.round;
     const left = Object.fromEntries(
-      ['A', 'B'].map((group) => [
+      ['A', 'B', 'C'].map((group) => [
         group,
         stencilCells(stencilOf(group), picture.size).filter((cell) => !wanted.includes(cell)),
       ]),
     );
-    const first = { A: [], B: [...wanted] };
+    const first = { A: [], B: [...wanted], C: [] };
     const paintOnce = async () => {
       for (const { line } of this.students) {
         const { group } = line.all('class').at(-1);
@@ -130,7 +132,10 @@ export class LiveClass {
     for (let stroke = 0; stroke < budget; stroke++) await this.stage.clock.together(paintOnce);
   }
 
-  async #open(stage: SteppedStage, { students, phone, isPseudoLanguage = false }: Options): Promise<void> {
+  async #open(
+    stage: SteppedStage,
+    { students, phone, isPseudoLanguage = false, start = 'Start the live class' }: Options,
+  ): Promise<void> {
     const opened = await stage.open({ system: 'single-copy', nodes: 2 });
     [this.stage, this.opened, this.#isPseudoLanguage] = [stage, opened, isPseudoLanguage];
     const open = (address: string, context: BrowserContextOptions) =>
@@ -138,7 +143,7 @@ export class LiveClass {
     this.console = await open('/', LAPTOP);
     this.teacher = await Teacher.at(this.console);
     // The start page is in English only.
-    await this.console.getByRole('button', { name: 'Start the live class' }).click();
+    await this.console.getByRole('button', { name: start }).click();
     await this.shows(this.console, 'Students join at');
     const code = /console\/([^#/?]+)/.exec(this.console.url())[1];
     // The first to join is in A, the minority.

@@ -8,7 +8,7 @@ import { LiveClass } from './live-class.ts';
 
 const stage = new SteppedStage();
 
-test('the live class leads to the first lesson with the same students, also after a failed request', async () => {
+test('the live class leads to Three regions with the same students', async () => {
   const live = await LiveClass.open(stage, { students: 3, phone: {} });
   const { console: page, wall, phone } = live;
   for (const name of ['Start painting', 'Next: predict', 'Show the votes', 'Cut the network'])
@@ -21,22 +21,14 @@ test('the live class leads to the first lesson with the same students, also afte
     await live.press(`Vote: ${use}`);
     await live.press('Show the votes');
   }
-  const { title } = english[UNITS.core[0]];
-  await page.locator('.button.primary').getByText(`Next lesson: ${title}`).waitFor();
+  await page.locator('.button.primary').getByText('Next: Three regions').waitFor();
   await live.button(page, 'End class').waitFor();
   for (const screen of [page, wall]) await live.shows(screen, 'tap “Save my class”');
-
-  await page.route('**/lesson', (route) => route.abort(), { times: 1 });
-  await live.press(`Next lesson: ${title}`);
-  await page.getByRole('alert').getByText('No answer from the server').waitFor();
-  await live.press(`Next lesson: ${title}`);
-  await live.button(page, 'Start the lesson').waitFor();
-  for (const screen of [wall, phone]) await live.shows(screen, title);
-  await live.shows(wall, '3 students are already in.');
-  await expectNow(wall.getByText('Room code').count()).toBe(0);
+  await live.press('Next: Three regions');
+  await live.heading(phone, 'Stop one region with a single cut.');
 
   await live.press('Menu');
-  await live.press('Another lesson');
+  await live.press('Give a lesson');
   await live.button(page, `Next lesson: ${english[UNITS.core[1]].title}`).waitFor();
   await live.press('The live class: Teach');
   for (const screen of [page, wall, phone]) await live.shows(screen, 'Round 1: Losing the quorum');

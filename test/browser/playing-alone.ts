@@ -87,6 +87,40 @@ export class Visitor {
     await this.isPrompted('Choose CP or AP per feature', 'shop finished');
   }
 
+  /** The last task's first plan misses its goal. */
+  async playRegions(): Promise<void> {
+    await this.isPrompted('You choose the cuts', 'regions welcome');
+    await this.press('Start task 1');
+    await this.playTask('single cut', [0]);
+    await this.press('Start task 2');
+    await this.playTask('fewest cuts', [0, 1, 2]);
+    await this.press('Start task 3');
+    await this.playTask('two leaders', [2]);
+    await this.press('Try again');
+    await this.playTask('two leaders', [0, 1]);
+    await this.press('Compare both systems');
+    await this.isPrompted('prevents a second leader', 'regions comparison');
+  }
+
+  /** `links`: their places among the phone's buttons. */
+  async playTask(goal: string, links: readonly number[]): Promise<void> {
+    await this.until(this.phone.getByRole('heading', { name: goal }));
+    await this.isPrompted('Make a plan on your phone', `${goal} plan`);
+    for (const link of links) await this.phone.locator('[data-small-map] button').nth(link).click();
+    await this.until(this.phone.getByText('Your plan is in'));
+    await this.until(this.guide.getByRole('button', { name: new RegExp(`^Cut([^–]*–){${links.length}}.$`) }));
+    await this.press('Cut ');
+    await this.isPrompted('Paint a few cells', `${goal} cut`);
+    await this.phone.getByRole('button', { name: 'Pick for me' }).click();
+    await this.isPrompted('Heal the network when', `${goal} partition`);
+    await this.press('Heal the network');
+    await this.isPrompted('What became of your strokes?', `${goal} healed`);
+    await this.press('Reveal');
+    await this.press('Check the plans');
+    await this.until(this.phone.getByRole('heading', { name: 'Your plan' }));
+    await this.reached(`${goal} checked`);
+  }
+
   async warmUp(): Promise<void> {
     await this.isPrompted('one of 12 servers', 'welcome');
     await this.press('Start painting');

@@ -53,7 +53,7 @@ test('a laptop’s first screen has one main action, the course and every other 
   await page.getByRole('button', { name: 'Set homework' }).click();
   await expect
     .poll(() => page.getByRole('textbox', { name: 'Homework link for this course' }).inputValue())
-    .toMatch(/#course=core-live$/);
+    .toMatch(/#course=core-rounds$/);
 });
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {

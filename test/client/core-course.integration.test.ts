@@ -10,7 +10,7 @@ import StepButtons from '../../client/src/pages/console/presenter/StepButtons.sv
 import ClickerKeys from '../../client/src/pages/console/shell/ClickerKeys.svelte';
 import { connectConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
 import { setupForm, setupOf } from '../../shared/boards/setups.ts';
-import { COURSES, UNITS } from '../../shared/lessons/courses.ts';
+import { COURSES, REGIONS_ROUND, UNITS } from '../../shared/lessons/courses.ts';
 import { english } from '../../shared/lessons/english/index.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 
@@ -110,7 +110,7 @@ test('a clicker or the large button alone leads one classroom through three clas
     expect(tab.errors).toEqual([]);
   }
 
-  expect([...shown.keys()]).toEqual(COURSES['core-live']);
+  expect([...shown.keys()]).toEqual(COURSES['core-rounds'].filter((id) => id !== REGIONS_ROUND.replaces));
   // In full, it has 31.
   expect(shown.get('23-one-shop-two-stores')).toBe(13);
   const { questions, students } = JSON.parse(
@@ -120,7 +120,7 @@ test('a clicker or the large button alone leads one classroom through three clas
   expect(students).toHaveLength(2);
   expect([...new Set(marked.map(({ lesson }) => lesson))]).toEqual([
     null,
-    ...UNITS.core.map((id) => english[id].title),
+    ...UNITS.core.slice(1).map((id) => english[id].title),
   ]);
 });
 

@@ -2,7 +2,14 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
-import { classMinutes, CORE_CLASSES, COURSES, LIVE_ROUNDS, SEMESTER } from '../../shared/lessons/courses.ts';
+import {
+  classMinutes,
+  CORE_CLASSES,
+  COURSES,
+  OPENING_ROUNDS,
+  REGIONS_ROUND,
+  SEMESTER,
+} from '../../shared/lessons/courses.ts';
 import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '../../shared/lessons/english/courses.ts';
 import { homework } from '../../shared/lessons/english/homework.ts';
 import { english } from '../../shared/lessons/english/index.ts';
@@ -25,12 +32,16 @@ const cellsOf = (line: string) =>
 describe('docs/teaching/lessons.md', () => {
   test('has the three classes with their parts and minutes', () => {
     for (const [index, ids] of CORE_CLASSES.entries()) {
-      const round = LIVE_ROUNDS[index];
+      const round = OPENING_ROUNDS[index];
       const page = ['live-class', 'reads', 'shop'][index];
       const lessons = ids.map((id) =>
         afterLiveRound(parseLesson(BUILT_IN.find((lesson) => lesson.id === id))),
       );
-      const parts = lessons.map(({ id, minutes }) => `${titleOf(id)} (${minutes})`);
+      const parts = lessons.map(({ id, minutes }) =>
+        id === REGIONS_ROUND.replaces
+          ? `[Three regions](three-regions.md) (${REGIONS_ROUND.minutes})`
+          : `${titleOf(id)} (${minutes})`,
+      );
       parts.unshift(`[${LIVE_ROUND_TITLES[round.id]}](${page}.md) (${round.minutes})`);
       const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
       expect(lessonsPage).toContain(

@@ -1,11 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
-import { classMinutes, CORE_CLASSES, LIVE_ROUNDS, UNITS } from '../../shared/lessons/courses.ts';
+import {
+  classMinutes,
+  CORE_CLASSES,
+  OPENING_ROUNDS,
+  REGIONS_ROUND,
+  UNITS,
+} from '../../shared/lessons/courses.ts';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { minutesOf } from '../../shared/teaching/planning/minutes.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { isOwnScene } from '../../shared/teaching/slides/builder.ts';
-import { isVotingSlide } from '../../shared/teaching/slides/outline.ts';
+import { slideKind } from '../../shared/teaching/slides/kinds.ts';
 import { BUILT_IN, releasedLesson } from './support.ts';
 
 test.each([
@@ -18,7 +24,7 @@ test.each([
 });
 
 test('every class of the core course begins with joining and its live round', () => {
-  expect(LIVE_ROUNDS.map((round) => classMinutes(round, 30))).toEqual([50, 40, 47]);
+  expect(OPENING_ROUNDS.map((round) => classMinutes(round, 30))).toEqual([50, 40, 47]);
 });
 
 test.each([0, 1, 2])(
@@ -28,10 +34,15 @@ test.each([0, 1, 2])(
       afterLiveRound(parseLesson(file)),
     );
     const total = lessons.reduce((sum, { minutes }) => sum + minutes, 0);
-    expect(classMinutes(LIVE_ROUNDS[index], total)).toBeLessThanOrEqual(50);
+    expect(classMinutes(OPENING_ROUNDS[index], total)).toBeLessThanOrEqual(50);
     expect(lessons.some(({ apply }) => apply !== undefined)).toBe(true);
   },
 );
+
+test('Three regions takes no longer than the lesson that it replaces', () => {
+  const lesson = afterLiveRound(parseLesson(BUILT_IN.find(({ id }) => id === REGIONS_ROUND.replaces)));
+  expect(REGIONS_ROUND.minutes).toBeLessThanOrEqual(lesson.minutes);
+});
 
 test('every lesson outside the core course ends with a new case', () => {
   expect(BUILT_IN.filter(({ id, apply }) => !UNITS.core.includes(id) && apply === undefined)).toEqual([]);
@@ -51,7 +62,7 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     for (const branch of new Set(slides.map(({ spec }) => spec.branch))) {
       const shown = slides.slice(1).filter(({ spec }) => [undefined, branch].includes(spec.branch));
       const pattern = shown.map((slide) =>
-        isVotingSlide(slide.spec) || dealing.includes(slide) || (isByHand && isOwnScene(slide.spec))
+        slideKind(slide.spec).takesVotes || dealing.includes(slide) || (isByHand && isOwnScene(slide.spec))
           ? '!'
           : '.',
       );

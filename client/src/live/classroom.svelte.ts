@@ -66,12 +66,18 @@ export class ClassroomState {
   );
   /** Outside a lesson, the board that the class plays. */
   readonly board: BoardId = $derived(this.canvas === null ? (this.round?.board ?? 'plain') : 'canvas');
+  /** The name of the screens for it. Three regions adds to the canvas's. */
+  readonly roundMode: BoardId | 'regions' = $derived(
+    this.canvas?.regions === undefined ? this.board : 'regions',
+  );
+
   /** Of the round, on any board. */
   readonly phase: Phase | null = $derived((this.canvas ?? this.round)?.phase ?? null);
   /** The ready set-up that every cluster plays, if any. */
   readonly setup: SetupId | null = $derived.by(() => {
     const [first = null, ...others] = this.summary?.clusters.map(canvasSetupOf) ?? [];
-    return this.round?.setup ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
+    const named = this.round?.setup ?? this.canvas?.regions?.setup;
+    return named ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
   });
 
   /** Lessons and challenges are not translated. */

@@ -86,7 +86,5 @@ function reachable<T>(starts: Iterable<T>, next: (item: T) => Iterable<T>): Set<
 }
 
 function countBits(bits: number): number {
-  let count = 0;
-  for (let rest = bits; rest !== 0; rest &= rest - 1) count++;
-  return count;
+  return bits.toString(2).replaceAll('0', '').length;
 }

@@ -7,8 +7,7 @@ import svelteConfig from '../../../svelte.config.js';
 parentPort.on('message', ({ filename, source }) => {
   try {
     const { js, css, warnings } = filename.endsWith('.svelte')
-      ? // Otherwise it converts the syntax tree, which nobody reads, to its old form.
-        compile(source, { ...svelteConfig.compilerOptions, filename, modernAst: true })
+      ? compile(source, { ...svelteConfig.compilerOptions, filename })
       : compileModule(source, { filename });
     const compiled = {
       js: js.code,

@@ -1,4 +1,4 @@
-import { setupForm, setupOf } from '../../../shared/boards/setups.ts';
+import { isNamedSetup, setupForm, setupOf } from '../../../shared/boards/setups.ts';
 import { groupCountOf, type GroupCount } from '../../../shared/round/groups.ts';
 import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import type { Cue } from '../../../shared/wire/classroom.ts';
@@ -108,7 +108,7 @@ export class Cues {
   ): Promise<RequestResult<object>> {
     const { stored, acts, joinService, nodesMax } = this.#deps;
     const setup = setupOf(id);
-    if (setup.board !== undefined && groups !== undefined && groups !== 2) return FIXED_GROUPS;
+    if (isNamedSetup(setup) && groups !== undefined && groups !== 2) return FIXED_GROUPS;
     const students = stored.roster.size + joinService.waiting;
     return acts.start({ forms: [setupForm(setup, students, nodesMax, groups)], overflow: 'share' }, ref);
   }

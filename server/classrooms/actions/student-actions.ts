@@ -73,6 +73,10 @@ export class StudentActions {
     return this.#takePart(seat, this.#deps.canvas.paint({ ...seat, cluster: seat.seated.cluster }, stroke));
   }
 
+  plan(seat: Seat, plan: ClientPayload<'plan'>): Promise<RequestResult<object>> {
+    return this.#takePart(seat, this.#deps.canvas.tasks.plan(seat.person, plan));
+  }
+
   async requestInRound(seat: Seat, payload: ClientPayload<'round-request'>): Promise<RequestResult<object>> {
     const round = this.#deps.round();
     if (round === null) return OTHER_ROUND;

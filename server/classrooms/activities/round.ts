@@ -6,6 +6,7 @@ import { mergeOverview, ownMergeView } from '../views/cell-merge-view.ts';
 import { once } from '../views/once.ts';
 import { ownComparisonMessages } from '../views/own-comparison.ts';
 import { message } from '../views/publisher.ts';
+import { regionsViews } from '../views/regions-view.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
 
 /** The rounds, on any board. They are a view of the cluster, so every other activity can cover them. */
@@ -33,7 +34,7 @@ export function roundActivity({
       const needsWall =
         move === 'reveal'
           ? !rounds.isPredictionShown
-          : move === 'merge' || move === 'compare' || move === 'drop-out';
+          : ['merge', 'compare', 'drop-out', 'next-task', 'show-plans'].some((one) => one === move);
       return needsWall ? 'cluster' : null;
     },
     resume: reconcile,
@@ -56,17 +57,22 @@ export function roundActivity({
       const votesFor = canvasVotes(stored, round.picture.number);
       const sources = { canvas, round, stored };
       const overview = once(() => mergeOverview(sources, currentAct.clusters));
+      const regions = regionsViews(sources, currentAct.first.cluster);
       return (viewer) => {
         const votes = votesFor(viewer);
-        if (viewer.role !== 'student')
-          return [
-            message('canvas', { act, canvas: canvasView(canvas, round, { votes, cellMerge: overview() }) }),
-          ];
+        if (viewer.role !== 'student') {
+          const parts = { votes, cellMerge: overview(), ...(regions && { regions: regions.forScreens() }) };
+          return [message('canvas', { act, canvas: canvasView(canvas, round, parts) })];
+        }
         return [
           ...ownComparisonMessages(stored.history.current, round, viewer.person),
           message('painting', {
             act,
-            painting: paintingView(canvas, round, viewer, { votes, ...ownMergeView(sources, viewer) }),
+            painting: paintingView(canvas, round, viewer, {
+              votes,
+              ...ownMergeView(sources, viewer),
+              ...(regions && { regions: regions.forStudent(viewer.person) }),
+            }),
           }),
         ];
       };

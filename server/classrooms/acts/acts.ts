@@ -1,3 +1,4 @@
+import { findRegionsSetup } from '../../../shared/boards/canvas/regions/setups.ts';
 import { findSetup } from '../../../shared/boards/setups.ts';
 import { studentNodesOf } from '../../../shared/round/class-size.ts';
 import { linkCommandsOf } from '../../../shared/round/network.ts';
@@ -313,7 +314,9 @@ export class Acts {
       forms.every((form) => hasMinority(form) && typeof form.groups !== 'object')
     ) {
       const hasSameGroups = this.#hasMinority && groupNamesOf(before) === groupNamesOf(headers);
-      dealt = dealInGroups(guests, tables, before.length, !hasSameGroups);
+      // In Three regions, a region's first node takes over as leader, so it goes to a student who is there.
+      const keepsNodes = findRegionsSetup(forms[0]?.setup) === null;
+      dealt = dealInGroups(guests, tables, keepsNodes ? before.length : 0, !hasSameGroups);
     } else dealt = deal(guests, tables, before.length);
     return new Map(
       dealt.map(({ person, cluster, node }) => [person, { cluster: headers[cluster]?.id ?? '', node }]),

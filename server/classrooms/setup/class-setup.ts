@@ -3,7 +3,9 @@ import { formatIssues } from '../../../shared/base/format-issues.ts';
 import { canonical } from '../../../shared/base/json.ts';
 import { keysOf } from '../../../shared/base/table.ts';
 import type { SetupId } from '../../../shared/boards/boards.ts';
-import { findSetup, setupForm, SetupIdSchema } from '../../../shared/boards/setups.ts';
+import { fitsRegions, regionsOf } from '../../../shared/boards/canvas/regions/layout.ts';
+import { findRegionsSetup } from '../../../shared/boards/canvas/regions/setups.ts';
+import { findSetup, isNamedSetup, setupForm, SetupIdSchema } from '../../../shared/boards/setups.ts';
 import type { NodeLimits } from '../../../shared/round/ready-form.ts';
 import { currentEngine } from '../../../shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '../../../shared/engine/header.ts';
@@ -26,7 +28,7 @@ import { drawBelow } from '../../base/secrets.ts';
 /** What a new recording has that is in no form. */
 export type Drawn = { readonly id: string; readonly seed: number };
 
-/** A cluster's form. `setup`: the ready set-up that it is for, unless that is on the canvas. */
+/** A cluster's form. `setup`: the ready set-up that it is for, unless that is a round of the live class. */
 export type ActForm = ClusterSetup & { readonly setup?: SetupId | undefined };
 
 /** The form of a classroom's first cluster, and what concerns the classroom itself. */
@@ -46,8 +48,20 @@ export function setupFrom(body: unknown, limits: NodeLimits, wall: number): Clas
   const ready = findSetup(form.setup);
   if (ready !== null && kindOf(setupForm(ready, 0)) !== kindOf(form))
     throw new SetupError(`setup: ${ready.id} needs its own system, workload and stores`);
-  const classOptions = { overflow, ...(ready?.board && { setup: ready.id, commands: ready.commands ?? [] }) };
+  checkRegions(form);
+  const isNamed = ready !== null && isNamedSetup(ready);
+  const classOptions = { overflow, ...(isNamed && { setup: ready.id, commands: ready.commands ?? [] }) };
   return { header: firstHeader(form, nodesMaxFor(form, limits), wall), classOptions };
+}
+
+/** Throws SetupError. */
+function checkRegions({ setup: id, knobs, nodes, spares, groups }: ActForm): void {
+  const setup = findRegionsSetup(id);
+  if (setup === null) return;
+  if (groups !== 3 || spares > 0 || !fitsRegions(nodes))
+    throw new SetupError(`setup: ${setup.id} needs 3 groups, no spares, and 3 nodes or at least 5`);
+  if (canonical(knobs) !== canonical(setup.knobs))
+    throw new SetupError(`knobs: ${setup.id} needs exactly ${canonical(setup.knobs)}`);
 }
 
 function kindOf({ system, workload, stores = {} }: ClusterSetup): string {
@@ -164,6 +178,7 @@ function settingsOf(place: string, id: string, knobs: unknown, nodes: number): K
 function groupsFrom(form: ActForm, header: Header, students: GroupSizes): Header['groups'] {
   const given = form.groups;
   if (given !== undefined && typeof given !== 'number') return given;
+  if (findRegionsSetup(form.setup) !== null) return named(regionsOf(header.nodes));
   const hubs = hubsOf(header.nodes, header.knobs).length;
   if (given !== undefined)
     return named(hubs >= given ? splitByHub(header, given) : split(header.nodes, given));

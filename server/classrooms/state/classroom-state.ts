@@ -2,6 +2,7 @@ import type { SetupId } from '../../../shared/boards/boards.ts';
 import type { Round as BoardRound } from '../../../shared/boards/stored-round.ts';
 import type { Comparison, StrokeOutcomes } from '../../../shared/boards/canvas/comparison.ts';
 import type { CellMerge } from '../../../shared/boards/canvas/merge/model.ts';
+import type { TaskRecord } from '../../../shared/boards/canvas/regions/model.ts';
 import type { DropOutRecord, RoundRecord } from '../../../shared/boards/canvas/round-record.ts';
 import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
 import type { Round } from '../../../shared/challenges/class/round.ts';
@@ -98,6 +99,8 @@ export type Act = {
   readonly strokeOutcomes?: StrokeOutcomes | undefined;
   /** The rounds of its canvas. Missing if release 0.5.0 began the act. */
   readonly rounds?: readonly RoundRecord[] | undefined;
+  /** Its attempts at the tasks of Three regions. */
+  readonly tasks?: readonly TaskRecord[] | undefined;
   /** One for each cluster in which a node was switched off. */
   readonly dropOuts?: readonly DropOutRecord[] | undefined;
   /** The latest merge of one of its pictures. */

@@ -87,6 +87,7 @@ function contentOf(state: ClassroomState): Version3 {
         comparison,
         strokeOutcomes,
         rounds,
+        tasks,
         dropOuts,
         cellMerge,
       }) => ({
@@ -104,6 +105,7 @@ function contentOf(state: ClassroomState): Version3 {
         ...(comparison === undefined ? {} : { comparison }),
         ...(strokeOutcomes === undefined ? {} : { strokeOutcomes }),
         ...(rounds === undefined ? {} : { rounds: [...rounds] }),
+        ...(tasks === undefined ? {} : { tasks: [...tasks] }),
         ...(dropOuts === undefined ? {} : { dropOuts: [...dropOuts] }),
         ...(cellMerge === undefined ? {} : { cellMerge }),
         ...(label === null ? {} : { lesson: { ...label, roles: [...label.roles] } }),

@@ -3,6 +3,7 @@ import { SetupIdSchema } from '../../../shared/boards/setups.ts';
 import { StoredRound } from '../../../shared/boards/stored-round.ts';
 import { Comparison, StrokeOutcomes } from '../../../shared/boards/canvas/comparison.ts';
 import { CellMerge } from '../../../shared/boards/canvas/merge/model.ts';
+import { TaskRecord } from '../../../shared/boards/canvas/regions/model.ts';
 import { DropOutRecord, RoundRecord } from '../../../shared/boards/canvas/round-record.ts';
 import { CanvasRound } from '../../../shared/boards/canvas/round.ts';
 import { Round } from '../../../shared/challenges/class/round.ts';
@@ -109,6 +110,7 @@ const Version3 = v.strictObject({
         comparison: v.optional(Comparison),
         strokeOutcomes: v.optional(StrokeOutcomes),
         rounds: v.optional(v.array(RoundRecord)),
+        tasks: v.optional(v.array(TaskRecord)),
         dropOuts: v.optional(v.array(DropOutRecord)),
         cellMerge: v.optional(CellMerge),
         challenge: v.nullish(Round),

@@ -13,7 +13,7 @@ import type { StudentViewer } from './viewer.ts';
 export function canvasView(
   { rounds, comparisons, reviews }: ClassCanvas,
   round: CanvasRound,
-  parts: Pick<CanvasView, 'votes' | 'cellMerge'>,
+  parts: Pick<CanvasView, 'votes' | 'cellMerge' | 'regions'>,
 ): CanvasView {
   const comparison = round.phase === 'compare' ? comparisons.of(round.picture) : null;
   const findings = isRevealed(round.phase) && { findings: reviews.findingsOf(round.picture) };
@@ -25,9 +25,10 @@ export function paintingView(
   canvas: ClassCanvas,
   round: CanvasRound,
   { cluster, person, node }: StudentViewer,
-  parts: Pick<PaintingView, 'votes' | 'merge' | 'cellMerge'>,
+  parts: Pick<PaintingView, 'votes' | 'merge' | 'cellMerge' | 'regions'>,
 ): PaintingView {
-  const { phase, picture, budget, isHidden } = round;
+  const { phase, picture, isHidden, task } = round;
+  const budget = task?.isSettling === true ? 0 : round.budget;
   const view = { phase, picture, budget, isHidden, painter: person, results: null, ...parts };
   if (!isRevealed(phase)) return view;
   const { result } = canvas.pictureIn(cluster, round);

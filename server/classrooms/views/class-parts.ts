@@ -1,3 +1,4 @@
+import { findRegionsSetup } from '../../../shared/boards/canvas/regions/setups.ts';
 import { canvasSetupOf } from '../../../shared/boards/canvas/setups.ts';
 import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
@@ -19,7 +20,9 @@ export function partOfAct(act: Act): Part {
   if (lesson !== null) return { id: `lesson ${lessonKey(lesson)}`, kind: 'lesson', title: lesson.title };
   // Older releases stored the system only once an act was over.
   const played = act.played ?? act.results?.[0];
-  const setup = act.setup ?? (played && canvasSetupOf(played)?.id);
+  // The two acts of Three regions are one round.
+  const named = findRegionsSetup(act.setup) === null ? act.setup : 'regions';
+  const setup = named ?? (played && canvasSetupOf(played)?.id);
   if (setup !== undefined) return { id: `round ${setup}`, kind: 'round', setup };
   if (played === undefined) return { id: `round ${clusters[0]}`, kind: 'round' };
   const { system, workload } = played;

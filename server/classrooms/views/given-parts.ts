@@ -1,4 +1,4 @@
-import { LIVE_ROUNDS } from '../../../shared/lessons/courses.ts';
+import { liveRoundOf } from '../../../shared/lessons/courses.ts';
 import { isRevealed } from '../../../shared/round/phases.ts';
 import type { Act } from '../state/classroom-state.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
@@ -12,7 +12,7 @@ export function givenParts({ history, questions }: StoredClassroom): string[] {
   return history.all.flatMap((act) => {
     const { lesson, setup, canvas } = act;
     if (lesson !== null) return voted.has(lesson.id) ? lesson.id : [];
-    const played = canvas ? LIVE_ROUNDS[0] : LIVE_ROUNDS.find((live) => live.setup === setup);
+    const played = liveRoundOf(setup, canvas !== undefined);
     return played && hasHadReveal(act) ? played.id : [];
   });
 }

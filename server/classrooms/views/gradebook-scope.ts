@@ -1,4 +1,4 @@
-import { findSetup } from '../../../shared/boards/setups.ts';
+import { findSetup, isNamedSetup } from '../../../shared/boards/setups.ts';
 import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
 import { answerOf } from '../../../shared/teaching/questions/question-results.ts';
 import type { ClassPart, GradebookScope } from '../../../shared/wire/gradebook.ts';
@@ -81,7 +81,8 @@ function partsOf(occasions: readonly Occasion[]): Coverage['parts'] {
   return [...new Map(sorted.map(({ part }) => [part.id, part])).values()].map((part) => {
     const own = sorted.filter((occasion) => occasion.part.id === part.id);
     const times = [...new Set(own.flatMap(({ at }) => at ?? []))];
-    const countsAsAnswer = findSetup(part.setup)?.board !== undefined;
+    const setup = findSetup(part.setup);
+    const countsAsAnswer = setup !== null && isNamedSetup(setup);
     return {
       part: { ...part, times, ...(countsAsAnswer && { countsAsAnswer }) },
       people: new Set(own.flatMap(({ people }) => people)),

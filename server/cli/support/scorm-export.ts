@@ -70,7 +70,7 @@ function homeworkOf(subject: string): PackagedHomework {
   if (subject !== '-' && !existsSync(subject))
     throw new ProgramError(
       2,
-      `${subject}: no such course, lesson or file. Name core-live or ten-weeks, a lesson's ID such as 05-both-said-yes, or a lesson file`,
+      `${subject}: no such course, lesson or file. Name core-rounds or ten-weeks, a lesson's ID such as 05-both-said-yes, or a lesson file`,
     );
   return ownHomework(subject);
 }

@@ -29,7 +29,7 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
         '| `nodes` | 12 | The number of nodes. Together with `spares`, at most `MAX_NODES`, or `MAX_CLASS_NODES` with the setting `hubs`. |',
         '| `spares` | 0 | Extra nodes that are not members at first. |',
         '| `groups` | to suit the system | A number from 1 to 26, or the nodes of each group: `{"A": ["n1"], "B": ["n2", "n3"]}`. |',
-        '| `setup` | none | Opens the class on a ready set-up, such as `shop`. The form must have its system, workload and stores. |',
+        '| `setup` | none | Opens the class on a ready set-up, such as `shop`. The form must have its system, workload and stores, and for `regions`, 3 groups. |',
         '| `overflow` | `refuse` | What happens when every node is taken: `refuse` new students, `share` nodes, or `grow` by another cluster. |',
         "| `knobs`, `stores` | none | The system's settings, and additional stores, as in [scripts](formats.md#script). |",
         '| `network` | `{"delay": 10, "jitter": 5}` | Message delay in milliseconds. |',

@@ -58,7 +58,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: 'Lists the lessons and live rounds that a class has played.',
       response:
-        'Returns `{given}`: the IDs of its lessons that closed a vote, and of its revealed live rounds (`live-class`, `live-reads`, `live-shop`), oldest first.',
+        'Returns `{given}`: the IDs of its lessons that closed a vote, and of its revealed live rounds (`live-class`, `live-regions`, `live-reads`, `live-shop`), oldest first.',
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {

@@ -72,6 +72,6 @@ export type OwnComparison = {
 /** What a system gave up because of the cuts. Harm that it has without them does not count. */
 export function sacrificeOf(run: Comparison['runs'][number]): Sacrifice {
   const { costs, withoutCuts: control = run.control } = run;
-  if (costs.promisedTwice > control.promisedTwice) return 'consistency';
+  if (costs.promisedTwice > control.promisedTwice || costs.lost > control.lost) return 'consistency';
   return costs.errors + costs.delayed > control.errors + control.delayed ? 'availability' : null;
 }

@@ -13,6 +13,7 @@ import {
 import { repairsFor, type Control } from '../../analysis/control/controls.ts';
 import { assess } from '../../analysis/situation.ts';
 import { isClassCommand, type Entry } from '../../engine/command.ts';
+import type { Simulation } from '../../engine/api.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
 import type { StrokeOutcome, SystemRun } from './comparison.ts';
@@ -51,6 +52,8 @@ export function harmedStrokes(input: RecordedRound & { control: Control; picture
 export type StrokeReplay = {
   readonly header: Header;
   readonly system: string;
+  /** The settings that differ from the system's defaults. */
+  readonly knobs?: Header['knobs'];
   readonly picture: Picture;
   readonly steps: readonly Step[];
   readonly control: Control | null;
@@ -62,28 +65,39 @@ export type ReplayedStroke = {
   readonly outcome: StrokeOutcome;
 };
 
-/** Plays the steps on the same nodes and hubs with another system in its default settings, until the copies agree. */
-export function replayStrokes({ header, system, picture, steps, control }: StrokeReplay): {
-  run: SystemRun;
-  strokes: ReplayedStroke[];
-} {
+export type PictureRun = { readonly run: SystemRun; readonly strokes: readonly ReplayedStroke[] };
+
+/** Plays the steps on the same nodes and hubs with another system, until the copies agree. */
+export function replayStrokes({
+  header,
+  system,
+  knobs = {},
+  picture,
+  steps,
+  control,
+}: StrokeReplay): PictureRun {
   const { stores: _stores, spares: _spares, ...cluster } = header;
   const { hubs = 0, minorityNodes = 0 } = header.knobs;
   const simulation = createSimulation({
     ...cluster,
     system,
-    knobs: hubs === 0 ? {} : { hubs, minorityNodes },
+    knobs: hubs === 0 ? knobs : { ...knobs, hubs, minorityNodes },
   });
   playScript({ simulation, steps, end: steps.at(-1)?.at ?? 0 }, { control });
   for (const repair of repairsFor('no-faults', simulation)) applyIfValid(simulation, repair);
   do simulation.advance(simulation.now + CHECK_EVERY_MS);
   while (catchUpOf(simulation, assess(simulation), picture).state === 'running');
 
+  return pictureRunOf(simulation, picture);
+}
+
+/** What a system has made of a picture. */
+export function pictureRunOf(simulation: Simulation, picture: Picture): PictureRun {
   const result = resultOf(simulation, picture);
   const { cells, strokes, conflicts } = result;
   const [lost, errors] = [lostStrokes(result), strokes.filter(hasError)];
   const run = {
-    system,
+    system: simulation.header.system,
     costs: {
       errors: errors.length,
       delayed: strokes.filter((stroke) => isDelayed(stroke, simulation.now)).length,

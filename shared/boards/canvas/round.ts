@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { PHASE_ORDER, type Phase } from '../../round/phases.ts';
+import { TaskProgress } from './regions/model.ts';
 import { SIZE_MIN, type Sizing } from './sizing.ts';
 
 const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -30,6 +31,8 @@ export const CanvasRound = v.strictObject({
   hadCrash: v.optional(v.boolean()),
   /** The phase `drop-out` is over, but its nodes have yet to be switched on again. */
   needsRestart: v.optional(v.boolean()),
+  /** In Three regions, unless the class warms up or cuts freely. */
+  task: v.optional(TaskProgress),
 });
 export type CanvasRound = v.InferOutput<typeof CanvasRound>;
 

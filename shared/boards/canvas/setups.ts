@@ -1,4 +1,5 @@
 import type { ClusterKind } from '../../round/ready-form.ts';
+import { findRegionsSetup } from './regions/setups.ts';
 
 /** The live class's three rounds. In each of these systems every node holds the data, so every student has a part. */
 export const CANVAS_SETUPS = [
@@ -8,7 +9,10 @@ export const CANVAS_SETUPS = [
 ] as const;
 export type CanvasSetup = (typeof CANVAS_SETUPS)[number];
 
-export function canvasSetupOf(cluster: ClusterKind): CanvasSetup | null {
+type Cluster = ClusterKind & { readonly setup?: string | undefined };
+
+export function canvasSetupOf(cluster: Cluster): CanvasSetup | null {
+  if (findRegionsSetup(cluster.setup) !== null) return null;
   return (
     CANVAS_SETUPS.find(
       ({ system, workload }) => system === cluster.system && workload === cluster.workload,
@@ -17,7 +21,7 @@ export function canvasSetupOf(cluster: ClusterKind): CanvasSetup | null {
 }
 
 /** Null after the last one, and for any other cluster. */
-export function nextSetupAfter(cluster: ClusterKind): CanvasSetup | null {
+export function nextSetupAfter(cluster: Cluster): CanvasSetup | null {
   const setup = canvasSetupOf(cluster);
   return setup === null ? null : (CANVAS_SETUPS[CANVAS_SETUPS.indexOf(setup) + 1] ?? null);
 }

@@ -12,6 +12,7 @@ export const UNIT_TITLES: Readonly<Record<UnitId, string>> = {
 
 export const LIVE_ROUND_TITLES: Readonly<Record<LiveRound['id'], string>> = {
   'live-class': 'The live class',
+  'live-regions': 'Three regions',
   'live-reads': 'Ask your own copy, or a majority?',
   'live-shop': 'The shop',
 };
@@ -24,6 +25,7 @@ export const CORE_CLASS_TITLES = [
 ] as const;
 
 export const COURSE_TITLES: Readonly<Record<CourseId, string>> = {
+  'core-rounds': UNIT_TITLES.core,
   'core-live': UNIT_TITLES.core,
   'ten-weeks': 'A semester',
   core: UNIT_TITLES.core,

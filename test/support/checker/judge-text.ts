@@ -1,5 +1,4 @@
-import { checkParts } from '../../../shared/checker/check.ts';
-import type { Consistency } from '../../../shared/checker/consistencies.ts';
+import { checkParts, type Consistency } from '../../../shared/checker/check.ts';
 import { partsOf } from '../../../shared/checker/parts.ts';
 import { withPositionUnit, readHistory } from '../../../shared/checker/read-history.ts';
 

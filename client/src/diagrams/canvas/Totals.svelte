@@ -132,12 +132,6 @@
     align-items: center;
     font-size: var(--type-xs);
   }
-  /* Without nodes above it, a long label has room for a line of its own. */
-  @container (min-height: 4.5em) {
-    .lines .total {
-      flex-wrap: wrap;
-    }
-  }
   .lines b {
     font-size: var(--type-l);
   }
@@ -145,5 +139,16 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+
+  /* Without nodes above it, a long label has room for lines of its own. */
+  @container (min-height: 4.5em) {
+    .lines .total {
+      flex-wrap: wrap;
+    }
+
+    .lines span {
+      white-space: normal;
+    }
   }
 </style>

@@ -5,6 +5,7 @@ export const t = defineMessages({
   'ready.quorum-loss.text': 'Only the larger side can keep painting.',
   'ready.split-brain.text': 'Both sides paint, and some strokes vanish.',
   'ready.merge.text': 'Two pictures meet, and the class merges them.',
+  'ready.regions.text': 'The class chooses the cuts, and crowns two leaders.',
   'ready.reads.text': 'Students follow an auction, and choose between a fast answer and a fresh one.',
   'ready.shop.text': 'The class designs a shop, and then shops in it during a partition.',
 

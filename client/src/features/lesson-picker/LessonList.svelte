@@ -2,8 +2,9 @@
   import type { Snippet } from 'svelte';
   import {
     classMinutes,
-    LIVE_ROUNDS,
+    OPENING_ROUNDS,
     positionOf,
+    REGIONS_ROUND,
     SEMESTER,
     type LiveRound,
   } from '../../../../shared/lessons/courses.ts';
@@ -47,9 +48,21 @@
   const shownOrder = $derived(isSearching ? 'topic' : order);
 
   function minutesOf(lessons: readonly CatalogueEntry[]): number {
-    return lessons.reduce((sum, { minutesAfterRound }) => sum + minutesAfterRound, 0);
+    const minutes = lessons.map(({ id, minutesAfterRound }) =>
+      id === REGIONS_ROUND.replaces ? REGIONS_ROUND.minutes : minutesAfterRound,
+    );
+    return minutes.reduce((sum, one) => sum + one, 0);
   }
 </script>
+
+{#snippet roundCard(round: LiveRound)}
+  <LiveRoundCard
+    {round}
+    {hasLinks}
+    isGiven={given.includes(round.id)}
+    onteach={onchooseRound && (() => onchooseRound(round))}>{@render status(round.id)}</LiveRoundCard
+  >
+{/snippet}
 
 <div class="toolbar">
   <input type="search" aria-label={t.search} placeholder={t.searchHint} bind:value={query} />
@@ -85,15 +98,11 @@
       {/if}
     </header>
     <ul class="v-stack gap-4">
-      {#if round !== undefined}
-        <LiveRoundCard
-          {round}
-          {hasLinks}
-          isGiven={given.includes(round.id)}
-          onteach={onchooseRound && (() => onchooseRound(round))}>{@render status(round.id)}</LiveRoundCard
-        >
-      {/if}
+      {#if round !== undefined}{@render roundCard(round)}{/if}
       {#each section.lessons as lesson (lesson.id)}
+        {#if round !== undefined && lesson.id === REGIONS_ROUND.replaces}{@render roundCard(
+            REGIONS_ROUND,
+          )}{/if}
         <LessonCard
           {lesson}
           position={shownOrder === 'topic' ? (positionOf(lesson.id)?.position ?? null) : null}
@@ -104,7 +113,7 @@
           {@render status(lesson.id)}
         </LessonCard>
       {/each}
-      {#if round === LIVE_ROUNDS.at(-1)}<RevisionCard {hasLinks} />{/if}
+      {#if round === OPENING_ROUNDS.at(-1)}<RevisionCard {hasLinks} />{/if}
     </ul>
     {#if section.homework !== undefined}<p class="soft"><b>{t.homework}:</b> {section.homework}</p>{/if}
   {/each}

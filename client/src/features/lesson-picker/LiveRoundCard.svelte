@@ -19,8 +19,9 @@
   };
   let { round, isGiven, hasLinks, onteach, children }: Props = $props();
 
-  /** Each round's page in the manual, and what its sides show: a house and a heart, two values, or a bag each. */
+  /** Each round's page in the manual, and what its sides show: a house and a heart, two crowns, two values, or a bag each. */
   const BAG = [' ### ', ' # # ', '#####', '#####', '#####'];
+  const CROWN = ['     ', '# # #', '#####', '#####', '#####'];
   const ROUNDS = {
     'live-class': {
       page: 'live-class',
@@ -29,6 +30,7 @@
         [' # # ', '#####', '#####', ' ### ', '  #  '],
       ],
     },
+    'live-regions': { page: 'three-regions', sides: [CROWN, CROWN] },
     'live-reads': {
       page: 'reads',
       sides: [

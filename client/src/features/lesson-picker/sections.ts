@@ -1,6 +1,6 @@
 import {
   CORE_CLASSES,
-  LIVE_ROUNDS,
+  OPENING_ROUNDS,
   positionOf,
   SEMESTER,
   UNIT_IDS,
@@ -44,7 +44,7 @@ export function sectionsOf<Lesson extends Listed>(
       ...CORE_CLASSES.map((ids, index) => ({
         title: t.coreClass(index + 1, CORE_CLASS_TITLES[index] ?? ''),
         lessons: among(ids),
-        round: LIVE_ROUNDS[index],
+        round: OPENING_ROUNDS[index],
       })),
       ...UNIT_IDS.filter((unit) => unit !== 'core').map((unit) => ({
         title: UNIT_TITLES[unit],
@@ -62,7 +62,7 @@ export function sectionsOf<Lesson extends Listed>(
         title: t.week(week + 1),
         lessons: among(ids),
         homework: homework[week],
-        round: LIVE_ROUNDS[week],
+        round: OPENING_ROUNDS[week],
       })),
   };
   return sections[order]().filter((section) => section.lessons.length > 0);

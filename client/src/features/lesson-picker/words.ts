@@ -35,6 +35,10 @@ export const lessonsWords = {
       about: 'three rounds on one picture',
       concepts: ['Network partition', 'Quorum', 'Split brain'],
     },
+    'live-regions': {
+      about: 'for up to 100 students, in place of the next lesson',
+      concepts: ['Partial partition', 'Leader election', 'Split brain'],
+    },
     'live-reads': { about: 'students choose for every read', concepts: ['Stale read', 'Latency'] },
     'live-shop': {
       about: 'the class runs the shop that it designed',

@@ -11,6 +11,11 @@
   };
   let { onstart }: Props = $props();
 
+  /** The last task of Three regions is reached from the first two. */
+  const OFFERED = READY_SETUPS.flatMap(({ id, ...setup }) =>
+    id === 'regions-failover' ? [] : { id, ...setup },
+  );
+
   const id = $props.id();
   let isStarting = $state(false);
   let failure = $state<string | null>(null);
@@ -25,7 +30,7 @@
 </script>
 
 <ul class="v-stack">
-  {#each READY_SETUPS as setup (setup.id)}
+  {#each OFFERED as setup (setup.id)}
     <li>
       <button
         class="v-stack gap-1"

@@ -5,6 +5,7 @@ export const t = defineMessages({
   'round.quorum-loss': 'Losing the quorum',
   'round.split-brain': 'Split brain',
   'round.merge': 'Merging a conflict',
+  'round.regions': 'Three regions',
   'round.reads': 'Ask your own copy, or a majority?',
   'round.shop': 'The shop',
 });

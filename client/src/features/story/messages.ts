@@ -8,16 +8,19 @@ export const t = defineMessages({
     'Every painter was a node: one computer of a database, with its own copy of a picture. The first to paint a cell keeps it. In each round, the network between the nodes was cut, and then healed.',
 
   'title.attempt': '{title}, try {attempt}',
+  'title.task': '{title}, task {number}',
   'title.cluster': '{title}, cluster {cluster}',
   'title.picture': 'Painting on {system}',
   'title.freePlay': '{workload} on {system}',
   'title.unknown': 'Part {number} of the class',
   'title.comparison': 'Three systems compared',
+  'title.twoSystems': 'With and without a majority',
   'title.ending': 'What to remember',
   system: 'System: {system}',
   'system.split-brain': 'System: last write wins',
   'system.merge': 'System: vector clocks',
 
+  'system.regions-failover': 'System: failover without a majority',
   chapters: 'Chapters',
 
   'state.preparing': 'This part is being replayed. It will appear in a moment.',
@@ -93,6 +96,8 @@ export const t = defineMessages({
 
   'comparison.heading': 'Your last round, replayed on three systems',
   'comparison.classHeading': 'The last round, replayed on three systems',
+  'comparison.twoSystems': 'The last cut, on both systems',
+  plans: '{count, number} of the class’s {total, plural, one {# plan} other {# plans}} reached the goal.',
   'comparison.class': 'Overall: {cost}',
 
   'question.changed': 'Before the discussion, you chose “{answer}”.',

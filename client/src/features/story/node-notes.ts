@@ -28,8 +28,8 @@ export function whyNotes({ setup }: RoundChapter, { part, reasons, strokes = [] 
     const values = { reached, voters, needed, isCache: role === 'cache' };
     return ownNote(t.parts(reached >= needed ? 'why.quorum' : 'why.noQuorum', values));
   }
-  if (setup === null || strokes.length === 0) return [];
-  if (setup === 'quorum-loss') return ownNote(t.parts('why.leader'));
+  if (setup === null || setup === 'regions-failover' || strokes.length === 0) return [];
+  if (setup === 'quorum-loss' || setup === 'regions') return ownNote(t.parts('why.leader'));
   const hasRival = strokes.some(({ answer, rival }) => answer === 'yours' && rival !== null);
   return ownNote(t.parts(hasRival ? `why.${setup}` : 'why.noRival'));
 }

@@ -12,6 +12,7 @@ import { t } from './messages.ts';
 import { roleNotes, whyNotes } from './node-notes.ts';
 import { ANSWERS_DURING_CUT, answerDuringCut, isTorn, sidesOf, strokesOf } from './round-pictures.ts';
 import { plain, type Note, type Question, type Section, type StoryStep } from './step.ts';
+import { planSteps, taskNotes } from './task-steps.ts';
 
 /** A round: the painting during the cut, the result, how the prediction fared, and any merge or switching off. */
 export function roundSteps(
@@ -34,6 +35,7 @@ export function roundSteps(
       cutStep(chapter, round, own, prediction?.rule ?? []),
       ...(last === result ? [] : [result]),
       { ...last, notes: [...last.notes, ...takeawayNotes(round)], questions: others },
+      ...planSteps(chapter, own),
       ...mergeSteps(round, own, mergeVotes),
       ...dropOutSteps(chapter, own, []),
     ],
@@ -65,7 +67,7 @@ function cutStep(
     key: 'cut',
     entrance: 'cut',
     label:
-      chapter.setup === 'split-brain' || chapter.setup === 'merge'
+      chapter.setup === 'split-brain' || chapter.setup === 'merge' || chapter.setup === 'regions-failover'
         ? t(`system.${chapter.setup}`)
         : t('system', { system: shortTitle(chapter.system) }),
     heading:
@@ -77,6 +79,7 @@ function cutStep(
     figure: { kind: 'cut', round, own },
     map: isTorn(round) ? null : findingMapOf(round.finding),
     notes: [
+      ...taskNotes(chapter),
       ...(own === null ? [] : ownCutNotes(round, own, roleNotes(chapter, own))),
       ...ruleNotes(chapter, own, rule),
       ...(way === null ? [] : [plain(canvasText('oneWay', oneWay))]),

@@ -1,6 +1,8 @@
 import { sacrificeOf } from '../../../../shared/boards/canvas/comparison.ts';
+import { taskNumber } from '../../../../shared/boards/canvas/regions/setups.ts';
 import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/story/model.ts';
 import { shortTitle } from '../../text/format.ts';
+import { conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';
 import { roundTitle } from '../round/round-title.ts';
 import { boardSteps } from './board-chapters.ts';
@@ -65,12 +67,14 @@ function inOwnCluster(chapter: Chapter, part: OwnPart | null): Chapter {
 export function chapterTitle(chapter: Chapter): string {
   const system = shortTitle(chapter.system);
   if (chapter.kind === 'lesson') return chapter.title;
-  if (chapter.kind === 'comparison') return t('title.comparison');
+  if (chapter.kind === 'comparison')
+    return t(isOfRegions(chapter.comparison.runs) ? 'title.twoSystems' : 'title.comparison');
   if (chapter.kind === 'board') return chapter.setup === null ? system : roundTitle(chapter.setup);
   if (system === '') return t('title.unknown', { number: chapter.act });
   if (chapter.kind === 'free-play') return t('title.freePlay', { system, workload: chapter.workload });
-  const { setup, attempt, cluster } = chapter;
-  const round = setup === null ? t('title.picture', { system }) : roundTitle(setup);
+  const { setup, task, attempt, cluster } = chapter;
+  const name = setup === null ? t('title.picture', { system }) : roundTitle(setup);
+  const round = task === undefined ? name : t('title.task', { title: name, number: taskNumber(task.id) });
   const title = attempt === 1 ? round : t('title.attempt', { title: round, attempt });
   return cluster === null ? title : t('title.cluster', { title, cluster });
 }
@@ -100,13 +104,12 @@ function comparisonSteps(
   questions: readonly Question[],
 ): Pick<Section, 'steps' | 'outcome'> {
   const { comparison, choices } = chapter;
-  const conclusion = comparisonText(
-    comparison.runs.every((run) => sacrificeOf(run) !== null) ? 'theorem' : 'inconclusive',
-  );
+  const conclusion = conclusionOf(comparison.runs.map((run) => ({ ...run, sacrifice: sacrificeOf(run) })));
+  const heading = (own?.outcomes?.length ?? 0) > 0 ? 'comparison.heading' : 'comparison.classHeading';
   const step: StoryStep = {
     key: 'comparison',
     entrance: 'step',
-    heading: t((own?.outcomes?.length ?? 0) > 0 ? 'comparison.heading' : 'comparison.classHeading'),
+    heading: t(isOfRegions(comparison.runs) ? 'comparison.twoSystems' : heading),
     figure: { kind: 'comparison', chapter, own },
     notes: [{ kind: 'takeaway', text: conclusion }],
   };

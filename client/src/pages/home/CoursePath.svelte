@@ -1,6 +1,12 @@
 <script lang="ts">
   import Presentation from '@lucide/svelte/icons/presentation';
-  import { LIVE_ROUNDS, type LiveRound } from '../../../../shared/lessons/courses.ts';
+  import {
+    classNumberOf,
+    LIVE_ROUNDS,
+    OPENING_ROUNDS,
+    REGIONS_ROUND,
+    type LiveRound,
+  } from '../../../../shared/lessons/courses.ts';
   import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { courseHomeworkLink, homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
@@ -33,26 +39,31 @@
   }
 </script>
 
+{#snippet part(round: LiveRound, title: string, text: string)}
+  <b>{title}</b>
+  {#if !isStaticSite}
+    <Button size="s" aria-label={lessonsWords.action(title, t.startClass)} onclick={() => void start(round)}
+      >{t.startClass}</Button
+    >
+  {/if}
+  <Button size="s" aria-label={lessonsWords.action(title, t.playRound)} href={soloLink(round.id)}
+    >{t.playRound}</Button
+  >
+  <p class="text-s text-soft">{text}</p>
+{/snippet}
+
 <section class="card">
   <h2 class="h-stack text-l"><Presentation aria-hidden="true" /> {t.course}</h2>
   <ol>
-    {#each LIVE_ROUNDS as round, index (round.id)}
+    {#each OPENING_ROUNDS as round, index (round.id)}
       {@const title = CORE_CLASS_TITLES[index] ?? ''}
       <li>
         <span class="centered tint-accent text-accent" aria-hidden="true">{index + 1}</span>
         <div class="class">
-          <b>{title}</b>
-          {#if !isStaticSite}
-            <Button
-              size="s"
-              aria-label={lessonsWords.action(title, t.startClass)}
-              onclick={() => void start(round)}>{t.startClass}</Button
-            >
+          {@render part(round, title, t.classes[index] ?? '')}
+          {#if classNumberOf(REGIONS_ROUND) === index + 1}
+            {@render part(REGIONS_ROUND, LIVE_ROUND_TITLES[REGIONS_ROUND.id], t.regions)}
           {/if}
-          <Button size="s" aria-label={lessonsWords.action(title, t.playRound)} href={soloLink(round.id)}
-            >{t.playRound}</Button
-          >
-          <p class="text-s text-soft">{t.classes[index]}</p>
         </div>
       </li>
     {/each}
@@ -68,12 +79,12 @@
   <p class="text-s text-soft">{t.homeworkText}</p>
   <select aria-label={t.homeworkChoice} bind:value={homework}>
     <option value="">{t.wholeCourse}</option>
-    {#each LIVE_ROUNDS as { id }, index (id)}
-      <option value={id}>{t.missedClass(index + 1, LIVE_ROUND_TITLES[id])}</option>
+    {#each LIVE_ROUNDS as round (round.id)}
+      <option value={round.id}>{t.missedClass(classNumberOf(round), LIVE_ROUND_TITLES[round.id])}</option>
     {/each}
   </select>
   {#if homework === ''}
-    <HomeworkLink label={lessonsWords.share.course} link={courseHomeworkLink('core-live')} />
+    <HomeworkLink label={lessonsWords.share.course} link={courseHomeworkLink('core-rounds')} />
   {:else}
     <HomeworkLink label={lessonsWords.share.lesson} link={homeworkLink(homework)} />
   {/if}
@@ -135,6 +146,10 @@
   }
   .class p {
     flex-basis: 100%;
+  }
+
+  .class p:not(:last-child) {
+    margin-bottom: var(--space-2);
   }
   .buttons > :global(.button) {
     flex-grow: 1;

@@ -20,6 +20,7 @@ export const home = {
     'They read from their own copy or a majority, and build quorums.',
     'They design a shop, run it, and see what each choice costs.',
   ],
+  regions: 'Then they choose the cuts themselves, and crown two leaders.',
   startClass: 'Start',
   playRound: 'Play alone',
   choose: 'See the lessons',

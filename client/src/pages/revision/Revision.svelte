@@ -63,7 +63,7 @@
       </dl>
     </section>
     <nav aria-label={t.practise}>
-      <Button href={courseHomeworkLink('core-live')}>{t.course}</Button>
+      <Button href={courseHomeworkLink('core-rounds')}>{t.course}</Button>
       <Button href={pathOf({ name: 'interview', code: null })}>{t.interview}</Button>
     </nav>
     <p class="paper">{t.online(address)}</p>

@@ -1,5 +1,7 @@
+import { REGIONS_SETUPS } from '../../../../shared/boards/canvas/regions/setups.ts';
 import { CANVAS_SETUPS } from '../../../../shared/boards/canvas/setups.ts';
 import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
+import type { ClusterKind } from '../../../../shared/round/ready-form.ts';
 import { isSolo } from '../../ui/site.ts';
 import {
   closingScreens,
@@ -17,15 +19,14 @@ import { loadRunner } from './parts.ts';
 
 type Load = () => Promise<unknown>;
 
-const roundSystems = CANVAS_SETUPS.map(
-  (setup): Load =>
-    () =>
-      loadRunner(ENGINE_NUMBER, { ...setup, knobs: {}, nodes: [] }),
-);
+function systemLoad({ system, workload }: ClusterKind): Load {
+  return () => loadRunner(ENGINE_NUMBER, { system, workload, knobs: {}, nodes: [] });
+}
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
 const LOADS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
-  canvas: [loadLabels, ...roundSystems, closingScreens, myClass],
+  canvas: [loadLabels, ...CANVAS_SETUPS.map(systemLoad), closingScreens, myClass],
+  regions: [loadLabels, ...REGIONS_SETUPS.map(systemLoad), closingScreens, myClass],
   challenge: [myClass],
   plain: [loadLabels, decisionScreen, plainResult, proposalForm, myClass],
   lesson: [loadLabels, wallFigure, decisionScreen, exerciseCard, myClass],

@@ -68,6 +68,7 @@ export const t = defineMessages({
   'reason.other-act': 'The class has moved on to another round.',
   'reason.not-revealed': 'Reveal the result first.',
   'reason.not-painting': 'Painting is closed for that picture. Wait for the next round.',
+  'reason.not-planning': 'Planning is closed. Wait for the next task.',
   'reason.cluster-starting': 'The cluster is still starting. Try again in a moment.',
   'reason.no-strokes-left': 'You have used all your strokes. Wait for the next round.',
   'reason.no-reads-left': 'You have used all your reads.',

@@ -14,7 +14,7 @@ type PhasedRound = { readonly phase: Phase; readonly hadCrash?: boolean | undefi
 export interface RoundRules<R extends PhasedRound> {
   /** The act's round, or the one with which it opens. */
   read(act: Act): R;
-  write(round: R, before: R): Partial<Act>;
+  write(round: R, before: R, act: Act): Partial<Act>;
   /** Goes to a phase before the reveal, usually in a new round. */
   begin(round: R, phase: R['phase']): R;
   /** Whether a cut calls `begin`. Otherwise the table of phases decides. */
@@ -70,7 +70,7 @@ export class Rounds<R extends PhasedRound> {
     await this.#history.changeCurrent((act) => {
       const before = act.clusters.includes(id) ? this.#rules.read(act) : null;
       const next = before === null ? OTHER_ACT : transition(before);
-      if (!('ok' in next)) return this.#rules.write(next, before ?? next);
+      if (!('ok' in next)) return this.#rules.write(next, before ?? next, act);
       result = next;
       return {};
     });

@@ -1,4 +1,6 @@
 import { closingVotesOf } from '../../../../shared/boards/canvas/votes.ts';
+import { findRegionsSetup } from '../../../../shared/boards/canvas/regions/setups.ts';
+import { recordOf } from '../../../../shared/boards/canvas/regions/task-records.ts';
 import { isPictureHidden, LOBBY } from '../../../../shared/boards/canvas/round.ts';
 import type {
   Chapter,
@@ -61,9 +63,9 @@ function actChapters(sources: StorySources, number: number, hasQuestions: boolea
   }
   if (act.canvas !== undefined) {
     const rounds = runs.flatMap((run) => clusterRounds(sources, act, run, runs.length > 1));
-    const chapters = [...rounds, ...comparisonChapter(sources, number, first)];
+    const chapters = [...withTasks(rounds, act), ...comparisonChapter(sources, number, first)];
     // A prediction or a poll may be all that has happened.
-    return chapters.length === 0 && hasQuestions ? [unplayedRound(first, false)] : chapters;
+    return chapters.length === 0 && hasQuestions ? withTasks([unplayedRound(first, false)], act) : chapters;
   }
   return runs.flatMap((run) => {
     const result = act.results?.find(({ recording }) => recording === run.recording);
@@ -89,6 +91,19 @@ function clusterRounds(
   if (record === undefined || run.state === 'gone') return chapters;
   const { cluster: _, ...dropOut } = record;
   return [...chapters.slice(0, -1), { ...(chapters.at(-1) ?? unplayedRound(run, hasNeighbours)), dropOut }];
+}
+
+/** In Three regions, each round is an attempt at a task, or a free one. */
+function withTasks(chapters: readonly RoundChapter[], act: Act): RoundChapter[] {
+  const setup = findRegionsSetup(act.setup);
+  if (setup === null) return [...chapters];
+  const records = chapters.map(({ round }) => recordOf(act.tasks, round?.picture.number ?? -1));
+  return chapters.map((chapter, index) => {
+    const record = records[index];
+    const attempt = records.slice(0, index + 1).filter((earlier) => earlier?.id === record?.id).length;
+    const task = record && { id: record.id, counts: record.counts, outcomes: record.outcomes };
+    return { ...chapter, setup: setup.id, attempt, ...(task && { task }) };
+  });
 }
 
 function lessonChapter(

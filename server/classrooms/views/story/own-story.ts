@@ -1,3 +1,5 @@
+import { lookUp } from '../../../../shared/base/table.ts';
+import { recordOf } from '../../../../shared/boards/canvas/regions/task-records.ts';
 import type { Round } from '../../../../shared/boards/stored-round.ts';
 import { groupBy } from '../../../../shared/checker/history.ts';
 import { locationOf } from '../../../../shared/classroom/recording-id.ts';
@@ -106,7 +108,14 @@ export class OwnStories {
     if (chapter.kind === 'comparison') return this.#indexComparison(chapter);
     const round =
       chapter.kind === 'round' ? this.#roundOf(chapter, chapter.round?.picture.number) : undefined;
-    return round === undefined ? () => ({}) : indexRound(round);
+    if (round === undefined) return () => ({});
+    const partOf = indexRound(round);
+    const { tasks } = this.#sources.stored.history.all[chapter.act - 1] ?? {};
+    const { plans = {} } = recordOf(tasks, round.record.picture.number) ?? {};
+    return (person, node) => {
+      const plan = lookUp(plans, person);
+      return { ...partOf(person, node), ...(plan !== undefined && { plan }) };
+    };
   }
 
   #indexComparison(chapter: ComparisonChapter): StrokeIndex {

@@ -1,10 +1,9 @@
 <script lang="ts">
   import { sacrificeOf } from '../../../../../shared/boards/canvas/comparison.ts';
-  import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
   import type { ComparisonChapter, OwnPart } from '../../../../../shared/story/model.ts';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
-  import { largestCost, policyName } from '../../boards/canvas/comparison/comparison-text.ts';
+  import { largestCost, policyName, roundOfRun } from '../../boards/canvas/comparison/comparison-text.ts';
   import { t as comparisonText } from '../../boards/canvas/comparison/messages.ts';
   import { runMarks } from '../../boards/canvas/comparison/run-marks.ts';
   import { outcomeLines } from '../../boards/canvas/own-result/result-text.ts';
@@ -25,7 +24,7 @@
 <ul class={{ isWide }}>
   {#each runs as run, place (run.system)}
     {@const name = policyName(run.system) ?? run.system}
-    {@const setup = canvasSetupOf({ system: run.system, workload: 'canvas' })}
+    {@const setup = roundOfRun(runs, place)}
     {@const cost = largestCost(run).text}
     {@const strokes = (own?.outcomes ?? []).map(({ cell, group, outcomes }) => ({
       cell,

@@ -6,14 +6,14 @@
   import RoundStage from '../../boards/canvas/RoundStage.svelte';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import ClusterViews from '../clusters/ClusterViews.svelte';
-  import type { WallModeProps } from '../modes/mode.ts';
+  import type { PhaseProps } from './phase-props.ts';
   import { PHASE_SCREENS } from './phases.ts';
   import PredictionScreen from './prediction/PredictionScreen.svelte';
   import RoundScreen from './RoundScreen.svelte';
   import { playClusterSounds } from '../round/sound/cluster-sounds.svelte.ts';
 
   /** The wall while the class paints: the prediction, or else the screen of the round's phase. */
-  const { wall, join }: WallModeProps = $props();
+  const { wall, join, taskHeadline = null }: Omit<PhaseProps, 'canvas'> = $props();
 
   const { canvas, question } = $derived(wall.classroom);
 
@@ -38,7 +38,7 @@
         <!-- A cut during the comparison, or looking back in any phase, brings the picture back. -->
         {@const Screen =
           canvas.phase === 'compare' || wall.live.pastView !== null ? RoundScreen : PhaseScreen}
-        <Screen {wall} {canvas} {join} />
+        <Screen {wall} {canvas} {join} {taskHeadline} />
       {/snippet}
       {#snippet picture(live)}<RoundStage {live} round={canvas} beside="totals" />{/snippet}
     </ClusterViews>

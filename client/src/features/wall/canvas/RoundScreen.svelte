@@ -2,10 +2,12 @@
   import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
   import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
   import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { findingMapOf } from '../../../diagrams/map/map-view.ts';
   import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';
   import { clickerMoveOf } from '../../slides/clicker.ts';
   import { t as common } from '../../../text/messages.ts';
+  import CutResult from './CutResult.svelte';
   import { t } from './messages.ts';
   import type { PhaseProps } from './phase-props.ts';
   import PictureScreen from './PictureScreen.svelte';
@@ -15,7 +17,7 @@
   import StrokeClocks from './vector-clocks/StrokeClocks.svelte';
 
   /** A round from the warm-up to the reveal. A click or a key skips the reveal's motion. */
-  const { wall, canvas, join }: PhaseProps = $props();
+  const { wall, canvas, join, taskHeadline = null }: PhaseProps = $props();
 
   const fact = $derived.by((): CanvasHeadline => {
     const { simulation, situation } = wall.live;
@@ -34,7 +36,7 @@
     // A wall that is still replaying the partition would state a verdict that no longer holds.
     if (wall.live.catchingUp && isRevealed(canvas.phase))
       return { text: common('loading'), tone: 'info', detail: '' };
-    if (counted === null) return headlineText(fact);
+    if (counted === null) return taskHeadline ?? headlineText(fact);
     if (counted === 0) return { text: t('suspense'), tone: 'info', detail: '' };
     const { text, tone } = headlineText(
       fact.kind === 'disputed'
@@ -53,6 +55,13 @@
       ? question
       : null;
   });
+  /** Three or more groups stand around the revealed picture, which leaves no room for their links. */
+  const cutMap = $derived.by(() => {
+    const map =
+      'finding' in fact && prediction === null && !isLookingBack ? findingMapOf(fact.finding) : null;
+    return map !== null && map.groups.length > 2 ? map : null;
+  });
+
   const showsClocks = $derived.by(() => {
     const { simulation } = wall.live;
     if (simulation === null || canvas.phase !== 'paint' || isLookingBack) return false;
@@ -80,13 +89,17 @@
 {#snippet aside()}
   {#if showsClocks}<StrokeClocks live={wall.live} picture={canvas.picture} />{/if}
   {#if prediction !== null}<PredictionResult question={prediction} {isAnswerShown} />{/if}
+  {#if cutMap !== null}<CutResult map={cutMap} />{/if}
 {/snippet}
 
-<PictureScreen
-  {wall}
-  {canvas}
-  {join}
-  {headline}
-  {counted}
-  aside={showsClocks || prediction !== null ? aside : undefined}
-/>
+<!-- The reasons of several groups take two lines. -->
+<div style:display="contents" style:--detail-height={cutMap === null ? null : '2.2em'}>
+  <PictureScreen
+    {wall}
+    {canvas}
+    {join}
+    {headline}
+    {counted}
+    aside={showsClocks || prediction !== null || cutMap !== null ? aside : undefined}
+  />
+</div>

@@ -2,6 +2,7 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 export const t = defineMessages({
   suspense: 'What became of your strokes?',
+  duringCut: 'During the cut',
   save: 'Save your story now: tap “{button}” on your phone.',
   predict: 'Predict what will happen.',
   vote: 'Vote on your phone.',

@@ -23,7 +23,7 @@
   const system = $derived.by(() => {
     const { simulation } = wall.live;
     if (simulation === null) return '';
-    const setup = wall.classroom.round?.setup ?? canvasSetupOf(simulation.header)?.id ?? null;
+    const setup = wall.classroom.setup ?? canvasSetupOf(simulation.header)?.id ?? null;
     const name = setup === null ? simulation.plan.system.title : roundTitle(setup);
     return wall.place === null
       ? name

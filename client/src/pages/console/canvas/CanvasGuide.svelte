@@ -1,11 +1,11 @@
 <script lang="ts">
   import { takesRequests } from '../../../../../shared/round/phases.ts';
   import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
-  import { liveClassLink } from '../../../features/lesson-picker/links.ts';
+  import { liveClassLink, soloLink } from '../../../features/lesson-picker/links.ts';
   import Button from '../../../ui/Button.svelte';
   import { isSolo } from '../../../ui/site.ts';
   import LobbyHint from '../connection-help/LobbyHint.svelte';
-  import type { GuideProps } from '../modes/mode.ts';
+  import type { ConsoleMode, GuideProps } from '../modes/mode.ts';
   import RoundGuide from '../round/RoundGuide.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import { t } from './messages.ts';
@@ -14,11 +14,17 @@
   import { shapeNoteOf } from './shape-note.ts';
 
   /** Beside the canvas: what to say before the next press, and the prediction. */
-  const { clusterConsole, joinUrl }: GuideProps = $props();
+  type Props = GuideProps & {
+    readonly stepOf?: ConsoleMode['stepOf'];
+    /** How far the class is, in a step that the canvas does not have. */
+    readonly progress?: string | null;
+  };
+
+  const { clusterConsole, joinUrl, stepOf = roundStepOf, progress = null }: Props = $props();
 
   const { classroom, live } = $derived(clusterConsole);
   const { poll, canvas } = $derived(classroom);
-  const step = $derived(roundStepOf(clusterConsole));
+  const step = $derived(stepOf(clusterConsole));
   const students = $derived(
     classroom.summary?.clusters.find(({ id }) => id === clusterConsole.recording)?.students ?? 0,
   );
@@ -37,7 +43,11 @@
   {#if classroom.summary?.students === 0 && !isSolo}
     <SideSection title={t('alone.title')}>
       <p class="text-s">{t('alone.text')}</p>
-      <Button size="s" href={liveClassLink()}>{t('alone.play')}</Button>
+      <Button
+        size="s"
+        href={classroom.currentPart === null ? liveClassLink() : soloLink(classroom.currentPart)}
+        >{t('alone.play')}</Button
+      >
     </SideSection>
   {/if}
 {/snippet}
@@ -46,7 +56,9 @@
   {@const { phase } = canvas}
   <RoundGuide {clusterConsole} {step} note={shapeNote} isSteady={phase === 'drop-out'}>
     {#snippet status()}
-      {#if vote?.answered}
+      {#if progress !== null}
+        <p role="status"><b class="tabular">{progress}</b></p>
+      {:else if vote?.answered}
         <p role="status"><b class="tabular">{t('answered', vote.answered)}</b></p>
       {:else if takesRequests(phase) && phase !== 'drop-out' && students > 0}
         <p><b class="tabular">{t('painted', { painters, students: Math.max(painters, students) })}</b></p>

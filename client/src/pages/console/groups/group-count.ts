@@ -1,4 +1,5 @@
 import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
+import { isNamedSetup } from '../../../../../shared/boards/setups.ts';
 import { GROUP_COUNTS, groupCountOf } from '../../../../../shared/round/groups.ts';
 import { membersOf } from '../../../../../shared/sim/members.ts';
 import { t } from '../acts/messages.ts';
@@ -13,12 +14,17 @@ export function groupsMove({ classroom, groups }: ClusterConsole): Move {
   };
 }
 
-/** Starts a ready set-up. The canvas keeps the number of groups, unless a lesson or the system's Regions decided it. */
+/** Starts a ready set-up. The canvas keeps the number of groups, unless a lesson, a set-up or the system decided it. */
 export function startInSameGroups(
   { classroom, live: { simulation } }: ClusterConsole,
   setup: Pick<ReadySetup, 'id' | 'board'>,
 ): Promise<boolean> {
-  if (simulation === null || classroom.lesson !== null || setup.board !== undefined)
+  if (
+    simulation === null ||
+    classroom.lesson !== null ||
+    classroom.roundMode === 'regions' ||
+    isNamedSetup(setup)
+  )
     return classroom.startSetup(setup);
   const { world, header, plan } = simulation;
   const sites = plan.system.sites?.(membersOf(header), plan.knobs).length;

@@ -5,16 +5,17 @@ import { page as lessonPage } from './lesson.ts';
 import type { ConsoleMode, ConsolePage } from './mode.ts';
 
 /** One module for each board. A lesson's cluster is steered on the plain one. */
-const MODES = new LazyTable<BoardId, ConsoleMode>({
+const MODES = new LazyTable<BoardId | 'regions', ConsoleMode>({
   reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
+  regions: async () => (await import('./regions.ts')).mode,
   plain: async () => (await import('./plain.ts')).mode,
   shop: async () => (await import('./shop.ts')).mode,
 });
 
 /** Null while it loads. Reactive. */
 export function modeOf({ classroom }: ClusterConsole): ConsoleMode | 'failed' | null {
-  return MODES.get(classroom.board);
+  return MODES.get(classroom.roundMode);
 }
 
 /** Its editor is large, and few classes need it. */

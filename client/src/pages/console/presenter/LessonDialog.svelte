@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { LiveRound } from '../../../../../shared/lessons/courses.ts';
   import { isRevealed } from '../../../../../shared/round/phases.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
@@ -14,9 +15,10 @@
 
   const { course } = $derived(classroom);
   const isOpen = $derived(classroom.overlay === 'lessons');
-  /** The large button may offer the next part after a lesson's last slide, and after a round's reveal. */
+  /** The large button may offer the next part after a lesson's last slide, after a round's reveal, and after its tasks. */
   const isAtEnd = $derived(
     classroom.notes?.next.does === 'end' ||
+      classroom.canvas?.regions?.nextTask === null ||
       (classroom.setup !== null && isRevealed(classroom.phase ?? 'lobby')),
   );
   const isOnline = $derived(classroom.connection.status.kind === 'online');
@@ -24,7 +26,11 @@
   // Opening the dialog or reconnecting repeats a request that has failed.
   $effect(() => {
     if (!isOpen && !isAtEnd) course.forgetNext();
-    else if (isOnline) void course.refresh(classroom.currentPart);
+    else if (isOnline)
+      void course.refresh(
+        classroom.currentPart,
+        untrack(() => classroom.summary?.students ?? 0),
+      );
   });
 
   async function start(lesson: string | object): Promise<void> {

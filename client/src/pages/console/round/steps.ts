@@ -1,5 +1,9 @@
 import { findSetup } from '../../../../../shared/boards/setups.ts';
-import { STUDENT_NODES_MAX, studentNodesOf } from '../../../../../shared/round/class-size.ts';
+import {
+  FULL_MEMBERS_MAX,
+  STUDENT_NODES_MAX,
+  studentNodesOf,
+} from '../../../../../shared/round/class-size.ts';
 import { CONTROL, controlsOf } from '../controls/controls.ts';
 import { startInSameGroups } from '../groups/group-count.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
@@ -79,7 +83,8 @@ export function growCluster(clusterConsole: ClusterConsole): (() => unknown) | n
   const nodes = studentNodesOf(live.simulation.header).length;
   // Somebody may have left a node to a bot, while others still share one.
   const isUneven = summary.students <= nodes && summary.sharing.length > 0;
-  return isUneven || Math.min(summary.students, STUDENT_NODES_MAX) > nodes
+  const nodesMax = classroom.roundMode === 'regions' ? FULL_MEMBERS_MAX : STUDENT_NODES_MAX;
+  return isUneven || Math.min(summary.students, nodesMax) > nodes
     ? () => startInSameGroups(clusterConsole, setup)
     : null;
 }

@@ -25,7 +25,7 @@
   const { code, lesson, isPresenting } = $derived(classroom);
   const hasTimeLimits = $derived(lesson !== null || classroom.deciding !== null);
   const canRegroup = $derived(
-    (classroom.board === 'canvas' || classroom.board === 'plain') && classroom.challengePlot === null,
+    (classroom.roundMode === 'canvas' || classroom.board === 'plain') && classroom.challengePlot === null,
   );
 
   function leave(move: 'restart' | 'free-play'): void {

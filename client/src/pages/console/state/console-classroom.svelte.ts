@@ -1,5 +1,5 @@
 import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
-import { LIVE_ROUNDS, roundBefore } from '../../../../../shared/lessons/courses.ts';
+import { liveRoundOf, roundBefore } from '../../../../../shared/lessons/courses.ts';
 import type { GroupCount } from '../../../../../shared/round/groups.ts';
 import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
@@ -55,9 +55,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly foreground: Foreground = $derived(foregroundOf(this.activities, { role: 'instructor' }));
   /** The ID of the lesson or live round on the wall. */
   readonly currentPart: string | null = $derived(
-    this.slide?.lesson.id ??
-      (this.canvas ? LIVE_ROUNDS[0] : LIVE_ROUNDS.find(({ setup }) => setup === this.setup))?.id ??
-      null,
+    this.slide?.lesson.id ?? liveRoundOf(this.setup, this.canvas !== null)?.id ?? null,
   );
   /** What the large button on screen does outside a lesson. */
   #largeButton: (() => void) | null = null;

@@ -1,6 +1,6 @@
 import {
+  classNumberOf,
   findLiveRound,
-  LIVE_ROUNDS,
   nextCorePart,
   roundBefore,
   type LiveRound,
@@ -9,19 +9,22 @@ import { roundName } from '../../../features/round/round-title.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { fetchGiven, giveLesson } from '../../../net/lessons.ts';
 import { HttpError } from '../../../net/reply.ts';
+import { t as guideText } from '../guidance/messages.ts';
 import { t } from '../presenter/messages.ts';
 import { ControlStatuses } from './control-statuses.svelte.ts';
 
 /** The control whose status says why the next lesson did not start. */
 export const NEXT_LESSON = 'next-lesson';
 
-/** A lesson, or the round that opens the next class. */
+/** A lesson, or a live round. */
 export type CoursePart = { readonly id: string; readonly title: string } | LiveRound;
 
 export function startLabel(part: CoursePart): string {
-  return 'setup' in part
-    ? t('nextClass', { number: LIVE_ROUNDS.indexOf(part) + 1, title: roundName(part.setup) })
-    : t('nextLesson', { title: part.title });
+  if (!('setup' in part)) return t('nextLesson', { title: part.title });
+  const title = roundName(part.setup);
+  return 'replaces' in part
+    ? guideText('nextSetup', { title })
+    : t('nextClass', { number: classNumberOf(part), title });
 }
 
 /** Which lessons and rounds the class has had, and which comes next in the core course. It also starts lessons. */
@@ -41,7 +44,7 @@ export class CourseProgress extends ControlStatuses {
   }
 
   /** `current`: the lesson or round on the wall, if any. After a failure nothing is suggested, and the teacher chooses. */
-  async refresh(current: string | null): Promise<void> {
+  async refresh(current: string | null, students: number): Promise<void> {
     const refresh = ++this.#refreshes;
     try {
       const [given, { english }] = await Promise.all([
@@ -49,7 +52,7 @@ export class CourseProgress extends ControlStatuses {
         import('../../../../../shared/lessons/english/index.ts'),
       ]);
       if (refresh !== this.#refreshes) return;
-      const id = nextCorePart(current === null ? given : [...given, current]);
+      const id = nextCorePart(current === null ? given : [...given, current], students);
       this.given = given;
       this.next = id === null ? null : (findLiveRound(id) ?? { id, title: english[id]?.title ?? id });
     } catch {

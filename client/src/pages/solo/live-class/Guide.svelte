@@ -43,7 +43,13 @@
   </p>
   <div class="buttons">
     {@render children()}
-    <div class="main v-stack gap-1" use:guardTaps={isReady ? driver.prompt : undefined}>
+    <div
+      class="main v-stack gap-1"
+      use:guardTaps={isReady ? `${driver.prompt} ${step?.further?.label}` : undefined}
+    >
+      {#if step?.further !== undefined}
+        <Button size="s" wide onclick={() => void driver.advance()}>{step.further.label}</Button>
+      {/if}
       {#if step?.next !== 'finished' || round === null}
         <Button
           tone={action === null ? 'plain' : 'primary'}

@@ -17,6 +17,8 @@ export type GuideAction = { readonly label: string; readonly perform: () => Prom
 export type GuideStep = {
   readonly prompt: readonly MessagePart[];
   readonly next: GuideAction | 'player' | 'nodes' | 'finished';
+  /** After the round has finished: what the player can still do in it. */
+  readonly further?: GuideAction;
 };
 
 export type GuideContext = {

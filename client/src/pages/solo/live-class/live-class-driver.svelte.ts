@@ -38,7 +38,7 @@ export class LiveClassDriver {
     // The simulation changes in place.
     void [now, entries];
     if (simulation === null || situation === null || catchingUp) return null;
-    const guide = GUIDES[`./boards/${cluster.classroom.board}/guide.ts`];
+    const guide = GUIDES[`./boards/${cluster.classroom.roundMode}/guide.ts`];
     return guide?.({ cluster, simulation, situation, node }) ?? null;
   });
 
@@ -55,7 +55,7 @@ export class LiveClassDriver {
 
   /** Does the current step's action, once however often it is called. */
   async advance(): Promise<void> {
-    const action = this.step?.next;
+    const action = this.step?.further ?? this.step?.next;
     if (this.#isBusy || typeof action !== 'object') return;
     this.#isBusy = true;
     this.hasFailed = !(await action.perform());

@@ -7,13 +7,21 @@
   import LeadershipNotice from './node/LeadershipNotice.svelte';
   import { memoryOf } from './node/round-memory.ts';
   import { screenOf } from './phase-screens.ts';
+  import type { PhaseScreen } from './screen.ts';
   import VoteScreen from './VoteScreen.svelte';
 
   /** The shared canvas on a phone. It draws its own node's copy, and learns the rest only at the reveal. */
-  const { student, nodeView, onnode }: ScreenProps = $props();
+  type Props = ScreenProps & {
+    /** In Three regions, it takes the place of the phase's screen. */
+    readonly taskScreen?: PhaseScreen | null;
+  };
+
+  const { student, nodeView, onnode, taskScreen = null }: Props = $props();
 
   const { view } = $derived(student.painting);
-  const Screen = $derived(screenOf(student.pastView.shown === null ? (view?.phase ?? 'lobby') : 'paint'));
+  const Screen = $derived(
+    student.pastView.shown === null ? (taskScreen ?? screenOf(view?.phase ?? 'lobby')) : screenOf('paint'),
+  );
 
   // The node's memory starts now, even if the first screen is a vote.
   untrack(() => memoryOf(student, nodeView));

@@ -27,8 +27,11 @@
   type Props = PhaseScreenProps & {
     /** A further control in the footer. */
     readonly control?: Snippet;
+    /** While there is nothing to paint, these replace the heading and lie over the picture. */
+    readonly idleHeading?: string | undefined;
+    readonly cover?: Snippet | undefined;
   };
-  const { student, nodeView, view, cells, inside, control }: Props = $props();
+  const { student, nodeView, view, cells, inside, control, idleHeading, cover }: Props = $props();
 
   const WARNING_MS = 3000;
 
@@ -74,6 +77,7 @@
   ]);
 
   const heading = $derived.by(() => {
+    if (viewport === null && idleHeading !== undefined && !isStopped) return idleHeading;
     if (role === 'down' && phase === 'drop-out') return t('heading.off');
     if (phase === 'drop-out') return role === 'follower' ? t('heading.dropOut') : t(`heading.${role}`);
     if (isEarly && !isStopped) return t('heading.ready');
@@ -145,6 +149,8 @@
         onpress={(cell) => void paint(cell)}
         ondrag={() => (warning = { text: t('hint.drag') })}
       />
+    {:else}
+      {@render cover?.()}
     {/if}
   {/snippet}
   <StrokePanel {student} {nodeView} {view} {cells} {strokes} note={shownWarning?.detail ?? ''}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import { byStatus, coloursOf, statusOf } from '../../../diagrams/canvas/marks.ts';
@@ -13,7 +13,8 @@
   import type { PhaseScreenProps } from './screen.ts';
 
   /** What became of this student's strokes, why, and how their prediction fared. */
-  const { student, view, cells, inside }: PhaseScreenProps = $props();
+  const { student, view, cells, inside, children }: PhaseScreenProps & { readonly children?: Snippet } =
+    $props();
 
   const results = $derived(view.results ?? []);
   const group = $derived(student.group ?? '');
@@ -49,6 +50,7 @@
     {#each legend as { status, strokes } (status)}
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
+    {@render children?.()}
     <Why reasons={view.reasons} />
     {#if question?.prediction !== undefined && question.is === 'graded'}
       <PredictionResult {question} />

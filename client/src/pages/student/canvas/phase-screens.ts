@@ -1,21 +1,18 @@
-import type { Component } from 'svelte';
 import type { CanvasPhase } from '../../../../../shared/boards/canvas/round.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { closingScreens } from '../node/cards.ts';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import PaintScreen from './PaintScreen.svelte';
 import ResultScreen from './ResultScreen.svelte';
-import type { PhaseScreenProps } from './screen.ts';
+import type { PhaseScreen } from './screen.ts';
 
-type Screen = Component<PhaseScreenProps>;
-
-const CLOSING_SCREENS = new LazyTable<'merge' | 'comparison', Screen>({
+const CLOSING_SCREENS = new LazyTable<'merge' | 'comparison', PhaseScreen>({
   merge: async () => (await closingScreens()).MergeScreen,
   comparison: async () => (await closingScreens()).ComparisonScreen,
 });
 
 /** Phases that share a screen keep it mounted. */
-const PHASE_SCREENS: Readonly<Record<CanvasPhase, Screen | 'merge' | 'comparison'>> = {
+const PHASE_SCREENS: Readonly<Record<CanvasPhase, PhaseScreen | 'merge' | 'comparison'>> = {
   lobby: PaintScreen,
   'warm-up': PaintScreen,
   'drop-out': DropOutScreen,
@@ -29,7 +26,7 @@ const PHASE_SCREENS: Readonly<Record<CanvasPhase, Screen | 'merge' | 'comparison
 };
 
 /** The round's result stays until a later screen has loaded. Reactive. */
-export function screenOf(phase: CanvasPhase): Screen | 'failed' {
+export function screenOf(phase: CanvasPhase): PhaseScreen | 'failed' {
   const screen = PHASE_SCREENS[phase];
   return typeof screen === 'string' ? (CLOSING_SCREENS.get(screen) ?? ResultScreen) : screen;
 }

@@ -1,4 +1,4 @@
-import type { Snippet } from 'svelte';
+import type { Component, Snippet } from 'svelte';
 import type { Cells } from '../../../../../shared/boards/canvas/picture.ts';
 import type { PaintingView } from '../../../../../shared/wire/painting.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';
@@ -14,3 +14,5 @@ export type PhaseScreenProps = {
   /** The button that opens "Inside your node". */
   readonly inside: Snippet;
 };
+
+export type PhaseScreen = Component<PhaseScreenProps>;

@@ -1,17 +1,17 @@
 import type { BoardId } from '../../../../../shared/boards/boards.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
-import { withTranslation } from '../../../net/with-translation.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
 import type { PhoneMode } from './mode.ts';
 
-export type ModeName = BoardId | 'challenge' | 'lesson';
+export type ModeName = BoardId | 'regions' | 'challenge' | 'lesson';
 
 /** One module for each board and each other activity. A phone fetches only those that its class plays. */
 export const MODES = new LazyTable<ModeName, PhoneMode>({
-  reads: async () => (await withTranslation('reads', () => import('./reads.ts'))).mode,
-  canvas: async () => (await withTranslation('canvas', () => import('./canvas.ts'))).mode,
-  plain: async () => (await withTranslation('plain', () => import('./plain.ts'))).mode,
-  shop: async () => (await withTranslation('shop', () => import('./shop.ts'))).mode,
+  reads: async () => (await import('./reads.ts')).mode,
+  canvas: async () => (await import('./canvas.ts')).mode,
+  regions: async () => (await import('./regions.ts')).mode,
+  plain: async () => (await import('./plain.ts')).mode,
+  shop: async () => (await import('./shop.ts')).mode,
   challenge: async () => (await import('./challenge.ts')).mode,
   lesson: async () => (await import('./lesson.ts')).mode,
 });
@@ -19,7 +19,8 @@ export const MODES = new LazyTable<ModeName, PhoneMode>({
 export function modeNameOf({ foreground, lesson, painting, round }: StudentState): ModeName {
   if (foreground === 'challenge') return 'challenge';
   if (lesson.activity !== null) return 'lesson';
-  return painting.view === null ? (round.view?.board ?? 'plain') : 'canvas';
+  if (painting.view === null) return round.view?.board ?? 'plain';
+  return painting.view.regions === undefined ? 'canvas' : 'regions';
 }
 
 /** Null while it loads. Reactive. */

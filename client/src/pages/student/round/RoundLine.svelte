@@ -14,9 +14,13 @@
 
   const { system, workload } = $derived(nodeView);
   const setup = $derived(
-    student.round.view?.setup ?? canvasSetupOf({ system: system.id, workload: workload.id })?.id ?? null,
+    student.round.view?.setup ??
+      student.painting.view?.regions?.setup ??
+      canvasSetupOf({ system: system.id, workload: workload.id })?.id ??
+      null,
   );
   const isFreePlay = $derived(view.phase === 'warm-up' && setup === null && student.painting.view === null);
+  const isPlanning = $derived(view.phase === 'predict' && student.painting.view?.regions !== undefined);
   const notice = $derived.by(() => {
     const { held = false, pacePerMille = 1000 } = student.seat.summary ?? {};
     const past = student.pastView.shown;
@@ -36,7 +40,9 @@
     {:else}
       <p class="truncate">{roundTitle(setup)}</p>
     {/if}
-    <p class={['phase truncate', view.phase]}>{isFreePlay ? t('freePlay') : t(`phase.${view.phase}`)}</p>
+    <p class={['phase truncate', view.phase]}>
+      {isFreePlay ? t('freePlay') : t(`phase.${isPlanning ? 'plan' : view.phase}`)}
+    </p>
   {/if}
 </div>
 

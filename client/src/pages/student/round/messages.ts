@@ -7,6 +7,7 @@ export const t = defineMessages({
   'phase.warm-up': 'Warm-up',
   'phase.drop-out': 'Switching off',
   'phase.predict': 'Predict',
+  'phase.plan': 'Plan',
   'phase.paint': 'Network cut',
   'phase.catch-up': 'Network healed',
   'phase.reveal': 'Result',

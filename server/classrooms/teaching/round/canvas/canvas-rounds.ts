@@ -1,5 +1,7 @@
 import { assess } from '../../../../../shared/analysis/situation.ts';
 import { allowsDropOut } from '../../../../../shared/boards/canvas/drop-out.ts';
+import { findRegionsSetup } from '../../../../../shared/boards/canvas/regions/setups.ts';
+import { nextTaskOf } from '../../../../../shared/boards/canvas/regions/task-records.ts';
 import { catchUpOf } from '../../../../../shared/boards/canvas/results.ts';
 import {
   isMerging,
@@ -11,6 +13,7 @@ import {
 import { sizingFor } from '../../../../../shared/boards/canvas/sizing.ts';
 import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
 import { FULL_MEMBERS_MAX } from '../../../../../shared/round/class-size.ts';
+import { isRevealed } from '../../../../../shared/round/phases.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import { canvasQuestion } from '../../../../../shared/teaching/guidance/canvas-question.ts';
 import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
@@ -22,8 +25,10 @@ import { paintingGroups } from '../../../seating/painting-groups.ts';
 import type { StoredClassroom } from '../../../state/stored-classroom.ts';
 import type { GuideQuestions } from '../../guide-questions.ts';
 import type { Polls } from '../../polls.ts';
+import { NOT_REVEALED } from '../refusals.ts';
 import { Rounds } from '../rounds.ts';
-import { NOTHING_TO_MERGE, NO_MAJORITY_VOTE, OTHER_PICTURE } from './refusals.ts';
+import { NOTHING_TO_MERGE, NO_MAJORITY_VOTE, NO_TASK, OTHER_PICTURE } from './refusals.ts';
+import { storedWithTasks, withTask } from './regions/task-rules.ts';
 
 export interface CanvasRoundDeps {
   readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
@@ -49,7 +54,8 @@ export class CanvasRounds {
     this.#deps = deps;
     this.#rounds = new Rounds<CanvasRound>(deps.stored.history, deps.act, {
       read: ({ canvas }) => canvas ?? this.#opening(),
-      write: (canvas) => ({ canvas }),
+      write: (round, before, act) =>
+        storedWithTasks(round, before, act, deps.stored.roster, this.#simulations[0]?.now ?? 0),
       begin: (round, phase) => this.#nextPicture(round, phase),
       beginsAtCut: (round) =>
         ['lobby', 'warm-up', 'drop-out'].includes(round.phase) ||
@@ -81,7 +87,7 @@ export class CanvasRounds {
   async move(move: RoundMove, picture: number): Promise<RequestResult<object>> {
     const { guide, polls, stored } = this.#deps;
     const before = this.current;
-    const startsPicture = move === 'clear' || move === 'predict' || move === 'drop-out';
+    const startsPicture = ['clear', 'predict', 'drop-out', 'next-task'].includes(move);
     if (startsPicture) await guide.settle();
     const result = await this.#rounds.change((round) => {
       if (picture === round.picture.number) return this.#afterMove(round, move);
@@ -107,6 +113,15 @@ export class CanvasRounds {
     );
   }
 
+  /** Lets the class paint a task's picture. */
+  async markSettled(picture: number): Promise<void> {
+    await this.#rounds.change((round) => {
+      if (round.task === undefined || round.picture.number !== picture) return round;
+      const { isSettling: _, ...task } = round.task;
+      return { ...round, task };
+    });
+  }
+
   async markRestarted(): Promise<void> {
     await this.#rounds.change(({ needsRestart: _, ...round }) => round);
   }
@@ -116,7 +131,9 @@ export class CanvasRounds {
     if (this.current === null) return;
     const { stored, act, polls } = this.#deps;
     await this.#rounds.reconcile(stored.history.current.canvas === undefined);
-    const { phase, picture } = this.current ?? LOBBY;
+    const { phase, picture, task } = this.current ?? LOBBY;
+    // A task is planned instead.
+    if (task !== undefined) return;
     if (phase !== 'predict' || this.#askedFor === picture.number || stored.roster.size === 0) return;
     const question = canvasQuestion(act.first.cluster.sequencer.simulation, picture.number);
     if (question !== null) await polls.ask(question, `canvas-prediction-${picture.number}`);
@@ -170,7 +187,7 @@ export class CanvasRounds {
   #newPicture(round: CanvasRound, phase: CanvasPhase): CanvasRound {
     const { act, stored } = this.#deps;
     const groups = paintingGroups(act.first.cluster, stored.roster, round.hasBots);
-    return withNewPicture(round, phase, sizingFor(groups));
+    return withTask(withNewPicture(round, phase, sizingFor(groups)), stored.history.current);
   }
 
   #isBlank({ picture }: CanvasRound): boolean {
@@ -194,6 +211,17 @@ export class CanvasRounds {
       case 'skip-motion':
       case 'play-motion':
         return { ...round, skipsMotion: move === 'skip-motion' };
+      case 'next-task': {
+        const { setup: id, tasks = [] } = this.#deps.stored.history.current;
+        const setup = findRegionsSetup(id);
+        const next = setup && nextTaskOf(setup, tasks);
+        return next === null ? NO_TASK : this.#rounds.afterMove({ ...round, task: { id: next } }, 'predict');
+      }
+      case 'show-plans':
+        if (round.task === undefined) return NO_TASK;
+        return isRevealed(phase)
+          ? { ...round, phase: 'reveal', task: { ...round.task, showsPlans: true } }
+          : NOT_REVEALED;
       case 'clear':
         return this.#rounds.afterMove(round, phase === 'drop-out' && !this.#rounds.isCut ? phase : 'warm-up');
       case 'drop-out':

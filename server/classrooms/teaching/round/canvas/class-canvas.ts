@@ -2,6 +2,7 @@ import { RoundReviews } from './round-reviews.ts';
 import { isMerging, type CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
 import { isRevealed, takesRequests } from '../../../../../shared/round/phases.ts';
 import type { Use } from '../../../../../shared/boards/canvas/votes.ts';
+import { findRegionsSetup, TASK_IDS } from '../../../../../shared/boards/canvas/regions/setups.ts';
 import { nextSetupAfter } from '../../../../../shared/boards/canvas/setups.ts';
 import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
 import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
@@ -19,10 +20,11 @@ import { Comparisons, type ComparisonDeps } from './comparisons.ts';
 import { DropOut } from './drop-out.ts';
 import { CellMerges } from './merge/cell-merges.ts';
 import { STROKE_REF_PREFIX } from './painters.ts';
+import { RegionTasks } from './regions/region-tasks.ts';
 import { RoundRecorder } from './round-recorder.ts';
 import { systemChoiceQuestion } from './system-choice.ts';
 import { CLUSTER_STARTING } from '../refusals.ts';
-import { NOT_COMPARED, NOT_PAINTING, NO_CANVAS } from './refusals.ts';
+import { NOT_COMPARED, NOT_PAINTING, NO_CANVAS, SETTLING } from './refusals.ts';
 
 export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
   readonly log: Log;
@@ -40,6 +42,7 @@ export class ClassCanvas {
   readonly reviews: RoundReviews;
   readonly dropOut: DropOut;
   readonly merges: CellMerges;
+  readonly tasks: RegionTasks;
   readonly #deps: ClassCanvasDeps;
   readonly #pictures = new WeakMap<Cluster, ClusterPicture>();
   readonly #recorder: RoundRecorder;
@@ -56,6 +59,7 @@ export class ClassCanvas {
       rounds: this.rounds,
       resultIn: (cluster, round) => this.pictureIn(cluster, round).result,
     });
+    this.tasks = new RegionTasks({ ...deps, rounds: this.rounds });
     this.#recorder = new RoundRecorder({
       history: deps.history,
       resultIn: (cluster, round) => this.pictureIn(cluster, round).result,
@@ -73,6 +77,7 @@ export class ClassCanvas {
     if (move === 'vote-drawing') return this.#askSystemChoice('drawing', round, picture);
     if (move === 'vote-rule') return this.merges.openVote(round, picture);
     if (move === 'compare') this.comparisons.allowRetry();
+    if (move === 'show-plans') this.tasks.allowRetry();
     if (move === 'merge' && pairsOnly === true && picture === round.picture.number)
       for (const cluster of this.#deps.act.clusters) await this.merges.beginPairsOnly(cluster, round);
     const result = await this.rounds.move(move, picture);
@@ -99,6 +104,7 @@ export class ClassCanvas {
   ): Promise<RequestResult<object>> {
     const round = this.rounds.current;
     if (round?.picture.number !== picture) return NOT_PAINTING;
+    if (round.phase === 'paint' && round.task?.isSettling === true) return SETTLING;
     const { now, plan, world } = cluster.sequencer.simulation;
     // Before a new cluster's first election, a stroke would fail on a healthy network. Phones retry this refusal.
     if (round.phase === 'warm-up' && now < STARTUP_MS && plan.system.hasLeader) {
@@ -128,15 +134,16 @@ export class ClassCanvas {
     this.#reconciliation.runIfDue(now, () => this.#logFailure(this.rounds.reconcile()));
     void this.#logFailure(this.#recorder.update(cluster, round));
     void this.#logFailure(this.reviews.update(cluster, round));
+    void this.#logFailure(this.tasks.update(cluster, round));
     if (round.needsRestart === true) void this.#logFailure(this.dropOut.finish());
     if (round.phase === 'drop-out')
       void this.#logFailure(this.dropOut.keepPainting(round, this.pictureIn(cluster, round).painters));
-    else if (takesRequests(round.phase) && round.hasBots)
+    else if (takesRequests(round.phase) && round.hasBots && round.task?.isSettling !== true)
       void this.#logFailure(this.pictureIn(cluster, round).painters.paintWithBot(round));
     if (!isRevealed(round.phase)) return;
     this.#refresh(cluster, round);
     // After the last round, the replays run while the class looks at its results.
-    const isDue = round.phase === 'compare' || nextSetupAfter(cluster.sequencer.simulation.header) === null;
+    const isDue = round.phase === 'compare' || isLastRound(cluster, round);
     if (isDue && cluster === this.#deps.act.first.cluster)
       void this.#logFailure(this.comparisons.prepare(cluster, round.picture));
   }
@@ -161,4 +168,11 @@ export class ClassCanvas {
         this.#deps.log.warn(describeError(error), 'failed to update the canvas');
     });
   }
+}
+
+function isLastRound({ sequencer }: Cluster, { task }: CanvasRound): boolean {
+  const { header } = sequencer.simulation;
+  return findRegionsSetup(header.setup) === null
+    ? nextSetupAfter(header) === null
+    : task?.id === TASK_IDS.at(-1);
 }

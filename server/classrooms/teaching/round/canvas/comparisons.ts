@@ -1,8 +1,16 @@
-import { isRequest } from '../../../../../shared/analysis/control/script.ts';
+import { isRequest, type Step } from '../../../../../shared/analysis/control/script.ts';
 import { isCrash, type Control } from '../../../../../shared/analysis/control/controls.ts';
 import type { Comparison, StrokeOutcome } from '../../../../../shared/boards/canvas/comparison.ts';
 import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { stepsOf, type replayStrokes } from '../../../../../shared/boards/canvas/replay-strokes.ts';
+import { leadersIn } from '../../../../../shared/boards/canvas/regions/goals.ts';
+import { NO_CUTS } from '../../../../../shared/boards/canvas/regions/plans.ts';
+import { findRegionsSetup, REGIONS_SETUPS } from '../../../../../shared/boards/canvas/regions/setups.ts';
+import { recordOf } from '../../../../../shared/boards/canvas/regions/task-records.ts';
+import {
+  pictureRunOf,
+  stepsOf,
+  type PictureRun,
+} from '../../../../../shared/boards/canvas/replay-strokes.ts';
 import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
@@ -52,24 +60,41 @@ export class Comparisons {
     }
   }
 
+  /** What a task's cut does depends on where the leader is, so the same node stands for election first. */
+  #firstElection({ number }: Picture): Step[] {
+    const uncut = recordOf(this.#deps.history.current.tasks, number)?.outcomes?.[NO_CUTS];
+    const [node] = uncut === undefined ? [] : leadersIn(uncut);
+    return node === undefined ? [] : [{ at: 1, command: { kind: 'timeout', node }, ref: null }];
+  }
+
   async #compare(cluster: Cluster, picture: Picture): Promise<void> {
     const { history, store, jobs, clock } = this.#deps;
-    const { header } = cluster.sequencer.simulation;
-    const steps = stepsOf(await entriesOf(store, cluster, clock), picture);
+    const { simulation } = cluster.sequencer;
+    const { header } = simulation;
+    const isRegions = findRegionsSetup(header.setup) !== null;
+    const systems = isRegions ? REGIONS_SETUPS : CANVAS_SETUPS;
+    const steps = [
+      ...this.#firstElection(picture),
+      ...stepsOf(await entriesOf(store, cluster, clock), picture),
+    ];
     const hasCrashes = steps.some(({ command }) => isCrash(command));
     const runs: Comparison['runs'] = [];
     const byStroke = new Map<string, { painter: string; cell: number; outcomes: StrokeOutcome[] }>();
     // One job per replay keeps a large class within the time limit.
-    for (const { system } of CANVAS_SETUPS) {
+    for (const setup of systems) {
+      const { system } = setup;
+      const knobs = 'knobs' in setup ? setup.knobs : {};
       if (history.current.canvas?.picture.number !== picture.number) return;
-      const play = (control: Control | null): Promise<ReturnType<typeof replayStrokes>> =>
-        jobs.run('replayStrokes', { header, system, picture, steps, control }, [header.engine]);
-      const replay = await play(null);
+      const play = (control: Control | null): Promise<PictureRun> =>
+        jobs.run('replayStrokes', { header, system, knobs, picture, steps, control }, [header.engine]);
+      // In a fresh cluster, another node could lead, and another side would lose its strokes.
+      const replay =
+        isRegions && system === header.system ? pictureRunOf(simulation, picture) : await play(null);
       const control = (await play('no-faults')).run.costs;
       const withoutCuts = hasCrashes && { withoutCuts: (await play('no-cuts')).run.costs };
       for (const { painter, cell, outcome } of replay.strokes) {
         const key = `${cell} ${painter}`;
-        const stroke = byStroke.get(key) ?? { painter, cell, outcomes: CANVAS_SETUPS.map(() => 'unclear') };
+        const stroke = byStroke.get(key) ?? { painter, cell, outcomes: systems.map(() => 'unclear') };
         stroke.outcomes[runs.length] = outcome;
         byStroke.set(key, stroke);
       }

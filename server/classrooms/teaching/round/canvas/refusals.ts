@@ -22,6 +22,13 @@ export const NOT_PAINTING = refusal(
   'Painting is closed for that picture. Wait for the next round.',
   'not-painting',
 );
+export const SETTLING = refusal(
+  'too-fast',
+  'The nodes are still reacting to the cut. Try again in a moment.',
+);
+export const NOT_PLANNING = refusal('refused', 'Planning is closed. Wait for the next task.', 'not-planning');
+export const TOO_MANY_CUTS = refusal('refused', 'cuts: this task allows only one');
+export const NO_TASK = refusal('refused', 'move: Three regions has no such step now', 'other-step');
 export const NO_STROKES_LEFT = refusal(
   'refused',
   'You have used all your strokes. Wait for the next round.',

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { sacrificeOf } from '../../../../../../shared/boards/canvas/comparison.ts';
-  import { canvasSetupOf } from '../../../../../../shared/boards/canvas/setups.ts';
   import type { SystemChoice, UseVote } from '../../../../../../shared/boards/canvas/votes.ts';
   import type { CanvasView } from '../../../../../../shared/wire/canvas.ts';
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
@@ -9,11 +8,18 @@
   import Canvas from '../../../slides/Canvas.svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import { roundTitle } from '../../../round/round-title.ts';
-  import { largestCost, policyName, votesForSystem } from './comparison-text.ts';
+  import {
+    conclusionOf,
+    isOfRegions,
+    largestCost,
+    policyName,
+    roundOfRun,
+    votesForSystem,
+  } from './comparison-text.ts';
   import { t } from './messages.ts';
   import { runMarks } from './run-marks.ts';
 
-  /** The class's own strokes and faults on three systems, side by side, and which of them it would use. */
+  /** The class's own strokes and faults on each system, side by side, and which of them it would use. */
   type Props = {
     readonly comparison: CanvasView['comparison'];
     readonly isHidden?: boolean;
@@ -34,9 +40,11 @@
       <div class="top">
         <div>
           {#if openVote === null}
-            {#if choices.length === 0}<p class="title">{t('title', { strokes: comparison.strokes })}</p>{/if}
+            {#if choices.length === 0}<p class="title">
+                {t(isOfRegions(comparison.runs) ? 'title.two' : 'title', { strokes: comparison.strokes })}
+              </p>{/if}
             <h2>
-              {comparison.runs.every((run) => sacrificeOf(run) !== null) ? t('theorem') : t('inconclusive')}
+              {conclusionOf(comparison.runs.map((run) => ({ ...run, sacrifice: sacrificeOf(run) })))}
             </h2>
           {:else}
             <p class="title tabular" role="status">
@@ -50,7 +58,7 @@
       <ul class={{ compact: choices.length > 0 }}>
         {#each comparison.runs as run, place (run.system)}
           {@const { kind, text } = largestCost(run)}
-          {@const setup = canvasSetupOf({ system: run.system, workload: 'canvas' })}
+          {@const setup = roundOfRun(comparison.runs, place)}
           <li>
             <hgroup>
               {#if setup}<p class="text-soft">{roundTitle(setup.id)}</p>{/if}

@@ -1,13 +1,36 @@
-import type { SystemRun } from '../../../../../../shared/boards/canvas/comparison.ts';
-import { CANVAS_SETUPS } from '../../../../../../shared/boards/canvas/setups.ts';
+import type { Sacrifice, SystemRun } from '../../../../../../shared/boards/canvas/comparison.ts';
+import { REGIONS_SETUPS } from '../../../../../../shared/boards/canvas/regions/setups.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from '../../../../../../shared/boards/canvas/setups.ts';
 import type { SystemChoice } from '../../../../../../shared/boards/canvas/votes.ts';
 import type { MarkKind } from '../../../../diagrams/canvas/marks.ts';
 import { t } from './messages.ts';
 
 /** Names a system of the ready set-ups by what it does. Null for any other. */
 export function policyName(system: string): string | null {
-  const setup = CANVAS_SETUPS.find((one) => one.system === system);
+  const setup = [...CANVAS_SETUPS, ...REGIONS_SETUPS].find((one) => one.system === system);
   return setup === undefined ? null : t(`policy.${setup.system}`);
+}
+
+/** Three regions compares its own two systems. Any other round compares those of the live class. */
+export function isOfRegions(runs: readonly { readonly system: string }[]): boolean {
+  return runs.length === REGIONS_SETUPS.length;
+}
+
+/** The round of the live class that a compared system stands for. */
+export function roundOfRun(runs: readonly SystemRun[], place: number): CanvasSetup | null {
+  return isOfRegions(runs)
+    ? null
+    : (CANVAS_SETUPS.find(({ system }) => system === runs[place]?.system) ?? null);
+}
+
+/** What a comparison shows, by what each system gave up. */
+export function conclusionOf(
+  runs: readonly { readonly system: string; readonly sacrifice: Sacrifice }[],
+): string {
+  if (!isOfRegions(runs))
+    return t(runs.every(({ sacrifice }) => sacrifice !== null) ? 'theorem' : 'inconclusive');
+  const broken = runs.filter(({ sacrifice }) => sacrifice === 'consistency').map(({ system }) => system);
+  return t(broken.join() === 'primary-replica' ? 'majority' : 'inconclusive');
 }
 
 /** A system's largest cost. */

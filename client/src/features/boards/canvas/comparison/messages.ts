@@ -4,10 +4,15 @@ export const t = defineMessages({
   'policy.etcd': 'Wait for a majority',
   'policy.last-write-wins': 'Last write wins',
   'policy.vector-clock': 'Keep both versions',
-  replaying: 'Replaying your strokes on three systems…',
+  'policy.primary-replica': 'Any region may lead',
+  replaying: 'Replaying your strokes on each system…',
   failed: 'The strokes could not be replayed.',
   title:
     '{strokes, plural, one {Your last round of # stroke} other {Your last round of # strokes}}, replayed on all three systems',
+  'title.two':
+    '{strokes, plural, one {Your last round of # stroke} other {Your last round of # strokes}}, on both systems',
+  majority:
+    'That is what a majority is for: only one side can have it, so only one leader can confirm strokes.',
   theorem: 'CAP: in a partition, turn somebody away or risk a broken promise.',
   inconclusive: 'These strokes did not force every system to choose.',
   'sacrifice.availability': 'Gave up availability',

@@ -2,6 +2,8 @@
   import { untrack } from 'svelte';
   import { closingVotesOf } from '../../../../../../shared/boards/canvas/votes.ts';
   import {
+    conclusionOf,
+    isOfRegions,
     policyName,
     votesForSystem,
   } from '../../../../features/boards/canvas/comparison/comparison-text.ts';
@@ -28,6 +30,7 @@
   const heading = $derived.by(() => {
     if (comparison === null) return comparisonText('replaying');
     if (vote !== null) return comparisonText(`question.${vote.about}`);
+    if (isOfRegions(comparison.runs)) return t('headingForTwo');
     return hasPainted ? t('heading') : t('headingWithoutStrokes');
   });
   const note = $derived.by(() => {
@@ -38,10 +41,8 @@
     }
     const latest = choices.at(-1);
     if (latest !== undefined) return comparisonText(`takeaway.${latest.use}`);
-    if (!hasPainted) return t('noStrokes');
-    return comparison?.runs.every(({ sacrifice }) => sacrifice !== null) === true
-      ? comparisonText('theorem')
-      : comparisonText('inconclusive');
+    const runs = comparison?.runs ?? [];
+    return hasPainted || isOfRegions(runs) ? conclusionOf(runs) : t('noStrokes');
   });
 
   $effect(() => {

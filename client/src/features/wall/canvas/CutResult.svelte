@@ -1,0 +1,33 @@
+<script lang="ts">
+  import type { MapView } from '../../../diagrams/map/model.ts';
+  import SmallMap from '../../../diagrams/map/SmallMap.svelte';
+  import { t } from './messages.ts';
+
+  /** Beside a revealed picture: the links that were cut, and who was served. */
+  const { map }: { readonly map: MapView } = $props();
+</script>
+
+<section>
+  <h2>{t('duringCut')}</h2>
+  <div><SmallMap {map} isCaptioned /></div>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 0.4em;
+    place-content: center;
+    border-radius: 0.6em;
+    background: var(--surface);
+    text-align: center;
+  }
+
+  h2 {
+    font-size: var(--type-l);
+    font-weight: 800;
+  }
+
+  div {
+    font-size: 0.92em;
+  }
+</style>

@@ -1,0 +1,13 @@
+import CanvasScreen from './CanvasScreen.svelte';
+import InsideScreen from './inside/InsideScreen.svelte';
+import { t } from './node/messages.ts';
+import { wordQuestion } from './word-question.ts';
+import type { NodeMode } from '../modes/mode.ts';
+
+export const canvasMode: NodeMode = {
+  Screen: CanvasScreen,
+  Inside: InsideScreen,
+  badgeOf: ({ work: { role } }) => ({ label: t(`role.${role}`), isLeader: role === 'leader' }),
+  wordQuestion,
+  stepOf: ({ painting: { view } }) => view && `${view.picture.number} ${view.phase}`,
+};

@@ -1,0 +1,15 @@
+<script lang="ts">
+  import { linksText } from '../../../../features/boards/canvas/regions/plan-text.ts';
+  import ResultScreen from '../ResultScreen.svelte';
+  import type { PhaseScreenProps } from '../screen.ts';
+  import { t } from './messages.ts';
+
+  /** What became of the student's strokes, and under which cuts. */
+  const props: PhaseScreenProps = $props();
+
+  const played = $derived(props.view.regions?.playedPlan ?? null);
+</script>
+
+<ResultScreen {...props}>
+  {#if played !== null}<p><b>{t('played', { links: linksText(played) })}</b></p>{/if}
+</ResultScreen>

@@ -1,7 +1,7 @@
 import { acts } from './acts.ts';
 import { arrivals } from './arrivals.ts';
 import { boxOffice } from './box-office.ts';
-import { canvas, shop } from './canvas/bench.ts';
+import { canvas, regions, shop } from './canvas/bench.ts';
 import { challenges } from './challenges.ts';
 import { checker } from './checker.ts';
 import { checkpoints } from './checkpoints.ts';
@@ -27,6 +27,7 @@ import { story } from './story.ts';
 const BENCHES: readonly Bench[] = [
   lecture,
   canvas,
+  regions,
   shop,
   story,
   boxOffice,

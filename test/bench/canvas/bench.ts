@@ -5,6 +5,7 @@ import { measureBareRelay } from '../support/bare.ts';
 import { withServer } from '../support/server.ts';
 import { LiveClass, type ClassOptions, type RoundFigures } from './live-class.ts';
 import type { PhoneFigures } from './phone.ts';
+import { playRegions } from './regions.ts';
 import { playShop } from './shop.ts';
 
 /** Environment variables that narrow or extend a run. docs/reference/benchmarks.md describes them. */
@@ -26,6 +27,12 @@ export const canvas: Bench = {
   run: () => measureClasses(playCanvas, Number(PHONES)),
 };
 
+export const regions: Bench = {
+  name: 'regions',
+  text: `A class plans, paints and checks the three tasks of Three regions. In each it paints all its strokes within ${PAINT_SECONDS} s`,
+  run: () => measureClasses(playRegions, 0, process.env['STUDENTS'] ?? '100'),
+};
+
 export const shop: Bench = {
   name: 'shop',
   text: `A class designs the shop, is partitioned, runs all its errands within ${SHOP_SECONDS} s, and gets its receipts and the comparison`,
@@ -43,10 +50,10 @@ async function playCanvas(live: LiveClass): ReturnType<ClassScript> {
   };
 }
 
-async function measureClasses(play: ClassScript, phones: number): Promise<Row[]> {
+async function measureClasses(play: ClassScript, phones: number, sizes = STUDENTS): Promise<Row[]> {
   const rows: Row[] = [];
   const screen = SCREEN === 'console' ? 'console' : 'wall';
-  for (const students of STUDENTS.split(',').map(Number))
+  for (const students of sizes.split(',').map(Number))
     rows.push(
       ...(await measureClass(play, { students, paintMs: 1000 * Number(PAINT_SECONDS), phones, screen })),
     );
@@ -96,6 +103,12 @@ function roundRows(round: RoundFigures, { students, screen }: ClassOptions, bare
     row('  server CPU', 100 * painting.cpuShare, '%', 'of a core, all threads; target 50'),
     row('    compared with bare', painting.cpuShare / bareShare, '×'),
     row('    waiting for a core', 100 * painting.waitShare, '%', 'of the time'),
+    row(
+      '    over the whole round',
+      100 * round.whole.cpuShare,
+      '%',
+      `with the replays; pace ${round.whole.pace.toFixed(2)}`,
+    ),
     row('    from the reveal on', 100 * round.reveal.cpuShare, '%', stall(round.reveal.longestGapMs)),
     row(
       `  ${screen}`,

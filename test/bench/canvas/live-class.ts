@@ -47,6 +47,8 @@ export type RoundFigures = {
   readonly painting: ServerLoad;
   readonly heal: ServerLoad;
   readonly reveal: ServerLoad;
+  /** From the cut to the end of the reveal. */
+  readonly whole: ServerLoad;
   readonly framesPerSecond: number;
   readonly screenShare: number;
   /** For each student. */
@@ -58,9 +60,12 @@ export type RoundFigures = {
 
 /** The steps of a round that depend on its board. On any board, a student's request is called a stroke here. */
 export type RoundScript = {
-  readonly setup: SetupId;
+  /** Null continues in the cluster that is running. */
+  readonly setup: SetupId | null;
   readonly name: string;
   prepare(): Promise<void>;
+  /** Without it, A is cut from B. */
+  cut?(): Promise<void>;
   /** Waits until the wall shows the partition. */
   opened(): Promise<void>;
   act(): Promise<Stroke[]>;
@@ -174,13 +179,18 @@ export class LiveClass {
     const { crowd, options, screen, phones, teacher } = this.#parts;
     const { name, setup } = script;
     markPhase(`${name} start`);
-    const seated = await crowd.delays('seat', options.students - options.phones, () =>
-      cue(teacher.socket, { kind: 'ready-setup', setup }),
-    );
+    const seated =
+      setup === null
+        ? [0]
+        : await crowd.delays('seat', options.students - options.phones, () =>
+            cue(teacher.socket, { kind: 'ready-setup', setup }),
+          );
     await script.prepare();
 
     markPhase(`${name} cut`);
-    await command(teacher.socket, { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+    const roundLoad = this.#startMeasuring();
+    await (script.cut?.() ??
+      command(teacher.socket, { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false }));
     await script.opened();
     await sleep(SETTLE_MS);
 
@@ -212,7 +222,16 @@ export class LiveClass {
     const revealLoad = this.#startMeasuring();
     await script.reveal();
     const start = { name, nodes: teacher.nodes, seatedMs: Math.max(...seated) };
-    return { ...start, strokes, drawingDelays, ...whilePainting, heal, catchUpMs, reveal: revealLoad() };
+    return {
+      ...start,
+      strokes,
+      drawingDelays,
+      ...whilePainting,
+      heal,
+      catchUpMs,
+      reveal: revealLoad(),
+      whole: roundLoad(),
+    };
   }
 
   /** Milliseconds until the wall and the phones show the comparison. */

@@ -1,3 +1,4 @@
+import type { Link } from '../../../shared/boards/canvas/regions/plans.ts';
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
@@ -181,6 +182,18 @@ const ORDERS = {
       });
     });
     return Promise.all(strokes);
+  },
+
+  /** Everybody sends this plan at the same moment. Milliseconds until the last one is stored. */
+  async plan(cuts: Link[]): Promise<number> {
+    const begin = monotonicMs();
+    const replies = await Promise.all(
+      phones.map(({ client, painting }) =>
+        client.emitWithAck('plan', { picture: painting?.picture.number ?? 0, cuts }),
+      ),
+    );
+    if (replies.some(({ ok }) => !ok)) throw new Error('a plan was refused');
+    return monotonicMs() - begin;
   },
 
   /** Everybody sends this design at the same moment. Milliseconds until the last one is stored. */

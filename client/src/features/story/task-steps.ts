@@ -31,7 +31,7 @@ export function planSteps({ task }: RoundChapter, own: OwnPart | null): StorySte
       map: outcome === undefined ? null : judgedMapOf(shown, outcome),
       notes: [
         { kind: own?.plan === undefined ? 'plain' : 'own', text },
-        ...(total > 0 ? [plain(t('plans', { count: votesFor(solutionsOf(id, outcomes)), total }))] : []),
+        ...(total > 1 ? [plain(t('plans', { count: votesFor(solutionsOf(id, outcomes)), total }))] : []),
         { kind: 'takeaway', text: own === null ? lesson.detail : `${lesson.text} ${lesson.detail}` },
       ],
     },

@@ -43,7 +43,8 @@
   const isPlayersTurn = $derived(driver.step?.next === 'player');
   const title = $derived.by(() => {
     const setup = cluster?.classroom.setup ?? null;
-    return setup === null || cluster?.classroom.canvas?.phase === 'lobby' ? t('title') : roundTitle(setup);
+    const isWelcoming = cluster?.classroom.roundMode === 'canvas' && cluster.classroom.phase === 'lobby';
+    return setup === null || isWelcoming ? t('title') : roundTitle(setup);
   });
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
 

@@ -23,16 +23,17 @@ export const t = defineMessages({
   'why.no-route-to-leader': '{regions} cannot reach the leader.',
   'why.no-majority': '{regions} {count, plural, one {has} other {have}} no majority.',
   'why.elected': 'The others have one, and elect a new leader.',
-  'why.promoted': 'Whoever is cut off from the leader chooses a new one.',
+  'why.promoted': 'On this system, whoever is cut off from the leader chooses a new one.',
   'why.unstable': 'Two regions cannot hear each other, so they keep replacing each other’s leader.',
   'lesson.stop-one': 'It must be one of the leader’s links.',
-  'lesson.stop-one.why': 'Every stroke goes straight to the leader. The third region does not pass it on.',
+  'lesson.stop-one.why':
+    'Strokes go straight to the leader. The third region still hears it, so it elects no other.',
   'lesson.stop-all': 'Cutting off the leader only replaces it.',
   'lesson.stop-all.why':
     'Two regions are a majority, or quorum, and elect a new leader. Stopping all takes three cuts.',
   'lesson.two-leaders': 'A region that is cut off crowns its own leader.',
   'lesson.two-leaders.why':
-    'This is split brain: both say “yours”, and the heal keeps only one leader’s picture.',
+    'This is split brain: both say “yours”, and the heal keeps only the newer leader’s picture.',
   'lesson.other': 'What each plan does',
   'lesson.other.why': 'The cluster was not healthy before the cut, so the usual answer may not hold.',
   'own.works': 'Your plan works.',

@@ -191,5 +191,6 @@
     border-radius: 0.5em;
     background: var(--accent-tint);
     font-weight: 650;
+    text-wrap: balance;
   }
 </style>

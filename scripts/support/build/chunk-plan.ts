@@ -86,5 +86,7 @@ function reachable<T>(starts: Iterable<T>, next: (item: T) => Iterable<T>): Set<
 }
 
 function countBits(bits: number): number {
-  return bits.toString(2).replaceAll('0', '').length;
+  let count = 0;
+  for (let rest = bits; rest !== 0; rest &= rest - 1) count++;
+  return count;
 }

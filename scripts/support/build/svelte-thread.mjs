@@ -7,7 +7,8 @@ import svelteConfig from '../../../svelte.config.js';
 parentPort.on('message', ({ filename, source }) => {
   try {
     const { js, css, warnings } = filename.endsWith('.svelte')
-      ? compile(source, { ...svelteConfig.compilerOptions, filename })
+      ? // Otherwise it converts the syntax tree, which nobody reads, to its old form.
+        compile(source, { ...svelteConfig.compilerOptions, filename, modernAst: true })
       : compileModule(source, { filename });
     const compiled = {
       js: js.code,

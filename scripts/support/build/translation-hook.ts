@@ -9,6 +9,13 @@ const HOOK = normalizePath(path.join(import.meta.dirname, '../../../client/src/u
 const METHODS = ['after', 'append', 'appendChild', 'before', 'remove', 'replaceWith'];
 const SETTERS = ['innerHTML', 'nodeValue', 'textContent'];
 const GETTERS = ['nextSibling', 'parentNode'];
+/** Few of the runtime's files have any of these, and the others need not be parsed. */
+const CANDIDATE = new RegExp(
+  String.raw`\.\s*(?:${[...METHODS, ...SETTERS, ...GETTERS].join('|')})\b|next_sibling_getter`,
+);
+
+/** By source. Three bundles include the runtime. */
+const wrappedSources = new Map<string, string | null>();
 
 /**
  * Wraps each place where Svelte's runtime changes the DOM or looks for a neighbour in `withOriginalNodes`. Svelte has no
@@ -18,7 +25,13 @@ export function translationHook(): Plugin {
   return {
     name: 'translation-hook',
     apply: 'build',
-    transform: { filter: { id: SVELTE_RUNTIME }, handler: wrapDomOperations },
+    transform: {
+      filter: { id: SVELTE_RUNTIME, code: CANDIDATE },
+      handler(source) {
+        if (!wrappedSources.has(source)) wrappedSources.set(source, wrapDomOperations(source));
+        return wrappedSources.get(source);
+      },
+    },
   };
 }
 

@@ -10,7 +10,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 const SCRIPTS_MAX = 150_000;
 /** In the shop, a phone runs two databases. */
 const SHOP_SCRIPTS_MAX = 160_000;
-/** A phone that is not in English fetches one more file, once. The long pseudo-language must fit too. */
+/** A phone that is not in English waits for its language's main file and its board's. The long pseudo-language must fit too. */
 const TRANSLATION_MAX = 24_000;
 const built = path.join(import.meta.dirname, '../../dist/client');
 
@@ -59,7 +59,7 @@ describe('the student’s page', () => {
     expect(sum, scripts.join('\n')).toBeLessThan(SHOP_SCRIPTS_MAX);
   });
 
-  test('has one small file for each language', () => {
+  test('waits for little more in another language, on any board', () => {
     const assets = readdirSync(path.join(built, 'assets'));
     const page = readFileSync(path.join(built, 'join.html'), 'utf8');
     const scripts = assets
@@ -68,8 +68,15 @@ describe('the student’s page', () => {
     const translations = assets.filter(
       (name) => /^translation-.*\.js$/.test(name) && scripts.some((script) => script.includes(name)),
     );
-    expect(translations.length).toBeGreaterThan(3);
-    for (const name of translations) expect(bytesOf(`assets/${name}`), name).toBeLessThan(TRANSLATION_MAX);
+    const mainFiles = translations.filter((name) => /^translation-[\w-]+\.js$/.test(name));
+    expect(mainFiles.length).toBeGreaterThan(3);
+    for (const main of mainFiles) {
+      const language = main.replace(/-[\w-]{8}\.js$/, '');
+      const parts = translations.filter((name) => name.startsWith(`${language}.`));
+      expect(parts.length).toBeGreaterThan(3);
+      for (const part of parts)
+        expect(bytesOf(`assets/${main}`) + bytesOf(`assets/${part}`), part).toBeLessThan(TRANSLATION_MAX);
+    }
   });
 
   test('leads to other pages by loading them, and they lead back', async () => {

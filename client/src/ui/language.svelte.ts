@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import { ENGLISH, setLanguageSource, SOURCE_LANGUAGE, type ActiveLanguage } from '../text/catalogue.ts';
-import { TRANSLATED_LANGUAGES } from '../text/languages.ts';
+import { FILES_OF_PART, TRANSLATED_LANGUAGES } from '../text/languages.ts';
 import { matchLanguage } from '../text/match-language.ts';
 import { readStorage, writeStorage } from './storage.ts';
 
@@ -26,6 +26,8 @@ class Language {
   #requested = new URLSearchParams(location.search).get('lang') ?? readStorage(SETTING, 'tab');
   #readersChoice = readStorage(SETTING);
   #classChoice = readStorage(CLASS_SETTING, 'tab');
+  /** The positions of the language's files that the page needs so far. */
+  #files: readonly number[] = [0];
   #loaded = $state.raw(ENGLISH);
   #englishParts = $state(0);
   readonly #shown = $derived(this.#englishParts > 0 ? ENGLISH : this.#loaded);
@@ -46,8 +48,15 @@ class Language {
   /** Resolves when a page for this audience can be shown. */
   async enter(audience: Audience): Promise<void> {
     this.#audience = audience;
-    const timeout = new Promise((resolve) => setTimeout(resolve, WAIT_MAX_MS));
-    await Promise.race([this.#update().catch(() => undefined), timeout]);
+    await waitForTranslation(this.#update());
+  }
+
+  /** Adds the messages of a part of the page, in this language and any later one. Rejects if they do not arrive. */
+  include(part: string): Promise<void> {
+    const added = FILES_OF_PART[part];
+    if (added === undefined) return Promise.resolve();
+    this.#files = [...new Set([...this.#files, ...added])];
+    return this.#update();
   }
 
   /** The reader's own choice. Rejects if the translation does not arrive. */
@@ -85,8 +94,10 @@ class Language {
 
   async #update(): Promise<void> {
     const wanted = this.#wanted();
-    const loaded = await load(wanted);
-    if (wanted === this.#wanted() && loaded.tag !== this.#loaded.tag) this.#loaded = loaded;
+    const loaded = await load(wanted, this.#files);
+    // Updates can finish in any order, and a later one has at least the files of an earlier one.
+    const isNews = loaded.tag !== this.#loaded.tag || folderCount(loaded) > folderCount(this.#loaded);
+    if (wanted === this.#wanted() && isNews) this.#loaded = loaded;
   }
 
   #forgetParameter(): void {
@@ -98,10 +109,22 @@ class Language {
   }
 }
 
+/** Resolves when a translation has arrived, has failed or takes too long. */
+export async function waitForTranslation(loading: Promise<void>): Promise<void> {
+  const timeout = new Promise((resolve) => setTimeout(resolve, WAIT_MAX_MS));
+  await Promise.race([loading.catch(() => undefined), timeout]);
+}
+
 /** An unknown language means English. */
-async function load(tag: string): Promise<ActiveLanguage> {
+async function load(tag: string, positions: readonly number[]): Promise<ActiveLanguage> {
   const found = TRANSLATED_LANGUAGES.find((one) => one.tag === tag);
-  return found === undefined ? ENGLISH : { tag, translation: (await found.load()).translation };
+  if (found === undefined) return ENGLISH;
+  const files = await Promise.all(positions.flatMap((position) => found.files[position]?.() ?? []));
+  return { tag, translation: Object.fromEntries(files.flatMap((file) => Object.entries(file.translation))) };
+}
+
+function folderCount({ translation }: ActiveLanguage): number {
+  return Object.keys(translation).length;
 }
 
 export const language = new Language();

@@ -5,7 +5,7 @@ import { filesOf } from './chunk-files.ts';
 const PAGE = /pages\/student\/join\/JoinPage\.svelte$/;
 const READER = /pages\/student\/prefetch\.ts$/;
 /** Other languages, and the challenge, whose editor and sandbox are larger than everything else together. */
-const LEFT_OUT = /\/translation-[\w-]+\.compiled$|pages\/student\/modes\/challenge\.ts$/;
+const LEFT_OUT = /\/translation-[\w.-]+\.compiled$|pages\/student\/modes\/challenge\.ts$/;
 const SYSTEM = /shared\/systems\//;
 
 /**

@@ -7,37 +7,44 @@ import { normalizePath, type Plugin } from 'vite';
 import { SOURCE_LANGUAGE } from '../../../client/src/text/catalogue.ts';
 import { encodeTags } from '../../../client/src/text/message-tags.ts';
 import { findCatalogues, folderOf, readCatalogue, type Messages } from './catalogue-files.ts';
+import { divideCatalogues, type Division } from './divide-catalogues.ts';
 import { PSEUDO_LANGUAGE, pseudoTranslate } from './pseudo-language.ts';
-import { reachableCatalogues } from './reachable-catalogues.ts';
 import {
   readTranslation,
   translatedLanguages,
   translatedMessages,
   translationPath,
+  type TranslationFile,
 } from './translation-files.ts';
 
-type Translator = (catalogue: string, english: Messages) => Messages;
+type FileCache<T> = Map<string, { readonly source: string; readonly value: T }>;
+/** Messages by key, and the file that they come from. */
+type Sources = { readonly file: string; readonly messages: Messages };
+type Translator = (catalogue: string, english: Messages) => Sources;
 
 const RUNTIME = normalizePath(path.join(import.meta.dirname, '../../../client/src/text/catalogue.ts'));
 const CATALOGUE_ID = /\/client\/src\/(?:.+\/)?messages\.ts$/;
 const LANGUAGES_ID = /\/client\/src\/text\/languages\.ts$/;
-/** A virtual module with a whole language. Its name becomes that of its chunk. */
-const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)\.compiled$/;
+/** A virtual module with a language's main file, or with that of a part. Its name becomes that of its chunk. */
+const TRANSLATION_ID = /\/client\/src\/text\/translation-([\w-]+)(?:\.(\w+))?\.compiled$/;
 
 /** The bundles of a build share most catalogues. These spare the later ones the work. */
-const validMessages = new Set<string>();
-const compiledCatalogues = new Map<string, { readonly source: string; readonly code: string }>();
+const parsedCatalogues: FileCache<Messages> = new Map();
+const compiledCatalogues: FileCache<string> = new Map();
+const parsedTranslations: FileCache<TranslationFile> = new Map();
 
 /**
- * Compiles each `messages.ts` to plain functions, and each language to one chunk.
+ * Compiles each `messages.ts` to plain functions, and each language to one chunk, or to a few for the phone.
  * `englishOnly` is for bundles that cannot load further files: workers and saved reports.
  */
 export function messages({ englishOnly = false } = {}): Plugin {
   let onlyPage: string | null = null;
+  let pageDivision: Division | undefined;
 
   /** A build with one page, the phone's, leaves out the catalogues of the others. */
-  function cataloguesIn(client: string): string[] {
-    return onlyPage === null ? findCatalogues(client) : reachableCatalogues(onlyPage, client);
+  function divisionOf(client: string): Division {
+    if (onlyPage !== null) return (pageDivision ??= divideCatalogues(onlyPage, client));
+    return { files: [{ name: '', catalogues: findCatalogues(client) }], filesOfPart: {} };
   }
 
   return {
@@ -55,18 +62,28 @@ export function messages({ englishOnly = false } = {}): Plugin {
       const { input } = rolldownOptions;
       onlyPage = command === 'build' && typeof input === 'string' ? path.resolve(input) : null;
     },
+    generateBundle() {
+      if (pageDivision === undefined) return;
+      const found = new Set(pageDivision.files.flatMap(({ catalogues }) => catalogues.map(folderOf)));
+      for (const id of this.getModuleIds())
+        if (CATALOGUE_ID.test(id) && !found.has(folderOf(id)))
+          this.error(
+            `${id} would stay in English: divide-catalogues.ts cannot follow the imports that lead to it.`,
+          );
+    },
     resolveId: { filter: { id: TRANSLATION_ID }, handler: (id) => id },
     load: {
       filter: { id: [CATALOGUE_ID, LANGUAGES_ID, TRANSLATION_ID] },
       handler(id) {
-        if (LANGUAGES_ID.test(id)) return englishOnly ? null : languagesModule(path.posix.dirname(id));
-        const language = TRANSLATION_ID.exec(id)?.[1];
+        const client = path.join(id, '../../..');
+        if (LANGUAGES_ID.test(id))
+          return englishOnly ? null : languagesModule(path.posix.dirname(id), divisionOf(client));
+        const [, language, part = ''] = TRANSLATION_ID.exec(id) ?? [];
         if (language === undefined) {
           this.addWatchFile(id);
-          return cachedCatalogueModule(id);
+          return cachedByContent(compiledCatalogues, id, catalogueModule);
         }
-        const client = path.join(id, '../../..');
-        const catalogues = cataloguesIn(client);
+        const catalogues = divisionOf(client).files.find(({ name }) => name === part)?.catalogues ?? [];
         for (const catalogue of catalogues) this.addWatchFile(catalogue);
         if (language !== PSEUDO_LANGUAGE) this.addWatchFile(translationPath(client, language));
         return translationModule(catalogues, language, createTranslator(client, language));
@@ -75,31 +92,38 @@ export function messages({ englishOnly = false } = {}): Plugin {
   };
 }
 
-function cachedCatalogueModule(file: string): string {
+function cachedByContent<T>(cache: FileCache<T>, file: string, compute: (file: string) => T): T {
   const source = readFileSync(file, 'utf8');
-  const cached = compiledCatalogues.get(file);
-  const code = cached?.source === source ? cached.code : catalogueModule(file);
-  compiledCatalogues.set(file, { source, code });
-  return code;
+  const cached = cache.get(file);
+  const value = cached?.source === source ? cached.value : compute(file);
+  cache.set(file, { source, value });
+  return value;
 }
 
 function catalogueModule(file: string): string {
-  const english = checked(file, readCatalogue(file), SOURCE_LANGUAGE);
+  const messages = cachedByContent(parsedCatalogues, file, readCatalogue);
+  const english = mapMessages(messages, encodeTags);
   return [
     `import { createCatalogue } from ${JSON.stringify(RUNTIME)};`,
-    compile(english, SOURCE_LANGUAGE, 'const english'),
+    compile(english, SOURCE_LANGUAGE, 'const english', [{ file, messages }]),
     `export const t = /* @__PURE__ */ createCatalogue(english, ${JSON.stringify(folderOf(file))});`,
   ].join('\n');
 }
 
-function languagesModule(folder: string): string {
+function languagesModule(folder: string, { files, filesOfPart }: Division): string {
   const tags = [...translatedLanguages(path.join(folder, '../..')), PSEUDO_LANGUAGE];
   const languages = tags.map((tag) => {
     const name = tag === PSEUDO_LANGUAGE ? null : nativeName(tag);
-    const module = JSON.stringify(`${folder}/translation-${tag}.compiled`);
-    return `{ tag: ${JSON.stringify(tag)}, name: ${JSON.stringify(name)}, load: () => import(${module}) }`;
+    const loaders = files.map((file) => {
+      const suffix = file.name === '' ? '' : `.${file.name}`;
+      return `() => import(${JSON.stringify(`${folder}/translation-${tag}${suffix}.compiled`)})`;
+    });
+    return `{ tag: ${JSON.stringify(tag)}, name: ${JSON.stringify(name)}, files: [${loaders.join(', ')}] }`;
   });
-  return `export const TRANSLATED_LANGUAGES = [${languages.join(', ')}];`;
+  return [
+    `export const TRANSLATED_LANGUAGES = [${languages.join(', ')}];`,
+    `export const FILES_OF_PART = ${JSON.stringify(filesOfPart)};`,
+  ].join('\n');
 }
 
 function nativeName(tag: string): string {
@@ -108,23 +132,26 @@ function nativeName(tag: string): string {
 }
 
 function translationModule(catalogues: readonly string[], language: string, translate: Translator): string {
+  const sources: Sources[] = [];
   const folders = catalogues.map((catalogue) => {
-    const english = readCatalogue(catalogue);
-    const translated = translate(catalogue, english);
+    const english = cachedByContent(parsedCatalogues, catalogue, readCatalogue);
+    const source = translate(catalogue, english);
+    sources.push(source);
+    const translated = mapMessages(source.messages, encodeTags);
     const byPosition = Object.keys(english).flatMap((key, position) =>
       translated[key] === undefined ? [] : [[position, translated[key]] as const],
     );
     return [folderOf(catalogue), Object.fromEntries(byPosition)] as const;
   });
-  return asArrays(compile(Object.fromEntries(folders), language, 'export const translation'));
+  return asArrays(compile(Object.fromEntries(folders), language, 'export const translation', sources));
 }
 
 function createTranslator(client: string, language: string): Translator {
   if (language === PSEUDO_LANGUAGE)
-    return (catalogue, english) => checked(catalogue, mapMessages(english, pseudoTranslate), language);
+    return (catalogue, english) => ({ file: catalogue, messages: mapMessages(english, pseudoTranslate) });
   const file = translationPath(client, language);
-  const translation = readTranslation(file);
-  return (catalogue, english) => checked(file, translatedMessages(translation, catalogue, english), language);
+  const translation = cachedByContent(parsedTranslations, file, readTranslation);
+  return (catalogue, english) => ({ file, messages: translatedMessages(translation, catalogue, english) });
 }
 
 /** The compiler writes only objects, so a folder comes out as `{ 0: …, 2: … }`. This makes it `[…, , …]`. */
@@ -148,30 +175,33 @@ function propertiesOf(node: AnyNode): Property[] {
   return node.type === 'ObjectExpression' ? node.properties.filter((one) => one.type === 'Property') : [];
 }
 
-/** With their tags encoded. The compiler's own error names neither the file nor the key. */
-function checked(file: string, sources: Messages, language: string): Messages {
+function compile(
+  encoded: Messages | Record<string, Messages>,
+  language: string,
+  declaration: string,
+  sources: readonly Sources[],
+): string {
+  try {
+    const code = compileModule(new MessageFormat(language), encoded);
+    return `${code.replace(/^export default/m, `${declaration} =`)};`;
+  } catch (error) {
+    // The compiler's own error names neither the file nor the key.
+    for (const source of sources) assertValid(source, language);
+    throw error;
+  }
+}
+
+function assertValid({ file, messages }: Sources, language: string): void {
   const compiler = new MessageFormat(language);
-  for (const [key, message] of Object.entries(sources)) {
-    if (validMessages.has(`${language} ${message}`)) continue;
+  for (const [key, message] of Object.entries(messages)) {
     try {
       compiler.compile(message);
-      validMessages.add(`${language} ${message}`);
     } catch (cause) {
       throw new Error(`${file}: the message "${key}" is not valid ICU MessageFormat: ${String(cause)}`, {
         cause,
       });
     }
   }
-  return mapMessages(sources, encodeTags);
-}
-
-function compile(
-  sources: Messages | Record<string, Messages>,
-  language: string,
-  declaration: string,
-): string {
-  const code = compileModule(new MessageFormat(language), sources);
-  return `${code.replace(/^export default/m, `${declaration} =`)};`;
 }
 
 function mapMessages(sources: Messages, change: (message: string) => string): Messages {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { StoredSeat } from '../../../net/seat-tokens.ts';
+  import { withTranslation } from '../../../net/with-translation.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import { saveText } from '../../../ui/download.ts';
@@ -36,12 +37,14 @@
     return typeof result === 'string' ? complete : result;
   }
 
+  const loadStoryFile = () => withTranslation('story', () => import('./story-file.ts'));
+
   async function download(): Promise<Outcome> {
     const latest = await latestStory();
     seat = latest?.seat;
     if (latest === null) return { kind: 'failed' };
     if (latest.story.chapters.length === 0) return { kind: 'empty' };
-    const { name, html } = await (await import('./story-file.ts')).storyFile(latest);
+    const { name, html } = await (await loadStoryFile()).storyFile(latest);
     saveText(name, 'text/html', html);
     return { kind: 'started', file: name };
   }
@@ -55,7 +58,7 @@
   }
 
   // While the server is still there.
-  if (untrack(() => loaded) !== null) void import('./story-file.ts').catch(() => undefined);
+  if (untrack(() => loaded) !== null) void loadStoryFile().catch(() => undefined);
 </script>
 
 <Button tone="primary" {size} wide aria-disabled={isSaving} onclick={() => void save()}>

@@ -1,5 +1,6 @@
 import type { BoardId } from '../../../../../shared/boards/boards.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
+import { withTranslation } from '../../../net/with-translation.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
 import type { PhoneMode } from './mode.ts';
 
@@ -7,11 +8,11 @@ export type ModeName = BoardId | 'regions' | 'challenge' | 'lesson';
 
 /** One module for each board and each other activity. A phone fetches only those that its class plays. */
 export const MODES = new LazyTable<ModeName, PhoneMode>({
-  reads: async () => (await import('./reads.ts')).mode,
-  canvas: async () => (await import('./canvas.ts')).mode,
-  regions: async () => (await import('./regions.ts')).mode,
-  plain: async () => (await import('./plain.ts')).mode,
-  shop: async () => (await import('./shop.ts')).mode,
+  reads: async () => (await withTranslation('reads', () => import('./reads.ts'))).mode,
+  canvas: async () => (await withTranslation('canvas', () => import('./canvas.ts'))).mode,
+  regions: async () => (await withTranslation('canvas', () => import('./regions.ts'))).mode,
+  plain: async () => (await withTranslation('plain', () => import('./plain.ts'))).mode,
+  shop: async () => (await withTranslation('shop', () => import('./shop.ts'))).mode,
   challenge: async () => (await import('./challenge.ts')).mode,
   lesson: async () => (await import('./lesson.ts')).mode,
 });

@@ -1,6 +1,7 @@
 import { retryLoad } from '../../../net/retry-load.ts';
+import { withTranslation } from '../../../net/with-translation.ts';
 
-export const closingScreens = () => import('../canvas/closing-screens.ts');
+export const closingScreens = () => withTranslation('canvas', () => import('../canvas/closing-screens.ts'));
 
 export const decisionScreen = () => retryLoad(() => import('../decision/DecisionScreen.svelte'));
 
@@ -8,12 +9,15 @@ export const exerciseCard = () => retryLoad(() => import('../exercise/ExerciseCa
 
 export const wallFigure = () => retryLoad(() => import('../lesson/WallFigure.svelte'));
 
-export const myClass = () => retryLoad(() => import('../frame/MyClass.svelte'));
+export const myClass = () =>
+  retryLoad(() => withTranslation('story', () => import('../frame/MyClass.svelte')));
 
-export const plainResult = () => retryLoad(() => import('../plain/result/ResultScreen.svelte'));
+export const plainResult = () =>
+  retryLoad(() => withTranslation('plain', () => import('../plain/result/ResultScreen.svelte')));
 
 export const seatMenu = () => import('../frame/SeatMenu.svelte');
 
 export const sharedBrowser = () => retryLoad(() => import('../join/shared-browser.ts'));
 
-export const proposalForm = () => retryLoad(() => import('../merge/ProposalForm.svelte'));
+export const proposalForm = () =>
+  retryLoad(() => withTranslation('plain', () => import('../merge/ProposalForm.svelte')));

@@ -1,0 +1,91 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { CATALOGUE_FILE } from './catalogue-files.ts';
+
+/** How the catalogues of a page are divided among the files of each language. */
+export type Division = {
+  /** The first is the main file, which has no name. */
+  readonly files: readonly { readonly name: string; readonly catalogues: readonly string[] }[];
+  /** The further files that each part of the page needs, as positions in `files`. */
+  readonly filesOfPart: Readonly<Record<string, readonly number[]>>;
+};
+
+type Reference = { readonly target: string; readonly part: string | undefined };
+
+/** A page's script, or a static, glob or lazy import of a module or component. Types are imported with `import type`. */
+const REFERENCE =
+  /(?:src=|^\s*import |^\s*(?:import|export) (?!type )[^;]*? from |import\.meta\.glob[^(]*\(\s*|(?:withTranslation\(\s*'(\w+)',\s*\(\) =>\s*)?import\()["']([./][^"']+\.(?:ts|svelte))["']/gm;
+
+/**
+ * Divides the catalogues that this entry file can load, now or later. One that only `withTranslation` leads to goes in
+ * the file of that part, or of the smaller of two parts. `root` is what an absolute reference starts from.
+ */
+export function divideCatalogues(entry: string, root: string): Division {
+  const graph = importGraph(entry, root);
+  const references = [...graph.values()].flat();
+  const main = new Set(cataloguesFrom([entry], graph));
+  const parts = [...new Set(references.flatMap(({ part }) => part ?? []))]
+    .sort()
+    .map((name) => {
+      const starts = references.filter(({ part }) => part === name).map(({ target }) => target);
+      return { name, needs: cataloguesFrom(starts, graph).filter((catalogue) => !main.has(catalogue)) };
+    })
+    .sort((a, b) => sizeOf(a.needs) - sizeOf(b.needs));
+  const usersOf = (catalogue: string) => parts.filter(({ needs }) => needs.includes(catalogue));
+  for (const catalogue of parts.flatMap(({ needs }) => needs))
+    if (usersOf(catalogue).length > 2) main.add(catalogue);
+
+  const ownFiles = parts
+    .map((part) => ({
+      name: part.name,
+      catalogues: part.needs.filter((catalogue) => !main.has(catalogue) && usersOf(catalogue)[0] === part),
+    }))
+    .filter(({ catalogues }) => catalogues.length > 0);
+  const positionsOf = (needs: readonly string[]): number[] =>
+    ownFiles.flatMap(({ catalogues }, index) =>
+      catalogues.some((one) => needs.includes(one)) ? [index + 1] : [],
+    );
+  return {
+    files: [{ name: '', catalogues: [...main].sort() }, ...ownFiles],
+    filesOfPart: Object.fromEntries(parts.map(({ name, needs }) => [name, positionsOf(needs)])),
+  };
+}
+
+function importGraph(entry: string, root: string): Map<string, Reference[]> {
+  const graph = new Map<string, Reference[]>([[entry, []]]);
+  for (const [file, references] of graph) {
+    for (const [, part, reference = ''] of readFileSync(file, 'utf8').matchAll(REFERENCE)) {
+      for (const target of filesAt(
+        path.join(reference.startsWith('/') ? root : path.dirname(file), reference),
+      )) {
+        if (!target.startsWith(root)) continue;
+        references.push({ target, part });
+        if (!graph.has(target)) graph.set(target, []);
+      }
+    }
+  }
+  return graph;
+}
+
+/** One folder of the pattern may be `*`. */
+function filesAt(pattern: string): string[] {
+  const [parent = '', rest] = pattern.split(`${path.sep}*${path.sep}`);
+  const files =
+    rest === undefined ? [pattern] : readdirSync(parent).map((folder) => path.join(parent, folder, rest));
+  return files.filter((file) => existsSync(file));
+}
+
+function sizeOf(files: readonly string[]): number {
+  return files.reduce((sum, file) => sum + statSync(file).size, 0);
+}
+
+/** It does not enter another part. */
+function cataloguesFrom(
+  starts: readonly string[],
+  graph: ReadonlyMap<string, readonly Reference[]>,
+): string[] {
+  const files = new Set(starts);
+  for (const file of files)
+    for (const { target, part } of graph.get(file) ?? []) if (part === undefined) files.add(target);
+  return [...files].filter((file) => path.basename(file) === CATALOGUE_FILE).sort();
+}

@@ -1,5 +1,6 @@
 import { anomaliesOf } from '../../shared/checker/anomalies.ts';
-import { checkParts, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
+import { checkParts } from '../../shared/checker/check.ts';
+import { CONSISTENCIES, type Consistency } from '../../shared/checker/consistencies.ts';
 import type { OrderBy } from '../../shared/checker/formats/event-order.ts';
 import { HistoryError, MODELS, type Label, type Model } from '../../shared/checker/history.ts';
 import type { Judgement } from '../../shared/checker/judgement.ts';

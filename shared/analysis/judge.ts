@@ -3,7 +3,8 @@ import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
 import { ANOMALY_KINDS } from '../checker/anomaly.ts';
-import { checkParts, CONSISTENCIES, type Consistency } from '../checker/check.ts';
+import { checkParts } from '../checker/check.ts';
+import { CONSISTENCIES, type Consistency } from '../checker/consistencies.ts';
 import type { Operation } from '../checker/history.ts';
 import { timeOf, type Judgement, type CheckOptions } from '../checker/judgement.ts';
 import {

@@ -1,13 +1,9 @@
-import { judgePlans } from './canvas/regions/judge-plans.ts';
 import { REGIONS_SETUPS, type RegionsSetup } from './canvas/regions/setups.ts';
 import { CANVAS_SETUPS, type CanvasSetup } from './canvas/setups.ts';
 import type { Board, Setup } from './board.ts';
-import { judgeRound } from './plain/judge-round.ts';
 import { plainBoard, type PlainData } from './plain/model.ts';
 import { READS_SETUP, readsBoard, type ReadsData } from './reads/model.ts';
-import { replayReads } from './reads/replay.ts';
 import { SHOP_SETUP, shopBoard, type ShopData } from './shop/model.ts';
-import { replayErrands } from './shop/replay.ts';
 
 /** The data of each board. The canvas is not listed, because it keeps its released events and stored fields. */
 export type Boards = {
@@ -25,9 +21,6 @@ export const BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = {
 };
 
 const BOARD_SETUPS = [READS_SETUP, SHOP_SETUP] as const satisfies readonly Setup<string, RoundBoardId>[];
-
-/** The boards' tasks for the server's job pool: pure functions on plain data. */
-export const BOARD_JOBS = { judgePlans, judgeRound, replayErrands, replayReads };
 
 export type SetupId = CanvasSetup['id'] | RegionsSetup['id'] | (typeof BOARD_SETUPS)[number]['id'];
 export type ReadySetup = Setup<SetupId, RoundBoardId>;

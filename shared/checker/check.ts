@@ -17,20 +17,8 @@ import { pastTense, type Cut } from './story.ts';
 import { describeWitness } from './describe-witness.ts';
 import type { WeakModel } from './weak/contradiction.ts';
 import { judgeWeaker, undecidedAcrossKeys } from './weak/judge.ts';
-import { GUARANTEES } from './weak/sessions.ts';
+import type { Consistency } from './consistencies.ts';
 import { explain, upTo } from './witness.ts';
-
-/** The consistency models that can be checked, roughly from strongest to weakest. */
-export const CONSISTENCIES = [
-  'linearizable',
-  'sequential',
-  'causal-convergence',
-  'causal',
-  ...GUARANTEES,
-  'bounded-staleness',
-  'eventual',
-] as const;
-export type Consistency = (typeof CONSISTENCIES)[number];
 
 /** Checks a history of one data type against a consistency model. */
 export function check(history: History, consistency: Consistency, options: CheckOptions = {}): Judgement {

@@ -4,7 +4,7 @@ import { checkLinearizable, DEFAULT_STEPS, type LinearizabilityResult } from './
 import { describeWitness } from './describe-witness.ts';
 import { STEP_COST, type WeakModel } from './weak/contradiction.ts';
 import { hasSequentialOrder } from './weak/interleaving.ts';
-import { GUARANTEES } from './weak/sessions.ts';
+import { GUARANTEES } from './consistencies.ts';
 import { shrinkWitness } from './weak/witness.ts';
 import { relaxAllBut } from './witness.ts';
 

@@ -2,7 +2,7 @@ import { lookUp } from '../base/table.ts';
 import type { Lesson } from '../teaching/lesson.ts';
 import { minutesOf } from '../teaching/planning/minutes.ts';
 import { slideId, type SlideSpec } from '../teaching/slide-spec.ts';
-import { allSlides } from '../teaching/slides/kinds.ts';
+import { allSlides } from '../teaching/slides/outline.ts';
 import { staleReadGoal } from './05-both-said-yes.ts';
 import { wordsAfterLiveRound } from './english/after-live-round.ts';
 

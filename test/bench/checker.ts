@@ -1,5 +1,6 @@
 import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { check, CONSISTENCIES, type Consistency } from '../../shared/checker/check.ts';
+import { check } from '../../shared/checker/check.ts';
+import { CONSISTENCIES, type Consistency } from '../../shared/checker/consistencies.ts';
 import { hasReturned, type History, type Operation } from '../../shared/checker/history.ts';
 import { LiveCheck } from '../../shared/checker/live.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CONSISTENCIES } from '../../shared/checker/check.ts';
+import { CONSISTENCIES } from '../../shared/checker/consistencies.ts';
 import { toEdn } from '../../shared/checker/formats/to-edn.ts';
 import { toPorcupine } from '../../shared/checker/formats/to-porcupine.ts';
 import { MODELS, type HistoryLine } from '../../shared/checker/history.ts';

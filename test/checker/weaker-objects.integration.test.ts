@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { check, type Consistency } from '../../shared/checker/check.ts';
+import { check } from '../../shared/checker/check.ts';
+import type { Consistency } from '../../shared/checker/consistencies.ts';
 import type { HistoryLine, Model, Operation } from '../../shared/checker/history.ts';
 import { additiveContradiction } from '../../shared/checker/weak/additive.ts';
 import type { WeakModel } from '../../shared/checker/weak/contradiction.ts';

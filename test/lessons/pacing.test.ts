@@ -11,7 +11,7 @@ import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { minutesOf } from '../../shared/teaching/planning/minutes.ts';
 import { planOf } from '../../shared/teaching/planning/plan.ts';
 import { isOwnScene } from '../../shared/teaching/slides/builder.ts';
-import { slideKind } from '../../shared/teaching/slides/kinds.ts';
+import { isVotingSlide } from '../../shared/teaching/slides/outline.ts';
 import { BUILT_IN, releasedLesson } from './support.ts';
 
 test.each([
@@ -62,7 +62,7 @@ describe.each(BUILT_IN.map((file) => [file.id, file] as const))('%s', (_, file) 
     for (const branch of new Set(slides.map(({ spec }) => spec.branch))) {
       const shown = slides.slice(1).filter(({ spec }) => [undefined, branch].includes(spec.branch));
       const pattern = shown.map((slide) =>
-        slideKind(slide.spec).takesVotes || dealing.includes(slide) || (isByHand && isOwnScene(slide.spec))
+        isVotingSlide(slide.spec) || dealing.includes(slide) || (isByHand && isOwnScene(slide.spec))
           ? '!'
           : '.',
       );

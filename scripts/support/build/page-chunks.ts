@@ -20,7 +20,7 @@ const PAGES = {
   lessons: [SHELL, HOME, /\/lesson-picker\/catalogue\.ts$/],
   wall: [SHELL, WALL],
   'wall-canvas': [SHELL, WALL, /\/wall\/modes\/canvas\.ts$/],
-  'wall-modes': [SHELL, WALL, /\/wall\/modes\/(?!challenge)/],
+  'wall-modes': [SHELL, WALL, /\/wall\/(modes\/(?!challenge)|ending\/Ending\.svelte$)/],
   console: [SHELL, /\/pages\/console\/(Console\.svelte$|modes\/(?!challenge))/],
   alone: [SOLO, /\/live-class\/LiveClass\.svelte$/],
   homework: [SOLO, /\/homework\/(Overview\.svelte|assignment\.ts)$/],
@@ -30,8 +30,8 @@ const PAGES = {
   light: [SHELL, /\/pages\/(check\/Check|revision\/Revision)\.svelte$/],
 } satisfies Parts;
 
-/** What one request less is worth, in characters of source. That is about 35 kB once minified and compressed. */
-const MAX_WASTE = 220_000;
+/** What one request less is worth, in characters of source. That is about 40 kB once minified and compressed. */
+const MAX_WASTE = 250_000;
 
 /** Entries start a page when they run, and the revision sheet's `@page` rule would change how every page prints. */
 const KEPT_APART = /\/entries\/(main|solo|pane)\.ts$|\/Revision\.svelte\b/;

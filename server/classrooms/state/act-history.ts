@@ -1,5 +1,6 @@
 import { failInvariant } from '../../../shared/base/assert.ts';
-import { captionsOf, type Captions } from '../../../shared/teaching/planning/captions.ts';
+import type { Captions } from '../../../shared/teaching/planning/captions.ts';
+import { captionsOf } from '../../../shared/teaching/planning/reached-captions.ts';
 import { startOf, type LessonPosition } from '../../../shared/teaching/progress/lesson-progress.ts';
 import type { Lesson } from '../../../shared/teaching/lesson.ts';
 import { planOf, rolesOf } from '../../../shared/teaching/planning/plan.ts';

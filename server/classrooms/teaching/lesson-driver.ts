@@ -29,7 +29,7 @@ import type { RehearsalSummary } from '../../../shared/teaching/rehearsal/rehear
 import { applyGrades } from '../../../shared/teaching/slides/apply.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import type { Graded } from '../../../shared/teaching/slides/kind.ts';
-import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
+import { isVotingSlide } from '../../../shared/teaching/slides/outline.ts';
 import type { Clock } from '../../base/clock.ts';
 import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -167,7 +167,7 @@ export class LessonDriver {
   /** Whether the class is at a question, and has seen nothing that follows it. */
   get isAtQuestion(): boolean {
     const spec = this.plan.slides[this.#position.reached]?.spec;
-    return spec !== undefined && slideKind(spec).takesVotes === true;
+    return spec !== undefined && isVotingSlide(spec);
   }
 
   /** The slides that Back and Next go through. */

@@ -1,4 +1,4 @@
-import type { Consistency } from '../../../shared/checker/check.ts';
+import type { Consistency } from '../../../shared/checker/consistencies.ts';
 import type { TimeDoubt } from '../../../shared/checker/formats/event-order.ts';
 import { isReadOnly, type Operation, type Unit } from '../../../shared/checker/history.ts';
 import type { Judgement } from '../../../shared/checker/judgement.ts';

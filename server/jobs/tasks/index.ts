@@ -1,5 +1,5 @@
 import { watchRound } from '../../../shared/analysis/control/watch-round.ts';
-import { BOARD_JOBS } from '../../../shared/boards/boards.ts';
+import { BOARD_JOBS } from '../../../shared/boards/jobs.ts';
 import { replayStrokes, harmedStrokes } from '../../../shared/boards/canvas/replay-strokes.ts';
 import { reviewRun } from '../../../shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';

@@ -1,7 +1,7 @@
 import { hasReturned, type Operation } from '../history.ts';
 import type { WeakResult } from './contradiction.ts';
 import { hasSumOf, PrefixSumSets } from './prefixes.ts';
-import type { Guarantee } from './sessions.ts';
+import type { Guarantee } from '../consistencies.ts';
 import {
   accountsOf,
   amountOf,

@@ -1,7 +1,7 @@
 import { byCall, hasReturned, type Operation } from '../history.ts';
 import { additiveSessions } from './additive-sessions.ts';
 import type { WeakResult, WeakModel } from './contradiction.ts';
-import { GUARANTEES } from './sessions.ts';
+import { GUARANTEES } from '../consistencies.ts';
 import {
   accountsOf,
   amountOf,

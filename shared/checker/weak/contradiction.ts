@@ -2,7 +2,8 @@ import { DEFAULT_STEPS } from '../linearizable.ts';
 import { causalContradiction, type Contradiction } from './causal.ts';
 import type { Relations } from './relations.ts';
 import { sequentialContradiction } from './sequential.ts';
-import { sessionContradiction, type Guarantee } from './sessions.ts';
+import { sessionContradiction } from './sessions.ts';
+import type { Guarantee } from '../consistencies.ts';
 import { eventualContradiction, stalenessContradiction } from './staleness.ts';
 
 /** Every consistency model except linearizability, roughly from strongest to weakest. */

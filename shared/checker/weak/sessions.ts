@@ -1,17 +1,9 @@
+import type { Guarantee } from '../consistencies.ts';
 import { byCall, byKey, hasReturned, type Operation } from '../history.ts';
 import { isWrite, type Sources } from '../sources.ts';
 import type { Contradiction } from './causal.ts';
 import { Graph } from './graph.ts';
 import type { Relations } from './relations.ts';
-
-/** The session guarantees of Terry et al., "Session guarantees for weakly consistent replicated data", PDIS 1994. */
-export const GUARANTEES = [
-  'read-your-writes',
-  'monotonic-reads',
-  'monotonic-writes',
-  'writes-follow-reads',
-] as const;
-export type Guarantee = (typeof GUARANTEES)[number];
 
 /**
  * Checks whether each key's writes have a version order under which a guarantee holds in every session (one client's

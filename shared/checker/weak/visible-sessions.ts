@@ -4,7 +4,7 @@ import { byClient, byKey, hasReturned, type Operation } from '../history.ts';
 import type { Contradiction } from './causal.ts';
 import { uniqueByCall, isLook, type Collections } from './collections.ts';
 import type { WeakResult } from './contradiction.ts';
-import type { Guarantee } from './sessions.ts';
+import type { Guarantee } from '../consistencies.ts';
 
 /** A put that must be visible, and the session's operation that made or saw it. */
 type Requirement = { readonly put: Operation; readonly by: Operation };

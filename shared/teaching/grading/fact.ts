@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CONSISTENCIES, type Consistency } from '../../checker/check.ts';
+import { CONSISTENCIES, type Consistency } from '../../checker/consistencies.ts';
 import { Name, OPERATION_KINDS, Value, type OperationKind } from '../../sim/operation.ts';
 
 const Least = v.optional(v.pipe(v.number(), v.minValue(0)));

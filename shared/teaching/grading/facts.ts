@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { keysOf, lookUp, type Table } from '../../base/table.ts';
 import { chargeBudget } from '../../base/work-budget.ts';
-import type { Consistency } from '../../checker/check.ts';
+import type { Consistency } from '../../checker/consistencies.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import type {
   RequestFilter,

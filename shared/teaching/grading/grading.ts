@@ -7,6 +7,7 @@ import type { Simulation, World } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
 import { find, type Evidence, type Runs } from './facts.ts';
+import { isFault, isRepair } from './fault-commands.ts';
 import { examine, type Examination } from '../../analysis/judge.ts';
 import { measure } from './measuring.ts';
 import { heldBy } from '../../analysis/observation.ts';
@@ -21,22 +22,6 @@ export type Grade = {
   readonly right: number | null;
   readonly by: readonly OperationRecord[];
 };
-
-const FAULTS: ReadonlySet<string> = new Set([
-  ...['cut', 'shape', 'sever', 'isolate', 'link'],
-  ...['crash', 'pause', 'skew', 'jump'],
-]);
-const ENDS: ReadonlySet<string> = new Set(['heal', 'undo', 'restart', 'resume']);
-
-/** Whether a command is a fault: somebody who has seen it predicts nothing any more. */
-export function isFault({ kind }: { readonly kind: string }): boolean {
-  return FAULTS.has(kind);
-}
-
-/** Whether a command can end a fault. */
-export function isRepair({ kind }: { readonly kind: string }): boolean {
-  return ENDS.has(kind);
-}
 
 /** Whether the network has ever been partitioned, or something is broken now. */
 export function hasHadFault(world: World): boolean {
@@ -72,7 +57,7 @@ export function faultsAfter(
   const later = entries.filter(({ at }) => at >= since);
   const from = isBroken ? since : (later.find(({ command }) => isFault(command))?.at ?? Infinity);
   // Where an operation itself has brought a machine down, its restart is all that can be seen.
-  const ends = later.filter(({ at, command }) => ENDS.has(command.kind) && (from === Infinity || at > from));
+  const ends = later.filter(({ at, command }) => isRepair(command) && (from === Infinity || at > from));
   return { from, until: ends.at(-1)?.at ?? Infinity };
 }
 

@@ -1,7 +1,7 @@
 import { assess } from '../../analysis/situation.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
-import { isFault } from '../grading/grading.ts';
+import { isFault } from '../grading/fault-commands.ts';
 import type { Question, Topic } from '../questions/question.ts';
 import { mayChangeFaults, replayTo, seqAt } from '../rehearsal/replay-to.ts';
 import { decideHeal } from './decide-heal.ts';

@@ -3,9 +3,6 @@ import type { Entry } from '../../engine/command.ts';
 import { View } from '../../scene/view.ts';
 import { Name, Request } from '../../sim/operation.ts';
 import { isLessonRef, isStepOrExtra } from '../progress/cluster-progress.ts';
-import type { LessonPosition } from '../progress/lesson-progress.ts';
-import { planOf } from './plan.ts';
-import { isOwnScene } from '../slides/builder.ts';
 
 const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -27,22 +24,6 @@ export const Captions = v.object({
   requests: v.array(v.object({ node: Name, request: Request, label: v.string() })),
 });
 export type Captions = v.InferOutput<typeof Captions>;
-
-/** The scenes that a class has reached in its own clusters. Later ones would give the answer away. */
-export function captionsOf({ lesson, reached }: LessonPosition): Captions {
-  const shown = planOf(lesson)
-    .slides.slice(0, reached + 1)
-    .filter(({ spec, isFree }) => isOwnScene(spec) && !isFree);
-  return {
-    scenes: shown.map(({ until, words, picture: { view, focus, since } }) => {
-      const { caption = '', outcome = null } = words;
-      return { until, caption, outcome, view, focus: [...focus], since };
-    }),
-    labels: lesson.words.labels ?? {},
-    // A lesson without slides has no names of its own for requests.
-    requests: lesson.slides === undefined ? [] : [...(shown.at(-1)?.picture.requests ?? [])],
-  };
-}
 
 /** The scenes that hold for a recording. An outcome is known only until somebody adds a request or fault to the script. */
 export function scenesFor({ scenes }: Captions, entries: readonly Entry[]): CaptionedScene[] {

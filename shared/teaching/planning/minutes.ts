@@ -2,7 +2,7 @@ import type { LessonDefinition } from '../lesson.ts';
 import { isByHand } from './scripts.ts';
 import type { PlannedSpec, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene } from '../slides/builder.ts';
-import { allSlides, slideKind } from '../slides/kinds.ts';
+import { allSlides, isVotingSlide } from '../slides/outline.ts';
 
 const MINUTES = { slide: 0.5, vote: 1.5, round: 2, discussion: 2, secondVote: 1 };
 
@@ -18,7 +18,7 @@ export function minutesOf(
 export function slideMinutes({ script }: Pick<LessonDefinition, 'script'>, spec: PlannedSpec): number {
   return (
     MINUTES.slide +
-    (slideKind(spec).takesVotes ? MINUTES.vote : 0) +
+    (isVotingSlide(spec) ? MINUTES.vote : 0) +
     (isByHand(script) && isOwnScene(spec) ? MINUTES.round : 0) +
     (spec.kind === 'question' ? MINUTES.discussion + MINUTES.secondVote : 0)
   );

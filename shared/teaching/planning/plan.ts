@@ -5,7 +5,8 @@ import type { Lesson } from '../lesson.ts';
 import { compileRun, isByHand, MAIN_RUN } from './scripts.ts';
 import type { Excerpt, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene, SlideBuilder, type Timing } from '../slides/builder.ts';
-import { allSlides, slideKind } from '../slides/kinds.ts';
+import { slideKind } from '../slides/kinds.ts';
+import { allSlides } from '../slides/outline.ts';
 import { stepsOf } from './steps.ts';
 
 export type { Card, LessonPlan, PlannedSlide } from './lesson-plan.ts';

@@ -3,7 +3,8 @@ import type { Entry } from '../../engine/command.ts';
 import type { ClusterMoment } from './asked-question.ts';
 import type { RunPredicate, RequestFilter } from '../grading/fact.ts';
 import { select, type Evidence } from '../grading/facts.ts';
-import { faultsAfter, isFault, since } from '../grading/grading.ts';
+import { faultsAfter, since } from '../grading/grading.ts';
+import { isFault } from '../grading/fault-commands.ts';
 import type { Measure } from '../grading/measure.ts';
 import type { Question } from './question.ts';
 

@@ -5,6 +5,7 @@ import { slideId } from '../slide-spec.ts';
 import { termAt } from '../slide-text.ts';
 import type { Section } from '../slide.ts';
 import { slideKind } from '../slides/kinds.ts';
+import { isVotingSlide } from '../slides/outline.ts';
 import type { PrintedContent, PrintSource } from '../slides/printed-content.ts';
 
 /* A lesson's slides without a class, for printing and embedding. */
@@ -39,7 +40,7 @@ export function deckOf(plan: LessonPlan, rehearsal: RehearsalSummary): Deck {
     const run = printed.namesRun === true && source.still.scene !== null ? source.still.run : null;
     const givesAnswer = kind.givesAnswer?.(spec, index > plan.questionSlide) ?? isAfterQuestion;
     slides.push({ id: slideId(spec), section, run, givesAnswer, content: printed.content });
-    isAfterQuestion ||= kind.takesVotes === true;
+    isAfterQuestion ||= isVotingSlide(spec);
   }
   return { title: plan.lesson.words.title, slides, omitted: plan.slides.length - 1 - slides.length };
 }

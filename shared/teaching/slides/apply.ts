@@ -12,7 +12,6 @@ import { printAnswer, printQuestion } from './print.ts';
 /* The closing question and its answer. */
 
 export const apply: SlideKind<SlideOf<'apply'>> = {
-  takesVotes: true,
   allowsSecondVote: true,
   announces: () => 'question',
   plan(spec, builder) {

@@ -11,7 +11,6 @@ import type { SlideKind } from './kind.ts';
 import { optionsText } from './text.ts';
 
 export const ballot: SlideKind<SlideOf<'ballot'>> = {
-  takesVotes: true,
   announces: () => 'question',
   check({ id, option, values }, slidePlace) {
     checkByHand(slidePlace);

@@ -11,7 +11,6 @@ import { optionsText } from './text.ts';
 import { withoutQuestionPicture } from './without-run.ts';
 
 export const exercise: SlideKind<SlideOf<'exercise'>> = {
-  takesVotes: true,
   announces: () => 'question',
   check({ task }, at) {
     const { lesson, place, before, after } = at;

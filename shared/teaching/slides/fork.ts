@@ -13,7 +13,6 @@ import { optionsText } from './text.ts';
 import { withoutQuestionPicture } from './without-run.ts';
 
 export const fork: SlideKind<SlideOf<'fork'>> = {
-  takesVotes: true,
   announces: () => 'question',
   check(spec, at) {
     const branches = [...at.after.map(branchOf), undefined];

@@ -54,8 +54,6 @@ export type SplitPlace = Pick<SlidePlace, 'lesson' | 'before'> & {
 
 /** The rules of one kind of slide. Its fields in a lesson file are in `slide-spec.ts`. All functions are pure. */
 export type SlideKind<Spec> = {
-  /** Students answer on their phones while it is the furthest slide. */
-  readonly takesVotes?: true;
   /** The class can discuss it and vote a second time. */
   readonly allowsSecondVote?: true;
   /** It looks back at a round of decisions by hand. */

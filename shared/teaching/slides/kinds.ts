@@ -45,12 +45,3 @@ export function slideKind({ kind }: PlannedSpec): SlideKind<PlannedSpec> {
 export function createSlide(kind: CreatableKind, id: string, shows: Excerpt, lesson: Lesson): SlideSpec {
   return { scene, term, compare }[kind].create(id, shows, lesson);
 }
-
-/** A lesson's slides with the lobby, the closing question and the summary around them. */
-export function allSlides(lesson: Pick<Lesson, 'apply'>, staged: readonly SlideSpec[]): PlannedSpec[] {
-  const slides: PlannedSpec[] = [{ kind: 'lobby' }, ...staged];
-  if (lesson.apply !== undefined)
-    slides.push({ kind: 'apply' }, { kind: 'apply-result', ...lesson.apply.answer });
-  if (lesson.apply?.recap !== undefined) slides.push({ kind: 'recap', ...lesson.apply.recap });
-  return [...slides, { kind: 'summary' }];
-}

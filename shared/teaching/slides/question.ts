@@ -8,7 +8,6 @@ import { printQuestion } from './print.ts';
 import { withoutQuestionPicture } from './without-run.ts';
 
 export const question: SlideKind<SlideOf<'question'>> = {
-  takesVotes: true,
   allowsSecondVote: true,
   announces: () => 'question',
   runs: ({ about }) => [about?.run ?? MAIN_RUN],

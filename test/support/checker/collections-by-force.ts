@@ -1,4 +1,4 @@
-import type { Consistency } from '../../../shared/checker/check.ts';
+import type { Consistency } from '../../../shared/checker/consistencies.ts';
 import type { HistoryLine } from '../../../shared/checker/history.ts';
 import type { createChance } from '../runs.ts';
 import { closure, orders, subsets } from './enumeration.ts';

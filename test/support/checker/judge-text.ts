@@ -1,4 +1,5 @@
-import { checkParts, type Consistency } from '../../../shared/checker/check.ts';
+import { checkParts } from '../../../shared/checker/check.ts';
+import type { Consistency } from '../../../shared/checker/consistencies.ts';
 import { partsOf } from '../../../shared/checker/parts.ts';
 import { withPositionUnit, readHistory } from '../../../shared/checker/read-history.ts';
 

@@ -1,5 +1,5 @@
 import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
-import type { Consistency } from '../../../../shared/checker/check.ts';
+import type { Consistency } from '../../../../shared/checker/consistencies.ts';
 import type { TargetResult } from '../../../../shared/checker/scorecard.ts';
 import { ANSWER_MAX, type ServiceOutcome } from '../../../../shared/checker/served.ts';
 import type { RunAnomaly, ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';

@@ -2,11 +2,11 @@
   import type { Gradebook } from '../../../../shared/wire/gradebook.ts';
   import { saveText } from '../../ui/download.ts';
   import { fetchGradebook } from '../../net/questions.ts';
+  import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { isSolo } from '../../ui/site.ts';
   import { toasts } from '../../ui/toast-list.svelte.ts';
-  import FillGradebook from '../results/course-gradebook/FillGradebook.svelte';
   import ScopedMarks from './scope/ScopedMarks.svelte';
   import { coverageText } from './scope/scopes.ts';
   import { gradebookCsv, hasColumns } from './gradebook.ts';
@@ -16,6 +16,7 @@
   type Props = { readonly code: string; readonly secret: string; readonly size?: 's' | 'm' };
   const { code, secret, size = 'm' }: Props = $props();
 
+  const loadFill = () => import('../results/course-gradebook/FillGradebook.svelte');
   const words = reportWords.gradebook;
   let opened = $state.raw<{ readonly dialog: 'choose' | 'fill'; readonly whole: Gradebook } | null>(null);
 
@@ -53,7 +54,11 @@
     <ScopedMarks {whole} load={(scope) => fetchGradebook(code, secret, scope)}>
       {#snippet children(marks, choice)}
         {#if dialog === 'fill'}
-          <FillGradebook {marks} />
+          {#await loadFill() then { default: FillGradebook }}
+            <FillGradebook {marks} />
+          {:catch}
+            <p role="alert">{common('loadFailed')}</p>
+          {/await}
         {:else if hasColumns(marks)}
           <div><Button tone="primary" onclick={() => save(marks, choice)}>{words.saveChosen}</Button></div>
         {:else}

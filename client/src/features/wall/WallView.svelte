@@ -2,7 +2,10 @@
   import { onDestroy } from 'svelte';
   import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
   import { formatRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import type { Ending } from '../../../../shared/wire/ending.ts';
   import { fetchEnding } from '../../net/ending.ts';
+  import { retryLoad } from '../../net/retry-load.ts';
+  import { t as common } from '../../text/messages.ts';
   import { t as questionText } from '../../text/questions/messages.ts';
   import { connectionRefusalText, goneText } from '../../text/refusals/refusal-text.ts';
   import Button from '../../ui/Button.svelte';
@@ -11,7 +14,6 @@
   import { pathOf } from '../../ui/router.ts';
   import { isSolo } from '../../ui/site.ts';
   import { storyPath } from '../story/story-path.ts';
-  import Ending from './ending/Ending.svelte';
   import JoinCard from './joining/JoinCard.svelte';
   import { NewAddress } from './joining/new-address.svelte.ts';
   import { t } from './messages.ts';
@@ -27,6 +29,9 @@
   const { wall, gestures }: { readonly wall: Wall; readonly gestures?: Gestures | undefined } = $props();
 
   provideGestures(() => gestures);
+
+  /** It brings every board's story with it. */
+  const loadEnding = () => retryLoad(() => import('./ending/Ending.svelte'));
 
   const { live, classroom, view } = $derived(wall);
   const { summary, slide, question, owner } = $derived(classroom);
@@ -61,13 +66,23 @@
 
 <svelte:window onkeydown={(event) => wall.onKey(event)} onpointermove={() => wall.onPointer()} />
 
+{#snippet endingScreen(id: string, ending: Ending | null)}
+  {#await loadEnding()}
+    <Notice><p>{common('loading')}</p></Notice>
+  {:then { default: EndingScreen }}
+    <EndingScreen {id} {ending} {origin} />
+  {:catch}
+    <LoadFailed />
+  {/await}
+{/snippet}
+
 <div class={['screen', { still: wall.cursorHidden, one: view === 'one' }]} data-wall>
   {#if stopped !== null}
     {#await replay === null || !hasEnded ? null : fetchEnding(wall.code)}
       <Notice><p>{stopped}</p></Notice>
     {:then ending}
       {#if replay !== null && ending !== null}
-        <Ending id={classroomOf(replay)} {ending} {origin} />
+        {@render endingScreen(classroomOf(replay), ending)}
       {:else}
         <Notice>
           <p>{stopped}</p>
@@ -78,7 +93,7 @@
     {/await}
   {:else}
     {#if view === 'results' && wall.endedClass !== null}
-      <Ending id={wall.endedClass} ending={classroom.ending} {origin} />
+      {@render endingScreen(wall.endedClass, classroom.ending)}
     {:else if view === 'act' && summary !== null}
       <NextAct clusters={summary.clusters} setup={classroom.setup} />
     {:else if view === 'join' && live.simulation !== null}

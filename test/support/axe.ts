@@ -4,7 +4,8 @@ import type axeCore from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 
-declare const axe: typeof axeCore;
+/** Only axe's own list of rules has their impact. */
+declare const axe: typeof axeCore & { _audit: { rules: { id: string; impact: string }[] } };
 
 const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -26,11 +27,13 @@ async function findSeriousViolations(): Promise<string[]> {
   );
   document.adoptedStyleSheets.push(sheet);
   try {
+    const lesser = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
+    const rules = Object.fromEntries(lesser.map(({ id }) => [id, { enabled: false }]));
     // Describing the elements that pass would take longer than checking them.
-    const { violations } = await axe.run({ resultTypes: ['violations'] });
-    return violations
-      .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-      .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`);
+    const { violations } = await axe.run({ rules, resultTypes: ['violations'] });
+    return violations.map(
+      ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`,
+    );
   } finally {
     document.adoptedStyleSheets.pop();
   }

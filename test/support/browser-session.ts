@@ -1,7 +1,7 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
-import { launchBrowser, limitFrameRate } from './chromium.ts';
+import { launchBrowser, limitFrameRate, SHORT_LIVED_PAGES } from './chromium.ts';
 
 /** How long a test waits for a page, in real time. Only a failing test reaches it. */
 export const WAIT_TIMEOUT_MS = 60_000;
@@ -29,7 +29,7 @@ export class BrowserSession {
 
   constructor(browserArgs: readonly string[] = []) {
     beforeAll(async () => {
-      this.#browser = await launchBrowser(browserArgs);
+      this.#browser = await launchBrowser([...SHORT_LIVED_PAGES, ...browserArgs]);
       this.#browser.on('context', (context) => this.#prepare(context));
     });
     afterEach(async ({ task }) => {

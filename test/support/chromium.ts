@@ -1,6 +1,14 @@
 import { chromium, type Browser, type BrowserContext } from 'playwright-core';
 import { BROWSER, find } from '../../scripts/test-tools.mjs';
 
+/** A test's page lives for seconds, so optimising its code, or starting helper processes for it, costs more than it saves. */
+export const SHORT_LIVED_PAGES = [
+  '--js-flags=--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=100000',
+  '--in-process-gpu',
+  '--disable-software-rasterizer',
+  '--enable-features=NetworkServiceInProcess2',
+];
+
 /** Chromium without a screen; `classroom.test` is this machine under a name that is not localhost. */
 export async function launchBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
   const executablePath = process.env[BROWSER.variable] ?? find(BROWSER, process);

@@ -3,17 +3,26 @@ import path from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { exportScorm } from '../../server/cli/support/scorm-export.ts';
-import { ServerProcess, Stage } from '../support/browser.ts';
-import { editorOf, pressTest } from '../support/challenge-page.ts';
+import { FULL_EFFORT } from '../../shared/challenges/search.ts';
+import { testHere } from '../challenges/solutions.ts';
+import { ServerProcess } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { editorOf } from '../support/challenge-page.ts';
 import { envSettingDate } from '../support/set-date.ts';
+import { IS_FULL_SWEEP, sweepSize } from '../support/sweep.ts';
 import { recordingsIn } from '../upgrade/class-export.ts';
 import { committedRecord, hostCourseSite } from '../upgrade/course-site.ts';
 import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
 import { HomeworkPage, SMALL_LAPTOP } from '../upgrade/homework-page.ts';
 
+/*
+ * Every stored browser is opened in every run. CI finishes one lesson of each version here, and the others without a
+ * page, in test/upgrade/stored-homework.integration.test.ts.
+ */
+
 const VERSIONS = ['0.3.2', '0.4.0'];
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
 /** A browser profile that holds `storage`. */
 function newProfile(origin: string, storage: object = { localStorage: [] }): Promise<BrowserContext> {
@@ -42,11 +51,12 @@ describe('homework begun with version 0.3.2', () => {
   test.each([
     ['a built-in lesson', 'lesson-homework.json', 'lessons/05-both-said-yes.json'],
     ['a teacher’s own lesson', 'own-homework.json', 'teacher-lesson.json'],
-  ])('the link to %s resumes at the open card, and is finished', async (_, fixture, lessonFile) => {
+  ])('the link to %s resumes at the open card', async (_, fixture, lessonFile) => {
     const saved = readJson(FIXTURES, 'browser', fixture);
     const { id, words } = readJson(FIXTURES, lessonFile);
     const page = await open(saved.link, saved.storage);
     const homework = await waitForTask(page, saved.slide, saved.task);
+    if (!IS_FULL_SWEEP && fixture !== 'own-homework.json') return;
     await homework.finish();
     await page.getByLabel('Your name').fill('Ada');
     const result = readJson(await homework.saveResultFile());
@@ -86,12 +96,13 @@ describe('homework begun with version 0.4.0', () => {
   test.each([
     ['a teacher’s own lesson', 'own-homework.json', 'teacher-lesson.json', 'The laptop’s name', true],
     ['a fork’s branch', 'fork-homework.json', 'lessons/13-press-pay-again.json', 'is never paid', false],
-  ])('%s resumes at the same slide, and is finished', async (_, fixture, lessonFile, text, isRight) => {
+  ])('%s resumes at the same slide', async (_, fixture, lessonFile, text, isRight) => {
     const saved = readJson(FIXTURES, 'browser', fixture);
     const { id, words } = readJson(FIXTURES, lessonFile);
     const homework = new HomeworkPage(await open(saved.link, saved.storage));
     await waitForSlide(homework, saved.slide);
     await homework.slide.getByText(text).first().waitFor();
+    if (!IS_FULL_SWEEP && fixture !== 'own-homework.json') return;
     await homework.finish();
     await homework.page.getByLabel('Your name').fill('Ada');
     const [result] = readJson(await homework.saveResultFile()).lessons;
@@ -113,15 +124,15 @@ describe('homework begun with version 0.4.0', () => {
     for (const copy of [/^n3 red/, /^n5 red/]) await page.getByRole('button', { name: copy }).click();
     // Only the stored design, which writes to n2 and n4 and reads four copies, has this outcome.
     await homework.playUntil(() => page.getByText('Fresh: the read found green on n2.').isVisible());
-    await homework.finish();
+    await (IS_FULL_SWEEP ? homework.finish() : page.getByRole('button', { name: 'My results' }).click());
     expect(readJson(await homework.saveResultFile())).toMatchObject({
       name,
       browser,
-      lessons: [{ id: '34-quorums-by-hand', isFinished: true }, ...lessons],
+      lessons: [{ id: '34-quorums-by-hand', isFinished: IS_FULL_SWEEP }, ...lessons],
     });
   });
 
-  test('a stored program is handed in with its verdict, and an untested one passes', async () => {
+  test('a stored program is handed in and listed with its verdict, and an untested one passes', async () => {
     const { link, storage, sources } = readJson(FIXTURES, 'browser/programs.json');
     const { name, browser, program } = readJson(FIXTURES, 'program-result.json');
     const page = await open(link, storage);
@@ -133,11 +144,10 @@ describe('homework begun with version 0.4.0', () => {
     await expect
       .poll(() => editorOf(page).locator('.cm-line').allTextContents())
       .toEqual(sources.available.split('\n'));
-    expect(await pressTest(page)).toMatch(/^Passes/);
-  });
+    const untested = { challenge: 'available', source: sources.available };
+    expect(await testHere(untested, sweepSize(FULL_EFFORT.runs))).toMatchObject({ verdict: 'passes' });
 
-  test('the results page lists a program that was handed in', async () => {
-    const page = await open('/solo.html#results');
+    await page.goto(new URL('/solo.html#results', page.url()).href);
     await page.getByLabel('Choose files').setInputFiles(path.join(FIXTURES, 'program-result.json'));
     await page.getByRole('region', { name: 'Programs' }).locator('summary', { hasText: 'Passes' }).click();
     await page.getByText('// Zoë’s node').waitFor();
@@ -221,25 +231,27 @@ test.each(VERSIONS)(
   },
 );
 
-test.each(VERSIONS)('the results page shows the marks in a result file of version %s', async (version) => {
-  const page = await open('/solo.html?results');
-  await page.getByLabel('Choose files').setInputFiles(path.join(fixturesOf(version), 'result.json'));
-  const name = /^Zoë 1 1 of 2 Finished Wrong Green everywhere Right The laptop’s name/;
-  await page.getByRole('row', { name }).waitFor();
+test('the results page shows the marks in a result file of each version', async () => {
+  const page = await stage.newPage(SMALL_LAPTOP);
+  for (const version of VERSIONS) {
+    await page.goto(`http://127.0.0.1:${stage.server.port}/solo.html?results`);
+    await page.getByLabel('Choose files').setInputFiles(path.join(fixturesOf(version), 'result.json'));
+    const name = /^Zoë 1 1 of 2 Finished Wrong Green everywhere Right The laptop’s name/;
+    await page.getByRole('row', { name }).waitFor();
+  }
 });
 
-test('a recording from a class export by version 0.3.2 plays in the replay', async () => {
+test('the replay plays recordings from a class export by version 0.3.2 and a data folder of 0.4.0', async () => {
   const [[name, content]] = recordingsIn(readFileSync(path.join(fixturesOf('0.3.2'), 'export/class.zip')));
-  const page = await open('/recordings');
-  const file = { name: path.basename(name), mimeType: 'application/x-ndjson', buffer: Buffer.from(content) };
-  await page.locator('input[type=file]').setInputFiles(file);
-  await page.getByText('All recorded digests match.').waitFor();
-});
-
-// The recording in this version's export ends before its first digest.
-test('a recording from a data folder of version 0.4.0 plays in the replay', async () => {
-  const page = await open('/recordings');
-  const file = path.join(fixturesOf('0.4.0'), 'folder/what-remains/data/2026-12-28-nxc8mr2k.jsonl');
-  await page.locator('input[type=file]').setInputFiles(file);
-  await page.getByText('All recorded digests match.').waitFor();
+  const files = [
+    { name: path.basename(name), mimeType: 'application/x-ndjson', buffer: Buffer.from(content) },
+    // The recording in this version's export ends before its first digest.
+    path.join(fixturesOf('0.4.0'), 'folder/what-remains/data/2026-12-28-nxc8mr2k.jsonl'),
+  ];
+  const page = await stage.newPage(SMALL_LAPTOP);
+  for (const file of files) {
+    await page.goto(`http://127.0.0.1:${stage.server.port}/recordings`);
+    await page.locator('input[type=file]').setInputFiles(file);
+    await page.getByText('All recorded digests match.').waitFor();
+  }
 });

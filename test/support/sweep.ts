@@ -2,7 +2,7 @@
  * A sweep repeats one check over many seeds or cases. CI runs a sample of it. `npm run fuzz` runs every test file that
  * imports this module again, at full size (the project `sweeps` in vitest.config.ts), and a release runs the rest.
  */
-const IS_FULL_SWEEP = process.env.FULL_SWEEPS === '1';
+export const IS_FULL_SWEEP = process.env.FULL_SWEEPS === '1';
 
 /**
  * How many cases a sweep runs. The default sample is a tenth, and at least two. Give a larger one where the test

@@ -5,9 +5,10 @@ import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join as joinOnPhone, PHONE } from '../support/browser.ts';
 import { join, newRef, type Seated } from '../support/browser-line.ts';
-import { nextButton, pressNextUntil } from '../support/browser-next.ts';
+import { nextButton } from '../support/browser-next.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { teach } from '../support/browser-teacher.ts';
 import {
   cutNetwork,
   endClass,
@@ -17,7 +18,7 @@ import {
   healNetwork,
   showAllControls,
 } from '../support/dashboard.ts';
-import { sweepCases } from '../support/sweep.ts';
+import { sweepCases, sweepRow } from '../support/sweep.ts';
 import { Teacher } from '../support/teacher.ts';
 
 const stage = new SteppedStage();
@@ -27,6 +28,7 @@ const TABLET = { viewport: { width: 1024, height: 768 }, reducedMotion: 'reduce'
 /** After a heal, messages wait for their retransmission. */
 const CATCH_UP_MS = 10_000;
 const CLASSES = [
+  [5, { ...LAPTOP, hasTouch: true }],
   [12, { ...LAPTOP, hasTouch: true }],
   [100, TABLET],
 ];
@@ -50,7 +52,7 @@ async function changeSystem(page: Page, title: string, workload?: string): Promi
   await button(page, 'All controls').click();
 }
 
-test.each(sweepCases(CLASSES, ([size]) => size === 12))(
+test.each(sweepCases(CLASSES, ([size]) => size === 5))(
   'with a finger and %i students, the colour and the cart show all three outcomes',
   async (size, device) => {
     const opened = await stage.open({ system: 'etcd', nodes: size, overflow: 'share' });
@@ -107,7 +109,7 @@ test.each(sweepCases(CLASSES, ([size]) => size === 12))(
 
     await cutAndSend('write', 'colour', ['blue', 'green']);
     await says(page, 'NO QUORUM');
-    await page.locator('[data-stage]').getByText('OK').filter({ visible: true }).waitFor();
+    await page.locator('[data-stage]').getByText('OK', { exact: true }).filter({ visible: true }).waitFor();
 
     await changeSystem(page, 'Textbook: last write wins');
     await cutAndSend('write', 'colour', ['blue', 'green']);
@@ -170,7 +172,7 @@ test.each(sweepCases(CLASSES, ([size]) => size === 12))(
 );
 
 test('the guide tells, asks, grades and leads on, and the wall looks back while the class plays on', async () => {
-  const opened = await stage.open({ system: 'last-write-wins', workload: 'key-value', nodes: 12 });
+  const opened = await stage.open({ system: 'last-write-wins', workload: 'key-value', nodes: 5 });
   const [page, wall] = [await opened.page(opened.room.consoleUrl, LAPTOP), await opened.wall()];
   await page.getByText('Open the wall, and let the students join.').waitFor();
   const students = await stage.clock.together(() =>
@@ -294,40 +296,54 @@ test('a finger cuts links, drags, crashes and cuts off single nodes, and Undo ta
   await expectNow(page.content()).not.toMatch(new RegExp(`Zelda|${opened.room.secret}`));
 });
 
-test('in a lesson, a what-if shows on the wall and leaves the slide and the vote as they were', async () => {
-  const opened = await stage.open({ lesson: '05-both-said-yes' });
-  const [page, wall] = [await opened.page(opened.room.consoleUrl, LAPTOP), await opened.wall()];
-  const ana = await join(opened.origin, opened.room.code, 'Ana');
-  const teacher = await Teacher.at(page);
-  await pressNextUntil(page, /^Close the vote/);
-  await ana.line.request('answer', { question: 1, choice: 3 });
-  await wall.getByText('1 of 1 answered').waitFor();
+test.each(sweepRow(['one screen', 'the presenter view'], 0))(
+  'from %s, a what-if shows on the wall and leaves the slide and the vote as they were',
+  async (view) => {
+    const opened = await stage.open({ lesson: '05-both-said-yes' });
+    const ana = await join(opened.origin, opened.room.code, 'Ana');
+    const lesson = await teach(stage, opened);
+    await lesson.nextUntil(() => lesson.view().slide.content.kind === 'question');
+    await ana.line.request('answer', { question: 1, choice: 3 });
+    const [page, wall] = [
+      await opened.page(opened.room.consoleUrl, LAPTOP),
+      await opened.page(opened.room.screenUrl, LAPTOP),
+    ];
+    const teacher = await Teacher.at(page);
+    async function check(screen: string, text: string): Promise<void> {
+      await wall.getByText(text).first().waitFor();
+      if (view === 'one screen') await expectSameAsWall(page, wall, screen);
+      await expectFewControls(page, screen);
+    }
+    if (view === 'one screen') await fromMenu(page, 'Present on this screen');
+    await check('lesson’s question', '1 of 1 answered');
 
-  await fromMenu(page, 'What if we cut here?');
-  await teacher.swipeBetween('A', 'B');
-  for (const screen of [page, wall]) await says(screen, 'SPLIT BRAIN');
-  await expectAccessible(page);
-  await teacher.tapCut();
-  await wall.locator('[data-partition]').waitFor({ state: 'detached' });
-  await teacher.press(teacher.node('n1'));
-  await teacher.press(button(page, 'Crash, keep disk'));
-  await wall.getByRole('img', { name: /crashed/ }).waitFor();
-  await page.reload();
-  await button(page, /^n1, .*crashed/).waitFor();
+    await fromMenu(page, 'What if we cut here?');
+    await teacher.swipeBetween('A', 'B');
+    for (const screen of [page, wall]) await says(screen, 'SPLIT BRAIN');
+    await check('what if', 'SPLIT BRAIN');
+    await expectAccessible(page);
+    await teacher.tapCut();
+    await wall.locator('[data-partition]').waitFor({ state: 'detached' });
+    await teacher.press(teacher.node('n1'));
+    await teacher.press(button(page, 'Crash, keep disk'));
+    await wall.getByRole('img', { name: /crashed/ }).waitFor();
+    await page.reload();
+    await button(page, /^n1, .*crashed/).waitFor();
 
-  await page.keyboard.press('PageDown');
-  await wall.getByText('1 of 1 answered').waitFor();
-  await nextButton(page).filter({ hasText: 'Close the vote' }).waitFor();
-  const recording = await (await fetch(`${opened.origin}/api/recordings/${opened.room.id}`)).text();
-  expect(recording).toContain('"kind":"operate"');
-  expect(recording).not.toMatch(/"kind":"(cut|heal|crash)"/);
-  await pressNextUntil(page, /^Next: show the answer/);
-  await pressNextUntil(page, /^(Another lesson|Start class 3)/);
-  const graded = ana.line.all('question').find(({ question }) => question?.is === 'graded');
-  expect(graded?.question).toMatchObject({ text: bothSaidYes.question, mine: 3, right: [0, 0, 0, 1] });
-});
+    await page.keyboard.press('PageDown');
+    await wall.getByText('1 of 1 answered').waitFor();
+    await nextButton(page).filter({ hasText: 'Close the vote' }).waitFor();
+    const recording = await (await fetch(`${opened.origin}/api/recordings/${opened.room.id}`)).text();
+    expect(recording).toContain('"kind":"operate"');
+    expect(recording).not.toMatch(/"kind":"(cut|heal|crash)"/);
+    await Promise.all([page.close(), wall.close()]);
+    await lesson.nextUntil(() => lesson.view().slide.content.kind === 'summary');
+    const graded = ana.line.all('question').find(({ question }) => question?.is === 'graded');
+    expect(graded?.question).toMatchObject({ text: bothSaidYes.question, mine: 3, right: [0, 0, 0, 1] });
+  },
+);
 
-test('one screen has the wall’s text in free play, a lesson and a challenge, and takes gestures and keys', async () => {
+test('one screen has the wall’s text in free play, a challenge and a lesson’s lobby, and takes gestures and keys', async () => {
   const opened = await stage.open({ system: 'last-write-wins', workload: 'key-value', nodes: 5 });
   const [page, wall] = [
     await opened.page(opened.room.consoleUrl, LAPTOP),
@@ -377,14 +393,6 @@ test('one screen has the wall’s text in free play, a lesson and a challenge, a
   await fromMenu(page, 'Give a lesson');
   await button(page, /^Writing on both sides/).click();
   await check('lesson’s lobby', 'already in');
-  await pressNextUntil(page, /^Close the vote/);
-  await ana.line.request('answer', { question: ana.line.all('question').at(-1).question.number, choice: 3 });
-  await check('lesson’s question', '1 of 1 answered');
-  await fromMenu(page, 'What if we cut here?');
-  await teacher.node('n1').waitFor();
-  await teacher.swipeBetween('A', 'B');
-  await check('what if', 'SPLIT BRAIN');
-  await button(page, 'Back to the lesson').click();
 
   await endClass(page);
   await button(page, 'Presenter view').waitFor();

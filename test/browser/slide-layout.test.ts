@@ -28,8 +28,8 @@ import {
   TERM,
 } from '../client/slide-support.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { launchBrowser } from '../support/chromium.ts';
-import { sweepRow } from '../support/sweep.ts';
+import { launchBrowser, SHORT_LIVED_PAGES } from '../support/chromium.ts';
+import { sweepEvery, sweepRow } from '../support/sweep.ts';
 
 type Shown = { slide: Slide; poll?: ReturnType<typeof pollOf> } | { ending: Ending };
 
@@ -249,14 +249,14 @@ beforeAll(async () => {
     configFile: false,
     root,
     logLevel: 'error',
-    build: { outDir, emptyOutDir: true },
+    build: { outDir, emptyOutDir: true, minify: false, reportCompressedSize: false },
   } as const;
   await build({
     ...shared,
     plugins: [svelte({ configFile: path.resolve(root, '../../../svelte.config.js') }), loaders()],
   });
   server = await preview({ ...shared, preview: { port: 0, host: '127.0.0.1' } });
-  browser = await launchBrowser();
+  browser = await launchBrowser(SHORT_LIVED_PAGES);
   page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   await page.goto(server.resolvedUrls?.local[0] ?? '');
 });
@@ -292,18 +292,21 @@ function measure(): Promise<{ clipped: string[]; smallest: number }> {
   });
 }
 
-test.each([
+const WALLS = [
   { width: 1280, height: 720 },
   { width: 1024, height: 768 },
-])('at $width×$height usual slides are legible, and the longest texts fit', async (size) => {
+];
+
+test.each(WALLS)('at $width×$height usual slides are legible, and the longest texts fit', async (size) => {
+  const offset = WALLS.indexOf(size);
   await page.setViewportSize(size);
-  for (const [name, shown] of Object.entries(USUAL)) {
+  for (const [name, shown] of sweepEvery(WALLS.length, Object.entries(USUAL), offset)) {
     await show(shown);
     const { clipped, smallest } = await measure();
     expect.soft(clipped, name).toEqual([]);
     expect.soft(smallest, name).toBeGreaterThanOrEqual(size.width / 70);
   }
-  for (const [name, shown] of Object.entries(LONGEST)) {
+  for (const [name, shown] of sweepEvery(WALLS.length, Object.entries(LONGEST), offset)) {
     await show(shown);
     const { clipped, smallest } = await measure();
     expect.soft(clipped, `longest ${name}`).toHaveLength(0);

@@ -6,16 +6,27 @@ import { recordingText } from '../../shared/recording/recording-text.ts';
 import { TASKS } from '../../shared/challenges/tasks.ts';
 import { solution, testHere } from '../challenges/solutions.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { Stage, type BrowserClass } from '../support/browser.ts';
+import { type BrowserClass } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { editorOf, paste, pressTest, resultOf, testProgram } from '../support/challenge-page.ts';
 import { hostExportedSite } from '../support/static-host.ts';
-import { sweepCases } from '../support/sweep.ts';
+import { sweepCases, sweepRow } from '../support/sweep.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 
+/** test/challenges/bad-programs.integration.test.ts runs every kind in the same sandbox. */
+const RUNAWAYS = [
+  ['\nwhile (true) {}', /^Crashed: .+loop/],
+  ['const all = [];\nfor (;;) all.push(new Array(1e5).fill(1));', /^Crashed: .+memory/],
+  [
+    "node.on('init', () => {\n  for (;;) node.send('n1', { type: 'hello' });\n});",
+    /^Crashed: .+more than 200/,
+  ],
+] as const;
+
 describe('the challenge page', () => {
-  const stage = new Stage();
+  const stage = new SteppedStage();
   let site: BrowserClass;
 
   function open(path: string): Promise<Page> {
@@ -69,12 +80,8 @@ describe('the challenge page', () => {
     );
     await expect.poll(() => resultOf(page).getByRole('listitem').textContent()).toContain(markup);
     await expectNow(resultOf(page).locator('img').count()).toBe(0);
-    expect(await testProgram(page, '\nwhile (true) {}')).toMatch(/^Crashed: .+loop/);
-    expect(await testProgram(page, 'const all = [];\nfor (;;) all.push(new Array(1e5).fill(1));')).toMatch(
-      /^Crashed: .+memory/,
-    );
-    const flood = "node.on('init', () => {\n  for (;;) node.send('n1', { type: 'hello' });\n});";
-    expect(await testProgram(page, flood)).toMatch(/^Crashed: .+more than 200/);
+    for (const [source, verdict] of sweepRow(RUNAWAYS, 0))
+      expect(await testProgram(page, source)).toMatch(verdict);
 
     expect(await testProgram(page, solution('single-map').source)).toBe(
       'Passes: No failure found in 300 runs, which is not a proof of correctness.',
@@ -166,18 +173,19 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
       const urls = await page.evaluate(() =>
         performance.getEntriesByType('resource').map(({ name }) => name),
       );
-      await page.close();
       return heavy.filter((file) => urls.some((url) => url.endsWith(file)));
     };
     const { consoleUrl, screenUrl } = site.room;
     const homework = '/solo.html?homework#open=01-who-may-write';
     const paths = ['/', consoleUrl, homework, '/editor', '/replay', '/solo.html#results', screenUrl];
+    const page = await stage.newPage(LAPTOP);
+    const heavyAt = (path: string) => page.goto(site.origin + path).then(() => heavyIn(page));
     for (const path of sweepCases(paths, (_, index) => index < 3))
-      expect(await heavyIn(await site.page(path, LAPTOP)), path).toEqual([]);
+      expect(await heavyAt(path), path).toEqual([]);
     expect(await heavyIn(await site.student('Ada'))).toEqual([]);
     const packaged = readFileSync('dist/client/scorm-files.json', 'utf8');
     expect(heavy.filter((file) => packaged.includes(file))).toEqual([]);
-    expect(await heavyIn(await site.page('/challenge', LAPTOP))).toHaveLength(1);
+    expect(await heavyAt('/challenge')).toHaveLength(1);
   });
 
   test('is homework, whose programs the results page lists without running them', async () => {
@@ -198,7 +206,7 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
       return file;
     };
     const files = [await handIn('Ada')];
-    const source = `// <img src=x>\n${solution('single-map').source}`;
+    const source = `// <img src=x>\n${TASKS.single.starter}`;
     await testProgram(student, source);
     await student.reload();
     files.unshift(await handIn('Ada'));
@@ -213,7 +221,7 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
     teacher.on('worker', (worker) => workers.push(worker));
     await teacher.locator('input[type=file]').setInputFiles(files);
     const rows = teacher.getByRole('region', { name: 'Programs' }).locator('summary');
-    await expect.poll(() => rows.locator('b').allTextContents()).toEqual(['Not tested', 'Passes']);
+    await expect.poll(() => rows.locator('b').allTextContents()).toEqual(['Not tested', 'Inconsistent']);
     await rows.last().click();
     await teacher.getByText('<img src=x>').waitFor();
     await expectAccessible(teacher);

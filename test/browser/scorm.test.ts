@@ -88,7 +88,7 @@ async function committed({ page }: HomeworkPage): Promise<Cmi> {
 const hasEnded = ({ page }: HomeworkPage) =>
   page.evaluate(() => (window as unknown as CourseSite).API.isTerminated());
 
-test('a package from the editor reports each student’s own score from one browser, and resumes', async () => {
+test('a package from the editor reports each student’s own score from one browser, also after Back and a dropped connection', async () => {
   const browser = await newBrowser();
   const editor = await browser.newPage();
   await editor.goto(`http://127.0.0.1:${stage.server.port}/editor${fileFragment(SHORT_LESSON)}`);
@@ -98,6 +98,14 @@ test('a package from the editor reports each student’s own score from one brow
   const { title, launch } = await upload(editor, await (await download).path(), 'own');
   expect(title).toBe(SHORT_LESSON.words.title);
   await editor.close();
+
+  const preview = await browser.newPage();
+  const record = { core: { student_id: 'ada', lesson_mode: 'browse', credit: 'no-credit' } };
+  await preview.goto(`${host.origin}/course.html#${encodeURIComponent(JSON.stringify({ record, launch }))}`);
+  await preview.frameLocator('iframe').getByRole('button', { name: 'Start', exact: true }).click();
+  await preview.frameLocator('iframe').getByText('This is a preview').waitFor();
+  await expectNow(preview.evaluate(() => 'committed' in window)).toBe(false);
+  await preview.close();
 
   const first = await visit(browser, launch, 'ada');
   await first.frame.getByText('open this activity again to continue').waitFor();
@@ -114,7 +122,19 @@ test('a package from the editor reports each student’s own score from one brow
 
   const resumed = await visit(browser, launch, 'ada', halfway);
   await expect.poll(() => resumed.slide.getAttribute('data-slide')).toBe(slide);
+  // Playwright cannot drive a frame that Back has restored, so the test sends the browser's events itself.
+  await resumed.page.evaluate(() => {
+    for (const type of ['pagehide', 'pageshow'])
+      frames[0].dispatchEvent(new PageTransitionEvent(type, { persisted: true }));
+  });
+  // As on bad Wi-Fi, requests fail while the browser calls itself online.
+  await resumed.page.route('**', (route) => route.abort());
   await resumed.finish();
+  await resumed.frame.getByText('Finished: 1 of 2 right').waitFor();
+  await resumed.frame.getByText('The course site can’t be reached.').waitFor();
+  expect((await committed(resumed)).core.score.raw).toBe('');
+  await resumed.page.unrouteAll();
+  await resumed.page.evaluate(() => frames[0].dispatchEvent(new Event('online')));
   await resumed.frame.getByText('The course site has your score: 50 out of 100.').waitFor();
   await expectNow(resumed.frame.getByRole('link').count()).toBe(0);
   const finished = await committed(resumed);
@@ -148,42 +168,4 @@ test('a course from the command line lists its lessons, and says when no course 
   await expectNow(frame.getByText('isn’t connected').count()).toBe(0);
   await page.goto(host.origin + launch);
   await page.getByText('This page isn’t connected to a course site').waitFor();
-});
-
-test('a score arrives after Back and a dropped connection, and a preview sends nothing', async () => {
-  const context = await newBrowser();
-  const preview = await context.newPage();
-  const lesson = path.join(host.folder, 'short.json');
-  writeFileSync(lesson, JSON.stringify(SHORT_LESSON));
-  const { launch } = await upload(preview, exportScorm('dist/client', lesson, host.folder).package, 'short');
-
-  const record = { core: { student_id: 'ada', lesson_mode: 'browse', credit: 'no-credit' } };
-  await preview.goto(`${host.origin}/course.html#${encodeURIComponent(JSON.stringify({ record, launch }))}`);
-  await preview.frameLocator('iframe').getByRole('button', { name: 'Start', exact: true }).click();
-  await preview.frameLocator('iframe').getByText('This is a preview').waitFor();
-  await expectNow(preview.evaluate(() => 'committed' in window)).toBe(false);
-  await preview.close();
-
-  const homework = await visit(context, launch, 'ada');
-  const { page, frame } = homework;
-  await frame.getByRole('button', { name: 'Start', exact: true }).click();
-  // Playwright cannot drive a frame that Back has restored, so the test sends the browser's events itself.
-  await page.evaluate(() => {
-    for (const type of ['pagehide', 'pageshow'])
-      frames[0].dispatchEvent(new PageTransitionEvent(type, { persisted: true }));
-  });
-  await homework.playUntil(() => frame.getByText(SHORT_LESSON.words.apply.question).first().isVisible());
-  // As on bad Wi-Fi, requests fail while the browser calls itself online.
-  await page.route('**', (route) => route.abort());
-  await homework.finish();
-  await frame.getByText('Finished: 1 of 2 right').waitFor();
-  await frame.getByText('The course site can’t be reached.').waitFor();
-  expect((await committed(homework)).core.score.raw).toBe('');
-  await page.unrouteAll();
-  await page.evaluate(() => frames[0].dispatchEvent(new Event('online')));
-  await frame.getByText('The course site has your score: 50 out of 100.').waitFor();
-  expect((await committed(homework)).core).toMatchObject({
-    lesson_status: 'completed',
-    score: { raw: '50' },
-  });
 });

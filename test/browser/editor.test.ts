@@ -3,7 +3,8 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { latestOperation, operate, type BrowserClass } from '../support/browser.ts';
+import type { BrowserClass } from '../support/browser.ts';
+import { join, newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { pressNextUntil } from '../support/browser-next.ts';
@@ -13,6 +14,7 @@ const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
 const TITLE = '<img src=x> Do we agree?';
 
+const origin = () => `http://127.0.0.1:${stage.server.port}`;
 const button = (root: Page | Locator, name: string | RegExp) =>
   root.getByRole('button', { name, exact: true });
 const field = (root: Page | Locator, label: string) => root.getByLabel(label, { exact: true });
@@ -39,14 +41,15 @@ async function rewriteChoice(
 test('a free-play run becomes a lesson, which is given to a class and graded', async () => {
   const opened = await open();
   const consolePage = await opened.console();
-  const student = await opened.student('Ada');
+  const student = await join(origin(), opened.room.code, 'Ada');
   await cutNetwork(consolePage);
   await consolePage.getByRole('button', { name: /^Links between Group A and Group B: cut/ }).waitFor();
-  await operate(student, 'Write', 'blue');
-  await latestOperation(student, /blue.*OK/s);
+  await student.line.request('operate', {
+    ref: newRef(),
+    request: { kind: 'write', key: 'colour', value: 'blue' },
+  });
   await openTab(consolePage, 'Requests');
   await consolePage.getByText('colour = blue').first().waitFor();
-  await student.close();
 
   await fromMenu(consolePage, 'Make this a lesson');
   await status(consolePage, 'The lesson has 2 steps');
@@ -94,20 +97,16 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await button(editor, 'Give in class').click();
   await editor.getByRole('heading', { name: TITLE }).first().waitFor();
   const code = /console\/([^#/]+)/.exec(editor.url())?.[1] ?? '';
-  const phones = [await opened.page(`/j/${code}`), await opened.page(`/j/${code}`)] as const;
-  for (const [i, phone] of phones.entries()) {
-    await field(phone, 'Your name').fill(`Student ${i}`);
-    await button(phone, 'Join').click();
-    await phone.getByText('You’re in.').waitFor();
-  }
+  const students = [await join(origin(), code, 'Ana'), await join(origin(), code, 'Ben')];
   await pressNextUntil(editor, /^Close the vote/);
-  await button(phones[0], /They agree/).click();
-  await button(phones[1], /They differ/).click();
+  for (const [choice, { line }] of students.entries()) await line.request('answer', { question: 1, choice });
   await editor.getByText('2 of 2 answered').first().waitFor();
   await pressNextUntil(editor, /^Next: show the answer/);
   await button(editor, /^Next: show the answer/).click();
-  await phones[0].getByRole('heading', { name: 'Not this time.' }).waitFor();
-  await phones[1].getByRole('heading', { name: 'You called it.' }).waitFor();
+  for (const [mine, { line }] of students.entries()) {
+    const { question } = await line.next('question', ({ question }) => question?.is === 'graded');
+    expect(question).toMatchObject({ choices: ['They agree', 'They differ'], mine, right: [0, 1] });
+  }
 });
 
 test('a draft says when it is open twice, and when the browser will not store it', async () => {
@@ -192,16 +191,16 @@ test('ordinary gestures change nothing else without a word', async () => {
   await status(page, 'Explanation for students: this is empty');
 
   // The single copy has no settings.
-  const etcd = await opened.page('/editor/01-who-may-write', LAPTOP);
-  await etcd
+  await page.goto(`${opened.origin}/editor/01-who-may-write`);
+  await page
     .getByText(/^Settings: /)
     .first()
     .click();
-  const setting = etcd.getByRole('spinbutton').first();
+  const setting = page.getByRole('spinbutton').first();
   const firstSetting = await setting.inputValue();
   await setting.click({ position: { x: 10, y: 10 } });
-  const top = await etcd.evaluate(() => scrollY);
-  await etcd.mouse.wheel(0, 100);
-  await etcd.waitForFunction((before) => scrollY > before, top);
+  const top = await page.evaluate(() => scrollY);
+  await page.mouse.wheel(0, 100);
+  await page.waitForFunction((before) => scrollY > before, top);
   await expectNow(setting.inputValue()).toBe(firstSetting);
 });

@@ -42,7 +42,7 @@ describe('the judge', () => {
     return page.getByRole('region', { name: 'Judge', exact: true });
   }
 
-  test('a run that broke: verdict, what went wrong, scorecard; its witness leads into the diagram', async () => {
+  test('a run that broke has a verdict and a scorecard, and its witness leads into the diagram, which takes keys', async () => {
     const page = await open('dynamo');
     await line(page, /^\s*Linearizable.*violated since 0:07\.0/s).waitFor();
     await line(page, /^\s*Sequential.*holds/s).waitFor();
@@ -68,19 +68,8 @@ describe('the judge', () => {
     await expect
       .poll(() => span(diagram))
       .toSatisfy(([from, until]: [number, number]) => from < 7 && until > 7);
-  });
 
-  test('a run that did not break: and nothing that has a name went wrong', async () => {
-    const page = await open('mongodb');
-    await line(page, /^\s*Linearizable.*holds/s).waitFor();
-    await page.getByText('No known anomalies found.').waitFor();
-  });
-
-  test('the diagram by keyboard: zoom, pan, past and future, search, and the same in words', async () => {
-    const page = await open('dynamo');
-    await page.getByRole('radio', { name: 'Diagram' }).check();
-    await page.keyboard.press('Home');
-    const diagram = page.getByRole('region', { name: 'Space-time diagram' });
+    await page.getByRole('slider').first().press('Home');
     const stands = diagram.getByRole('application');
     await stands.focus();
     await diagram.getByText('Loading this part').waitFor({ state: 'detached' });
@@ -113,6 +102,12 @@ describe('the judge', () => {
       .first()
       .waitFor();
     await expectAccessible(page);
+  });
+
+  test('a run that did not break: and nothing that has a name went wrong', async () => {
+    const page = await open('mongodb');
+    await line(page, /^\s*Linearizable.*holds/s).waitFor();
+    await page.getByText('No known anomalies found.').waitFor();
   });
 
   test('what if nobody had cut; and the same class under every system', async () => {

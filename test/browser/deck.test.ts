@@ -97,16 +97,14 @@ test('a slide of a teacher’s own lesson plays in a page on another site, witho
 
 test('a slide opens although its # was escaped, and prints in colour on one page', async () => {
   const fragment = '%23slide=question&open=05-both-said-yes';
-  const fromServer = await open(`http://127.0.0.1:${stage.server.port}/solo.html${fragment}`);
-  await fromServer.getByText(words.question).waitFor();
-
-  // The links of release 0.5 have no query.
-  const fromErrorPage = await open(`${host.url}solo.html${fragment}`);
-  await fromErrorPage.getByText(words.question).waitFor();
-
-  const page = await open(`${host.url}solo.html?slides${fragment}`);
+  const page = await open(`http://127.0.0.1:${stage.server.port}/solo.html${fragment}`);
   const question = page.getByText(words.question);
   await question.waitFor();
+  // The links of release 0.5 have no query.
+  for (const query of ['', '?slides']) {
+    await page.goto(`${host.url}solo.html${query}${fragment}`);
+    await question.waitFor();
+  }
   await page.emulateMedia({ media: 'print' });
   const adjustment = question.evaluate((text) =>
     getComputedStyle(text).getPropertyValue('-webkit-print-color-adjust'),

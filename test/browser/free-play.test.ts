@@ -15,6 +15,7 @@ import {
   showAllControls,
 } from '../support/dashboard.ts';
 import { HEAL, request } from '../support/guided-run.ts';
+import { IS_FULL_SWEEP, sweepRow } from '../support/sweep.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -37,8 +38,9 @@ test('on plain http, etcd refuses two of five who are cut off, and the class mov
   );
   const phoneAt = (id: string) => opened.moveToPhone(students.find(({ node }) => node === id));
   const [minority, majority] = [await phoneAt('n1'), await phoneAt('n3')];
-  // Most tests turn animations off, because they are expensive to draw.
-  const [teacher, wall] = [await opened.console('no-preference'), await opened.wall('no-preference')];
+  // Most tests turn animations off, because they are expensive to draw. The console and the wall draw the same ones.
+  const teacher = await opened.console(IS_FULL_SWEEP ? 'no-preference' : 'reduce');
+  const wall = await opened.wall('no-preference');
   const link = (state: string) =>
     teacher.getByRole('button', { name: new RegExp(`^Links between Group A and Group B: ${state}`) });
   await expectNow(minority.evaluate(() => isSecureContext)).toBe(false);
@@ -86,6 +88,7 @@ test('on plain http, etcd refuses two of five who are cut off, and the class mov
   await stage.clock.pass(TIMEOUT_MS);
   await holds(minority, 'green');
   await wall.getByRole('heading', { name: 'Healed. No confirmed write was lost.' }).waitFor();
+  await wall.close();
 
   const paused = majority.getByText(/Your teacher has paused time|Paused: eyes up$/).first();
   await teacher.keyboard.press('Space');
@@ -95,7 +98,6 @@ test('on plain http, etcd refuses two of five who are cut off, and the class mov
   await teacher.keyboard.press('Space');
   await paused.waitFor({ state: 'hidden' });
 
-  await wall.close();
   await openTab(teacher, 'Requests');
   await teacher.getByText('colour = red').first().waitFor();
   await teacher.getByRole('button', { name: 'Change system', exact: true }).click();
@@ -158,27 +160,33 @@ test('on plain http the private link is copied, and Cut, Heal and Undo do what t
   await expectAccessible(page);
 });
 
-test.each([
+const CONFLICTS = [
   ['key-value', 'write', 'colour', ['red', 'green'], /read (red \+ green|green \+ red)/],
   ['cart', 'add', 'cart', ['bread', 'cheese'], /bread, cheese/],
-])('a student merges the conflicting versions of a %s', async (workload, kind, key, values, merged) => {
-  const opened = await stage.open({ system: 'dynamo', workload, nodes: 3, knobs: { n: 3, r: 1, w: 1 } });
-  const phone = await opened.student('Ada', { viewport: { width: 320, height: 568 } });
-  const teacher = await teach(stage, opened);
-  await teacher.command({ kind: 'isolate', node: 'n1' });
-  for (const [i, node] of ['n1', 'n2'].entries()) await teacher.command(request(node, kind, key, values[i]));
-  await teacher.command(HEAL);
-  await stage.clock.pass(TIMEOUT_MS);
-  await operate(phone, 'Read');
-  await holds(phone, '2 conflicting versions');
-  await expectNow(phone.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+];
 
-  await phone.getByRole('button', { name: 'Merge' }).first().click();
-  const dialog = phone.getByRole('dialog');
-  if (workload === 'key-value') await dialog.getByRole('button', { name: 'Keep all of them' }).click();
-  await expectAccessible(phone);
-  await dialog.getByRole('button', { name: 'Write the merged value' }).click();
-  await dialog.waitFor({ state: 'hidden' });
-  await latestOperation(phone, merged);
-  await expectNow(phone.getByText('2 conflicting versions').count()).toBe(0);
-});
+test.each(sweepRow(CONFLICTS, 0))(
+  'a student merges the conflicting versions of a %s',
+  async (workload, kind, key, values, merged) => {
+    const opened = await stage.open({ system: 'dynamo', workload, nodes: 3, knobs: { n: 3, r: 1, w: 1 } });
+    const phone = await opened.student('Ada', { viewport: { width: 320, height: 568 } });
+    const teacher = await teach(stage, opened);
+    await teacher.command({ kind: 'isolate', node: 'n1' });
+    for (const [i, node] of ['n1', 'n2'].entries())
+      await teacher.command(request(node, kind, key, values[i]));
+    await teacher.command(HEAL);
+    await stage.clock.pass(TIMEOUT_MS);
+    await operate(phone, 'Read');
+    await holds(phone, '2 conflicting versions');
+    await expectNow(phone.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+
+    await phone.getByRole('button', { name: 'Merge' }).first().click();
+    const dialog = phone.getByRole('dialog');
+    if (workload === 'key-value') await dialog.getByRole('button', { name: 'Keep all of them' }).click();
+    await expectAccessible(phone);
+    await dialog.getByRole('button', { name: 'Write the merged value' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    await latestOperation(phone, merged);
+    await expectNow(phone.getByText('2 conflicting versions').count()).toBe(0);
+  },
+);

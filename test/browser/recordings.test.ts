@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
+import { PHONE } from '../support/browser.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -64,13 +65,13 @@ describe('the pages around a class', () => {
     expect(new URL(page.url()).pathname).toBe('/replay');
   });
 
-  test.each(['/', '/j', '/check', '/recordings', '/replay'])(
-    '%s has nothing that shuts anybody out',
-    async (path) => {
-      const opened = await stage.open({ system: 'etcd', nodes: 3 });
-      const page = await opened.page(path);
+  // start-page.test.ts audits the start page.
+  test('the pages for joining, checking and replaying have nothing that shuts anybody out', async () => {
+    const page = await stage.newPage(PHONE);
+    for (const path of ['/j', '/check', '/recordings', '/replay']) {
+      await page.goto(`http://127.0.0.1:${stage.server.port}${path}`);
       await page.getByRole('heading', { level: 1 }).waitFor();
       await expectAccessible(page);
-    },
-  );
+    }
+  });
 });

@@ -36,11 +36,14 @@ const phases: readonly {
     student: /paused/i,
   },
   {
+    name: 'resumed',
+    commands: [{ kind: 'resume', node: 'n1' }],
+    wall: /Healed\. Nothing was tested|Everybody can write/,
+    student: /n\d/,
+  },
+  {
     name: 'held',
-    commands: [
-      { kind: 'resume', node: 'n1' },
-      { kind: 'hold', held: true },
-    ],
+    commands: [{ kind: 'hold', held: true }],
     wall: /EYES UP/,
     student: /Your teacher has paused time|Paused: eyes up$/,
   },
@@ -72,12 +75,11 @@ describe('a reload', () => {
     // With the first operation the class has begun, and the wall is no longer for joining.
     await operate(ada, 'Write', 'red');
     await latestOperation(ada, /write colour = red.*OK/s);
-    const reloaded = sweepCases(phases, ({ name }) => ['partition', 'held'].includes(name));
-    for (const phase of phases) {
-      const { name, commands, wall: onWall, student } = phase;
+    // The journeys in canvas.test.ts, dashboard.test.ts and free-play.test.ts reload during or after a partition.
+    const reloaded = sweepCases(phases, ({ name }) => name === 'held');
+    for (const { name, commands, wall: onWall, student } of reloaded) {
       await give(line, commands);
       await stage.clock.pass(4000);
-      if (!reloaded.includes(phase)) continue;
       await Promise.all([ada.reload(), consolePage.reload(), wall.reload()]);
       await ada.getByRole('region', { name: /^Your (copy|node)$/ }).waitFor();
       await expect.poll(() => nodeOf(ada), { message: name }).toBe(node);

@@ -14,6 +14,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';
 import { fromMenu, openTab } from '../support/dashboard.ts';
 import { request } from '../support/guided-run.ts';
+import { sweepSize } from '../support/sweep.ts';
 
 function data(page: Page, text: string): Promise<void> {
   return page.getByRole('region', { name: 'Your copy' }).getByText(text).waitFor();
@@ -27,12 +28,12 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     lesson = await stage.open({ system: 'etcd', nodes: 3 });
   });
 
-  test('five reloads in a row, and the seat is the same', async () => {
+  test('reloads in a row keep the seat', async () => {
     const page = await lesson.student('Ada');
     const node = await nodeOf(page);
     await operate(page, 'Write', 'red');
     await data(page, 'red');
-    for (let round = 0; round < 5; round++) {
+    for (let round = 0; round < sweepSize(5); round++) {
       await page.reload();
       await data(page, 'red');
       await expect.poll(() => nodeOf(page)).toBe(node);

@@ -38,19 +38,22 @@ describe('a class of version 0.1 that is open while the server is updated', () =
   test('goes on at phones and a console that stay as they were, at new ones, and on the wall', async () => {
     const lesson = stage.enter(left);
     const before = await phoneOf(lesson, 'Ada', openSinceBefore);
-    const consolePage = await lesson.page(
-      lesson.room.consoleUrl,
-      { viewport: { width: 1366, height: 768 } },
-      openSinceBefore,
-    );
     await writeBefore(before, 'violet');
-    const [wall, grace] = [await lesson.wall(), await phoneOf(lesson, 'Grace')];
+    const grace = await phoneOf(lesson, 'Grace');
     const barbara = await lesson.student('Barbara');
     for (const page of [grace, barbara]) {
       await operate(page, 'Write', 'green');
       await latestOperation(page, /green.*OK/s);
     }
     await holds(before, 'green');
+    const consolePage = await lesson.page(
+      lesson.room.consoleUrl,
+      { viewport: { width: 1366, height: 768 } },
+      openSinceBefore,
+    );
+    const wall = await lesson.wall();
+    await consolePage.getByText('3 of 5 here').waitFor();
+    await wall.locator('[data-stage]').waitFor();
 
     // The next update comes in the middle of the lesson, and nobody touches the pages.
     await stage.server.kill();
@@ -63,6 +66,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await consolePage.getByRole('button', { name: /^Pause all/ }).click();
     await wall.getByText('EYES UP').waitFor();
     await grace.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
+    await Promise.all([consolePage.close(), wall.close()]);
 
     // A reload brings the new page, and the same node.
     const node = await nodeOf(before);

@@ -7,6 +7,7 @@ import { readSourceInput } from '../../server/cli/support/input.ts';
 import { LIBRARY } from '../../shared/challenges/library.ts';
 import { readImported } from '../../shared/recording/imported.ts';
 import { verifyRecording } from '../../shared/recording/verify.ts';
+import { programArguments } from '../support/program.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { solution, testHere } from './solutions.ts';
 
@@ -21,7 +22,7 @@ function save(name: string, content: string | Buffer): string {
 }
 
 function challenge(args: readonly string[], input = '') {
-  const command = ['scripts/run.mjs', 'server/cli/challenge.ts', ...args];
+  const command = [...programArguments('server/cli/challenge.ts'), ...args];
   return spawnSync(process.execPath, command, { cwd: root, input, encoding: 'utf8' });
 }
 

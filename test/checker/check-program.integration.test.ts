@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { programArguments } from '../support/program.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-check-'));
@@ -12,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function check(lines: readonly string[], ...options: string[]) {
   const file = path.join(folder, 'history.jsonl');
   writeFileSync(file, lines.map((line) => `${line}\n`).join(''));
-  const args = ['scripts/run.mjs', 'server/cli/check.ts', file, ...options];
+  const args = [...programArguments('server/cli/check.ts'), file, ...options];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   return { status, stdout, stderr };
 }
@@ -90,7 +91,7 @@ test(
   'an unsupported encoding is rejected by name, and EDN is detected from the content',
   { timeout: 60_000 },
   () => {
-    const args = ['scripts/run.mjs', 'server/cli/check.ts', '-'];
+    const args = [...programArguments('server/cli/check.ts'), '-'];
     const judge = (input: Buffer) =>
       spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8', input });
     const names = '{"client":1,"op":"write","key":"seat","value":"Zoë","call":1,"ret":2}';

@@ -15,6 +15,7 @@ import { historyOf } from '../../shared/histories/judgeable.ts';
 import { runScript } from '../../shared/simulate/run.ts';
 import { parseScript } from '../../shared/simulate/script.ts';
 import { WORKLOADS } from '../../shared/workloads/index.ts';
+import { programArguments } from '../support/program.ts';
 import { sweepRow } from '../support/sweep.ts';
 
 const NONE = { availability: null, window: null };
@@ -131,7 +132,7 @@ test('`simulate --history`, `replay --history` and `check` agree', { timeout: 60
   writeFileSync(script, JSON.stringify(scriptOf('last-write-wins', 'lock')));
   const run = (program: string, ...args: string[]) => {
     const options = { cwd: root, encoding: 'utf8' } as const;
-    return spawnSync(process.execPath, ['scripts/run.mjs', `server/cli/${program}.ts`, ...args], options);
+    return spawnSync(process.execPath, [...programArguments(`server/cli/${program}.ts`), ...args], options);
   };
   expect(run('simulate', script, '--record', recording, '--history', history).status).toBe(0);
   expect(run('replay', recording, '--history', again).status).toBe(0);

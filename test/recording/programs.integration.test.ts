@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { programArguments } from '../support/program.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-call-programs-'));
@@ -12,7 +13,7 @@ const file = (name: string): string => path.join(folder, name);
 
 /** Runs a program as npm run does, in a process of its own. */
 function run(program: string, ...args: string[]): { status: number | null; stdout: string; stderr: string } {
-  const command = ['scripts/run.mjs', `server/cli/${program}.ts`, ...args];
+  const command = [...programArguments(`server/cli/${program}.ts`), ...args];
   return spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
 }
 

@@ -12,6 +12,7 @@ import { classesInBackup } from '../../server/stores/transfer/restore-backup.ts'
 import { classesSetAside, restoreAll } from '../../server/stores/transfer/restore.ts';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
+import { programArguments } from '../support/program.ts';
 import { linesOf } from '../support/recordings.ts';
 import { startAppOnRedis } from '../support/redis-app.ts';
 import { startRedis } from '../support/redis-server.ts';
@@ -29,7 +30,7 @@ function command(name, args, settings = {}) {
   return new Promise((resolve) => {
     execFile(
       process.execPath,
-      ['scripts/run.mjs', `server/cli/${name}.ts`, ...args],
+      [...programArguments(`server/cli/${name}.ts`), ...args],
       { cwd: root, env },
       (error, stdout, stderr) =>
         resolve({ status: error?.code ?? 0, stderr, result: stdout === '' ? null : JSON.parse(stdout) }),

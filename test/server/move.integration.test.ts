@@ -6,6 +6,7 @@ import { keysOf, ownerKey } from '../../server/stores/redis-keys.ts';
 import { connectRedis } from '../../server/stores/redis.ts';
 import { startApp, openClass, temporaryFolder } from '../support/app.ts';
 import { join } from '../support/browser-line.ts';
+import { programArguments } from '../support/program.ts';
 import { linesOf } from '../support/recordings.ts';
 import { SAFE, startRedis } from '../support/redis-server.ts';
 
@@ -15,7 +16,7 @@ const OLD = '2026-01-02-abcdefgh';
 type Ended = { readonly status: number; readonly stdout: string; readonly stderr: string };
 
 function move(...args: string[]): Promise<Ended> {
-  const command = ['scripts/run.mjs', 'server/cli/move.ts', ...args];
+  const command = [...programArguments('server/cli/move.ts'), ...args];
   return new Promise((resolve) => {
     execFile(process.execPath, command, { cwd: root }, (error, stdout, stderr) => {
       resolve({ status: typeof error?.code === 'number' ? error.code : 0, stdout, stderr });

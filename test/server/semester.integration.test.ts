@@ -12,6 +12,7 @@ import { readRecording } from '../../shared/recording/read.ts';
 import { openSignedIn, PASSWORD, request } from '../support/api.ts';
 import { startApp, temporaryFolder, type TestApp } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
+import { programArguments } from '../support/program.ts';
 import { startRedis } from '../support/redis-server.ts';
 import { clockSetTo } from '../support/set-date.ts';
 
@@ -74,7 +75,7 @@ async function sweep({ app }: TestApp, days: number, maxDays: number) {
 }
 
 async function recoverLink(args: string[], env = {}) {
-  const command = ['--import', 'tsx', 'server/cli/recover-link.ts', ...args];
+  const command = [...programArguments('server/cli/recover-link.ts'), ...args];
   const { stdout } = await promisify(execFile)(process.execPath, command, {
     env: { ...process.env, ...env },
   });

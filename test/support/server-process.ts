@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { builtProgram } from '../../scripts/prepare.mjs';
+import { programArguments } from './program.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 
@@ -48,9 +48,7 @@ export async function runServer(env: Readonly<Record<string, string>>): Promise<
 }
 
 function run(env: Readonly<Record<string, string>>) {
-  const built = builtProgram(path.join(root, 'server/main.ts'));
-  const program = built === undefined ? ['--import', 'tsx', 'server/main.ts'] : [built];
-  const child = spawn(process.execPath, program, {
+  const child = spawn(process.execPath, programArguments('server/main.ts'), {
     cwd: root,
     env: {
       PATH: process.env['PATH'] ?? '',

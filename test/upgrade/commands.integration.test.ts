@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { startApp, temporaryFolder } from '../support/app.ts';
+import { programArguments } from '../support/program.ts';
 import { clockSetTo } from '../support/set-date.ts';
 import { recordingsIn } from './class-export.ts';
 import { finishSecondLesson, NEXT_WEEK as WEEK_AFTER_0_3_2 } from './classes-0.3.2.ts';
@@ -15,7 +16,7 @@ import { fixturesOf, readJson } from './fixtures.ts';
 /** Runs a command as `npm run` does, and returns the JSON that it prints. Throws unless it succeeds. */
 function run(command: string, args: string[], input?: Uint8Array) {
   const cwd = path.join(import.meta.dirname, '../..');
-  const program = ['scripts/run.mjs', `server/cli/${command}.ts`, ...args];
+  const program = [...programArguments(`server/cli/${command}.ts`), ...args];
   return JSON.parse(execFileSync(process.execPath, program, { cwd, input, encoding: 'utf8' }));
 }
 

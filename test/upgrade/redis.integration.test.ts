@@ -1,7 +1,10 @@
 import { describe } from 'vitest';
+import { createLog } from '../../server/monitoring/create-log.ts';
+import { openShared } from '../../server/owners/open-shared.ts';
+import { startApp } from '../support/app.ts';
 import { startRedis } from '../support/redis-server.ts';
-import { startServerProcess } from '../support/server-process.ts';
-import { envSettingDate } from '../support/set-date.ts';
+import { reusedThreads } from '../support/reused-threads.ts';
+import { clockSetTo } from '../support/set-date.ts';
 import { testClassesOf020 } from './classes-0.2.0.ts';
 import { testClassesOf032 } from './classes-0.3.2.ts';
 import { testClassesOf040 } from './classes-0.4.0.ts';
@@ -11,10 +14,14 @@ import { testClassesOf070 } from './classes-0.7.0.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
 
+const startThread = reusedThreads();
+
 async function serve(fixture: string, date: number): Promise<string> {
   const redis = await startRedis();
   await restoreRedis(redis.url, readJson(fixture, 'keys.json'));
-  return (await startServerProcess({ REDIS_URL: redis.url, ...envSettingDate(date) })).url;
+  const clock = clockSetTo(date);
+  const shared = await openShared(redis.url, {}, clock, createLog('silent'));
+  return (await startApp({ ...shared, clock, startThread })).url;
 }
 
 describe('classes that version 0.2.0 left in Redis', () => testClassesOf020('redis', serve));

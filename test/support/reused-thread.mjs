@@ -1,0 +1,6 @@
+// The entry point of the threads in reused-threads.ts.
+
+import './ts-register.mjs';
+
+await import('./shared-rehearsals.ts');
+await import('../../server/jobs/node-worker.ts');

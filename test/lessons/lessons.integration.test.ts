@@ -8,8 +8,9 @@ import { predictionOf } from '../../shared/teaching/questions/lesson-questions.t
 import { planOf, rolesOf } from '../../shared/teaching/planning/plan.ts';
 import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
 import { compileRun, MAIN_RUN, runNames } from '../../shared/teaching/planning/scripts.ts';
-import { sweepEvery } from '../support/sweep.ts';
-import { BUILT_IN, check, LISTED, UNLISTED } from './support.ts';
+import { shareRehearsal } from '../support/shared-rehearsals.ts';
+import { sweepCases } from '../support/sweep.ts';
+import { check, LISTED, UNLISTED } from './support.ts';
 
 const wordsIn = (text = '') => text.split(/\s+/).filter((word) => word !== '').length;
 
@@ -18,24 +19,19 @@ function decidingNodes(lesson): string[] {
   return [...new Set(simulation.world.moves.map(({ node }) => node))];
 }
 
-test('lesson 30 reports a violation that any of a system’s tests finds', () => {
-  const { plan, rehearsal } = check(BUILT_IN.find(({ id }) => id === '30-all-three'));
-  const { checks } = rehearsal.stills[plan.slides.findIndex(({ spec }) => spec.kind === 'compare')];
-  expect(rehearsal.runs.redis.verdictOn('linearizable').verdict).toBe('ok');
-  expect(Object.fromEntries(checks)).toEqual({
-    main: [false, true],
-    single: [false, true],
-    one: [true, false],
-    ...Object.fromEntries(['zookeeper', 'mongodb', 'redis', 'quorum'].map((run) => [run, [false, false]])),
-  });
-});
+const ALL_THREE = '30-all-three';
+const lessons = [
+  ...LISTED,
+  ...sweepCases(UNLISTED, (file, index) => file.id === ALL_THREE || index % 5 === 2),
+];
 
-const lessons = [...LISTED, ...sweepEvery(5, UNLISTED, 2)];
-
-describe.each(lessons.map((file) => [file.id, file] as const))('%s', (_, file) => {
+describe.each(lessons.map((file) => [file.id, file] as const))('%s', (id, file) => {
   let checked: ReturnType<typeof check>;
   // This also proves every outcome on every slide.
-  beforeAll(() => void (checked = check(file)));
+  beforeAll(() => {
+    checked = check(file);
+    shareRehearsal(checked);
+  });
 
   test('comes out as its texts claim', () => {
     const { lesson, rehearsal } = checked;
@@ -43,6 +39,22 @@ describe.each(lessons.map((file) => [file.id, file] as const))('%s', (_, file) =
     expect(isRight(predictionOf(lesson), lesson.expected ?? 0, rehearsal.answer)).toBe(true);
     if (lesson.also !== undefined) expect(find(lesson.also, rehearsal.runs).is).toBe(true);
   });
+
+  if (id === ALL_THREE) {
+    test('reports a violation that any of a system’s tests finds', () => {
+      const { plan, rehearsal } = checked;
+      const { checks } = rehearsal.stills[plan.slides.findIndex(({ spec }) => spec.kind === 'compare')];
+      expect(rehearsal.runs.redis.verdictOn('linearizable').verdict).toBe('ok');
+      expect(Object.fromEntries(checks)).toEqual({
+        main: [false, true],
+        single: [false, true],
+        one: [true, false],
+        ...Object.fromEntries(
+          ['zookeeper', 'mongodb', 'redis', 'quorum'].map((run) => [run, [false, false]]),
+        ),
+      });
+    });
+  }
 
   test('comes out the same when cards that are dealt together are played in reverse', () => {
     const { lesson, plan, rehearsal } = checked;
@@ -81,7 +93,7 @@ describe.each(lessons.map((file) => [file.id, file] as const))('%s', (_, file) =
     const long = Object.entries(words.slides).filter(
       ([, { caption, outcome }]) => wordsIn(caption) + wordsIn(outcome) > 22,
     );
-    expect(long.map(([id]) => id)).toEqual([]);
+    expect(long.map(([slide]) => slide)).toEqual([]);
   });
 
   test('names its answer, its term and its runs', () => {

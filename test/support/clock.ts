@@ -4,8 +4,8 @@ import type { Clock } from '../../server/base/clock.ts';
 export class FakeClock implements Clock {
   #now = 1000;
   #wall: number;
-  #count = 0;
-  #due: { at: number; order: number; task: () => void }[] = [];
+  /** The next one is last. Tasks that are due at the same time run in the order in which they were set. */
+  readonly #due: { at: number; task: () => void }[] = [];
 
   constructor(wall = Date.UTC(2026, 8, 1, 8)) {
     this.#wall = wall;
@@ -20,9 +20,12 @@ export class FakeClock implements Clock {
   }
 
   after(ms: number, task: () => void): () => void {
-    const entry = { at: this.#now + ms, order: this.#count++, task };
-    this.#due.push(entry);
-    return () => (this.#due = this.#due.filter((other) => other !== entry));
+    const entry = { at: this.#now + ms, task };
+    this.#due.splice(this.#due.findLastIndex(({ at }) => at > entry.at) + 1, 0, entry);
+    return () => {
+      const index = this.#due.lastIndexOf(entry);
+      if (index >= 0) this.#due.splice(index, 1);
+    };
   }
 
   every(ms: number, task: () => void): () => void {
@@ -43,12 +46,8 @@ export class FakeClock implements Clock {
     breathe: () => Promise<void> = () => new Promise((resolve) => setImmediate(resolve)),
   ): Promise<void> {
     const end = this.#now + ms;
-    for (;;) {
-      const next = this.#due
-        .filter(({ at }) => at <= end)
-        .sort((a, b) => a.at - b.at || a.order - b.order)[0];
-      if (next === undefined) break;
-      this.#due = this.#due.filter((other) => other !== next);
+    while (this.#due.length > 0 && this.#due.at(-1).at <= end) {
+      const next = this.#due.pop();
       this.#set(next.at);
       next.task();
       await breathe();

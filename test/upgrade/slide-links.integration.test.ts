@@ -1,14 +1,20 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
 import { parseAddress } from '../../client/src/pages/solo/address.ts';
+import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { deckOf } from '../../shared/teaching/rehearsal/deck.ts';
+import { sharedRehearsal } from '../support/shared-rehearsals.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
 
 const decks = new Map();
 
-function deckOf(lesson: string | object) {
-  const json = JSON.stringify(CATALOGUE.find(({ id }) => id === lesson)?.file ?? lesson);
-  if (!decks.has(json)) decks.set(json, dryRun(json).played?.deck);
+function linkedDeck(given: string | object) {
+  const json = JSON.stringify(CATALOGUE.find(({ id }) => id === given)?.file ?? given);
+  if (!decks.has(json)) {
+    const lesson = parseLesson(JSON.parse(json));
+    decks.set(json, deckOf(planOf(lesson), sharedRehearsal(lesson)));
+  }
   return decks.get(json);
 }
 
@@ -20,7 +26,7 @@ test.each(['0.5.0', '0.6.0', '0.7.0'])(
     for (const [link, kind] of Object.entries(links)) {
       const address = parseAddress(new URL(link, 'http://classroom.test'));
       expect(address.kind, link).toBe('deck');
-      const slide = deckOf(address.lesson)?.slides.find(({ id }) => id === address.slide);
+      const slide = linkedDeck(address.lesson).slides.find(({ id }) => id === address.slide);
       expect(slide?.content.kind, link).toBe(kind);
     }
   },

@@ -93,20 +93,25 @@ const PREDICTABLE: [string, object][] = [
   ['box-office', { prefers: 'availability' }],
 ];
 
-describe.each([6000, 40_000])('after a cut of %i ms', (cutMs) => {
-  test.each(PREDICTABLE)('reasoning from the rule of %s %j earns the mark', async (system, knobs) => {
-    const painting = await afterVote(system, knobs);
-    const { students, wall } = painting.room;
-    const answer = reasonFrom(students[0].latest['prediction'].prediction.premise);
-    expect(answer).not.toBeNull();
-    expect(wall.question.text).toBe([...textsOn(wall).rule, textsOn(wall).question].join(' '));
-    expect(wall.question.text).not.toContain('no marks');
-    await playRound(painting, cutMs);
-    expect(students.map(({ question }) => question.isRight)).toEqual(
-      [0, 1, 2, 3].map((choice) => choice === answer),
-    );
-    expect(textsOn(wall).reason).toBe(wall.question.why);
-  });
+const CUTS_MS = [6000, 40_000];
+
+describe.each(CUTS_MS)('after a cut of %i ms', (cutMs) => {
+  test.each(sweepEvery(2, PREDICTABLE, CUTS_MS.indexOf(cutMs)))(
+    'reasoning from the rule of %s %j earns the mark',
+    async (system, knobs) => {
+      const painting = await afterVote(system, knobs);
+      const { students, wall } = painting.room;
+      const answer = reasonFrom(students[0].latest['prediction'].prediction.premise);
+      expect(answer).not.toBeNull();
+      expect(wall.question.text).toBe([...textsOn(wall).rule, textsOn(wall).question].join(' '));
+      expect(wall.question.text).not.toContain('no marks');
+      await playRound(painting, cutMs);
+      expect(students.map(({ question }) => question.isRight)).toEqual(
+        [0, 1, 2, 3].map((choice) => choice === answer),
+      );
+      expect(textsOn(wall).reason).toBe(wall.question.why);
+    },
+  );
 });
 
 test.each(sweepEvery(2, UNPREDICTABLE))(

@@ -9,6 +9,7 @@ import type { Command } from '../../shared/engine/command.ts';
 import { createSimulation, currentEngine } from '../../shared/engine/engines.ts';
 import { compileScript } from '../../shared/simulate/compile.ts';
 import { SYSTEMS } from '../../shared/systems/index.ts';
+import { sweepRow } from '../support/sweep.ts';
 
 const A = ['n1', 'n2'];
 const B = ['n3', 'n4', 'n5'];
@@ -82,48 +83,54 @@ function expectHeardOnly(view: OwnNodeView, reachable: readonly string[]): void 
 
 beforeAll(loadLabels);
 
-describe.each(SYSTEMS.map((system) => [system.id, system] as const))('the node panel on %s', (id, system) => {
-  test('finds no fault in a healthy cluster, whether it is quiet or busy', () => {
-    const cluster = new WatchedCluster(id);
-    const quiet = cluster.pass(6000);
-    const busy = cluster.pass(3000, ['n1', 'n4']);
-    for (const view of [...quiet, ...busy, ...cluster.pass(6000), ...cluster.reload()]) {
-      expect([...view.work.silent], nameOf(view)).toEqual([]);
-      expect(view.work.quorum?.answering ?? 5, nameOf(view)).toBe(5);
-      expect(roleSummary(view), nameOf(view)).not.toMatch(/silent|^Only|don’t know/);
-    }
-    const shown = busy.flatMap((view) => Object.values(requestTrafficOf(view)));
-    expect(shown.some((transfer) => transfer?.kind === 'data')).toBe(true);
-  });
+describe.each(SYSTEMS.map((system, row) => [system.id, system, row] as const))(
+  'the node panel on %s',
+  (id, system, row) => {
+    test('finds no fault in a healthy cluster, whether it is quiet or busy', () => {
+      const cluster = new WatchedCluster(id);
+      const quiet = cluster.pass(6000);
+      const busy = cluster.pass(3000, ['n1', 'n4']);
+      for (const view of [...quiet, ...busy, ...cluster.pass(6000), ...cluster.reload()]) {
+        expect([...view.work.silent], nameOf(view)).toEqual([]);
+        expect(view.work.quorum?.answering ?? 5, nameOf(view)).toBe(5);
+        expect(roleSummary(view), nameOf(view)).not.toMatch(/silent|^Only|don’t know/);
+      }
+      const shown = busy.flatMap((view) => Object.values(requestTrafficOf(view)));
+      expect(shown.some((transfer) => transfer?.kind === 'data')).toBe(true);
+    });
 
-  test('hears only its own side of a partition, and recovers', () => {
-    const cluster = new WatchedCluster(id);
-    cluster.pass(1000, ['n1', 'n4']);
-    cluster.give(CUT);
-    cluster.pass(NOTICE_MS, ['n1', 'n4']);
-    for (const view of [...cluster.pass(15_000, ['n1', 'n4']), ...cluster.reload()])
-      expectHeardOnly(view, A.includes(view.id) ? A : B);
-    cluster.give({ kind: 'heal', between: null });
-    cluster.pass(70_000);
-    for (const view of cluster.pass(1000)) expect([...view.work.silent], nameOf(view)).toEqual([]);
-  });
+    test('hears only its own side of a partition, and recovers', () => {
+      const cluster = new WatchedCluster(id);
+      cluster.pass(1000, ['n1', 'n4']);
+      cluster.give(CUT);
+      cluster.pass(NOTICE_MS, ['n1', 'n4']);
+      for (const view of [...cluster.pass(15_000, ['n1', 'n4']), ...cluster.reload()])
+        expectHeardOnly(view, A.includes(view.id) ? A : B);
+      cluster.give({ kind: 'heal', between: null });
+      cluster.pass(70_000);
+      for (const view of cluster.pass(1000)) expect([...view.work.silent], nameOf(view)).toEqual([]);
+    });
 
-  test.each([undefined, 'server'] as const)('counts no crashed peer as answering (only: %s)', (only) => {
-    const cluster = new WatchedCluster(id);
-    const running = [...A, ...B];
-    cluster.pass(1000, running);
-    for (const node of B) {
-      cluster.give({ kind: 'crash', node, disk: 'kept', ...(only && { only }) });
-      running.splice(running.indexOf(node), 1);
-      // A reset connection tells the others at once.
-      cluster.pass(system.protocol.connections ? FRAME_MS : NOTICE_MS);
-      for (const view of [...cluster.pass(4000, ['n1', ...B]), ...cluster.reload()])
-        expectHeardOnly(view, view.up ? running : []);
-    }
-    cluster.give({ kind: 'restart', node: 'n3' });
-    for (const view of cluster.pass(4000, ['n1'])) expectHeardOnly(view, view.up ? [...A, 'n3'] : []);
-  });
-});
+    test.each(sweepRow([undefined, 'server'] as const, row))(
+      'counts no crashed peer as answering (only: %s)',
+      (only) => {
+        const cluster = new WatchedCluster(id);
+        const running = [...A, ...B];
+        cluster.pass(1000, running);
+        for (const node of B) {
+          cluster.give({ kind: 'crash', node, disk: 'kept', ...(only && { only }) });
+          running.splice(running.indexOf(node), 1);
+          // A reset connection tells the others at once.
+          cluster.pass(system.protocol.connections ? FRAME_MS : NOTICE_MS);
+          for (const view of [...cluster.pass(4000, ['n1', ...B]), ...cluster.reload()])
+            expectHeardOnly(view, view.up ? running : []);
+        }
+        cluster.give({ kind: 'restart', node: 'n3' });
+        for (const view of cluster.pass(4000, ['n1'])) expectHeardOnly(view, view.up ? [...A, 'n3'] : []);
+      },
+    );
+  },
+);
 
 test.each(['etcd', 'zookeeper', 'mongodb'])(
   'a minority of %s counts itself, while followers count nobody',

@@ -15,6 +15,7 @@ import { Simulation } from '../../shared/engine/simulation.ts';
 import { endOf, type Recording } from '../../shared/recording/recording.ts';
 import type { OperationRecord } from '../../shared/sim/operation.ts';
 import { headerFor, record, recordingOf, recordSome } from '../support/recordings.ts';
+import { sweepEvery } from '../support/sweep.ts';
 
 const UNTIL = 24_000;
 const runs = ['etcd', 'dynamo'].map(
@@ -114,7 +115,11 @@ describe.each(runs)('the timeline of %s', (_, recording) => {
   test('a cone holds what a walk along messages reaches, and nothing else', () => {
     const messages = chunks.flatMap((chunk) => chunk.messages);
     const delivered = messages.filter((message) => message.delivery === 'delivered');
-    for (const chosen of delivered.filter((_message, index) => index % 97 === 40)) {
+    for (const chosen of sweepEvery(
+      5,
+      delivered.filter((_message, index) => index % 97 === 40),
+      2,
+    )) {
       const cone = coneOf(chosen, chunks, 5)!;
       const past = walk(chosen, messages, (message, other) => canLead(other, message));
       const future = walk(chosen, messages, (message, other) => canLead(message, other));

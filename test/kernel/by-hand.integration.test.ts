@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { traceDamage } from '../../shared/analysis/trace-damage.ts';
+import { sweepSeeds, sweepUntil } from '../support/sweep.ts';
 import { playByHand } from './by-hand-fuzz.ts';
 
 const OPTIONS = {
@@ -16,17 +17,18 @@ const OPTIONS = {
   etcd: ['vote grant', 'vote deny', 'claim lead', 'claim decline'],
 };
 const FAULTS = ['crash while deciding', 'pause while deciding', 'skew while deciding', 'resumed'];
-const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);
 
 describe.each(Object.keys(OPTIONS))('%s by hand', { timeout: 120_000 }, (system) => {
   test('survives every option under faults', () => {
     const seen = new Set();
-    for (const seed of seeds(12)) playByHand(system, seed, 'wild', seen);
-    expect([...seen].sort()).toEqual([...OPTIONS[system], ...FAULTS].sort());
+    const expected = [...OPTIONS[system], ...FAULTS].sort();
+    for (const seed of sweepUntil(12, () => expected.every((event) => seen.has(event))))
+      playByHand(system, seed, 'wild', seen);
+    expect([...seen].sort()).toEqual(expected);
   });
 
   test('runs the same whether students agree with the rule or are absent', () => {
-    for (const seed of seeds(3)) {
+    for (const seed of sweepSeeds(3, 1)) {
       const [obedient, absent] = ['obedient', 'absent'].map((students) => playByHand(system, seed, students));
       expect(obedient.simulation.world.moves.some(({ by }) => by === 'hand')).toBe(true);
       expect(obedient.simulation.world.operations).toEqual(absent.simulation.world.operations);

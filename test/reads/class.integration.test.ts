@@ -4,6 +4,7 @@ import { currentPrice } from '../../shared/boards/reads/auction.ts';
 import { READS_MAX, READS_SETUP, rightPredictionOf, stageOf } from '../../shared/boards/reads/model.ts';
 import { setupForm } from '../../shared/boards/setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 
 const OK = { ok: true };
@@ -71,75 +72,78 @@ async function openAuction(students: number, hasBots = false) {
   return auction;
 }
 
-test.each([4, 30, 130])('%i students feel the wait, the stale answer and the error', async (students) => {
-  const auction = await openAuction(students);
-  const { room } = auction;
-  const [inA, inB] = [auction.on('A'), auction.on('B')];
-  await auction.readAll();
-  await auction.move('predict');
-  await auction.send(inA[0], { kind: 'predict', prediction: 'stale-stale' });
-  await auction.send(inA[0], { kind: 'predict', prediction: 'stale-error' });
-  await room.pass(1000);
-  expect(auction.round().content).toMatchObject({ voters: 1, votes: null });
-  await auction.command(CUT);
-  await room.pass(9000);
-  await auction.readAll();
-  await room.pass(10_000);
-  expect(auction.round().content).toMatchObject({
-    readers: students,
-    progress: {
-      own: { answers: students, errors: 0 },
-      majority: { answers: inB.length, errors: inA.length },
-    },
-  });
-  // A phone is sent nothing that its node does not know.
-  const ids = [expect.any(String)];
-  expect(ownOf(inA[0])).toEqual({
-    sent: { own: ids, majority: ids },
-    prediction: 'stale-error',
-    result: null,
-  });
+test.each(sweepCases([4, 30, 130], (size) => size < 130))(
+  '%i students feel the wait, the stale answer and the error',
+  async (students) => {
+    const auction = await openAuction(students);
+    const { room } = auction;
+    const [inA, inB] = [auction.on('A'), auction.on('B')];
+    await auction.readAll();
+    await auction.move('predict');
+    await auction.send(inA[0], { kind: 'predict', prediction: 'stale-stale' });
+    await auction.send(inA[0], { kind: 'predict', prediction: 'stale-error' });
+    await room.pass(1000);
+    expect(auction.round().content).toMatchObject({ voters: 1, votes: null });
+    await auction.command(CUT);
+    await room.pass(9000);
+    await auction.readAll();
+    await room.pass(10_000);
+    expect(auction.round().content).toMatchObject({
+      readers: students,
+      progress: {
+        own: { answers: students, errors: 0 },
+        majority: { answers: inB.length, errors: inA.length },
+      },
+    });
+    // A phone is sent nothing that its node does not know.
+    const ids = [expect.any(String)];
+    expect(ownOf(inA[0])).toEqual({
+      sent: { own: ids, majority: ids },
+      prediction: 'stale-error',
+      result: null,
+    });
 
-  const summary = await auction.reveal();
-  expect(auction.reads()).toHaveLength(4 * students);
-  expect(summary.healthy.own).toMatchObject({ errors: 0, longestMs: 0 });
-  expect(summary.healthy.majority).toMatchObject({ fresh: students, stale: 0, errors: 0 });
-  expect(summary.healthy.majority.medianMs).toBeGreaterThan(200);
-  expect(summary.cut.majority).toMatchObject({
-    fresh: inB.length,
-    stale: 0,
-    errors: inA.length,
-    longestMs: 10_000,
-  });
-  expect(summary).toMatchObject({
-    blamed: { stale: inA.length, errors: inA.length },
-    control: { errors: 0 },
-    votes: [0, 0, 1, 0],
-  });
-  const [own, majority] = ownOf(inA[0]).result.reads.slice(2);
-  expect(own).toEqual(['cut', 'own', 'stale', expect.any(Number), expect.any(Number), 0, true]);
-  expect(own[3]).toBeLessThan(own[4]);
-  expect(majority).toEqual(['cut', 'majority', 'error', null, own[4], 10_000, true]);
+    const summary = await auction.reveal();
+    expect(auction.reads()).toHaveLength(4 * students);
+    expect(summary.healthy.own).toMatchObject({ errors: 0, longestMs: 0 });
+    expect(summary.healthy.majority).toMatchObject({ fresh: students, stale: 0, errors: 0 });
+    expect(summary.healthy.majority.medianMs).toBeGreaterThan(200);
+    expect(summary.cut.majority).toMatchObject({
+      fresh: inB.length,
+      stale: 0,
+      errors: inA.length,
+      longestMs: 10_000,
+    });
+    expect(summary).toMatchObject({
+      blamed: { stale: inA.length, errors: inA.length },
+      control: { errors: 0 },
+      votes: [0, 0, 1, 0],
+    });
+    const [own, majority] = ownOf(inA[0]).result.reads.slice(2);
+    expect(own).toEqual(['cut', 'own', 'stale', expect.any(Number), expect.any(Number), 0, true]);
+    expect(own[3]).toBeLessThan(own[4]);
+    expect(majority).toEqual(['cut', 'majority', 'error', null, own[4], 10_000, true]);
 
-  const { cut, prices, dots } = auction.round().content.plot;
-  expect(dots.reduce((sum, dot) => sum + dot[4], 0)).toBe(4 * students);
-  const toldInCut = (choice: string, group: string) => [
-    ...new Set(
-      dots.filter((dot) => dot[0] === choice && dot[1] === group && dot[2] > cut[0]).map((dot) => dot[3]),
-    ),
-  ];
-  expect([toldInCut('own', 'A'), toldInCut('majority', 'A')]).toEqual([[own[3]], [null]]);
-  expect(prices.map(([, price]) => price)).toEqual(
-    expect.arrayContaining([own[4], ...toldInCut('majority', 'B')]),
-  );
-
-  const stored = room.classroom.stored.history.current.round;
-  expect(readsModule.story.chapters(stored)).toEqual([summary]);
-  for (const student of room.students)
-    expect({ ...readsModule.story.ownPart(stored, 0, student.person, null), summary }).toEqual(
-      ownOf(student).result,
+    const { cut, prices, dots } = auction.round().content.plot;
+    expect(dots.reduce((sum, dot) => sum + dot[4], 0)).toBe(4 * students);
+    const toldInCut = (choice: string, group: string) => [
+      ...new Set(
+        dots.filter((dot) => dot[0] === choice && dot[1] === group && dot[2] > cut[0]).map((dot) => dot[3]),
+      ),
+    ];
+    expect([toldInCut('own', 'A'), toldInCut('majority', 'A')]).toEqual([[own[3]], [null]]);
+    expect(prices.map(([, price]) => price)).toEqual(
+      expect.arrayContaining([own[4], ...toldInCut('majority', 'B')]),
     );
-});
+
+    const stored = room.classroom.stored.history.current.round;
+    expect(readsModule.story.chapters(stored)).toEqual([summary]);
+    for (const student of room.students)
+      expect({ ...readsModule.story.ownPart(stored, 0, student.person, null), summary }).toEqual(
+        ownOf(student).result,
+      );
+  },
+);
 
 test('requests are bounded and refused outside their step, and restarts lose and repeat nothing', async () => {
   const auction = await openAuction(4);

@@ -12,6 +12,7 @@ import { temporaryFolder } from '../support/app.ts';
 import { SnapshottedClass, reopen, slowClock } from '../support/restart-snapshots.ts';
 import { headerFor, textOf } from '../support/recordings.ts';
 import { someCommands } from '../support/runs.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { watchedDisk } from '../support/watched-disk.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -35,7 +36,7 @@ function read(text: string): Recording {
 }
 
 describe('a checkpoint that is made while the class goes on', () => {
-  test.each(['etcd', 'cassandra', 'couchdb'])(
+  test.each(sweepEvery(3, ['etcd', 'cassandra', 'couchdb']))(
     'keeps its moment, and its line comes later: %s',
     async (system) => {
       const folder = await temporaryFolder();

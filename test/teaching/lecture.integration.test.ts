@@ -1,10 +1,11 @@
 import { expect, test, vi } from 'vitest';
+import { sweepSize } from '../support/sweep.ts';
 import { EXAMPLE } from './example.ts';
 import { newRef, Screen, VirtualClass } from './virtual-class.ts';
 
-const STUDENTS = 1000;
+const STUDENTS = sweepSize(1000, 300);
 
-test('1,000 students who join at once each get a node, vote, and are graded after a crash', async () => {
+test(`${STUDENTS} students who join at once each get a node, vote, and are graded after a crash`, async () => {
   const room = await VirtualClass.open(EXAMPLE);
   const writes = vi.spyOn(room.medium.sides, 'set');
   const students = Array.from({ length: STUDENTS }, () => new Screen('student').connect(room.classroom));
@@ -33,6 +34,9 @@ test('1,000 students who join at once each get a node, vote, and are graded afte
   await room.restart('kill');
   await room.playTo('result');
   const marks = students.map(({ activity }) => activity.result.isRight);
-  expect([true, false].map((mark) => marks.filter((one) => one === mark).length)).toEqual([500, 500]);
+  expect([true, false].map((mark) => marks.filter((one) => one === mark).length)).toEqual([
+    STUDENTS / 2,
+    STUDENTS / 2,
+  ]);
   expect(room.errors).toEqual([]);
 }, 300_000);

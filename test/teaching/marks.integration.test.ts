@@ -3,6 +3,7 @@ import { scoreOf, type Scoring } from '../../client/src/features/results/course-
 import { endingView } from '../../server/classrooms/views/ending-view.ts';
 import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
 import { releasedLesson } from '../lessons/support.ts';
+import { sweepRow } from '../support/sweep.ts';
 import { EXAMPLE, POLL, STAGED, write } from './example.ts';
 import { newRef, Screen, VirtualClass } from './virtual-class.ts';
 
@@ -64,10 +65,9 @@ async function acceptOffer(room: VirtualClass): Promise<void> {
 
 describe('when a seat goes', () => {
   test.each(
-    ['leave', 'remove', 'block', 'time-out'].flatMap((how) => [
-      [how, 'predict'],
-      [how, 'result'],
-    ]),
+    ['leave', 'remove', 'block', 'time-out'].flatMap((how, row) =>
+      sweepRow(['predict', 'result'], row).map((section) => [how, section]),
+    ),
   )('%s at "%s" frees it, and the mark outlasts a crash and a new device', async (how, section) => {
     const { room, ada } = await adaPredicts(how !== 'time-out');
     await room.playTo(section);

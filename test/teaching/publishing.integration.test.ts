@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
 import { StoreError } from '../../server/stores/store.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -98,7 +99,7 @@ test('a change to the class reaches phones that did not cause it', async () => {
   expect(room.students[0].latest['part']).toMatchObject({ clusters: 2 });
 });
 
-test.each([1000, 2000])(
+test.each(sweepEvery(2, [1000, 2000]))(
   'a phone in a class of %i gets one frame a second, and its own request’s outcome at once',
   async (students) => {
     const room = await VirtualClass.open({ form: { system: 'etcd', nodes: 3, seed: 1 } }, 2);

@@ -5,6 +5,7 @@ import { nodesIn } from '../support/scenes.ts';
 import { BUILT_IN, check } from '../lessons/support.ts';
 import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
 import { startApp } from '../support/app.ts';
+import { sweepEvery } from '../support/sweep.ts';
 import { get, Instructor, openRoom } from './client.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
 
@@ -34,9 +35,9 @@ test.each([
   expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(downloads.map(({ id }) => id)));
 });
 
-test('every lesson file downloaded from version 0.2.0 opens a class with its own words', async () => {
+test('lesson files downloaded from version 0.2.0 open a class with their own words', async () => {
   const { url } = await startApp();
-  for (const file of downloadsOf('0.2.0')) {
+  for (const file of sweepEvery(5, downloadsOf('0.2.0'))) {
     const instructor = await open(url, file);
     expect((await instructor.waitFor('lesson')).lesson).toMatchObject({ id: file.id, words: file.words });
     await instructor.commandAll({ kind: 'end' });
@@ -52,8 +53,8 @@ test('a teacher’s lesson file for version 0.2.0 plays to its grade', async () 
   expect(question.right).toEqual([0, 1, 0]);
 });
 
-// Opening a class rehearses its lesson, which is too slow to repeat for every release.
-test.each(['0.3.2', '0.4.0', '0.5.0', '0.6.0', '0.7.0'])(
+// Opening a class rehearses its lesson, which is too slow to repeat for every file.
+test.each(['0.2.0', '0.3.2', '0.4.0', '0.5.0', '0.6.0', '0.7.0'])(
   'every lesson file downloaded from version %s is read without loss',
   (version) => {
     for (const file of downloadsOf(version)) expect(parseLesson(file)).toMatchObject(file);

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { startApp } from '../support/app.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { get, Instructor, openRoom, Student } from './client.ts';
 
 /** Between them, these have a ballot, a fork and every kind of exercise that a built-in lesson uses. The numbers are their marks. */
@@ -13,7 +14,8 @@ const LESSONS = {
   '38-design-problems': 6,
 };
 
-test.each(Object.keys(LESSONS))(
+// The same client finishes a stored Box office class in classes-0.3.2.ts.
+test.each(sweepCases(Object.keys(LESSONS), (id) => id !== '31-box-office'))(
   'a client of 0.3.2 finishes %s with plain choices, and gets its marks',
   async (lesson) => {
     const { url } = await startApp();

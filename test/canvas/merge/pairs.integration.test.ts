@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { stencilCells, stencilOf } from '../../../shared/boards/canvas/stencils.ts';
 import { CUT, HEAL } from '../../support/guided-run.ts';
+import { sweepSize } from '../../support/sweep.ts';
 import { PaintingClass, viewOf } from '../painting-class.ts';
 import {
   boardOf,
@@ -275,8 +276,8 @@ test('a choice that the store cannot take is not acknowledged, and its retry cou
   expect(pairOf(b).rivals[0].hasChosen).toBe(true);
 });
 
-test('300 students on 12 nodes choose at once, and each choice adds a few bytes to the store', async () => {
-  const painting = await PaintingClass.open('vector-clock', 300, 12);
+test('a large class on 12 nodes chooses at once, and each choice adds a few bytes to the store', async () => {
+  const painting = await PaintingClass.open('vector-clock', sweepSize(300, 120), 12);
   const { room } = painting;
   await painting.command(CUT);
   const paintAll = (group) => painting.on(group).map((one, cell) => one.send('paint', { picture: 1, cell }));

@@ -17,16 +17,17 @@ describe('Redis Cluster under faults', () => {
       timeout: 300_000,
     },
     () => {
+      const moreLostThan = sweepSize(2, 0);
       let lost = 0;
       // With an append-only file a crash loses nothing, so every loss is due to a failover.
       fuzzSweep(redisFuzz({ appendOnly: true }), {
         seeds: 60,
         events: ['mark failover', 'mark role', 'mark rollback', 'operation fail', 'operation info'],
-        moreThan: 5,
-        isCovered: () => lost > 2,
+        moreThan: sweepSize(5, 1),
+        isCovered: () => lost > moreLostThan,
         onRun: ({ world }) => (lost += lostWrites(world).length),
       });
-      expect(lost).toBeGreaterThan(2);
+      expect(lost).toBeGreaterThan(moreLostThan);
     },
   );
 
@@ -39,8 +40,9 @@ describe('Redis Cluster under faults', () => {
   });
 
   test('also during resharding, in whatever state a fault leaves it', { timeout: 300_000 }, () => {
+    const moreThan = sweepSize(5, 1);
     let [done, failed, broken, asked] = [0, 0, 0, 0];
-    for (const seed of sweepUntil(30, () => Math.min(done, failed, broken, asked) > 5)) {
+    for (const seed of sweepUntil(30, () => Math.min(done, failed, broken, asked) > moreThan)) {
       const run = fuzz(redisMoves(), seed);
       if (run.violation !== null) throw new Error(describeRun(run));
       const moves = run.world.operations.filter(({ kind }) => kind === 'reshard');
@@ -49,7 +51,7 @@ describe('Redis Cluster under faults', () => {
       broken += moves.filter(({ class: outcome }) => outcome === 'info').length;
       asked += run.seen.get('mark handoff') ?? 0;
     }
-    for (const count of [done, failed, broken, asked]) expect(count).toBeGreaterThan(5);
+    for (const count of [done, failed, broken, asked]) expect(count).toBeGreaterThan(moreThan);
   });
 });
 

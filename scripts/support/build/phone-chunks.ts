@@ -9,22 +9,17 @@ export const PHONE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     name: 'replica-support',
     test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol|workloads.programs)\.ts$/,
   },
-  // What the phone's modes share: all of them, the canvas with later screens, and lessons with free play.
+  // What the phone's modes share: all of them, and lessons with free play. Every board explains its result,
+  // and the shop must not load the canvas for that.
   {
     name: 'node-panel',
-    test: /pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))\.(ts|svelte)$/,
-  },
-  {
-    name: 'canvas-support',
-    test: /(features.boards.canvas.(prediction.texts|vote-texts|own-result.result-text|comparison.comparison-text)|shared.boards.canvas.votes|diagrams.canvas.(cell-art|CellArt|MarkIcon))\.(ts|svelte)$/,
+    test: /(pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))|features.boards.review.(reason-text|Why)|analysis.network.kinds)\.(ts|svelte)$/,
   },
   {
     name: 'node-screen',
     test: /(pages.student.(frame.NodeScreen|node.overview.NodeOverview)\.svelte|stage.parts.value-colours\.ts)$/,
   },
-  // Every board explains its result, and the shop must not load the canvas for that.
-  { name: 'reasons', test: /features.boards.review.(reason-text\.ts|Why\.svelte)$/ },
-  // What its closing screens share with it would otherwise be one more file.
+  // What its closing screens and the story share with it would otherwise be more files, which compress less well.
   { name: 'canvas', test: /pages.student.modes.canvas\.ts$/ },
   // Only for a challenge, whose screen would otherwise be one very large file.
   { name: 'codemirror', test: /@codemirror|@lezer/ },

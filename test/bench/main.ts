@@ -19,12 +19,14 @@ import { picture } from './picture.ts';
 import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
 import { restart, restartMany } from './restart.ts';
+import { screens } from './screens.ts';
 import { solo } from './solo.ts';
 import { spacetime } from './spacetime.ts';
 import { story } from './story.ts';
 
 /** Every benchmark, in the order in which they run. A new one is a file of this folder and a name here. */
 const BENCHES: readonly Bench[] = [
+  screens,
   lecture,
   canvas,
   regions,

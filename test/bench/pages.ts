@@ -5,15 +5,13 @@ import { Server } from './support/server.ts';
 
 const RUNS = Number(process.env['RUNS'] ?? 3);
 const LATENCY_MS = Number(process.env['LATENCY_MS'] ?? 100);
-/** Another built checkout to measure, such as an earlier release. */
-const CHECKOUT = process.env['CHECKOUT'];
 
 export const pages: Bench = {
   name: 'pages',
   text: `Opening each page with an empty cache, when every request takes ${LATENCY_MS} ms longer`,
   async run() {
     const browser = await launchBrowser();
-    const server = new Server({}, CHECKOUT);
+    const server = new Server({});
     try {
       await server.start();
       const port = Number(new URL(server.url).port);

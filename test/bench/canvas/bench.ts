@@ -2,6 +2,7 @@ import { CANVAS_SETUPS } from '../../../shared/boards/canvas/setups.ts';
 import { median, percentile, row } from '../measure.ts';
 import type { Bench, Row } from '../report.ts';
 import { measureBareRelay } from '../support/bare.ts';
+import { canReserveCore, withServerCore } from '../support/cores.ts';
 import { withServer } from '../support/server.ts';
 import { LiveClass, type ClassOptions, type RoundFigures } from './live-class.ts';
 import type { PhoneFigures } from './phone.ts';
@@ -16,6 +17,7 @@ const {
   SHOP_SECONDS = '20',
   PHONES = '0',
   SCREEN = 'wall',
+  CORES = 'shared,own',
 } = process.env;
 
 /** Plays a class's rounds. `rows`: figures of its own. */
@@ -50,14 +52,18 @@ async function playCanvas(live: LiveClass): ReturnType<ClassScript> {
   };
 }
 
-async function measureClasses(play: ClassScript, phones: number, sizes = STUDENTS): Promise<Row[]> {
+async function measureClasses(play: ClassScript, phones: number, list = STUDENTS): Promise<Row[]> {
   const rows: Row[] = [];
   const screen = SCREEN === 'console' ? 'console' : 'wall';
-  for (const students of sizes.split(',').map(Number))
-    rows.push(
-      ...(await measureClass(play, { students, paintMs: 1000 * Number(PAINT_SECONDS), phones, screen })),
-    );
-  return rows;
+  const sizes = list.split(',').map(Number);
+  const measure = (students: number): Promise<Row[]> =>
+    measureClass(play, { students, paintMs: 1000 * Number(PAINT_SECONDS), phones, screen });
+  if (CORES.includes('shared')) for (const students of sizes) rows.push(...(await measure(students)));
+  if (!CORES.includes('own')) return rows;
+  if (!canReserveCore())
+    return [...rows, row('Cores reserved for the server', 0, '', 'needs taskset and two cores')];
+  const isolated = await withServerCore(() => measure(Math.max(...sizes)));
+  return [...rows, row('Cores reserved for the server', 1, '', 'also for bare Socket.IO'), ...isolated];
 }
 
 async function measureClass(play: ClassScript, options: ClassOptions): Promise<Row[]> {
@@ -123,7 +129,7 @@ function roundRows(round: RoundFigures, { students, screen }: ClassOptions, bare
       `target 3; at most ${(Math.max(...bytesPerSecond) / 1000).toFixed(1)}`,
     ),
     row('  server memory per student', round.memoryKb / students, 'kB', 'RSS growth; target 150'),
-    row('  the copies agree after the heal', round.catchUpMs / 1000, 's'),
+    row('  the class can go on after the heal', round.catchUpMs / 1000, 's'),
     ...round.phones.map(phoneRow),
   ];
 }

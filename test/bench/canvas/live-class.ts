@@ -303,7 +303,7 @@ async function mergeCells(crowd: Crowd, teacher: Teacher): Promise<void> {
 }
 
 /** The teacher's console, as a socket. */
-class Teacher {
+export class Teacher {
   /** Each report of the server's virtual time `now`, and the real time `at` which it arrived. */
   readonly ticks: { readonly at: number; readonly now: number }[] = [];
   /** The size of the current cluster. */

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { cpuMsOf, monotonicMs, percentile, row } from '../measure.ts';
 import type { Row } from '../report.ts';
 import type { BareOrder } from './bare-process.ts';
+import { placeServer } from './cores.ts';
 import type { Groups, Stroke } from './crowd-process.ts';
 import { Crowd } from './crowd.ts';
 
@@ -46,6 +47,7 @@ async function withBareServer<T>(
   const crowd = new Crowd();
   try {
     const [port] = (await once(server, 'message')) as [number];
+    placeServer(server.pid);
     return await measure(server, `http://127.0.0.1:${port}`, crowd);
   } finally {
     crowd.stop();

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { patch } from '../../../shared/base/delta.ts';
 import { randomAt } from '../../../shared/base/random.ts';
+import { CHOICES, type ReadsRequest } from '../../../shared/boards/reads/model.ts';
 import { FEATURES, type Design } from '../../../shared/boards/shop/design.ts';
 import type { ShopRequest } from '../../../shared/boards/shop/model.ts';
 import { PRODUCTS, STARS_MAX, type Order } from '../../../shared/boards/shop/trip.ts';
@@ -199,7 +200,7 @@ const ORDERS = {
   /** Everybody sends this design at the same moment. Milliseconds until the last one is stored. */
   async design(design: Design): Promise<number> {
     const begin = monotonicMs();
-    await Promise.all(phones.map((phone) => sendToShop(phone, { kind: 'design', design })));
+    await Promise.all(phones.map((phone) => sendToRound(phone, { kind: 'design', design })));
     return monotonicMs() - begin;
   },
 
@@ -216,11 +217,32 @@ const ORDERS = {
         const cell = FEATURES.indexOf(order.feature);
         await sleep(randomAt(cell, i) % withinMs);
         const sentAt = Date.now();
-        await sendToShop(phone, { kind: 'errand', trip, order, attempt: 1 });
+        await sendToRound(phone, { kind: 'errand', trip, order, attempt: 1 });
         return { student: i, group: phone.group, cell, sentAt, roundTripMs: Date.now() - sentAt };
       });
     });
     return Promise.all(errands);
+  },
+
+  /** During a cut, each student reads the auction's price `count` times, at random times and in both ways. */
+  async read(count: number, withinMs: number): Promise<void> {
+    const slotMs = Math.floor(withinMs / count);
+    await Promise.all(
+      phones.map(async (phone, i) => {
+        const begin = monotonicMs();
+        for (let n = 0; n < count; n++) {
+          await sleep(Math.max(0, begin + n * slotMs + (randomAt(n, i) % slotMs) - monotonicMs()));
+          // A majority read without a majority waits for its timeout, so each student ends with theirs.
+          const choice = CHOICES[n < count - 1 ? 0 : 1];
+          await sendToRound(phone, {
+            kind: 'read',
+            stage: 'cut',
+            choice,
+            number: choice === 'own' ? n + 1 : 1,
+          });
+        }
+      }),
+    );
   },
 
   /** Each student who has been given a cell to merge keeps one of its versions, at a random time. */
@@ -281,14 +303,14 @@ function see(kind: Sighting, client: object): void {
   onSighting();
 }
 
-async function sendToShop({ client, round }: Phone, request: ShopRequest): Promise<void> {
+async function sendToRound({ client, round }: Phone, request: ShopRequest | ReadsRequest): Promise<void> {
   if (round === null) throw new Error('a phone has no round');
   const answer = await client.emitWithAck('round-request', {
     act: round.act,
     round: round.round.number,
     request,
   });
-  if (!answer.ok) throw new Error(`a request to the shop was refused: ${answer.message}`);
+  if (!answer.ok) throw new Error(`a request was refused: ${answer.message}`);
 }
 
 function bytesReadBy(client: Client): number {

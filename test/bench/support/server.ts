@@ -10,11 +10,15 @@ import { WIRE_VERSION } from '../../../shared/wire/event.ts';
 import type { ClientToServer, ServerToClient } from '../../../shared/wire/events.ts';
 import type { InstructorCommand } from '../../../shared/wire/watch.ts';
 import { cpuMsOf } from '../measure.ts';
+import { placeServer } from './cores.ts';
 import { Crowd } from './crowd.ts';
 import { PROFILE_FOLDER } from './profile.ts';
 
 export type Instructor = Socket<ServerToClient, ClientToServer>;
 type Settings = Readonly<Record<string, string>>;
+
+/** The folder whose build is measured, such as that of an earlier release. */
+const { CHECKOUT = '.' } = process.env;
 
 /** Runs a measurement with a server on an empty folder and a crowd, and removes both afterwards. */
 export async function withServer<T>(
@@ -36,14 +40,11 @@ export async function withServer<T>(
 export class Server {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'quorum-call-bench-'));
   readonly #settings: Settings;
-  readonly #checkout: string;
   readonly #consoles: Instructor[] = [];
   #process: ChildProcess | null = null;
   #port = 0;
 
-  /** `checkout`: the folder whose build runs. */
-  constructor(settings: Settings, checkout = '.') {
-    this.#checkout = checkout;
+  constructor(settings: Settings) {
     this.#settings = settings;
   }
 
@@ -78,7 +79,7 @@ export class Server {
     const own = { PORT: String(this.#port), HOST: '127.0.0.1', DATA_DIR: this.folder, LOG_LEVEL: 'error' };
     const profiling = PROFILE_FOLDER === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${PROFILE_FOLDER}`];
     const started = spawn(process.execPath, [...profiling, 'dist/server/main.js'], {
-      cwd: this.#checkout,
+      cwd: CHECKOUT,
       env: { ...process.env, ...own, ...this.#settings },
       stdio: ['ignore', 'pipe', 'inherit'],
     });
@@ -92,6 +93,7 @@ export class Server {
         if (port !== undefined) resolve(Number(port));
       });
     });
+    placeServer(started.pid);
   }
 
   async kill(): Promise<void> {

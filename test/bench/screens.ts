@@ -1,0 +1,162 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
+import type { ShopView } from '../../shared/boards/shop/model.ts';
+import { launchBrowser } from '../support/chromium.ts';
+import { Teacher, until } from './canvas/live-class.ts';
+import { median, monotonicMs, row } from './measure.ts';
+import type { Bench, Row } from './report.ts';
+import type { Crowd } from './support/crowd.ts';
+import { mainThreadMeter } from './support/page.ts';
+import { PROFILE_FOLDER, profilePage } from './support/profile.ts';
+import { command, cue, withServer } from './support/server.ts';
+
+/** Environment variables that narrow a run. docs/reference/benchmarks.md describes them. */
+const {
+  STUDENTS = '30,60,100',
+  BOARDS = 'canvas,shop,reads,free',
+  SCREEN = 'wall,console',
+  THROTTLE = '4',
+  PLAY_SECONDS = '20',
+} = process.env;
+
+const PLAY_MS = 1000 * Number(PLAY_SECONDS);
+const REQUESTS_EACH = 4;
+/** Long enough for an election, and for the wall's announcement of a new act. */
+const SETTLE_MS = 4000;
+
+type BoardScript = {
+  /** Leads the class to the moment before the cut. */
+  prepare(teacher: Teacher, crowd: Crowd): Promise<void>;
+  play(teacher: Teacher, crowd: Crowd): Promise<unknown>;
+};
+
+const SCRIPTS: Readonly<Record<string, BoardScript>> = {
+  canvas: {
+    async prepare(teacher) {
+      await cue(teacher.socket, { kind: 'ready-setup', setup: CANVAS_SETUPS[0].id });
+      await sleep(SETTLE_MS);
+      if (teacher.canvas.phase !== 'predict') await teacher.move('predict');
+    },
+    play: (_, crowd) => crowd.do('paint', PLAY_MS),
+  },
+  shop: {
+    async prepare(teacher, crowd) {
+      await cue(teacher.socket, { kind: 'ready-setup', setup: 'shop' });
+      await sleep(SETTLE_MS);
+      await crowd.do('design', { price: 'ap', review: 'ap', stock: 'cp', card: 'cp' });
+      await warmUp(teacher);
+    },
+    play(teacher, crowd) {
+      const { trip } = teacher.round?.round.content as ShopView;
+      return crowd.do('shop', trip?.number ?? 0, PLAY_MS);
+    },
+  },
+  reads: {
+    async prepare(teacher) {
+      await cue(teacher.socket, { kind: 'ready-setup', setup: 'reads' });
+      await warmUp(teacher);
+      await sleep(SETTLE_MS);
+    },
+    play: (_, crowd) => crowd.do('read', REQUESTS_EACH, PLAY_MS),
+  },
+  free: {
+    prepare: () => sleep(SETTLE_MS),
+    play: (_, crowd) => crowd.do('work', PLAY_MS, PLAY_MS / REQUESTS_EACH),
+  },
+};
+
+// As text: this file is compiled without the names of a browser. `LiveCluster` sets the mark.
+const WATCH_FRAMES = `{
+  window.frameLog = [];
+  let shown = null;
+  new PerformanceObserver((marks) => {
+    shown = marks.getEntriesByName('cluster-shown').at(-1)?.detail ?? shown;
+  }).observe({ type: 'mark', buffered: true });
+  requestAnimationFrame(function log() {
+    frameLog.push({ at: Date.now(), shown });
+    requestAnimationFrame(log);
+  });
+}`;
+
+/** `at`: by the system clock. `shown`: the virtual time of the picture; null in releases up to 0.7.0. */
+type Frame = { readonly at: number; readonly shown: number | null };
+
+type Case = { readonly board: string; readonly students: number; readonly screen: string };
+
+export const screens: Bench = {
+  name: 'screens',
+  text: `The wall and the console of an ordinary class during ${PLAY_SECONDS} s of a partition, with the CPU throttled ${THROTTLE}-fold`,
+  async run() {
+    const rows: Row[] = [];
+    for (const board of BOARDS.split(','))
+      for (const students of STUDENTS.split(',').map(Number))
+        for (const screen of SCREEN.split(','))
+          rows.push(await measureCase({ board, students, screen }, rows.length));
+    return rows;
+  },
+};
+
+function measureCase({ board, students, screen }: Case, number: number): Promise<Row> {
+  const script = SCRIPTS[board];
+  if (script === undefined) throw new Error(`BOARDS: choose from ${Object.keys(SCRIPTS).join(', ')}`);
+  return withServer({}, async (server, crowd) => {
+    const room = await server.openClass({ system: 'etcd', workload: 'key-value', nodes: students, seed: 1 });
+    const teacher = new Teacher();
+    await server.openConsole(room, (instructor) => teacher.use(instructor));
+    const browser = await launchBrowser();
+    try {
+      const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+      const path = screen === 'wall' ? `/screen/${room.code}` : `/console/${room.code}#${room.secret}`;
+      await Promise.all([page.goto(server.url + path), crowd.do('join', server.url, room.code, students)]);
+      await script.prepare(teacher, crowd);
+      const session = await page.context().newCDPSession(page);
+      await session.send('Emulation.setCPUThrottlingRate', { rate: Number(THROTTLE) });
+      let reconnections = 0;
+      page.on('websocket', () => reconnections++);
+      await command(teacher.socket, { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+      await sleep(SETTLE_MS);
+
+      const stopProfile = await profilePage(page, number);
+      const { frames, share } = await watch(page, () => script.play(teacher, crowd));
+      await stopProfile();
+      if (PROFILE_FOLDER !== undefined)
+        await page.screenshot({ path: `${PROFILE_FOLDER}/page-${number}.png` });
+      const seconds = ((frames.at(-1)?.at ?? NaN) - (frames[0]?.at ?? NaN)) / 1000;
+      const note = `main thread ${Math.round(100 * share)}%; ${lagText(frames, teacher)}; ${reconnections} reconnections`;
+      return row(
+        `${board}, ${students} students, ${screen}`,
+        (frames.length - 1) / seconds,
+        'frames/s',
+        note,
+      );
+    } finally {
+      await browser.close();
+    }
+  });
+}
+
+async function warmUp(teacher: Teacher): Promise<void> {
+  await until('the round', () => teacher.round !== null && teacher.round.round.board !== 'plain');
+  if (teacher.round?.round.phase === 'warm-up') return;
+  await cue(teacher.socket, { kind: 'round', act: teacher.round?.act ?? 0, round: 1, move: 'warm-up' });
+}
+
+async function watch(page: Page, play: () => Promise<unknown>): Promise<{ frames: Frame[]; share: number }> {
+  await page.evaluate(WATCH_FRAMES);
+  const mainThreadShare = await mainThreadMeter(page);
+  await play();
+  return { share: await mainThreadShare(), frames: await page.evaluate('frameLog') };
+}
+
+/** How far each picture was behind the server's clock when the next frame replaced it. */
+function lagText(frames: readonly Frame[], { ticks }: Teacher): string {
+  const systemAhead = Date.now() - monotonicMs();
+  const lags = frames.flatMap(({ shown }, i) => {
+    const replacedAt = (frames[i + 1]?.at ?? NaN) - systemAhead;
+    const tick = ticks.findLast(({ at }) => at <= replacedAt);
+    return shown === null || tick === undefined ? [] : [(tick.now - shown) / 1000];
+  });
+  if (lags.length === 0) return 'lag not reported';
+  return `${median(lags).toFixed(1)} s behind, at most ${Math.max(...lags).toFixed(1)} s`;
+}

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { bestDesignOf, scoresOf, suggestedChangeOf } from '../../shared/boards/shop/costs.ts';
 import { FEATURES, type Design } from '../../shared/boards/shop/design.ts';
 import { revealHeadline, shoppingHeadline } from '../../shared/boards/shop/headline.ts';
@@ -6,6 +6,7 @@ import { healDueAt } from '../../shared/boards/shop/price-drop.ts';
 import { isHarmed, isUnserved } from '../../shared/boards/shop/receipts.ts';
 import { groupBy } from '../../shared/checker/history.ts';
 import { shopStory } from '../../server/classrooms/teaching/round/shop/records.ts';
+import { JobQueue } from '../../server/jobs/queue.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
 import { sweepCases } from '../support/sweep.ts';
@@ -192,6 +193,43 @@ test('a restart at each step loses nothing and counts nothing twice, also for a 
   expect(shop.view.result.totals.stock).toMatchObject({ errands: 6, errors: shop.on('A').length });
   expect(viewOf(a).receipt[2]).toMatchObject({ verdict: 'error', retries: 1, isDueToCut: true });
   expect(viewOf(latecomer).receipt).toHaveLength(4);
+});
+
+test('the reveal does not wait for the other choices, whose comparison survives a restart and the next trip', async () => {
+  const shop = await ShoppingClass.small({ ...all('ap'), stock: 'cp' });
+  const { room } = shop;
+  await shop.cut();
+  for (const student of room.students) for (const order of ORDERS) await shop.errand(student, order);
+  await room.pass(11_000);
+  const { add } = JobQueue.prototype;
+  // Only the other choices are replayed with every fault.
+  const stalled = vi.spyOn(JobQueue.prototype, 'add').mockImplementation(function (job, now) {
+    const { task, input } = job.request;
+    if (task !== 'replayErrands' || input.control !== null) add.call(this, job, now);
+  });
+  onTestFinished(() => stalled.mockRestore());
+  await shop.command(HEAL);
+  await room.pass(15_000);
+  await room.until(() => shop.view.isOnlyComparing);
+  await shop.move('reveal');
+  await room.pass(500);
+  const { result, designHarms, comparison, trip } = shop.view;
+  expect(comparison).toBeNull();
+  expect(revealHeadline(result, trip.design, designHarms).unavailable).toEqual(['stock']);
+  expect(viewOf(shop.on('A')[0]).receipt[2]).toMatchObject({ verdict: 'error', isDueToCut: true });
+
+  await shop.move('warm-up');
+  await shop.errand(room.students[0], PRICE);
+  stalled.mockRestore();
+  await room.restart('kill');
+  const chapter = () => shopStory.chapters(room.classroom.stored.history.current.round)[0];
+  await room.until(() => chapter().comparison !== null);
+  expect(chapter().comparison).toMatchObject(designHarms);
+  expect(chapter().comparison.price.cp).toMatchObject({
+    errors: shop.on('A').length,
+    withoutCut: { errors: 0 },
+  });
+  expect(room.errors).toEqual([]);
 });
 
 test('a shop that grows for returning students keeps their designs, unless it has been open', async () => {

@@ -41,6 +41,12 @@ export const ShopComparison = v.strictObject(
 );
 export type ShopComparison = v.InferOutput<typeof ShopComparison>;
 
+/** A comparison that may lack the choices that the class did not make, which is all that the reveal needs. */
+export const DesignHarms = v.strictObject(
+  byFeature(() => v.strictObject({ cp: v.optional(ChoiceHarm), ap: v.optional(ChoiceHarm) })),
+);
+export type DesignHarms = v.InferOutput<typeof DesignHarms>;
+
 export function harmFromCut({ errors, anomalies, withoutCut }: ChoiceHarm): Harm {
   return {
     errors: Math.max(0, errors - withoutCut.errors),

@@ -1,4 +1,4 @@
-import { harmFromCut, type Harm, type ShopComparison } from './costs.ts';
+import { harmFromCut, type DesignHarms, type Harm } from './costs.ts';
 import { FEATURES, type Design, type Feature } from './design.ts';
 import type { ShopResult } from './receipts.ts';
 import type { ShopSide } from './sides.ts';
@@ -59,16 +59,17 @@ export type RevealHeadline = {
 export function revealHeadline(
   { totals }: ShopResult,
   design: Design,
-  comparison: ShopComparison | null,
+  harms: DesignHarms | null,
 ): RevealHeadline {
   const harmedIn = (kind: keyof Harm): Feature[] =>
-    FEATURES.filter(
-      (feature) => comparison !== null && harmFromCut(comparison[feature][design[feature]])[kind] > 0,
-    );
+    FEATURES.filter((feature) => {
+      const harm = harms?.[feature][design[feature]];
+      return harm !== undefined && harmFromCut(harm)[kind] > 0;
+    });
   const features = { unavailable: harmedIn('errors'), inconsistent: harmedIn('anomalies') };
   const isInconsistent = features.inconsistent.length > 0;
   if (FEATURES.every((feature) => totals[feature].errands === 0)) return { kind: 'no-errands', ...features };
-  if (comparison === null) return { kind: 'counting', ...features };
+  if (harms === null) return { kind: 'counting', ...features };
   if (features.unavailable.length > 0) return { kind: isInconsistent ? 'both' : 'availability', ...features };
   return { kind: isInconsistent ? 'consistency' : 'unharmed', ...features };
 }

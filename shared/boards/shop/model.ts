@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { RoundReview, type Finding, type Reason } from '../../analysis/review/model.ts';
 import type { Board, Setup } from '../board.ts';
-import { Cost, Costs, HARM_KINDS, ShopComparison } from './costs.ts';
+import { Cost, Costs, DesignHarms, HARM_KINDS, ShopComparison } from './costs.ts';
 import {
   byFeature,
   Choice,
@@ -60,10 +60,12 @@ const ShopRecord = v.strictObject({
   result: ShopResult,
   /** By person. */
   receipts: v.record(v.string(), v.array(ReceiptLine)),
-  /** Null if the replays failed. Errands are named by `errandId`. Release 0.7.0 stored only the first two fields. */
+  /** Null if the replays failed. Errands are named by `errandId`. Release 0.7.0 stored only `comparison` and `harmedWithoutCut`. */
   replays: v.nullable(
     v.strictObject({
-      comparison: ShopComparison,
+      /** A record has `designHarms` until the other choices have been replayed too, and then `comparison`. */
+      designHarms: v.optional(DesignHarms),
+      comparison: v.optional(ShopComparison),
       harmedWithoutCut: v.array(v.string()),
       /** Those of them that are unharmed once the crashes go too. */
       harmedByCrashes: v.optional(v.array(v.string())),
@@ -95,11 +97,15 @@ export type ShopView = DesignVote & {
   readonly trip: Trip | null;
   /** The IDs of the operations that a retry has replaced. */
   readonly retried: readonly string[];
-  /** After the heal: the reveal is waiting for the replays. */
+  /** After the heal: replays are still running. A reveal that waits for them has its comparison at once. */
   readonly isReplaying: boolean;
+  /** Only the comparison needs those replays, so the reveal need not wait. */
+  readonly isOnlyComparing?: true;
   /** Null until the reveal. */
   readonly result: ShopResult | null;
   readonly comparison: ShopComparison | 'failed' | null;
+  /** From a reveal that has come before the comparison, until that is there. */
+  readonly designHarms?: DesignHarms;
   /** What the faults did. Missing until the reveal, and if the replays failed. */
   readonly finding?: Finding;
   readonly costs: Costs;
@@ -139,6 +145,8 @@ export type ShopChapter = DesignVote & {
   readonly trip: Trip;
   readonly result: ShopResult;
   readonly comparison: ShopComparison | null;
+  /** If the act ended between the reveal and the comparison's replays. */
+  readonly designHarms?: DesignHarms;
   readonly finding?: Finding;
   readonly costs: Costs;
 };

@@ -14,7 +14,7 @@ import { isClassCommand, type Command, type Entry } from '../../engine/command.t
 import { createSimulation } from '../../engine/engines.ts';
 import type { Header } from '../../engine/header.ts';
 import { operationId } from '../../sim/operation.ts';
-import type { ChoiceHarm, ShopComparison } from './costs.ts';
+import type { ChoiceHarm, DesignHarms, ShopComparison } from './costs.ts';
 import { byFeature, type Choice, type Design, type Feature } from './design.ts';
 import { attemptOf, ErrandLog, type Attempt } from './errands.ts';
 import { nextPriceDrop, priceDropRefPrefix } from './price-drop.ts';
@@ -56,11 +56,11 @@ export function errandId({ shopper, feature }: Pick<Attempt, 'shopper' | 'featur
   return `${feature} ${shopper}`;
 }
 
-/** The steps that a choice still has to be tried with: the faults, and the features that the class ran on the other. */
-export function untriedSteps(steps: readonly Step[], trip: Trip, choice: Choice): Step[] {
+/** The faults, and the requests of some features. Features share no keys, so they can be replayed apart. */
+export function stepsOn(steps: readonly Step[], trip: Trip, isWanted: (feature: Feature) => boolean): Step[] {
   return steps.filter((step) => {
     const feature = isRequest(step) ? featureOf(step, trip) : null;
-    return feature === null || trip.design[feature] !== choice;
+    return feature === null || isWanted(feature);
   });
 }
 
@@ -121,21 +121,36 @@ export function replayErrands({
   return { totals: result.totals, harmed };
 }
 
-/** `untried`: the replays of `untriedSteps`. `withoutCuts`: that control of all errands, if the trip had cuts. */
-export function compareChoices(
+/** `withoutCuts`: that control of the class's design, if the trip had cuts. */
+export function designHarmsOf(
   design: Design,
   real: ShopResult,
-  untried: ByChoice,
+  withoutCuts: ByChoice | undefined,
+): DesignHarms {
+  return byFeature((feature) => {
+    const choice = design[feature];
+    return { [choice]: harmOf(feature, real, withoutCuts?.[choice]) };
+  });
+}
+
+/** Adds the choices that the class did not make, from their replays with the cuts and, if there were any, without. */
+export function compareChoices(
+  known: DesignHarms,
+  asPlayed: ByChoice,
   withoutCuts: ByChoice | undefined,
 ): ShopComparison {
   return byFeature((feature) => {
-    const harmOn = (choice: Choice): ChoiceHarm => {
-      const { errors, anomalies } = (design[feature] === choice ? real : untried[choice]).totals[feature];
-      const control = withoutCuts?.[choice].totals[feature] ?? { errors, anomalies };
-      return { errors, anomalies, withoutCut: { errors: control.errors, anomalies: control.anomalies } };
-    };
+    const harmOn = (choice: Choice): ChoiceHarm =>
+      known[feature][choice] ?? harmOf(feature, asPlayed[choice], withoutCuts?.[choice]);
     return { cp: harmOn('cp'), ap: harmOn('ap') };
   });
+}
+
+type Totalled = Pick<ShopResult, 'totals'>;
+
+function harmOf(feature: Feature, played: Totalled, withoutCuts: Totalled = played): ChoiceHarm {
+  const [{ errors, anomalies }, control] = [played.totals[feature], withoutCuts.totals[feature]];
+  return { errors, anomalies, withoutCut: { errors: control.errors, anomalies: control.anomalies } };
 }
 
 /** Whether an errand is no better off with its line in a control. A shelf that is oversold by less is better off. */

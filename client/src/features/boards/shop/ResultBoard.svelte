@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { HARM_KINDS, type ShopComparison } from '../../../../../shared/boards/shop/costs.ts';
+  import { HARM_KINDS, type DesignHarms } from '../../../../../shared/boards/shop/costs.ts';
   import { FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
   import type { ShopResult } from '../../../../../shared/boards/shop/receipts.ts';
   import {
@@ -20,7 +20,7 @@
   type Props = {
     readonly result: ShopResult;
     readonly design: Design;
-    readonly comparison: ShopComparison | null;
+    readonly comparison: DesignHarms | null;
     readonly isWide?: boolean;
   };
   const { result, design, comparison, isWide = false }: Props = $props();
@@ -61,7 +61,7 @@
         {#each HARM_KINDS.filter((kind) => total[kind] > 0).reverse() as kind (kind)}
           {@const anyway = Math.min(
             total[kind],
-            comparison?.[feature][design[feature]].withoutCut[kind] ?? 0,
+            comparison?.[feature][design[feature]]?.withoutCut[kind] ?? 0,
           )}
           <p class="harm">
             <Sentence parts={t.parts(`harm.${kind === 'errors' ? kind : feature}`, { count: total[kind] })} />

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../../shared/analysis/review/model.ts';
 import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
-import type { ShopComparison } from '../../../../../shared/boards/shop/costs.ts';
+import type { DesignHarms } from '../../../../../shared/boards/shop/costs.ts';
 import { FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
 import { revealHeadline } from '../../../../../shared/boards/shop/headline.ts';
 import type { ShopResult } from '../../../../../shared/boards/shop/receipts.ts';
@@ -14,11 +14,11 @@ import { featureList } from './shop-text.ts';
 export function revealText(
   result: ShopResult,
   design: Design,
-  comparison: ShopComparison | null,
+  harms: DesignHarms | null,
   finding?: Finding,
 ): HeadlineText {
   const { totals } = result;
-  const { kind, inconsistent, unavailable } = revealHeadline(result, design, comparison);
+  const { kind, inconsistent, unavailable } = revealHeadline(result, design, harms);
   if (kind === 'no-errands')
     return { text: t('reveal.nobody'), tone: 'info', detail: shopText('best.untested') };
   const errors = FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0);
@@ -37,7 +37,7 @@ export function revealText(
     unavailable.length > 0 && t('reveal.availability', { features: featureList(unavailable) }),
     harmText(finding),
   );
-  const lead = wrong.find((feature) => comparison === null || inconsistent.includes(feature));
+  const lead = wrong.find((feature) => harms === null || inconsistent.includes(feature));
   if (lead !== undefined)
     return { text: t(`reveal.${lead}`, { count: totals[lead].anomalies }), tone: 'fail', detail };
   return { text: t('reveal.errors', { count: errors }), tone: errors > 0 ? 'fail' : 'ok', detail };

@@ -42,7 +42,7 @@ export function shopStepOf(clusterConsole: ClusterConsole): RoundStep {
   if (phase === 'warm-up') return networkStep(clusterConsole, 'cut', t('cut.hint'));
   if (phase === 'catch-up') {
     const { state } = shopCatchUpOf(simulation, content.trip);
-    if (state === 'running' || !content.isReplaying)
+    if (state === 'running' || !content.isReplaying || content.isOnlyComparing === true)
       return revealStep(clusterConsole, state, t('reveal.hint'), cue('reveal'));
   }
   return resultStep(clusterConsole, content, phase === 'compare', cue);

@@ -20,6 +20,7 @@ import {
 } from '../../../../../shared/boards/shop/receipts.ts';
 import {
   compareChoices,
+  designHarmsOf,
   errandId,
   isAsHarmed,
   isOversold,
@@ -31,7 +32,7 @@ import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { BoardStory } from '../board.ts';
 import { completedDesigns } from './designs.ts';
-import type { Replayed } from './trip-replays.ts';
+import type { AlternativeReplays, DesignReplays } from './trip-replays.ts';
 
 /** An act keeps this many revealed trips. Earlier ones leave its story. */
 const RECORDS_MAX = 5;
@@ -47,7 +48,7 @@ export function withRecord(
   state: ShopState,
   simulation: Simulation,
   errands: readonly Errand[],
-  replayed: Replayed | null,
+  replayed: DesignReplays | null,
 ): ShopState {
   const { opened, records } = state;
   if (opened === null || currentRecord(state) !== null) return state;
@@ -67,12 +68,27 @@ export function withRecord(
   return { ...state, records: [...records, record].slice(-RECORDS_MAX) };
 }
 
+export function lacksComparison({ replays }: ShopRecord): boolean {
+  return replays?.designHarms !== undefined;
+}
+
+/** Completes the record of a trip, if it still lacks its comparison. */
+export function withComparison(state: ShopState, trip: number, replayed: AlternativeReplays): ShopState {
+  const index = state.records.findIndex((record) => record.trip.number === trip);
+  const record = state.records[index];
+  if (record === undefined || record.replays === null) return state;
+  const { designHarms, ...rest } = record.replays;
+  if (designHarms === undefined) return state;
+  const comparison = compareChoices(designHarms, replayed.asPlayed, replayed.withoutCuts);
+  return { ...state, records: state.records.with(index, { ...record, replays: { ...rest, comparison } }) };
+}
+
 /** Compares each errand with the same errand in the controls. */
 function explain(
   design: Design,
   result: ShopResult,
   judged: readonly JudgedErrand[],
-  { log, controls, untried }: Replayed,
+  { log, controls }: DesignReplays,
 ): NonNullable<ShopRecord['replays']> {
   const harmedWithoutCut: string[] = [];
   const harmedByCrashes: string[] = [];
@@ -91,9 +107,8 @@ function explain(
     if (cause === 'crashes') harmedByCrashes.push(id);
     return { operation, sender, harm: { kind: isUnserved(line.verdict) ? 'unserved' : 'stale', cause } };
   });
-  const comparison = compareChoices(design, result, untried, controls['no-cuts']);
   return {
-    comparison,
+    designHarms: designHarmsOf(design, result, controls['no-cuts']),
     harmedWithoutCut,
     harmedByCrashes,
     truthsWithoutCut,
@@ -123,6 +138,7 @@ export const shopStory: BoardStory<'shop'> = {
       trip,
       result,
       comparison: replays?.comparison ?? null,
+      ...(replays?.designHarms && { designHarms: replays.designHarms }),
       ...(replays?.review && { finding: replays.review.finding }),
       costs,
     })),

@@ -17,6 +17,7 @@ import {
   ShopRequest,
   type DesignVote,
   type OwnShopView,
+  type ShopRecord,
   type ShopState,
   type ShopView,
 } from '../../../../../shared/boards/shop/model.ts';
@@ -31,7 +32,14 @@ import { refusal, type RequestResult } from '../../../../clusters/recording/requ
 import { paintingGroups } from '../../../seating/painting-groups.ts';
 import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
 import { allChoices, choicesOf, designOf, withChoices } from './designs.ts';
-import { currentRecord, ownPartOf, shopStory, withRecord } from './records.ts';
+import {
+  currentRecord,
+  lacksComparison,
+  ownPartOf,
+  shopStory,
+  withComparison,
+  withRecord,
+} from './records.ts';
 import { NOT_DESIGNING, ONLY_ERRANDS, SHOP_CLOSED } from './refusals.ts';
 import { ShopBots } from './shop-bots.ts';
 import { Shoppers } from './shoppers.ts';
@@ -40,7 +48,7 @@ import { TripReplays } from './trip-replays.ts';
 type ShopRound = Round<'shop'>;
 
 /** What the server keeps in memory for the trip that is open. */
-type TripParts = { readonly shoppers: Shoppers; readonly bots: ShopBots; readonly replays: TripReplays };
+type TripParts = { readonly shoppers: Shoppers; readonly bots: ShopBots };
 
 /** Phones get answers from their own replicas, so the views that repeat them can wait. Real milliseconds. */
 const ANSWERS_EVERY_MS = { min: 250, perStudent: 5 };
@@ -50,6 +58,9 @@ class ShopBoard implements ServerBoard<'shop'> {
   readonly #context: BoardContext<'shop'>;
   readonly #cluster: Cluster;
   #parts: TripParts | null = null;
+  /** By trip: the open one, and earlier ones whose comparison is still to come. */
+  readonly #replays = new Map<number, TripReplays>();
+  #isStoringComparison = false;
   #published = { answers: 0, dueAt: -Infinity };
 
   constructor(context: BoardContext<'shop'>) {
@@ -72,14 +83,19 @@ class ShopBoard implements ServerBoard<'shop'> {
     const isContinued = phase === 'paint' && before.phase === 'catch-up' && before.number === number;
     if (takesRequests(phase) && !isContinued) return this.#withNewTrip(round);
     if (!isRevealed(phase) || state.opened === null) return state;
-    const { shoppers, replays } = this.#partsOf(state.opened.trip);
-    return withRecord(state, this.#cluster.sequencer.simulation, shoppers.log.all, replays.result);
+    const { trip } = state.opened;
+    const { design, alternatives } = this.#replaysOf(trip);
+    const { simulation } = this.#cluster.sequencer;
+    const revealed = withRecord(state, simulation, this.#partsOf(trip).shoppers.log.all, design.result);
+    return alternatives.result === null
+      ? revealed
+      : withComparison(revealed, trip.number, alternatives.result);
   }
 
-  /** The reveal waits for the replays and is stored with them, so that nothing after it can lose the comparison. */
+  /** The reveal waits for the replays of the class's own design, and is stored with them. */
   isCatchingUp({ state: { opened } }: ShopRound): boolean {
     if (opened === null) return false;
-    if (this.#partsOf(opened.trip).replays.isPending) return true;
+    if (this.#replaysOf(opened.trip).design.isPending) return true;
     return shopCatchUpOf(this.#cluster.sequencer.simulation, opened.trip).state === 'running';
   }
 
@@ -119,27 +135,54 @@ class ShopBoard implements ServerBoard<'shop'> {
   }
 
   async tick(round: ShopRound): Promise<void> {
-    const { phase, hasBots, state } = round;
+    const { opened, records } = round.state;
+    const unfinished = records.filter(lacksComparison);
+    for (const number of this.#replays.keys())
+      if (number !== opened?.trip.number && !unfinished.some(({ trip }) => trip.number === number))
+        this.#replays.delete(number);
+    await Promise.all([this.#runTrip(round), ...unfinished.map((record) => this.#compare(round, record))]);
+  }
+
+  /** It goes on after a restart, and while the class plays the next trip. */
+  async #compare({ number }: ShopRound, { trip }: ShopRecord): Promise<void> {
+    const replays = this.#replaysOf(trip);
+    replays.close();
+    const { result } = replays.alternatives;
+    if (result === null) return replays.alternatives.start();
+    if (this.#isStoringComparison) return;
+    this.#isStoringComparison = true;
+    await this.#context
+      .update(number, ({ state }) => withComparison(state, trip.number, result))
+      .finally(() => (this.#isStoringComparison = false));
+  }
+
+  async #runTrip({ phase, hasBots, state }: ShopRound): Promise<void> {
     if (state.opened === null) return;
-    const { shoppers, bots, replays } = this.#partsOf(state.opened.trip);
+    const { shoppers, bots } = this.#partsOf(state.opened.trip);
     if (!shoppers.isLoaded) return shoppers.load().then(this.#context.onChange);
     this.#publishAnswers();
     if (takesRequests(phase))
       await Promise.all([phase === 'paint' && shoppers.dropPrice(), hasBots && bots.shop()]);
-    else if (phase === 'catch-up') await replays.prepare();
+    else if (phase === 'catch-up') await this.#replaysOf(state.opened.trip).prepare();
   }
 
   view(round: ShopRound): ShopView {
     const { opened, costs } = round.state;
     const parts = opened && this.#partsOf(opened.trip);
     const record = currentRecord(round.state);
+    const replays = opened && this.#replaysOf(opened.trip);
+    const isReplaying = round.phase === 'catch-up' && replays?.isPending === true;
+    const designHarms = record?.replays?.designHarms;
+    const isComparing = designHarms !== undefined && replays?.alternatives.hasFailed === false;
     return {
       ...(opened?.vote ?? this.#countDesigns(round)),
       trip: opened?.trip ?? null,
       retried: [...(parts?.shoppers.log.retried ?? [])],
-      isReplaying: round.phase === 'catch-up' && parts?.replays.isPending === true,
+      isReplaying,
+      ...(isReplaying && !replays.design.isPending && { isOnlyComparing: true }),
       result: record?.result ?? null,
-      comparison: record && (record.replays?.comparison ?? 'failed'),
+      comparison: record === null || isComparing ? null : (record.replays?.comparison ?? 'failed'),
+      ...(designHarms && { designHarms }),
       ...(record?.replays?.review && { finding: record.replays.review.finding }),
       costs,
     };
@@ -173,8 +216,13 @@ class ShopBoard implements ServerBoard<'shop'> {
     if (this.#parts?.shoppers.trip.number === trip.number) return this.#parts;
     const [{ store, clock }, cluster] = [this.#context, this.#cluster];
     const shoppers = new Shoppers(cluster, trip, () => entriesOf(store, cluster, clock));
-    const replays = new TripReplays(this.#context, cluster, trip);
-    return (this.#parts = { shoppers, bots: new ShopBots(cluster, shoppers), replays });
+    return (this.#parts = { shoppers, bots: new ShopBots(cluster, shoppers) });
+  }
+
+  #replaysOf(trip: Trip): TripReplays {
+    const replays = this.#replays.get(trip.number) ?? new TripReplays(this.#context, this.#cluster, trip);
+    this.#replays.set(trip.number, replays);
+    return replays;
   }
 
   #countDesigns({ hasBots, state }: ShopRound): DesignVote {

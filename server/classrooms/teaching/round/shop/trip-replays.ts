@@ -1,58 +1,128 @@
 import { replayRound, startOfRound, type RoundReplays } from '../round-replays.ts';
-import type { Control } from '../../../../../shared/analysis/control/controls.ts';
+import { isCut, type Control } from '../../../../../shared/analysis/control/controls.ts';
+import { isRequest, type Step } from '../../../../../shared/analysis/control/script.ts';
 import type { Choice } from '../../../../../shared/boards/shop/design.ts';
-import {
-  shopStepsOf,
-  untriedSteps,
-  type ShopReplayResult,
-  type ByChoice,
-} from '../../../../../shared/boards/shop/replay.ts';
+import { shopStepsOf, stepsOn, type ByChoice } from '../../../../../shared/boards/shop/replay.ts';
 import { featureOfKey, type Trip } from '../../../../../shared/boards/shop/trip.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { BoardDeps } from '../board.ts';
 
-/** `untried`: each feature on the choice that the class did not make. The controls have all of them on both. */
-export type Replayed = RoundReplays<ByChoice> & { readonly untried: ByChoice };
+/** What the reveal needs: the account of the network, and the controls of the class's own design. */
+export type DesignReplays = RoundReplays<ByChoice>;
+/** What only the comparison needs: each feature on the choice that the class did not make. */
+export type AlternativeReplays = { readonly asPlayed: ByChoice; readonly withoutCuts: ByChoice | undefined };
 
 const TRIES_MAX = 3;
 /** Real milliseconds. */
 const RETRY_AFTER_MS = 3000;
 
-/** Replays one trip's errands in the job pool. */
+/** Replays one trip's errands in the job pool. One job for each replay keeps a large class within the time limit. */
 export class TripReplays {
+  readonly design: ReplayTask<DesignReplays>;
+  readonly alternatives: ReplayTask<AlternativeReplays>;
   readonly #deps: BoardDeps;
   readonly #cluster: Cluster;
   readonly #trip: Trip;
-  /** `operations`: how many the cluster had, because a second partition brings more errands. */
-  #last: { readonly operations: number; readonly replayed: Replayed } | null = null;
-  #isRunning = false;
-  #failures = 0;
-  #dueAt = -Infinity;
+  #finalOperations: number | null = null;
 
   constructor(deps: BoardDeps, cluster: Cluster, trip: Trip) {
     this.#deps = deps;
     this.#cluster = cluster;
     this.#trip = trip;
+    const operations = (): number => this.#operations;
+    this.design = new ReplayTask(deps, operations, () => this.#replayDesign());
+    this.alternatives = new ReplayTask(deps, operations, () => this.#replayAlternatives());
+  }
+
+  /** Whether the reveal, if it came now, would lack a comparison that is still to come. */
+  get isPending(): boolean {
+    return this.design.isPending || (this.design.result !== null && this.alternatives.isPending);
+  }
+
+  /** Starts the next replays before the reveal. Throws StoreError, and what `Jobs.run` throws. */
+  async prepare(): Promise<void> {
+    await this.design.start();
+    if (this.design.result !== null) await this.alternatives.start();
+  }
+
+  /** Call once the trip is revealed: the cluster's later operations belong to other trips. */
+  close(): void {
+    this.#finalOperations ??= this.#operations;
+  }
+
+  get #operations(): number {
+    return this.#finalOperations ?? this.#cluster.sequencer.simulation.world.operations.length;
+  }
+
+  async #replayDesign(): Promise<DesignReplays> {
+    const steps = await this.#steps();
+    const from = startOfRound(this.#cluster, (key) => featureOfKey(key, this.#trip) !== null);
+    return replayRound(this.#deps, this.#cluster, from, (control) => this.#replay(steps, 'chosen', control));
+  }
+
+  async #replayAlternatives(): Promise<AlternativeReplays> {
+    const steps = await this.#steps();
+    const hasCuts = steps.some(({ command }) => isCut(command));
+    return {
+      asPlayed: await this.#replay(steps, 'other', null),
+      withoutCuts: hasCuts ? await this.#replay(steps, 'other', 'no-cuts') : undefined,
+    };
+  }
+
+  async #steps(): Promise<Step[]> {
+    return shopStepsOf(await entriesOf(this.#deps.store, this.#cluster, this.#deps.clock), this.#trip);
+  }
+
+  async #replay(all: readonly Step[], which: 'chosen' | 'other', control: Control | null): Promise<ByChoice> {
+    const [{ header }, trip] = [this.#cluster.sequencer.simulation, this.#trip];
+    const replayOn = (choice: Choice): Promise<ByChoice[Choice]> => {
+      const own = stepsOn(all, trip, (feature) => (trip.design[feature] === choice) === (which === 'chosen'));
+      // A store without errands need not be simulated through the faults.
+      const steps = own.some(isRequest) ? own : [];
+      return this.#deps.jobs.run('replayErrands', { header, trip, choice, steps, control }, [header.engine]);
+    };
+    return { cp: await replayOn('cp'), ap: await replayOn('ap') };
+  }
+}
+
+/** Replays that are retried after a failure, and repeated if a second partition has brought more errands. */
+class ReplayTask<T> {
+  readonly #deps: BoardDeps;
+  readonly #operations: () => number;
+  readonly #replay: () => Promise<T>;
+  #last: { readonly operations: number; readonly result: T } | null = null;
+  #isRunning = false;
+  #failures = 0;
+  #dueAt = -Infinity;
+
+  constructor(deps: BoardDeps, operations: () => number, replay: () => Promise<T>) {
+    this.#deps = deps;
+    this.#operations = operations;
+    this.#replay = replay;
   }
 
   /** False once there is a result, or the replays have been given up. */
   get isPending(): boolean {
-    return this.result === null && this.#failures < TRIES_MAX;
+    return this.result === null && !this.hasFailed;
   }
 
-  /** Null until `prepare` has replayed all errands so far. */
-  get result(): Replayed | null {
-    return this.#last?.operations === this.#operations ? this.#last.replayed : null;
+  get hasFailed(): boolean {
+    return this.#failures >= TRIES_MAX;
   }
 
-  /** Starts the replays if they are due. Throws StoreError, and what `Jobs.run` throws. */
-  async prepare(): Promise<void> {
+  /** Null until all errands so far have been replayed. */
+  get result(): T | null {
+    return this.#last?.operations === this.#operations() ? this.#last.result : null;
+  }
+
+  /** Does nothing unless the replays are due. Throws StoreError, and what `Jobs.run` throws. */
+  async start(): Promise<void> {
     const { clock, onChange } = this.#deps;
     if (this.#isRunning || !this.isPending || clock.now() < this.#dueAt) return;
     this.#isRunning = true;
     try {
-      this.#last = { operations: this.#operations, replayed: await this.#replayAll() };
+      this.#last = { operations: this.#operations(), result: await this.#replay() };
     } catch (error) {
       this.#failures++;
       this.#dueAt = clock.now() + RETRY_AFTER_MS;
@@ -61,25 +131,5 @@ export class TripReplays {
       this.#isRunning = false;
       onChange();
     }
-  }
-
-  get #operations(): number {
-    return this.#cluster.sequencer.simulation.world.operations.length;
-  }
-
-  /** One job for each replay keeps a large class within the time limit. */
-  async #replayAll(): Promise<Replayed> {
-    const { store, jobs, clock } = this.#deps;
-    const [{ header }, trip] = [this.#cluster.sequencer.simulation, this.#trip];
-    const steps = shopStepsOf(await entriesOf(store, this.#cluster, clock), trip);
-    const onBoth = async (control: Control | null): Promise<ByChoice> => {
-      const replay = (choice: Choice): Promise<ShopReplayResult> => {
-        const some = control === null ? untriedSteps(steps, trip, choice) : steps;
-        return jobs.run('replayErrands', { header, trip, choice, steps: some, control }, [header.engine]);
-      };
-      return { cp: await replay('cp'), ap: await replay('ap') };
-    };
-    const from = startOfRound(this.#cluster, (key) => featureOfKey(key, trip) !== null);
-    return { untried: await onBoth(null), ...(await replayRound(this.#deps, this.#cluster, from, onBoth)) };
   }
 }

@@ -31,9 +31,7 @@
   const comparison = $derived(content.comparison === 'failed' ? null : content.comparison);
   const hasVotes = $derived(Object.values(tally).some(({ cp, ap }) => cp + ap > 0));
   const isDesigning = $derived(trip === null || phase === 'design');
-  const showsSides = $derived(
-    !isDesigning && (result === null || content.comparison === null || live.pastView !== null),
-  );
+  const showsSides = $derived(!isDesigning && (result === null || live.pastView !== null));
   const map = $derived(showsSides ? liveMapOf(live, trip) : null);
   const traffic = $derived(
     map === null || live.simulation === null ? 'none' : trafficOf(live.simulation, live.pastView === null),
@@ -64,7 +62,14 @@
             </div>
           </Fitted>
         {:else}
-          <Fitted><ResultBoard {result} design={trip.design} {comparison} isWide /></Fitted>
+          <Fitted
+            ><ResultBoard
+              {result}
+              design={trip.design}
+              comparison={comparison ?? content.designHarms ?? null}
+              isWide
+            /></Fitted
+          >
         {/if}
       </div>
     </div>

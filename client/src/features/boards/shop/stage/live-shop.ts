@@ -21,7 +21,7 @@ const knownSides = new WeakMap<
 export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] {
   const { simulation, situation } = live.pastView ?? live;
   if (simulation === null || situation === null || view.trip === null) return [];
-  // A large cluster's situation is renewed only once a second, which is too late for a tap.
+  // A situation that is dear to assess is renewed too rarely to show a tap.
   const now = live.pastView?.at ?? live.now;
   const known = knownSides.get(situation);
   const isFresh = known?.view === view && known.now === now;
@@ -39,12 +39,13 @@ export function headlineOf(live: LiveCluster, { phase, content, hadCrash }: Roun
   if (live.pastView === null) {
     if (phase === 'catch-up')
       return hadCrash ? checkingCrashesHeadline() : info(t('healed'), t('healed.detail'));
-    if (result !== null && comparison !== null) {
-      if (comparison === 'failed')
-        return { ...revealText(result, trip.design, null), detail: t('replayFailed') };
-      return phase === 'compare'
-        ? comparisonHeadline(comparison, costs)
-        : revealText(result, trip.design, comparison, content.finding);
+    if (result !== null) {
+      const compared = comparison === 'failed' ? null : comparison;
+      if (phase === 'compare' && compared !== null) return comparisonHeadline(compared, costs);
+      const harms = compared ?? content.designHarms;
+      return harms === undefined
+        ? { ...revealText(result, trip.design, null), detail: t('replayFailed') }
+        : revealText(result, trip.design, harms, content.finding);
     }
   }
   const fact = shoppingHeadline(sidesOf(live, content), trip.design);

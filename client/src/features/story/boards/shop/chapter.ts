@@ -17,7 +17,8 @@ const ownNote = (text: string): Note => ({ kind: 'own', text });
 export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) => {
   const { trip, tally, result, comparison, costs, finding } = content;
   const { design = null, receipt = [], reasons } = own?.content ?? {};
-  const revealed = revealText(result, trip.design, comparison, finding);
+  const harms = comparison ?? content.designHarms ?? null;
+  const revealed = revealText(result, trip.design, harms, finding);
   const steps: StoryStep[] = [
     {
       key: 'design',
@@ -36,7 +37,7 @@ export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) 
       entrance: 'result',
       heading: revealed.text,
       tone: revealed.tone,
-      figure: boardFigure(ResultBoard, { result, design: trip.design, comparison }),
+      figure: boardFigure(ResultBoard, { result, design: trip.design, comparison: harms }),
       map: findingMapOf(finding, shopServiceOf(trip)),
       notes: revealed.detail === '' ? [] : [plain(revealed.detail)],
       questions,

@@ -77,7 +77,10 @@ export function sceneOf(simulation: Simulation, options: SceneOptions, trace: Tr
   return {
     ...scene,
     groups: groups.map(bundle),
-    ...(story === undefined ? {} : { story: { ...story, keyframes: story.keyframes.map(bundle) } }),
+    // A live story is drawn where it is made, so its size does not matter.
+    ...(story === undefined || options.isLive === true
+      ? {}
+      : { story: { ...story, keyframes: story.keyframes.map(bundle) } }),
   };
 }
 

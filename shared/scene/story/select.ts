@@ -1,6 +1,7 @@
 import { canonical, equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { VOTE } from '../../describe/messages/label.ts';
+import type { Traffic } from '../../sim/command.ts';
 import { isAdministration } from '../../sim/operation.ts';
 import type { SceneContext } from '../subject.ts';
 import type { MessageFate } from './model.ts';
@@ -28,19 +29,18 @@ export function selectMessages(
   if (hide.includes('all')) return [];
   const isEarlier = ({ sent }: TracedMessage): boolean => sent.at < since;
   const ignored = ignoredRequests(subject, requests, since);
-  const candidates = [...new Set([...trace.messages, ...(show.length > 0 ? trace.background : [])])]
-    .filter((message) => {
-      const { from, to, label, request } = message;
-      if (!subject.nodes.has(from) || !subject.nodes.has(to) || hide.includes(label.word)) return false;
-      if (request !== null && ignored.has(request)) return false;
-      if (subject.options.isLive === true && isOutdated(subject, message)) return false;
-      if (isEarlier(message) && !isStillRelevant(subject, message, since)) return false;
-      if (show.includes(label.word) && message.answers === null) return true;
-      if (label.role === 'background') return changesPicture(subject, message);
-      return (
-        (request !== null && requests.has(request)) || label.key === null || isInView(subject, label.key)
-      );
-    })
+  const isWanted = (message: TracedMessage): boolean => {
+    const { from, to, label, request } = message;
+    if (request !== null && ignored.has(request)) return false;
+    if (isEarlier(message) && !isStillRelevant(subject, message, since)) return false;
+    if (!subject.nodes.has(from) || !subject.nodes.has(to) || hide.includes(label.word)) return false;
+    if (show.includes(label.word) && message.answers === null) return true;
+    if (label.role === 'background') return changesPicture(subject, message);
+    return (request !== null && requests.has(request)) || label.key === null || isInView(subject, label.key);
+  };
+  const traced = show.length > 0 ? [...trace.messages, ...trace.background] : trace.messages;
+  const candidates = [...new Set(traced.filter(isWanted))]
+    .filter((message) => subject.options.isLive !== true || !isOutdated(subject, message))
     .sort((a, b) => a.sent.order - b.sent.order);
   const news = candidates.filter((message) => !isOvertaken(subject, message, candidates));
   /** By ID: the message that is drawn for it, which is an earlier one if it is a repeat. */
@@ -85,10 +85,9 @@ export function fateOf({ delivered, stopped, resumed }: TracedMessage): MessageF
 function isOutdated({ simulation: { world } }: SceneContext, message: TracedMessage): boolean {
   const fate = fateOf(message);
   if (fate !== 'delivered' && fate !== 'blocked') return false;
-  const cuts = (['replicas', 'clients'] as const).map((traffic) =>
-    world.isCut(message.from, message.to, traffic),
-  );
-  return fate === 'delivered' ? !cuts.includes(false) : !cuts.includes(true);
+  const isAsExpected = (traffic: Traffic): boolean =>
+    world.isCut(message.from, message.to, traffic) === (fate === 'blocked');
+  return !isAsExpected('replicas') && !isAsExpected('clients');
 }
 
 /** It still waits at a healed partition for its next retransmission, while a copy of it has arrived. */
@@ -148,8 +147,9 @@ function changesPicture({ keys }: SceneContext, { effect }: TracedMessage): bool
 
 /** Keeps some of each fate, so that a large cluster still shows both what arrives and what does not. */
 function thinFanOuts(messages: readonly TracedMessage[]): TracedMessage[] {
-  const fanOuts = groupBy(messages, (message) =>
-    canonical([message.from, message.label.word, message.request, fateOf(message)]),
+  const fanOuts = groupBy(
+    messages,
+    (message) => `${message.from}\n${message.label.word}\n${message.request}\n${fateOf(message)}`,
   );
   const kept = new Set(
     fanOuts.flatMap((fanOut) => {

@@ -63,9 +63,12 @@ export function storyOf(
   if (options.isLive === true) livePictures.set(trace, pictures);
   const pictureAt = (moment: Moment): Scene => {
     const key = `${moment.order} ${moment.at} ${look}`;
-    const past = rewind(simulation, trace, moment);
-    if (past === null) return scene;
-    const picture = known?.get(key) ?? draw(past);
+    let picture = known?.get(key);
+    if (picture === undefined) {
+      const past = rewind(simulation, trace, moment);
+      if (past === null) return scene;
+      picture = draw(past);
+    }
     // More can still happen at the present moment.
     if (moment.at < simulation.now) pictures.set(key, picture);
     return picture;

@@ -19,7 +19,7 @@
   import Messages from './marks/Messages.svelte';
   import Placed from './marks/Placed.svelte';
   import SideLabel from './marks/SideLabel.svelte';
-  import { acknowledgementsAt, beatAt, LiveBeats, requestAt, stateAt } from './motion/frame.ts';
+  import { acknowledgementsAt, LiveBeats, requestAt, stateAt } from './motion/frame.ts';
   import { Playhead } from './motion/playhead.svelte.ts';
   import { placeOnMap } from './on-map.ts';
   import MeterView from './parts/MeterView.svelte';
@@ -108,10 +108,7 @@
     if (isSlide && (scene.versions === null || isTableBeside)) return arrangeEnlarged(elements, sizes, box);
     return (shownLayout = arrangeSteadily(elements, sizes, box, previous));
   });
-  const beat = $derived.by(() => {
-    const reached = beatAt(playhead.schedule, playhead.time);
-    return isLive ? liveBeats.next(scene.story, reached) : reached;
-  });
+  const beat = $derived(isLive ? liveBeats.next(scene.story, playhead.beat) : playhead.beat);
   const { cards, network } = $derived(stateAt(elements, scene.story, beat));
   const swatches = $derived.by(() => {
     shownSwatches = swatchesOf(hasCards ? [] : [...cards.values()], shownSwatches);

@@ -2,6 +2,7 @@ import type { Attachment } from 'svelte/attachments';
 
 const SCALE_MIN = 0.25;
 const SEARCH_STEPS = 7;
+const RESOLUTION = (1 - SCALE_MIN) / 2 ** SEARCH_STEPS;
 
 /**
  * Keeps an element's content inside its box by setting `--fit`, a factor of at most 1. The element needs a limited
@@ -37,7 +38,9 @@ function fit(element: HTMLElement): void {
     // Both sizes are rounded to whole pixels.
     return element.scrollHeight <= element.clientHeight + 1 && element.scrollWidth <= element.clientWidth + 1;
   };
-  if (fitsAt(1)) return;
+  // Each try costs a layout, and a counter that ticks rarely needs another size.
+  const last = Number(element.style.getPropertyValue('--fit') || 1);
+  if (fitsAt(1) || (last < 1 && !fitsAt(last + RESOLUTION) && fitsAt(last))) return;
   let [low, high] = [SCALE_MIN, 1];
   for (let step = 0; step < SEARCH_STEPS; step++) {
     const middle = (low + high) / 2;

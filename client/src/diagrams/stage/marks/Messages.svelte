@@ -3,28 +3,25 @@
   import { isAcknowledgement, textOf, type Elements, type Trail } from '../elements.ts';
   import { currentFans } from '../focus.ts';
   import type { Layout } from '../layout/arrange.ts';
-  import { cutsOf } from '../layout/borders.ts';
   import {
-    between,
     clamp,
-    crossing,
     distance,
     heading,
     moved,
     pathUpTo,
     pointAt,
-    reach,
     svgPoints,
     type Path,
     type Point,
   } from '../../base/geometry.ts';
-  import { HOP_MS, isInFlight, progressOf } from '../motion/choreograph.ts';
+  import { isInFlight, progressOf } from '../motion/choreograph.ts';
   import { lengthOf, trailAt, type TrailFrame } from '../motion/frame.ts';
   import type { Playhead } from '../motion/playhead.svelte.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
   import { TONE_COLOURS } from '../parts/tones.ts';
   import MessageLabel from './MessageLabel.svelte';
   import Placed from './Placed.svelte';
+  import Sparks from './Sparks.svelte';
   import { messageColour, outcomeStyleOf } from './styles.ts';
 
   /** The messages that move, and the trails that they leave. */
@@ -83,28 +80,6 @@
         kept.push({ key: trail.key, stop, point });
     }
     return kept;
-  });
-  const sparks = $derived.by(() => {
-    const cuts = cutsOf(layout.borders.at(-1) ?? []);
-    return playhead.schedule.activity.flatMap(({ id, from, to, fate, start: sentAt }) => {
-      const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
-      if (sender === undefined || receiver === undefined) return [];
-      // Between the groups of a map, the cables show the traffic.
-      if (layout.isFramed && layout.nodes.get(from)?.region !== layout.nodes.get(to)?.region) return [];
-      const { ahead } = heading(sender, receiver);
-      const start = moved(sender, ahead, reach(sender, sender, ahead));
-      const end = moved(receiver, ahead, -reach(receiver, receiver, ahead));
-      const isStopped = fate === 'queued' || fate === 'blocked';
-      return [
-        {
-          id,
-          sentAt,
-          start,
-          end: between(start, end, isStopped ? (crossing([start, end], cuts) ?? 0.5) : 1),
-          isStopped,
-        },
-      ];
-    });
   });
 
   function frameOf(trail: Trail, time: number): DrawnTrail[] {
@@ -173,19 +148,12 @@
   const at = ({ x, y }: Point): string => `calc(${x}em - 50%) calc(${y}em - 50%)`;
 </script>
 
+<Sparks {layout} activity={playhead.schedule.activity} />
 <svg
   viewBox="0 0 {layout.bounds.width} {layout.floor}"
   style:width="{layout.bounds.width}em"
   style:height="{layout.floor}em"
 >
-  {#each sparks as { id, sentAt, start, end, isStopped } (id)}
-    {@const progress = (playhead.time - sentAt) / HOP_MS}
-    {#if progress > 0 && progress < 1}
-      {@const { x, y } = between(start, end, isStopped ? Math.min(1, 1.5 * progress) : progress)}
-      {@const hasStopped = isStopped && progress > 2 / 3}
-      <circle class:stopped={hasStopped} cx={x} cy={y} r={hasStopped ? 0.36 : 0.18} />
-    {/if}
-  {/each}
   {#each trails as { trail, path, drawn, stop, colour, moving } (trail.key)}
     <!-- At rest, a faint line without a label would only raise questions. -->
     {#if drawn > 0 && (fans !== null || !isFaded(trail))}
@@ -266,12 +234,6 @@
   }
   .planned {
     stroke-dasharray: 0.2 0.35;
-  }
-  circle {
-    fill: var(--line-strong);
-  }
-  .stopped {
-    fill: var(--fail);
   }
   .token {
     z-index: 2;

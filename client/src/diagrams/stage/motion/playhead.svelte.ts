@@ -1,7 +1,9 @@
 import { untrack } from 'svelte';
 import type { Story } from '../../../../../shared/scene/story/model.ts';
+import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { everyFrame } from '../../../ui/frames.ts';
-import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';
+import { choreograph, STILL, type Schedule } from './choreograph.ts';
+import { beatAt } from './frame.ts';
 import { prefersStillness, Stepper } from './stepper.svelte.ts';
 
 /** The longest that the stage may take to catch up with its story. */
@@ -10,6 +12,8 @@ const BUDGET_MS = { slide: 5600, live: 2000 };
 const LEAD_IN_MS = 400;
 /** A live story whose end moves back, or on by more than this, is at another place in its run. Virtual milliseconds. */
 const SEEK_MIN_MS = 3000;
+/** Live motion never ends, so it takes 30 steps a second, or down to 10 where its script would exceed `share` of the time. */
+const LIVE_STEPS = { share: 0.05, gapMinMs: 30, gapMaxMs: 95 };
 
 /** The presentation time of a stage, and the schedule of its story. Create it while a component initialises. */
 export class Playhead {
@@ -18,7 +22,9 @@ export class Playhead {
   readonly #stepper = new Stepper(() => stopsOf(this.schedule));
   readonly time = $derived(this.#stepper.position ?? this.#clock);
   /** Also while the teacher holds it before its end. */
-  readonly isMoving = $derived(this.time < this.schedule.end);
+  isMoving = $state(false);
+  /** The last beat that has been reached; Infinity once the story is over. */
+  beat = $state(Infinity);
   readonly startedAt = this.#clock;
 
   constructor(story: () => Story | undefined, isLive: () => boolean) {
@@ -51,11 +57,19 @@ export class Playhead {
           previous,
         );
     });
-    const isRunning = $derived(
-      this.#clock < this.schedule.end ||
-        this.schedule.activity.some(({ start }) => this.#clock < start + HOP_MS),
-    );
-    $effect(() => (isRunning ? everyFrame(() => (this.#clock = performance.now())) : undefined));
+    // As derived values, these would make every frame check all that depends on them, which is most of the stage.
+    $effect.pre(() => {
+      this.isMoving = this.time < this.schedule.end;
+      this.beat = beatAt(this.schedule, this.time);
+    });
+    const isRunning = $derived(this.#clock < this.schedule.end);
+    const throttle = new CostThrottle(LIVE_STEPS.share, LIVE_STEPS.gapMaxMs);
+    const clock = (): number => performance.now();
+    const step = (now: number): void => {
+      if (!isLive() || throttle.isDue(now, LIVE_STEPS.gapMinMs))
+        throttle.run(now, clock, () => (this.#clock = clock()));
+    };
+    $effect(() => (isRunning ? everyFrame(step) : undefined));
   }
 }
 

@@ -15,17 +15,20 @@ const ENTRIES_MAX = 5000;
 const DIGEST_EVERY_MS = 10_000;
 const DIGEST_SOON_MS = 1000;
 
-type Subscriber = { readonly role: 'instructor' | 'screen'; behind: boolean };
+type Subscriber = { readonly role: 'instructor' | 'screen'; behind: boolean; wantsResync: boolean };
+/** A starting state (null for the initial state) and the entries since. */
+type Snapshot = { readonly state: Delta | null; readonly at: number; readonly entries: Entry[] };
 
 /** Streams the recording to consoles and walls, which replay it themselves. */
 export class RecordingSubscribers {
   readonly #simulation: Simulation;
   readonly #run: string;
   readonly #cpuBudget: CpuBudget;
+  readonly #resyncBudget: CpuBudget;
   readonly #peakLoad = new PeakLoadGate();
   readonly #subscribers = new Map<Connection, Subscriber>();
-  /** A starting state (null for the initial state) and the entries since. Null if nothing is cached. */
-  #snapshot: { readonly state: Delta | null; readonly at: number; readonly entries: Entry[] } | null;
+  /** Null if nothing is cached. */
+  #snapshot: Snapshot | null;
   #unsent: Entry[] = [];
   #lastSentTime = -1;
   #digestAt = 0;
@@ -35,6 +38,7 @@ export class RecordingSubscribers {
     this.#simulation = simulation;
     this.#run = run;
     this.#cpuBudget = new CpuBudget(clock);
+    this.#resyncBudget = new CpuBudget(clock);
     this.#snapshot =
       simulation.seq === 0 && simulation.now === 0 ? { state: null, at: 0, entries: [] } : null;
   }
@@ -49,13 +53,19 @@ export class RecordingSubscribers {
 
   attach(connection: Connection, role: Subscriber['role']): void {
     this.flush();
-    this.#subscribers.set(connection, { role, behind: false });
+    this.#subscribers.set(connection, { role, behind: false, wantsResync: false });
     this.#hasNewSubscribers = true;
     this.#sendRecording(connection);
   }
 
   detach(connection: Connection): void {
     this.#subscribers.delete(connection);
+  }
+
+  /** Sends the present state with one of the next ticks. The cached snapshot may be older than what the screen has. */
+  resync(connection: Connection): void {
+    const subscriber = this.#subscribers.get(connection);
+    if (subscriber !== undefined) subscriber.wantsResync = true;
   }
 
   /** Queues applied entries. Urgent ones, such as an instructor's, are sent at once, the rest with the next frame. */
@@ -74,6 +84,7 @@ export class RecordingSubscribers {
   }
 
   tick(realNow: number): void {
+    this.#prepareResyncs();
     this.#catchUp();
     this.flush();
     const now = this.#simulation.now;
@@ -109,11 +120,28 @@ export class RecordingSubscribers {
     }
   }
 
+  /** Anybody with the room code can open a wall, so these snapshots have a budget. */
+  #prepareResyncs(): void {
+    const waiting = [...this.#subscribers.values()].filter(({ wantsResync }) => wantsResync);
+    if (waiting.length === 0 || !this.#resyncBudget.rested) return;
+    this.flush();
+    this.#resyncBudget.do(() => this.#takeSnapshot());
+    for (const subscriber of waiting) Object.assign(subscriber, { behind: true, wantsResync: false });
+  }
+
+  #takeSnapshot(): Snapshot {
+    return (this.#snapshot = {
+      state: packSimulation(this.#simulation),
+      at: this.#simulation.now,
+      entries: [],
+    });
+  }
+
   #catchUp(): void {
     for (const [connection, subscriber] of this.#subscribers) {
       if (!subscriber.behind || connection.congested) continue;
-      subscriber.behind = false;
       this.flush();
+      subscriber.behind = false;
       this.#sendRecording(connection);
     }
   }
@@ -122,10 +150,8 @@ export class RecordingSubscribers {
   #sendRecording(connection: Connection): void {
     const { header, now } = this.#simulation;
     let snapshot = this.#snapshot;
-    if (snapshot === null || now - snapshot.at > SNAPSHOT_AGE || snapshot.entries.length > SNAPSHOT_ENTRIES) {
-      snapshot = { state: packSimulation(this.#simulation), at: now, entries: [] };
-      this.#snapshot = snapshot;
-    }
+    if (snapshot === null || now - snapshot.at > SNAPSHOT_AGE || snapshot.entries.length > SNAPSHOT_ENTRIES)
+      snapshot = this.#takeSnapshot();
     const { state, entries } = snapshot;
     connection.send('recording', { run: this.#run, header, state, entries, now });
   }

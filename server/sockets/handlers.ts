@@ -142,6 +142,11 @@ export const HANDLERS: Handlers = {
     const answer = visitor.classroom.screenSessions.selectCluster(visitor.connection, cluster);
     return answer.ok ? { ok: true } : answer;
   },
+
+  resync({ classroom, connection }) {
+    classroom.screenSessions.selectedCluster(connection).cluster.subscribers.resync(connection);
+    return { ok: true };
+  },
 };
 
 /**

@@ -154,6 +154,13 @@ const CLASSROOM_EVENTS = {
       limit: { perSecond: 5, burst: 10 },
       text: "Switches to another cluster of the act or, with null, to the first one on the wall. That cluster's `recording` follows.",
     },
+    resync: {
+      roles: ['instructor', 'screen'],
+      schema: v.strictObject({}),
+      reply: Reply({}),
+      limit: { perSecond: 1, burst: 3 },
+      text: 'Asks for a new `recording` that starts from the present state, for a page that has fallen behind or whose replay differs. The connection stays open.',
+    },
   },
   server: {
     question: QUESTION_EVENT,

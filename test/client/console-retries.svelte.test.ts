@@ -98,6 +98,17 @@ describe.each(PRESSES)(
   },
 );
 
+test.each(PRESSES)('a %s is sent at once from a console that has fallen behind', async (event, press) => {
+  const { live } = instructor.clusterConsole;
+  live.tick(0);
+  connection.say('clock', { now: 60_000, digest: null });
+  live.tick(16);
+  void press();
+  await wait(0);
+  expect(connection.reconnections).toBe(0);
+  expect(connection.asked.map((asked) => asked.event)).toEqual(['resync', event]);
+});
+
 test('a cue that has started the next act is resent there, to get its reply', async () => {
   void instructor.classroom.cues.slide({ kind: 'slide', move: 'restart', act: 1, from: 4 });
   await loseConnectionFor(500);

@@ -72,32 +72,112 @@ test('a cut is in the picture in the frame after it is known', () => {
   expect(live.entries).toHaveLength(1);
 });
 
-test('a large cluster batches requests, shows a cut at once, and reports events only on demand', () => {
-  const nodes = Array.from({ length: 70 }, (_, i) => `n${i + 1}`);
-  const header = {
-    ...HEADER,
-    system: 'last-write-wins',
-    nodes,
-    groups: { A: nodes.slice(0, 30), B: nodes.slice(30) },
+/** A screen on an imaginary computer. `costs`: of drawing an update, and of simulating a second, in milliseconds. */
+function screenCosting(costs: { update: number; second: number }) {
+  let [realNow, spent, seq, reported] = [0, 0, 0, 0];
+  const resync = vi.fn();
+  const listener = {
+    start: vi.fn(),
+    observe: vi.fn(),
+    takeInput: () => undefined,
+    onUpdate: () => (spent += costs.update),
   };
-  const listener = { start: vi.fn(), observe: vi.fn(), takeInput: vi.fn(), onUpdate: vi.fn() };
-  const live = new LiveCluster({ resync: () => undefined, clock: () => 0, listener });
-  live.takeRecording({ run: 'r1', header, state: null, entries: [], now: 0 });
-  live.tick(0);
-  function give(seq: number, command: Command): void {
-    live.takeEntries({ entries: [entry(seq, seq, command)] });
-    live.tick(16 * seq);
+  let simulated = 0;
+  const clock = (): number => {
+    spent += ((live.simulation.now - simulated) * costs.second) / 1000;
+    simulated = live.simulation.now;
+    return spent;
+  };
+  const live: LiveCluster = new LiveCluster({ resync, clock, listener });
+  live.takeRecording({ run: 'r1', header: HEADER, state: null, entries: [], now: 0 });
+  const give = (command: Command) => live.takeEntries({ entries: [entry(++seq, reported, command)] });
+  async function frame(): Promise<void> {
+    const before = clock();
+    live.tick(realNow);
+    await Promise.resolve();
+    realNow += Math.max(16, clock() - before);
   }
-  give(1, { kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'colour', value: 'blue' } });
-  expect(live.situation?.diverged).toBe(0);
+  /** The class sends five requests a second. Returns how often the picture changed, and its worst lag. */
+  async function play(ms: number): Promise<{ pictures: number; lag: number }> {
+    let [pictures, lag, shown] = [0, 0, live.now];
+    for (const end = realNow + ms; realNow < end;) {
+      while (reported + 100 <= realNow) {
+        live.takeClock({ now: (reported += 100), digest: null });
+        if (reported % 200 === 0)
+          give({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
+      }
+      const before = live.situation;
+      await frame();
+      lag = Math.max(lag, realNow - shown);
+      if (live.situation !== before) [pictures, shown] = [pictures + 1, live.now];
+    }
+    return { pictures, lag };
+  }
+  return { live, listener, resync, give, frame, play };
+}
 
+test.each([
+  [1, 50, 60],
+  [30, 20, 25],
+  [100, 14, 17],
+])('at %i ms an update, 10 s have %i to %i pictures, each within a second', async (update, least, most) => {
+  const { play, resync } = screenCosting({ update, second: 10 });
+  await play(5000);
+  const { pictures, lag } = await play(10_000);
+  expect(pictures).toBeGreaterThanOrEqual(least);
+  expect(pictures).toBeLessThanOrEqual(most);
+  expect(lag).toBeLessThanOrEqual(1000);
+  expect(resync).not.toHaveBeenCalled();
+});
+
+test('a slow screen shows a cut in the next frame', async () => {
+  const { live, give, frame, play } = screenCosting({ update: 100, second: 10 });
+  await play(5000);
+  for (const [command, sides] of [
+    [CUT, 2],
+    [{ kind: 'heal', between: null }, 1],
+  ] as const) {
+    give(command);
+    await frame();
+    expect(live.situation.sides).toHaveLength(sides);
+  }
+});
+
+test('a dear simulation loses its observers one by one, stays current, and gets them back later', async () => {
+  const costs = { update: 5, second: 50 };
+  const { live, listener, resync, play } = screenCosting(costs);
+  async function observersAt(second: number, ms: number): Promise<object> {
+    costs.second = second;
+    expect((await play(ms)).lag).toBeLessThanOrEqual(1000);
+    listener.observe.mockClear();
+    await play(500);
+    return { listener: listener.observe.mock.calls.length > 0, trace: live.trace !== null };
+  }
+  expect(await observersAt(50, 10_000)).toEqual({ listener: true, trace: true });
+  expect(await observersAt(250, 6000)).toEqual({ listener: false, trace: true });
+  expect(await observersAt(550, 3000)).toEqual({ listener: false, trace: false });
   const release = live.requireListener();
-  give(2, CUT);
-  expect(live.situation).toMatchObject({ diverged: 1, isSplit: true });
+  expect(await observersAt(550, 500)).toEqual({ listener: true, trace: false });
   release();
-  give(3, { kind: 'heal', between: null });
-  expect(listener.start).toHaveBeenCalledOnce();
-  expect(listener.observe.mock.calls).toEqual([[{ kind: 'command', at: 2, command: CUT }]]);
+  expect(await observersAt(50, 10_000)).toEqual({ listener: false, trace: false });
+  expect(await observersAt(50, 21_000)).toEqual({ listener: true, trace: true });
+  expect(resync).not.toHaveBeenCalled();
+});
+
+test('a screen that cannot keep up at all asks again and again for the present state', async () => {
+  const { resync, play } = screenCosting({ update: 5, second: 3000 });
+  await play(20_000);
+  expect(resync).toHaveBeenCalledTimes(2);
+});
+
+test('a screen that narrates rarely does not take a cut for a gap in its story', async () => {
+  const { live, give, frame, play } = screenCosting({ update: 1500, second: 10 });
+  await play(20_000);
+  give(CUT);
+  await play(4000);
+  await frame();
+  expect(live.situation.sides).toHaveLength(2);
+  expect(live.narrative.hasGap).toBe(false);
 });
 
 test('a digest that agrees changes nothing; one that differs asks for the recording anew', () => {

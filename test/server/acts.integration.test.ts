@@ -1,6 +1,7 @@
 import { copyFile, cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { unpackSimulation } from '../../shared/wire/whole.ts';
 import { readRecording } from '../../shared/recording/read.ts';
 import { Replay } from '../../shared/recording/replay.ts';
 import { openClass, startApp, temporaryFolder, until, type OpenedClass } from '../support/app.ts';
@@ -228,6 +229,21 @@ test('further clusters begin for a lecture, and one command reaches all of them'
   await teacher.next('classroom', ({ clusters }) =>
     clusters.every(({ summary }) => summary?.sides.length === 1 && summary.writes.lost === 0),
   );
+});
+
+test('a screen that resyncs gets the present state on the same connection, and the entries after it', async () => {
+  const { url } = await startApp();
+  const room = await openClass(url, { nodes: 3 });
+  const teacher = await connectInstructor(url, room.code, room.secret);
+  const hold = (held: boolean) =>
+    teacher.request('command', { ref: newRef(), command: { kind: 'hold', held } });
+  await hold(true);
+  expect(await teacher.request('resync', {})).toEqual({ ok: true });
+  const { header, state, entries } = await teacher.next('recording', (sent) => sent.state !== null);
+  const simulation = unpackSimulation(header, state);
+  expect([simulation.class.held, entries]).toEqual([true, []]);
+  await hold(false);
+  await teacher.next('entries', (sent) => sent.entries[0].seq === simulation.seq + 1);
 });
 
 test('neighbours play different systems side by side, and the wall shows both', async () => {

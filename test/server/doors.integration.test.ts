@@ -39,6 +39,7 @@ function payloadOf(event: ClientEventName): object {
     case 'leave':
     case 'rotate':
     case 'kill':
+    case 'resync':
       return {};
     case 'digest':
       return { inputs: 0, digest: '0'.repeat(16) };

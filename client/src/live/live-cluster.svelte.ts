@@ -12,6 +12,7 @@ import { isClassSized } from '../../../shared/round/class-size.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
+import { CostThrottle, OverloadDetector } from '../ui/cost-limits.ts';
 import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
 import { nextShownTime, lagOf, type PlaybackState } from './playback.ts';
 import { LiveNarrative } from './live-narrative.svelte.ts';
@@ -32,14 +33,14 @@ interface RunListener {
 }
 
 interface LiveClusterHost {
-  /** Reconnects, so that the server sends the recording again. */
+  /** Asks the server for its current state. It must not reconnect: the teacher's presses would be refused meanwhile. */
   readonly resync: () => void;
   readonly listener?: RunListener;
   /** Real milliseconds. */
   readonly clock?: () => number;
 }
 
-/** A view that lags by more than this resyncs instead of replaying what it missed. Real milliseconds. */
+/** A view that falls behind by more than this resyncs instead of replaying what it missed. Real milliseconds. */
 const LAG_MAX_MS = 4000;
 /** Catching up ends when the lag falls to this. */
 const LAG_LIVE_MS = 700;
@@ -47,17 +48,20 @@ const LAG_LIVE_MS = 700;
 const RESYNC_EVERY_MS = 8000;
 /** Assessing the situation reads every replica's data, so it runs less often than the view updates. */
 const SITUATION_EVERY_MS = 250;
-/**
- * A cluster of more than `nodes` takes dozens of requests and sends 100,000 messages a second. Its requests wait for the
- * next assessment, and its links and narrative update every `detailEveryMs`. Assessments are `restFactor` times their
- * cost apart, with the drawing that follows them, but at most `restMaxMs`.
- */
-const LARGE = { nodes: 60, detailEveryMs: 700, restFactor: 12, restMaxMs: 900, shopRestMaxMs: 4000 };
+/** A frame may spend this share of the previous one's length on simulating. Staying current comes before smoothness. */
+const SIMULATION_SHARE_MAX = 0.6;
+/** The share of real time that simulating may take before an observer of its events is dropped. */
+const OBSERVED_SHARE_MAX = { listener: 0.15, trace: 0.3 };
+/** Names a `performance` mark whose detail is the virtual time of the latest picture, for profiles and benchmarks. */
+const SHOWN_MARK = 'cluster-shown';
 const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
 
 /**
- * Replays a cluster's recording in this browser, up to the server's clock. Feed it with `listen`. Reactive fields
- * update ten times a second, and immediately when an entry is applied.
+ * Replays a cluster's recording in this browser, up to the server's clock. Feed it with `listen`.
+ *
+ * One rule fits it to any cluster and computer: the replay stays current, and everything else gets a share of the time,
+ * by its measured cost. Dearer updates come less often, and dearer observers are dropped. A fault or another command
+ * of the teacher's is always published at once.
  */
 export class LiveCluster {
   /** Null until the recording arrives. It is mutated in place, so read `now` to react to changes. */
@@ -86,7 +90,7 @@ export class LiveCluster {
   /** The past moment that everybody is being shown; null for the present. */
   pastView: PastView | null = $state.raw(null);
 
-  /** The run's recent messages, for the picture. Null while catching up, and for the canvas, which draws none. */
+  /** The run's recent messages, for the picture. Null while catching up or overloaded, and if the picture draws none. */
   trace: Trace | null = $state.raw(null);
 
   readonly #host: LiveClusterHost;
@@ -95,15 +99,27 @@ export class LiveCluster {
   #pending: PendingRecording | null = null;
   #shown = 0;
   #lastTick: number | null = null;
-  #lastUpdate = -Infinity;
-  #lastSituation = -Infinity;
-  #lastDetail = -Infinity;
-  #situationCostMs = 0;
+  /** The smallest lag since the recording arrived. */
+  #leastLag = 0;
+  /** For `now` and `entries`; for `situation` and `networkView`, which most pictures follow; and for the narrative. */
+  readonly #throttles = {
+    progress: new CostThrottle(0.15, 400),
+    situation: new CostThrottle(0.07, 600),
+    narrative: new CostThrottle(0.02, Infinity),
+  };
+  readonly #overload = {
+    listener: new OverloadDetector(OBSERVED_SHARE_MAX.listener),
+    trace: new OverloadDetector(OBSERVED_SHARE_MAX.trace),
+  };
+  /** Everything is published in the next frame, whatever it costs. */
+  #isOutdated = true;
   #isListenerNeeded = false;
   /** The host's listener, while it is being told of events. */
   #listener: RunListener | undefined;
   #lastResync = -Infinity;
+  /** The last entry that `entries`, and that `situation`, includes. */
   #publishedSeq = -1;
+  #assessedSeq = -1;
 
   constructor(host: LiveClusterHost) {
     this.#host = host;
@@ -142,14 +158,11 @@ export class LiveCluster {
     return everyFrame((realNow) => this.tick(realNow));
   }
 
-  /** A large cluster reports to the listener only from this call until the returned function is called. */
+  /** Reports to the listener whatever it costs, from this call until the returned function is called. */
   requireListener(): () => void {
     this.#isListenerNeeded = true;
-    this.#updateListener();
-    return () => {
-      this.#isListenerNeeded = false;
-      this.#updateListener();
-    };
+    this.#updateObservers();
+    return () => (this.#isListenerNeeded = false);
   }
 
   takeRecording(payload: ServerPayload<'recording'>): void {
@@ -189,16 +202,16 @@ export class LiveCluster {
     // A different cluster or act must not show the previous one's state.
     if (this.simulation?.header.id !== payload.header.id) {
       this.situation = null;
+      this.networkView = null;
       this.narrative = new LiveNarrative();
     }
     this.trace = null;
     this.#listener = undefined;
     this.simulation = this.#live.simulation;
     this.#shown = this.simulation.now;
-    this.networkView = null;
+    this.#leastLag = lagOf(this.#playback(this.#live));
     this.catchingUp = true;
-    this.#publishedSeq = -1;
-    this.#lastUpdate = this.#lastSituation = this.#lastDetail = -Infinity;
+    this.#isOutdated = true;
   }
 
   takeEntries({ entries }: ServerPayload<'entries'>): void {
@@ -245,9 +258,11 @@ export class LiveCluster {
     const live = this.#live;
     if (live === null || this.failure !== null) return;
     const lag = lagOf(this.#playback(live));
+    this.#leastLag = Math.min(this.#leastLag, lag);
     // Fetching the server's current state is cheaper than replaying a long absence.
-    if (!this.catchingUp && lag > LAG_MAX_MS) this.#resync();
-    this.#setCatchingUp(live, this.catchingUp ? lag > LAG_LIVE_MS : lag > LAG_MAX_MS);
+    if (lag - this.#leastLag > LAG_MAX_MS) this.#resync();
+    this.#setCatchingUp(this.catchingUp ? lag > LAG_LIVE_MS : lag > LAG_MAX_MS);
+    this.#updateObservers();
     try {
       this.#advance(live, elapsed);
     } catch (error) {
@@ -262,39 +277,43 @@ export class LiveCluster {
   }
 
   #advance(live: LiveSimulation, elapsed: number): void {
-    // On a slow machine, a large cluster gives up frames rather than fall ever further behind.
-    const deadline = this.#clock() + Math.max(WORK_MS, isLarge(live.simulation.world) ? 0.6 * elapsed : 0);
+    const startedAt = this.#clock();
+    const deadline = startedAt + Math.max(WORK_MS, SIMULATION_SHARE_MAX * elapsed);
     const playback = this.#playback(live);
-    // A class-sized round animates no messages, so a buffer would only delay its requests.
+    // Without messages to animate, a buffer would only delay the requests.
     const target =
-      this.catchingUp || isClassSized(live.simulation.header)
+      this.trace === null
         ? live.ceiling
         : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => this.#clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
+    if (this.catchingUp) return;
+    const cost = this.#clock() - startedAt;
+    for (const detector of Object.values(this.#overload)) detector.add(cost, elapsed);
   }
 
-  #setCatchingUp(live: LiveSimulation, catchingUp: boolean): void {
-    if (catchingUp === this.catchingUp) return;
-    this.catchingUp = catchingUp;
+  #setCatchingUp(catchingUp: boolean): void {
     // What was said before catching up is out of date.
-    this.#lastUpdate = this.#lastSituation = this.#lastDetail = -Infinity;
-    const { world, header } = live.simulation;
-    // Skip events while catching up: there may be an hour's worth of messages.
-    world.observe = catchingUp ? null : this.#observe;
-    this.trace = catchingUp || isClassSized(header) ? null : new Trace(live.simulation);
-    this.#updateListener();
+    if (catchingUp !== this.catchingUp) this.#isOutdated = true;
+    if (catchingUp || this.catchingUp) this.narrative.interrupt();
+    this.catchingUp = catchingUp;
   }
 
-  #updateListener(): void {
+  /** Nothing observes while catching up: there may be an hour's worth of messages. */
+  #updateObservers(): void {
     if (this.#live === null) return;
-    const { world } = this.#live.simulation;
-    const isListening = !this.catchingUp && (this.#isListenerNeeded || !isLarge(world));
+    const { simulation } = this.#live;
+    const { world, header } = simulation;
+    const isTracing = !this.catchingUp && !isClassSized(header) && !this.#overload.trace.isOverloaded;
+    this.trace = isTracing ? (this.trace ?? new Trace(simulation)) : null;
+    const isListening = !this.catchingUp && (this.#isListenerNeeded || !this.#overload.listener.isOverloaded);
     const listener = isListening ? this.#host.listener : undefined;
-    if (listener === this.#listener) return;
-    this.#listener = listener;
-    world.onInput = listener === undefined ? null : (node, { input }) => listener.takeInput(node, input);
-    listener?.start(world);
+    if (listener !== this.#listener) {
+      this.#listener = listener;
+      world.onInput = listener === undefined ? null : (node, { input }) => listener.takeInput(node, input);
+      listener?.start(world);
+    }
+    world.observe = isTracing || listener !== undefined ? this.#observe : null;
   }
 
   readonly #observe = (event: TimelineEvent): void => {
@@ -308,44 +327,46 @@ export class LiveCluster {
   }
 
   #publish(live: LiveSimulation, realNow: number): void {
-    const { simulation, entries } = live;
-    const hasChanged = simulation.seq !== this.#publishedSeq;
-    const isUrgent = hasChanged && (!isLarge(simulation.world) || this.#hasNewFault(live));
-    if (!isUrgent && realNow - this.#lastUpdate < UPDATE_EVERY_MS) return;
-    const startedAt = this.#clock();
-    this.#lastUpdate = realNow;
+    const { progress, situation } = this.#throttles;
+    const { seq } = live.simulation;
+    const isUrgent = this.#isOutdated || (seq !== this.#assessedSeq && this.#hasNewFault(live));
+    this.#isOutdated = false;
+    // A new request need not wait for the regular update, if the screen can afford that.
+    if (isUrgent || situation.isDue(realNow, seq === this.#assessedSeq ? SITUATION_EVERY_MS : 0))
+      situation.run(realNow, this.#clock, () => this.#publishSituation(live, realNow, isUrgent));
+    else if (progress.isDue(realNow, seq === this.#publishedSeq ? UPDATE_EVERY_MS : 0))
+      progress.run(realNow, this.#clock, () => this.#publishProgress(live));
+  }
+
+  #publishProgress({ simulation, entries }: LiveSimulation): void {
     this.#listener?.onUpdate();
     this.now = simulation.now;
-    // A hall's shop has thousands of keys in two stores, and draws its picture without the situation and the narrator.
-    const isHallShop = isLarge(simulation.world) && simulation.header.setup === 'shop';
-    const restMs = isLarge(simulation.world)
-      ? Math.min(LARGE.restFactor * this.#situationCostMs, isHallShop ? LARGE.shopRestMaxMs : LARGE.restMaxMs)
-      : 0;
-    const isSituationDue = isUrgent || realNow - this.#lastSituation >= Math.max(SITUATION_EVERY_MS, restMs);
-    const isDetailDue =
-      isUrgent ||
-      !isLarge(simulation.world) ||
-      (isSituationDue && realNow - this.#lastDetail >= LARGE.detailEveryMs);
-    if (isDetailDue) {
-      this.#lastDetail = realNow;
-      this.networkView = networkViewOf(simulation, this.networkView);
-    }
     if (entries.length !== this.entries.length || entries.at(-1) !== this.entries.at(-1))
       this.entries = [...entries];
-    if (isSituationDue) {
-      this.#lastSituation = realNow;
-      this.situation = assess(simulation);
-      if (isDetailDue && !this.catchingUp && !isHallShop) this.narrative.observe(simulation, this.situation);
-      // Svelte's update is already queued, so this runs after it.
-      queueMicrotask(() => (this.#situationCostMs = this.#clock() - startedAt));
-    }
     this.#publishedSeq = simulation.seq;
   }
 
-  /** Whether anything but routine commands has been applied since the last update. */
+  #publishSituation(live: LiveSimulation, realNow: number, isUrgent: boolean): void {
+    const { simulation } = live;
+    const { progress, narrative } = this.#throttles;
+    this.#publishProgress(live);
+    progress.restart(realNow);
+    this.networkView = networkViewOf(simulation, this.networkView);
+    this.situation = assess(simulation);
+    this.#assessedSeq = simulation.seq;
+    performance.clearMarks(SHOWN_MARK);
+    performance.mark(SHOWN_MARK, { detail: simulation.now });
+    if (this.catchingUp || !(isUrgent || narrative.isDue(realNow, 0))) return;
+    const startedAt = this.#clock();
+    this.narrative.observe(simulation, this.situation);
+    narrative.restart(realNow);
+    narrative.addCost(this.#clock() - startedAt);
+  }
+
+  /** Whether anything but routine commands has been applied since the last assessment. */
   #hasNewFault({ entries, simulation }: LiveSimulation): boolean {
     return entries
-      .slice(entries.findLastIndex(({ seq }) => seq <= this.#publishedSeq) + 1)
+      .slice(entries.findLastIndex(({ seq }) => seq <= this.#assessedSeq) + 1)
       .some(({ seq, command }) => seq <= simulation.seq && !ROUTINE_COMMANDS.has(command.kind));
   }
 
@@ -355,8 +376,4 @@ export class LiveCluster {
     this.#lastResync = now;
     this.#host.resync();
   }
-}
-
-function isLarge({ nodes }: World): boolean {
-  return nodes.length > LARGE.nodes;
 }

@@ -3,7 +3,7 @@ import { narrate } from '../../../shared/analysis/narrative/narrate.ts';
 import type { ClusterStatus } from '../../../shared/analysis/situation.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
 
-/** A longer gap between two looks means that the page was not watching. Virtual milliseconds. */
+/** A shorter interruption loses nothing of the story. Virtual milliseconds. */
 const GAP_MS = 1000;
 
 /** The story of a running cluster. */
@@ -14,11 +14,19 @@ export class LiveNarrative {
   /** The virtual time up to which it is told. A resync replays some of the run, which must not be told twice. */
   #until = 0;
   #wholeSince: number | null = 0;
+  #wasInterrupted = true;
+
+  /** The page is skipping a part of the run. */
+  interrupt(): void {
+    this.#wasInterrupted = true;
+  }
 
   observe(simulation: Simulation, situation: ClusterStatus): void {
     const { now, world } = simulation;
     if (now < this.#until) return;
-    if (now - this.#until > GAP_MS && world.wholeSince !== this.#wholeSince) this.hasGap = true;
+    const hasSkipped = this.#wasInterrupted && now - this.#until > GAP_MS;
+    if (hasSkipped && world.wholeSince !== this.#wholeSince) this.hasGap = true;
+    this.#wasInterrupted = false;
     this.#until = now;
     this.#wholeSince = world.wholeSince;
     this.current = narrate(this.current, simulation, situation);

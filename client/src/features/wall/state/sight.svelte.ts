@@ -23,7 +23,7 @@ export class Sight {
       return { wire: WIRE_VERSION, role: 'screen', ...(chosen === null ? {} : { cluster: chosen }) };
     });
     this.connection = new ConnectionState(this.socket);
-    this.#own = new LiveCluster({ resync: () => this.socket.reconnect() });
+    this.#own = new LiveCluster({ resync: () => void this.socket.request('resync', {}) });
     this.#pageReplay = pageReplay;
     this.#ends = [this.#own.listen(this.socket), everyFrame((realNow) => this.tick(realNow))];
   }

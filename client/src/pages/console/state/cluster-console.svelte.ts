@@ -145,7 +145,7 @@ export class ClusterConsole {
   constructor(classroom: ConsoleClassroom, connection: Connection, recording: string) {
     this.classroom = classroom;
     this.recording = recording;
-    this.live = new LiveCluster({ resync: () => connection.reconnect(), listener: this.past });
+    this.live = new LiveCluster({ resync: () => void connection.request('resync', {}), listener: this.past });
     this.commands = new Commands(connection, {
       get isEverywhere() {
         return classroom.isEverywhere;

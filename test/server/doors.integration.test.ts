@@ -61,6 +61,8 @@ function payloadOf(event: ClientEventName): object {
       return { picture: 1, cell: 0 };
     case 'merge-cell':
       return { picture: 1, cell: 0, keep: 'A p1' };
+    case 'plan':
+      return { picture: 1, cuts: [] };
     case 'switch-node':
       return { isOn: false };
     case 'round-request':
@@ -100,7 +102,9 @@ describe('who may say what', () => {
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');
         // Nor does this class have a decision, a merge, a canvas or a board with requests of its own.
-        else if (['decide', 'propose', 'paint', 'merge-cell', 'switch-node', 'round-request'].includes(event))
+        else if (
+          ['decide', 'propose', 'paint', 'merge-cell', 'plan', 'switch-node', 'round-request'].includes(event)
+        )
           expect(answer.code, what).toBe('refused');
         else expect(answer.ok, what).toBe(true);
         pairs++;

@@ -118,6 +118,7 @@ export class Student extends Person {
     const target = { picture: picture.number, cell: merge?.cell ?? this.world.chance(4) };
     await this.request('paint', target);
     await this.request('merge-cell', { ...target, keep: merge?.versions[0] ?? 'A p1' });
+    await this.request('plan', { picture: 1, cuts: [] });
     await this.request('switch-node', { isOn: true });
     await this.request('round-request', { act: this.#act, round: 1, request: {} });
   }

@@ -166,6 +166,34 @@ describe.each([
   );
 });
 
+test('a message between two nodes on one side stays on that side, at every width', () => {
+  const scene = run({
+    system: 'last-write-wins',
+    nodes: 3,
+    groups: {},
+    steps: [
+      { at: 6000, do: 'cut', between: [['n1', 'n3'], ['n2']] },
+      { at: 7000, do: 'write', node: 'n1', key: 'colour', value: 'blue' },
+    ],
+  }).at(7500, {
+    since: 7000,
+    view: { kind: 'copies', places: { n1: [32, 22], n3: [32, 80], n2: [75, 50] } },
+  });
+  const widths = Array.from({ length: 32 }, (_, i) => 18 + i);
+  const crossed = widths.filter((width) => {
+    const { elements, sizes, layout } = layOut(scene, { width, height: 33 });
+    const { key } = elements.trails.find(({ from, to }) => from === 'n1' && to === 'n3');
+    return [layout, arrangeEnlarged(elements, sizes, { width, height: 33 })].some(
+      ({ routes, borders }) =>
+        crossing(
+          routes.get(key).path,
+          borders.at(-1).flatMap(({ segments }) => segments),
+        ) !== null,
+    );
+  });
+  expect(crossed).toEqual([]);
+});
+
 test.each([
   ['redis-cluster', 6, ['#client n1>n2', 'n2>#client n1']],
   ['last-write-wins', 3, ['#client n1>n1', 'n1>#client n1']],

@@ -279,3 +279,8 @@ function laneOf(trail: Trail, trails: readonly Trail[]): number {
     trail.request !== null || trails.some(({ from, to }) => from === trail.to && to === trail.from);
   return sameWay.indexOf(trail) + Number(isTwoWay);
 }
+
+/** The nodes that an arrow joins. A client counts as its node. */
+export function nodesAtEnds({ from, to }: Trail): NodeId[] {
+  return [from, to].map((key) => key.replace(/^#client /, ''));
+}

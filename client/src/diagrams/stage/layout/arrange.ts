@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import { obstaclesOf } from '../../map/layout.ts';
-import type { Elements, Trail } from '../elements.ts';
+import { nodesAtEnds, type Elements, type Trail } from '../elements.ts';
 import { lengthOf } from '../motion/frame.ts';
-import { bordersOf, coversCut, cutsOf, isOnSideOf, type Border } from './borders.ts';
+import { bordersOf, coversCut, cutsAround, cutsOf, isOnSideOf, type Border } from './borders.ts';
 import { anchorOf, arrowCost, gapCost, placesAround } from './clients.ts';
 import {
   between,
@@ -289,6 +289,7 @@ class Arrangement {
       trail.lane * (isClient ? 0.4 : 1),
       obstacles,
       grown(this.#bounds, -0.3),
+      cutsAround(nodesAtEnds(trail), this.layout.borders.flat()),
     );
     const stop = stopOn(path, this.layout.borders);
     this.#routes.set(trail.key, { path, stop });

@@ -91,6 +91,11 @@ export function cutsOf(borders: readonly Border[]): Segment[] {
   return borders.filter(({ link }) => link.cut !== 'none').flatMap(({ segments }) => segments);
 }
 
+/** The partitions around the side that both of these nodes are on. A message between them must not cross one. */
+export function cutsAround(ends: readonly NodeId[], borders: readonly Border[]): Segment[] {
+  return cutsOf(borders.filter(({ sides }) => sides.some((side) => ends.every((end) => side.includes(end)))));
+}
+
 export function coversCut(box: Box, cuts: readonly Segment[]): boolean {
   return cuts.some((cut) => meets(grown(box, ZIGZAG_REACH), cut));
 }

@@ -15,6 +15,7 @@ import {
   type Box,
   type Path,
   type Point,
+  type Segment,
 } from '../../base/geometry.ts';
 
 const POINTS = 24;
@@ -22,14 +23,23 @@ const POINTS = 24;
 const CLEARANCE = 0.2;
 /** Between a stopped message and the mark on its cable. */
 const STOP_GAP = 2;
+/** More than a route that is hidden all the way: an arrow through a partition would make the picture false. */
+const CROSSING_COST = 100;
 /** How far a route may bow out, as a share of its length. */
 const BENDS = [0, 0.14, -0.14, 0.28, -0.28, 0.45, -0.45, 0.7, -0.7];
 
 /**
  * The way from one box to another, around the obstacles. `lane`: 0 for the only route between the two, otherwise how
- * many steps it keeps to the right.
+ * many steps it keeps to the right. `barriers`: partitions that it would rather pass under an obstacle than cross.
  */
-export function routeBetween(from: Box, to: Box, lane: number, obstacles: readonly Box[], bounds: Box): Path {
+export function routeBetween(
+  from: Box,
+  to: Box,
+  lane: number,
+  obstacles: readonly Box[],
+  bounds: Box,
+  barriers: readonly Segment[] = [],
+): Path {
   const { right } = heading(from, to);
   const breadth = Math.min(reach(from, from, right), reach(to, to, right));
   const offset = Math.min(lane * clamp(breadth * 0.42, 0.15, 1.25), breadth * 0.85);
@@ -52,10 +62,16 @@ export function routeBetween(from: Box, to: Box, lane: number, obstacles: readon
       between(between(first, middle, i / POINTS), between(middle, last, i / POINTS), i / POINTS),
     );
   };
+  const isBlocked = (point: Point): boolean =>
+    !contains(bounds, point) || others.some((box) => contains(box, point));
   const hits = (bend: number): number =>
     [offset, -offset]
-      .flatMap((aside) => pathFor(bend, aside))
-      .filter((point) => !contains(bounds, point) || others.some((box) => contains(box, point))).length;
+      .map((aside) => pathFor(bend, aside))
+      .reduce(
+        (sum, path) =>
+          sum + path.filter(isBlocked).length + (crossing(path, barriers) === null ? 0 : CROSSING_COST),
+        0,
+      );
   if (hits(0) === 0) return pathFor(0, offset);
   // Both directions make the same choice, so that their arrows run side by side.
   const bends = BENDS.map((bend) => bend * Math.sign(to.x - from.x || to.y - from.y));

@@ -1,7 +1,7 @@
 import { equal } from '../../../../../shared/base/json.ts';
-import type { Elements } from '../elements.ts';
+import { nodesAtEnds, type Elements } from '../elements.ts';
 import { arrange, type Layout } from './arrange.ts';
-import { cutsOf, isOnSideOf } from './borders.ts';
+import { cutsAround, cutsOf, isOnSideOf } from './borders.ts';
 import { linkLabelSpots } from './crowd.ts';
 import { fitInto, grown, overlap, type Box, type Size } from '../../base/geometry.ts';
 import { routeBetween, stopOn } from './routes.ts';
@@ -63,12 +63,20 @@ export function arrangeSteadily(
   place(others.filter((key) => labels.has(key)));
 
   const routes = new Map(best.routes);
-  for (const { key, from, to, lane, request } of elements.trails) {
+  for (const trail of elements.trails) {
+    const { key, from, to, lane, request } = trail;
     const [start, end] = [boxes.get(from), boxes.get(to)];
     if ((best.nodes.has(from) && best.nodes.has(to)) || start === undefined || end === undefined) continue;
     const path =
       request === null
-        ? routeBetween(start, end, lane, [...boxes.values()], area)
+        ? routeBetween(
+            start,
+            end,
+            lane,
+            [...boxes.values()],
+            area,
+            cutsAround(nodesAtEnds(trail), best.borders.flat()),
+          )
         : routeBetween(start, end, lane * 0.4, [], grown(area, 1));
     routes.set(key, { path, stop: stopOn(path, best.borders) });
   }

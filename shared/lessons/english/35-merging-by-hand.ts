@@ -15,7 +15,7 @@ export const mergingByHand: LessonWords = {
   term: {
     name: 'CRDT',
     definition:
-      'Conflict-free replicated data type: its operations, here add and remove, have the same effect in any order.',
+      'Conflict-free replicated data type: concurrent operations, here add and remove, have the same effect in any order.',
   },
   runs: {
     main: 'Items with tags',
@@ -30,7 +30,7 @@ export const mergingByHand: LessonWords = {
   hint: 'Each student’s own rule is played. The choice earns no mark: every rule fails some case.',
   interview: 'What does a CRDT guarantee, and what does it not?',
   answer:
-    'Copies that have received the same updates are equal, in whatever order they arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
+    'Copies that have received the same updates are equal, in whatever order concurrent ones arrived, so a write need not wait for another node. It does not make reads fresh, and merging cannot enforce a rule such as “one buyer per seat”.',
   slides: {
     lobby: {
       say: 'An AP feature of your shop accepts writes on both sides of a partition, so somebody has to merge them afterwards. In the live class, the painters did that cell by cell. A shop cannot ask, so it needs a rule. You pick one for its cart, and I try to break it.',

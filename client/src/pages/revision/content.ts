@@ -260,6 +260,6 @@ export const TERMS: readonly (readonly [term: string, meaning: string])[] = [
   ['Eventual consistency', 'Weaker than C: copies agree some time after writes stop and the network heals.'],
   ['Last write wins', 'Of two conflicting writes, the one with the later timestamp is kept.'],
   ['Vector clock', 'Counters stored with a value, which say what earlier writes its writer knew of.'],
-  ['CRDT', 'A conflict-free replicated data type: its operations have the same effect in any order.'],
+  ['CRDT', 'A conflict-free replicated data type: concurrent operations have the same effect in any order.'],
   ['PACELC', 'In a Partition, choose A or C. Else, choose low Latency (fast answers) or C.'],
 ];

@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { textOfFile } from '../shared/base/file-text.ts';
+import { afterLiveRound } from '../shared/lessons/after-live-round.ts';
 import { english } from '../shared/lessons/english/index.ts';
 import { LESSONS } from '../shared/lessons/index.ts';
+import { parseLesson } from '../shared/teaching/checks/check-lesson.ts';
 import { Camera } from './support/storyboard/camera.ts';
 import { buildPages } from './support/storyboard/pages.ts';
 import type { Row } from './support/storyboard/report.ts';
@@ -16,12 +18,13 @@ const USAGE = `Usage: npm run storyboard -- [LESSON…] [OPTION…]
 
 Gives lessons to simulated students, and reports each slide's words, its smallest text,
 anything that is clipped or overlaps, any client that is not on its node's side of a partition,
-any phone that differs from the wall, and the minutes in which phones show their node.
+any phone that differs from the wall, and the minutes in which the students' nodes run.
 A LESSON is the number in a built-in lesson's ID, or a lesson file. Default: all built-in lessons.
 
   --out DIR         save DIR/NAME/NN-KIND.png, and sheets of six: DIR/NAME.png, DIR/NAME.2.png …
   --filmstrip       also save the motion of each slide as DIR/NAME/NN-KIND-film.png
   --slides 3,7-9    only these slides; the lobby is 0
+  --after-round     built-in lessons as the core course gives them, after its live rounds
   --blank-captions  hide captions, outcomes and headlines
   --phone           390×664 instead of 1280×720
   --dark            the dark theme
@@ -82,6 +85,7 @@ function readOptions(): Options | null {
       phone: { type: 'boolean', default: false },
       filmstrip: { type: 'boolean', default: false },
       'blank-captions': { type: 'boolean', default: false },
+      'after-round': { type: 'boolean', default: false },
       slides: { type: 'string' },
       out: { type: 'string' },
       help: { type: 'boolean', default: false },
@@ -96,7 +100,7 @@ function readOptions(): Options | null {
   const names =
     positionals.length > 0 ? positionals : LESSONS.map(({ id }) => String(Number.parseInt(id, 10)));
   return {
-    jobs: names.map(jobOf),
+    jobs: names.map((name) => jobOf(name, values['after-round'])),
     students,
     isDark: values.dark,
     isPhone: values.phone,
@@ -114,7 +118,7 @@ function rangeOf(text: string): [number, number] {
   return [Number(from), Number(to)];
 }
 
-function jobOf(argument: string): Job {
+function jobOf(argument: string, isAfterRound: boolean): Job {
   if (!/^\d+$/.test(argument)) {
     try {
       return {
@@ -127,7 +131,8 @@ function jobOf(argument: string): Job {
   }
   const facts = LESSONS.find(({ id }) => Number.parseInt(id, 10) === Number(argument));
   if (facts === undefined) throw new Error(`There is no lesson ${argument}.`);
-  return { name: facts.id, file: { ...facts, words: english[facts.id] } };
+  const file = { ...facts, words: english[facts.id] };
+  return { name: facts.id, file: isAfterRound ? afterLiveRound(parseLesson(file)) : file };
 }
 
 /** npm runs scripts in the project's folder, but people mean the one they are in. */

@@ -1,5 +1,5 @@
 import { lookUp } from '../base/table.ts';
-import type { NodeId } from '../sim/operation.ts';
+import type { NodeId, StoredValue } from '../sim/operation.ts';
 import type { DataView, ReplicaView } from '../sim/protocol.ts';
 
 /** `keptFor`: the unreachable replica for which the node stands in. */
@@ -12,4 +12,20 @@ export function ownCopy({ data, hints = [] }: ReplicaView, key: string, opening?
   const hint = hints.findLast((one) => one.key === key && one.values.length > 0);
   if (hint !== undefined) return { values: hint.values, keptFor: hint.owner };
   return { values: opening === undefined ? [] : [opening], keptFor: null };
+}
+
+/** A write that a node has stored beside its value, in its log or as a promise. Undefined if the value itself is that write. */
+export function pendingWrite(
+  { data, log = [], prepared = [] }: ReplicaView,
+  key: string,
+): StoredValue | undefined {
+  if (lookUp(data, key)?.isUncommitted === true) return undefined;
+  const uncommitted = log.filter(({ state }) => state === 'uncommitted');
+  return [...uncommitted, ...prepared].findLast((one) => one.key === key)?.value;
+}
+
+/** What a node holds under a key without knowing that it is committed. The wall draws it with a question mark. */
+export function unconfirmedValue(view: ReplicaView, key: string): StoredValue | undefined {
+  const held = lookUp(view.data, key);
+  return held?.isUncommitted === true ? held.values[0] : pendingWrite(view, key);
 }

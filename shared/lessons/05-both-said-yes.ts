@@ -104,8 +104,8 @@ export const staleReadGoal: Partial<Lesson> = {
   slides: [
     cluster,
     { kind: 'scene', id: 'partition', until: 7000 },
-    { kind: 'question', preview: [] },
-    { kind: 'scene', id: 'converge', until: 27400, view: { ...clocks, requests: 0 } },
+    { kind: 'question', preview: [], view: { kind: 'copies', keys: ['colour'], requests: 2 } },
+    { kind: 'scene', id: 'converge', until: 27400, closesGoal: true, view: { ...clocks, requests: 0 } },
     singleCopy,
     claim,
   ],

@@ -2,7 +2,7 @@ import type { View } from '../scene/view.ts';
 import type { Script } from '../simulate/script.ts';
 import type { RunPredicate } from '../teaching/grading/fact.ts';
 import type { LessonDefinition } from '../teaching/lesson.ts';
-import type { SlideSpec } from '../teaching/slide-spec.ts';
+import { slideId, type SlideSpec } from '../teaching/slide-spec.ts';
 import { sequence } from './views.ts';
 
 type Step = Script['steps'][number];
@@ -22,8 +22,8 @@ const orangeFits: RunPredicate = { verdict: 'linearizable' };
 const blueFits: RunPredicate = { verdict: 'linearizable', run: 'careful' };
 const timeline: View = { kind: 'timeline', nodes: ['n1', 'n2', 'n3'], singleCopy: true };
 
-const puzzle = (id: string): SlideSpec[] => [
-  { kind: 'exercise', id, task: { kind: 'moments', run: id } },
+const puzzle = (id: string, run = id): SlideSpec[] => [
+  { kind: 'exercise', id, task: { kind: 'moments', run } },
   { kind: 'reveal', id: `${id}-answer` },
 ];
 
@@ -103,3 +103,10 @@ export const couldOneCopy: LessonDefinition = {
     ],
   },
 };
+
+/** In class, the puzzle that has no solution is the students' own history, in place of a prepared stale read. */
+export function withOwnPuzzle(slides: readonly SlideSpec[]): SlideSpec[] {
+  return slides
+    .filter((spec) => !slideId(spec).startsWith('stale'))
+    .flatMap((spec) => (spec.kind === 'result' ? [...puzzle('own', 'main'), spec] : [spec]));
+}

@@ -4,6 +4,7 @@ import { minutesOf } from '../teaching/planning/minutes.ts';
 import { slideId, type SlideSpec } from '../teaching/slide-spec.ts';
 import { allSlides } from '../teaching/slides/outline.ts';
 import { staleReadGoal } from './05-both-said-yes.ts';
+import { withOwnPuzzle } from './36-could-one-copy.ts';
 import { wordsAfterLiveRound } from './english/after-live-round.ts';
 
 /** The votes that each round replaces. The full lessons keep them, because homework and slide links need them. */
@@ -11,7 +12,7 @@ const CHANGES: Readonly<Record<string, (slides: SlideSpec[]) => Partial<Lesson>>
   // The class has already lost a majority, by switching nodes off.
   '01-who-may-write': () => ({ apply: undefined }),
   // It has counted its stale reads.
-  '36-could-one-copy': (slides) => ({ slides: slides.filter((spec) => !slideId(spec).startsWith('stale')) }),
+  '36-could-one-copy': (slides) => ({ slides: withOwnPuzzle(slides) }),
   // It knows what an own copy answers, and now causes that with requests of its own.
   '05-both-said-yes': () => staleReadGoal,
   // It has chosen CP or AP for each feature.

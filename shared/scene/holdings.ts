@@ -1,5 +1,6 @@
 import { upgradeView } from '../analysis/legacy-views.ts';
 import { keysOf, lookUp } from '../base/table.ts';
+import { pendingWrite } from '../describe/own-copy.ts';
 import type { NodeId } from '../sim/operation.ts';
 import { LOG_VIEW, type LogView, type ReplicaView } from '../sim/protocol.ts';
 import { systemFor } from '../systems/system.ts';
@@ -76,11 +77,8 @@ export function logCells(subject: SceneContext, entries: readonly LogView[]): Lo
 
 /** A write that a node has stored beside its value, in its log or as a promise. */
 export function pendingOf(subject: SceneContext, view: ReplicaView, key: string): SceneValue | undefined {
-  // The value itself is that write.
-  if (lookUp(view.data, key)?.isUncommitted === true) return undefined;
-  const uncommitted = (view.log ?? []).filter(({ state }) => state === 'uncommitted');
-  const write = [...uncommitted, ...(view.prepared ?? [])].findLast((one) => one.key === key);
-  const [value] = write === undefined ? [] : shownValues(subject, key, [write.value]);
+  const write = pendingWrite(view, key);
+  const [value] = write === undefined ? [] : shownValues(subject, key, [write]);
   return value && { ...value, state: 'uncommitted' };
 }
 

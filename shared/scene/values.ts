@@ -1,4 +1,5 @@
 import { openingValue } from '../analysis/empty-copy.ts';
+import { keyName } from '../describe/story-names.ts';
 import type { StoredValue } from '../sim/operation.ts';
 import type { SceneValue } from './model.ts';
 import type { SceneContext } from './subject.ts';
@@ -36,7 +37,7 @@ export function shownValues(
 
 /** A key without the name of its store. */
 export function keyLabel(subject: SceneContext, key: string): string {
-  return subject.storyName(key) ?? key.slice(key.lastIndexOf('/', key.length - 2) + 1);
+  return keyName(subject.options.labels, key);
 }
 
 export function shorten(text: string): string {

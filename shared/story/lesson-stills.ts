@@ -48,7 +48,9 @@ export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSum
     const scenesBefore = plan.slides.slice(0, index).filter((one) => isOwnScene(one.spec) && !one.isFree);
     const after = index > plan.resultSlide ? null : scenesBefore.length;
     const still = { slide: index, after, question, run, caption, lines: [], outcome, scene };
-    if (question !== null) return [{ ...still, lines: words.given === undefined ? [] : [words.given] }];
+    // A run's name can give the answer away.
+    if (question !== null)
+      return [{ ...still, run: null, lines: words.given === undefined ? [] : [words.given] }];
     if (spec.kind === 'compare') {
       const { checks, runs } = compareContent(rehearsed, spec, rehearsal.requests);
       const lines = runs.map(({ label, cells }) =>

@@ -72,6 +72,8 @@ const SlideSpec = v.variant('kind', [
     when: v.optional(RunPredicate),
     /** With decisions by hand: the wall shows each cluster's progress in place of the picture. */
     hidden: v.optional(v.boolean()),
+    /** In a lesson with a goal: the goal is graded as this scene begins, instead of at the result. */
+    closesGoal: v.optional(v.boolean()),
     ...BRANCH,
     ...PICTURE,
   }),

@@ -197,6 +197,8 @@ export type SlideContent =
       /** The fact that decides the answer. */
       readonly given: string | null;
       readonly scene: Scene | null;
+      /** Only while a goal is open: the name of the cluster that `scene` follows; null if the class has only one. */
+      readonly run?: string | null;
       readonly goal: GoalProgress | null;
     }
   | {
@@ -349,9 +351,16 @@ export type StudentResult = {
   readonly changed: boolean;
 };
 
-/** What the wall draws, for a phone whose node has no part in it. */
+/** What the wall draws, for a phone whose node is not running. */
 export type PhoneFigure =
-  | { readonly kind: 'scene'; readonly scene: Scene; readonly run: string | null }
+  | {
+      readonly kind: 'scene';
+      readonly scene: Scene;
+      /** Null during a vote, because a run's name can give the answer away. */
+      readonly run: string | null;
+      /** A vote is about the class's own clusters, so the student's node is in the picture. */
+      readonly hasOwnNode?: true;
+    }
   | { readonly kind: 'reveal'; readonly display: WallDisplay }
   | { readonly kind: 'table'; readonly checks: readonly string[]; readonly runs: readonly ComparedRun[] };
 
@@ -375,6 +384,20 @@ export type PhoneStep = {
   readonly isResultDelayed: boolean;
   /** Only while a team votes: how many others it has, and some of their names if the wall shows names. */
   readonly teammates: { readonly count: number; readonly names: readonly string[] } | null;
+  /** Only while a goal is open. */
+  readonly goal?: OwnGoal;
+};
+
+/** A student's part in a goal. */
+export type OwnGoal = {
+  /** Some of the other students in their cluster, with names if the wall shows names. */
+  readonly partners: readonly {
+    readonly name: string | null;
+    readonly node: string;
+    readonly group: string | null;
+  }[];
+  /** How their cluster has reached the goal; null until it has. */
+  readonly reached: string | null;
 };
 
 /** What a student's phone shows. The `question` event has the open question and the student's own answer. */
@@ -400,6 +423,8 @@ export type StudentLessonView = {
   readonly hasPoll: boolean;
   /** The keys that the lesson is about, with their names in the story. `opening`: what this node's copy counts as until the first write. */
   readonly keys: readonly { readonly key: string; readonly label: string; readonly opening?: number }[];
+  /** The story's names for nodes, groups and keys. Missing up to release 0.7.0. */
+  readonly labels?: Readonly<Record<string, string>>;
   /** The student's cluster is paused by the lesson. */
   readonly isPaused: boolean;
   /** The phone may offer requests other than its card. */

@@ -22,9 +22,15 @@ export const defaultWords = {
   servedDuringFault: (counts: readonly string[]): string =>
     `Requests that succeeded during the fault: ${listText(counts)}.`,
   goalReached: 'The goal was reached.',
+  staleRead: (writer: string, written: string, reader: string, returned: string): string =>
+    `${writer} wrote ${written}. Then ${reader} read ${returned}: a stale read.`,
+  cluster: (number: number): string => `Cluster ${number}`,
+  botsSolution: 'One way, played by bots',
   goalMissed: 'The goal was not reached.',
   played: (first: string, others: readonly string[]): string =>
     `The lesson continued with “${first}”.${others.map((other) => ` “${other}” was shown too.`).join('')}`,
+  unexplainedRead: (client: string | null): string =>
+    `your moments do not explain ${client === null ? 'every' : `${client}’s`} read`,
   untested: 'Not tested',
 };
 

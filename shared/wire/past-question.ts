@@ -37,6 +37,8 @@ export const PastQuestion = v.object({
   mine: v.nullable(v.array(v.nullable(Count))),
   /** Whether their last answer was right. Null if that cannot be determined. */
   isRight: v.nullable(v.boolean()),
+  /** For an exercise whose choice they had right: what is wrong with the rest of their answer. */
+  mistake: v.optional(v.string()),
   /** The class's answers in each vote. Only for the instructor. */
   votes: v.nullable(
     v.array(

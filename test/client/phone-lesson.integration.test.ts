@@ -1,6 +1,7 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ScreenWakeLock } from '../../client/src/ui/wake-lock.svelte.ts';
+import { run } from '../support/scenes.ts';
 import { openPhone, stepOf } from './phone-support.ts';
 import { summary } from './student-support.ts';
 
@@ -207,22 +208,24 @@ test('a key that nobody has written has its opening value, as on the wall', asyn
   expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toMatch(/Alice.*100/s);
 });
 
-test('a vote on the class’s cluster has the node under it, and a teacher’s poll does not', async () => {
+test('a vote has what is given and the picture above its choices, and a teacher’s poll does not', async () => {
   const phone = await openPhone();
+  const scene = run({ system: 'etcd', nodes: 3, groups: {}, steps: [] }).at(3000);
   const step = stepOf({
-    nodeSince: 3000,
+    figure: { kind: 'scene', scene, run: null, hasOwnNode: true },
     given: 'n3 is down.',
     teammates: { count: 3, names: ['Ada', 'Ben'] },
   });
   await phone.question({});
   await phone.activity({ task: 'vote', step });
+  await screen.findByText('n2 (you)', {}, { timeout: 20_000 });
   expect(text()).toMatch(
-    /with Ada, Ben,? and 1 more.*Which colour wins\?.*n3 is down\..*paused for the vote/s,
+    /with Ada, Ben,? and 1 more.*Which colour wins\?.*Given: n3 is down\..*n2 \(you\).*Red.*Blue/s,
   );
-  expect(screen.getByRole('region', { name: 'Your node at work' })).toBeDefined();
+  expect(screen.queryByRole('region', { name: 'Your copy' })).toBeNull();
   await phone.question({ number: 2, text: 'Ready?' });
   await phone.activity({ task: 'vote', step, hasPoll: true });
-  expect(text()).not.toMatch(/Ada|n3 is down|paused for the vote/);
+  expect(text()).not.toMatch(/Ada|n3 is down|\(you\)/);
 });
 
 test('a mark gives way to the next slide’s figure, and then to the takeaway', async () => {
@@ -272,13 +275,55 @@ test('a poll of the teacher’s own stays until it is put away, and the lesson�
   expect(screen.getByRole('heading', { name: 'Ready?' })).toBeDefined();
 });
 
-test('a goal comes with the request form', async () => {
+test('a goal comes with partners and the request form, and says at once when it is reached', async () => {
   const phone = await openPhone();
-  await phone.activity({ task: 'goal', allowsFreePlay: true });
+  const partners = [
+    { name: 'Ada', node: 'n1', group: 'Group A' },
+    { name: null, node: 'n3', group: 'Group B' },
+  ];
+  const show = (reached) =>
+    phone.activity({ task: 'goal', allowsFreePlay: true, step: stepOf({ goal: { partners, reached } }) });
+  await show(null);
   await phone.question({ kind: 'goal', text: 'Get a stale read.', choices: [], is: 'closed' });
   expect(screen.getByRole('heading', { name: 'Get a stale read.' })).toBeDefined();
+  expect(text()).toContain('Work with Ada (n1) in Group A; n3 in Group B.');
   await tap('Read');
   expect(phone.sent('operate')).toHaveLength(1);
+  await show('n1 wrote red.');
+  expect(text()).toMatch(/Goal reached\.\s*n1 wrote red\./);
+  expect(screen.queryByRole('heading', { name: 'Get a stale read.' })).toBeNull();
+});
+
+test('a node uses the wall’s names for nodes, keys and the primary', async () => {
+  const phone = await openPhone('primary-replica');
+  await phone.activity({ labels: { n1: 'Ada', n2: 'Ben', n3: 'Cleo', colour: 'paint' } });
+  phone.cluster.command({ kind: 'operate', node: 'n2', operation: write('red') });
+  await phone.runUntil(3500);
+  const shown = ['Your node at work', 'Latest messages']
+    .map((name) => screen.getByRole('region', { name }).textContent)
+    .join();
+  expect(shown).toMatch(/Ben.*Writes go to the primary, Ada\..*To Ada\s+write paint: red/s);
+  expect(shown).not.toMatch(/n\d|leader|colour/);
+});
+
+test('a write that the node has stored without a quorum is shown as unconfirmed', async () => {
+  const phone = await openPhone();
+  const { cluster } = phone;
+  await phone.activity({});
+  cluster.command({ kind: 'operate', node: 'n2', operation: { kind: 'lead', key: 'n2' } });
+  await phone.runUntil(6000);
+  cluster.command({ kind: 'isolate', node: 'n2' });
+  cluster.command({ kind: 'operate', node: 'n2', operation: write('blue') });
+  await phone.runUntil(6300);
+  expect(text()).toMatch(/No value.*“blue\?” Your node has stored it/s);
+});
+
+test('a reply without a value says so', async () => {
+  const phone = await openPhone('dynamo', 'n1', { n: 3, r: 3, w: 1 });
+  await phone.activity({});
+  phone.cluster.command({ kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } });
+  await phone.runUntil(3500);
+  await vi.waitFor(() => expect(text()).toContain('colour has no value'));
 });
 
 test('the top bar has the role in the story, and no group that exists only for grading', async () => {

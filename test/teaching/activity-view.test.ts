@@ -42,7 +42,12 @@ test('a phone follows the wall back, but not away from an open vote', async () =
   await room.playTo('predict');
   const question = room.wall.slide.index;
   await room.press('back');
-  expect(student.activity.step).toMatchObject({ slide: question, isReview: false, figure: null });
+  expect(student.activity.step).toMatchObject({
+    slide: question,
+    isReview: false,
+    nodeSince: null,
+    figure: { run: null, hasOwnNode: true },
+  });
   await room.playTo('result');
   expect(student.activity.step.result.question).toBe(STAGED.words.question);
   await room.press('back');
@@ -57,10 +62,10 @@ test('a phone follows the wall back, but not away from an open vote', async () =
   });
 });
 
-test('the node is on screen in the class’s own scenes, and for the five minutes of the prediction', () => {
+test('nodes run in the class’s own scenes, and not during a vote', () => {
   const plan = planOf(parseLesson(STAGED));
-  const { all, shown, running } = nodeMinutes(plan);
+  const { all, running } = nodeMinutes(plan);
   const scenes = STAGED.slides.filter(({ kind, run }) => kind === 'scene' && run === undefined).length;
-  expect([running, shown]).toEqual([scenes / 2, scenes / 2 + 5]);
-  expect(all).toBeGreaterThan(shown);
+  expect(running).toBe(scenes / 2);
+  expect(all).toBeGreaterThan(running + 5);
 });

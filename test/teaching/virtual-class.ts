@@ -217,8 +217,9 @@ export class VirtualClass {
   get phones() {
     return this.students.map(({ person, activity }) => {
       const { cluster, node } = this.classroom.stored.roster.placeOf(person);
-      const { simulation } = this.classroom.act.clusters.find(({ id }) => id === cluster).sequencer;
-      return { node, activity, simulation };
+      const { clusters } = this.classroom.act;
+      const index = clusters.findIndex(({ id }) => id === cluster);
+      return { node, cluster: index + 1, activity, simulation: clusters[index].sequencer.simulation };
     });
   }
 

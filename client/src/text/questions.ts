@@ -54,6 +54,12 @@ export function answerText(
   return kind === 'number' ? numberText(answer, unit) : (choices[answer] ?? '');
 }
 
+/** A student's last answer, with its mistake if the choice alone would look right. Only lessons have those, in English. */
+export function ownAnswerText(question: PastQuestion, answer: number): string {
+  const text = answerText(question, answer);
+  return question.mistake === undefined ? text : `${text}, but ${question.mistake}`;
+}
+
 /** The indexes of the choices that came true. `right`: by choice, in how many clusters it did. */
 export function rightIndexes(right: readonly number[] | null): number[] {
   return (right ?? []).flatMap((clusters, index) => (clusters > 0 ? index : []));

@@ -1,19 +1,24 @@
 import { equal } from '../../../shared/base/json.ts';
 import { isInStep, outcomeOf } from '../../../shared/describe/outcome.ts';
-import { ownCopy } from '../../../shared/describe/own-copy.ts';
+import { ownCopy, unconfirmedValue } from '../../../shared/describe/own-copy.ts';
+import { nodeName } from '../../../shared/describe/story-names.ts';
 import type { Simulation } from '../../../shared/engine/api.ts';
+import type { SceneNode } from '../../../shared/scene/model.ts';
 import type { Scene } from '../../../shared/scene/scene.ts';
 import { SceneContext } from '../../../shared/scene/subject.ts';
 import { shownValues } from '../../../shared/scene/values.ts';
 import type { NodeId } from '../../../shared/sim/operation.ts';
 import type { LessonPlan, PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
 import { slideMinutes } from '../../../shared/teaching/planning/minutes.ts';
-import { runsNodes, showsNodes } from '../../../shared/teaching/planning/node-slides.ts';
+import { runsNodes } from '../../../shared/teaching/planning/node-slides.ts';
 import type { PhoneStep, Slide, StudentLessonView } from '../../../shared/teaching/slide.ts';
+import { defaultWords } from '../../../shared/teaching/words.ts';
 
 /** What a phone draws from: the view that it was sent, and its node in `simulation`. */
 export type Phone = {
   readonly node: NodeId;
+  /** From 1. */
+  readonly cluster: number;
   readonly activity: StudentLessonView | null;
   readonly simulation: Simulation;
 };
@@ -63,11 +68,25 @@ export class PhoneCheck {
         content.kind === 'summary' && content.takeaway !== null && step.heading !== content.takeaway,
     };
     return [
-      ...Object.entries(faults).flatMap(([problem, isFound]) => (isFound ? [problem] : [])),
-      ...(step.nodeSince === null || phone.activity?.task === 'goal'
+      ...found(faults),
+      ...voteProblems(wall, phone, step),
+      ...(step.nodeSince === null
         ? []
-        : this.#nodeProblems(wall.index, slide, scene, phone, step.nodeSince)),
+        : this.#nodeProblems(
+            wall.index,
+            slide,
+            this.#showsOtherCluster(wall, phone) ? null : scene,
+            phone,
+            step.nodeSince,
+          )),
     ];
+  }
+
+  /** Once a goal is set, each cluster goes its own way, and the wall names the one that it shows. */
+  #showsOtherCluster({ index, content }: Slide, { cluster }: Phone): boolean {
+    const name = 'run' in content ? (content.run ?? null) : null;
+    const hasGoal = this.#plan.lesson.goal !== undefined && index >= this.#plan.questionSlide;
+    return hasGoal && name !== null && name !== defaultWords.cluster(cluster);
   }
 
   #nodeProblems(
@@ -88,17 +107,53 @@ export class PhoneCheck {
     const onWall = drawn?.requests.find(({ id }) => id === request?.id);
     if (request !== null && onWall !== undefined && onWall.outcomeKind !== outcomeOf(request).kind)
       problems.push(`has another outcome for "${onWall.label}"`);
+    if (drawn !== undefined) problems.push(...nameProblems(drawn, { node, activity }));
     const subject = new SceneContext(simulation, slide.picture);
-    for (const { key, values } of drawn?.holdings ?? []) {
+    for (const { key, values, pending } of drawn?.holdings ?? []) {
       const { opening } = activity?.keys.find((named) => named.key === key) ?? {};
       const held = ownCopy(simulation.world.view(node), key, opening).values;
       const [own, wall] = [held.length === 0 ? [] : shownValues(subject, key, held), values].map((shown) =>
         shown.flatMap((value) => (value.isEmpty ? [] : [value.text])).join(' | '),
       );
       if (own !== wall) problems.push(`holds "${own}" under ${key}, but "${wall}" on the wall`);
+      const isUnconfirmed = [pending, ...values].some((value) => value?.state === 'uncommitted');
+      const isShown =
+        activity?.keys.some((named) => named.key === key) === true &&
+        unconfirmedValue(simulation.world.view(node), key) !== undefined;
+      if (isUnconfirmed && !isShown) problems.push(`lacks the unconfirmed value of ${key}`);
     }
     return problems;
   }
+}
+
+function found(faults: Readonly<Record<string, boolean>>): string[] {
+  return Object.entries(faults).flatMap(([problem, isFound]) => (isFound ? [problem] : []));
+}
+
+/** A question must be answerable from the phone alone, and the phone must not help with the answer. */
+function voteProblems({ content }: Slide, { activity }: Phone, step: PhoneStep): string[] {
+  if (content.kind !== 'question')
+    return found({
+      'still asks for the goal': activity?.task === 'goal' && !('goal' in content && content.goal !== null),
+    });
+  if (content.question.kind === 'goal') return found({ 'lists no partners': step.goal === undefined });
+  const answers = [step.outcome, step.term, activity?.result, activity?.exercise?.isRight];
+  return found({
+    'names a run during a vote': step.figure?.kind === 'scene' && step.figure.run !== null,
+    'shows an answer during a vote': answers.some((answer) => (answer ?? null) !== null),
+    "lacks the vote's picture": content.scene !== null && step.figure === null,
+    'lacks what is given': step.given !== content.given,
+  });
+}
+
+function nameProblems(drawn: SceneNode, { node, activity }: Pick<Phone, 'node' | 'activity'>): string[] {
+  const keyNames = drawn.holdings.map(({ key, label }) => [
+    activity?.keys.find((named) => named.key === key)?.label,
+    label,
+  ]);
+  const names =
+    drawn.ids.length > 1 ? keyNames : [[nodeName(activity?.labels, node), drawn.label], ...keyNames];
+  return names.flatMap(([own, wall]) => (own && wall && own !== wall ? [`says "${own}" for "${wall}"`] : []));
 }
 
 function outcomeOn({ content }: Slide): string | null {
@@ -113,12 +168,12 @@ function isEmpty({ content }: Slide, step: PhoneStep): boolean {
   return !hasOwnScreen && !step.showsExercise && parts.every((part) => part === null);
 }
 
-/** A lesson's minutes, by the formula that plans a class: in all, with the node on screen, and with that node running. */
-export function nodeMinutes(plan: LessonPlan): { all: number; shown: number; running: number } {
-  const minutesWhere = (counts: typeof showsNodes): number =>
+/** A lesson's minutes, by the formula that plans a class: in all, and those in which the students' nodes run. */
+export function nodeMinutes(plan: LessonPlan): { all: number; running: number } {
+  const minutesWhere = (counts: typeof runsNodes): number =>
     plan.slides.reduce(
       (sum, { spec }, i) => sum + (counts(plan, i) ? slideMinutes(plan.lesson, spec) : 0),
       0,
     );
-  return { all: minutesWhere(() => true), shown: minutesWhere(showsNodes), running: minutesWhere(runsNodes) };
+  return { all: minutesWhere(() => true), running: minutesWhere(runsNodes) };
 }

@@ -61,11 +61,11 @@ export function isOver({ view: { slide, notes } }: SimulatedClass): boolean {
   return !isPlaying && !isReplaying && (notes.next.does === 'slide' || notes.next.does === 'end');
 }
 
-/** Votes on an open question, twice on the prediction. Before the result of a goal, tries the script's way to it. */
+/** Votes on an open question, twice on the prediction. Before a goal is graded, tries the script's way to it. */
 async function answer({ clock }: Server, simulated: SimulatedClass, lesson: Lesson): Promise<void> {
   const { slide } = simulated.view;
   const plan = planOf(lesson);
-  if (lesson.goal !== undefined && slide.index === plan.resultSlide - 1) {
+  if (lesson.goal !== undefined && slide.index === plan.gradingSlide - 1) {
     let now = plan.askedAt;
     for (const { at, command, kind } of stepsOf(compileRun(lesson, MAIN_RUN))) {
       if (at < plan.askedAt || kind !== 'card' || command.kind !== 'operate') continue;

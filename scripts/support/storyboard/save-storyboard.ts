@@ -52,8 +52,8 @@ export async function saveStoryboard(
     if (index >= last) break;
   }
   if (rows.length === 0) throw new Error('it has none of the slides in --slides');
-  const { all, shown, running } = nodeMinutes(planOf(v.parse(Lesson, job.file)));
-  const share = `Node on screen: ${shown} of ${all} minutes (${Math.round((100 * shown) / all)}%), running in ${running}`;
+  const { all, running } = nodeMinutes(planOf(v.parse(Lesson, job.file)));
+  const share = `Nodes run in ${running} of ${all} minutes (${Math.round((100 * running) / all)}%)`;
   console.log([job.name, HEADING, ...rows.map(({ text }) => text), share].join('\n'));
   if (folder !== null) await saveSheets(camera, folder, stills);
   return rows;

@@ -77,9 +77,17 @@ export class SimulatedClass {
     return this.#students.flatMap(({ socket, token }) => {
       const place = classroom?.stored.roster.placeOf(classroom.stored.roster.find(token) ?? '');
       const activity = this.#activities.get(socket) ?? null;
-      const cluster = classroom?.act.clusters.find(({ id }) => id === place?.cluster);
+      const clusters = classroom?.act.clusters ?? [];
+      const cluster = clusters.find(({ id }) => id === place?.cluster);
       return place && cluster
-        ? [{ node: place.node, activity, simulation: cluster.sequencer.simulation }]
+        ? [
+            {
+              node: place.node,
+              cluster: clusters.indexOf(cluster) + 1,
+              activity,
+              simulation: cluster.sequencer.simulation,
+            },
+          ]
         : [];
     });
   }

@@ -339,9 +339,9 @@ export class LessonDriver {
   }
 
   async #advance(to: number, firstCard: number): Promise<void> {
-    const { resultSlide } = this.plan;
+    const { gradingSlide, resultSlide } = this.plan;
     const { reached } = this.#position;
-    const graded = reached < resultSlide && to >= resultSlide ? await this.gradesFor('prediction') : null;
+    const graded = reached < gradingSlide && to >= gradingSlide ? await this.gradesFor('prediction') : null;
     const reveals = this.plan.slides.slice(reached, to).some(({ spec }) => spec.kind === 'exercise');
     const rehearsal = reveals ? await this.#rehearsal.latest : null;
     const prepared = rehearsal?.stills.map(({ exercise }) => exercise) ?? [];

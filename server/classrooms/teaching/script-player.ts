@@ -1,6 +1,7 @@
 import { canonical } from '../../../shared/base/json.ts';
 import type { Command, Entry } from '../../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
+import { isFault, isRepair } from '../../../shared/teaching/grading/fault-commands.ts';
 import {
   completeStep,
   dueSteps,
@@ -42,6 +43,8 @@ export interface PlayerDeps {
 export class ScriptPlayer {
   readonly cluster: Cluster;
   readonly timeline: Timeline | undefined;
+  /** Every fault and repair so far, scripted or not. A simulation remembers only those that are active. */
+  readonly faults: Entry[] = [];
   readonly #deps: PlayerDeps;
   readonly #track: Track;
   #progress: ClusterProgress | null = null;
@@ -126,8 +129,12 @@ export class ScriptPlayer {
 
   applied(entries: readonly Entry[]): void {
     const progress = this.#progress;
-    if (progress === null) this.#backlog.push(...entries);
-    else this.#progress = entries.reduce((sum, entry) => trackEntry(this.#track, sum, entry), progress);
+    if (progress === null) {
+      this.#backlog.push(...entries);
+      return;
+    }
+    this.#progress = entries.reduce((sum, entry) => trackEntry(this.#track, sum, entry), progress);
+    this.faults.push(...entries.filter(({ command }) => isFault(command) || isRepair(command)));
   }
 
   stop(): void {

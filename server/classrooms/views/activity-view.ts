@@ -1,5 +1,8 @@
 import { openingValue } from '../../../shared/analysis/empty-copy.ts';
+import { lookUp } from '../../../shared/base/table.ts';
+import { keyName } from '../../../shared/describe/story-names.ts';
 import type { SceneNode } from '../../../shared/scene/model.ts';
+import { sceneWords } from '../../../shared/scene/words.ts';
 import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
 import { cardRef } from '../../../shared/teaching/progress/cluster-progress.ts';
 import { isGoalOpen } from '../../../shared/teaching/planning/node-slides.ts';
@@ -12,7 +15,7 @@ import {
   isAnswerRight,
 } from '../../../shared/teaching/questions/question-results.ts';
 import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
-import type { PhoneStep, StudentLessonView, StudentResult } from '../../../shared/teaching/slide.ts';
+import type { OwnGoal, PhoneStep, StudentLessonView, StudentResult } from '../../../shared/teaching/slide.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
@@ -20,6 +23,7 @@ import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
 import { exerciseActivity } from './exercise-view.ts';
+import { goalHeadline } from './goal-view.ts';
 import { message, type Message } from './publisher.ts';
 import { classStep, type ClassStep } from './step-view.ts';
 
@@ -59,15 +63,16 @@ export function activityMessages(
 }
 
 function ownStep(
-  { step, answers, isTeamVote }: ClassStep,
+  { step, answers, isTeamVote, hasGoal }: ClassStep,
   driver: LessonDriver,
   stored: Stored,
   student: Participant,
-): Pick<PhoneStep, 'nodeSince' | 'result' | 'teammates'> {
+): Pick<PhoneStep, 'nodeSince' | 'result' | 'teammates' | 'goal'> {
   return {
     nodeSince: step.nodeSince === null ? null : step.nodeSince + (student.player.timeline?.offset ?? 0),
     result: answers && resultOf(driver, student, [answers]),
     teammates: isTeamVote ? teammatesOf(stored, student) : null,
+    ...(hasGoal && { goal: ownGoal(driver, stored, student) }),
   };
 }
 
@@ -75,6 +80,29 @@ function teammatesOf({ roster, wall }: Stored, { person, player }: Participant):
   const others = roster.at(player.cluster.id).filter((other) => other !== person);
   const named = wall.current.namesShown ? others.slice(0, TEAMMATES_NAMED_MAX) : [];
   return { count: others.length, names: named.flatMap((other) => roster.nameOf(other) ?? []) };
+}
+
+function ownGoal(driver: LessonDriver, { roster, wall }: Stored, { person, player }: Participant): OwnGoal {
+  const { lesson } = driver.plan;
+  const { id, sequencer } = player.cluster;
+  const groups = Object.entries(lesson.script.groups ?? {});
+  const partners = sequencer.simulation.header.nodes.flatMap((node) => {
+    const [group] = groups.find(([, nodes]) => nodes.includes(node)) ?? [];
+    return roster
+      .at(id, node)
+      .filter((other) => other !== person)
+      .map((other) => ({
+        name: wall.current.namesShown ? roster.nameOf(other) : null,
+        node: storyName(lesson, node),
+        group:
+          group === undefined ? null : (lookUp(lesson.words.labels ?? {}, group) ?? sceneWords.group(group)),
+      }));
+  });
+  const isReached = driver.asked('prediction')?.grades[id]?.right === 0;
+  return {
+    partners: partners.slice(0, TEAMMATES_NAMED_MAX),
+    reached: isReached ? (goalHeadline(driver, player) ?? lesson.words.question) : null,
+  };
 }
 
 /** What a lesson asks of one student. It follows the furthest slide, so Back never takes a card or a vote away. */
@@ -116,6 +144,7 @@ function activityView(
     ...(exercise === null ? {} : { exercise }),
     hasPoll,
     keys: labelledKeysOf(plan).map((key) => withOpening(key, driver, student)),
+    labels: plan.lesson.words.labels ?? {},
     isPaused: player.isPaused,
     allowsFreePlay: slide?.isFree === true,
     result: task === 'result' ? resultOf(driver, student, ['apply', 'prediction']) : null,
@@ -148,7 +177,7 @@ function resultOf(
   const right = gradeFor(asked, clusters)?.right ?? null;
   return {
     question: question.text,
-    headline: headlineOf(lesson, asked, right),
+    headline: (question.goal && goalHeadline(driver, player)) ?? headlineOf(lesson, asked, right),
     mine: mine === null ? null : answerText(question, mine),
     isRight: question.goal === undefined ? isAnswerRight(asked, mine, clusters) : right !== null,
     explanation: question.explains ?? '',
@@ -162,7 +191,8 @@ const labelledKeys = new WeakMap<LessonPlan, StudentLessonView['keys']>();
 
 function labelledKeysOf(plan: LessonPlan): StudentLessonView['keys'] {
   const keys =
-    labelledKeys.get(plan) ?? keysOf(plan).map((key) => ({ key, label: storyName(plan.lesson, key) }));
+    labelledKeys.get(plan) ??
+    keysOf(plan).map((key) => ({ key, label: keyName(plan.lesson.words.labels ?? {}, key) }));
   labelledKeys.set(plan, keys);
   return keys;
 }

@@ -10,6 +10,7 @@ import {
   isAnswerRight,
   finalVotes,
   finalVotesOf,
+  mistakeIn,
   predictionFacts,
   voteResults,
 } from '../../../shared/teaching/questions/question-results.ts';
@@ -45,6 +46,7 @@ export function pastQuestions(
     const { question, votes } = asked;
     const grades = person === null ? allGrades(asked) : [gradeFor(asked, clusters)];
     const prediction = predictionFacts(asked, grades);
+    const mistake = mistakeIn(asked, last, clusters);
     return [
       {
         number: i + 1,
@@ -59,6 +61,7 @@ export function pastQuestions(
         ...(question.topic?.kind === 'canvas-vote' && { about: question.topic.about }),
         mine: person === null ? null : finalVotesOf(votes, person).map((vote) => reportedAnswer(asked, vote)),
         isRight: isAnswerRight(asked, last, clusters),
+        ...(mistake !== null && { mistake }),
         votes: requester.is === 'instructor' ? votesOf(asked, roster, requester.names) : null,
       },
     ];

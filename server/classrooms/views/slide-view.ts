@@ -2,12 +2,9 @@ import { SLOW } from '../../../shared/scene/requests.ts';
 import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
 import { optionAt } from '../../../shared/teaching/questions/answers.ts';
 import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import { isGoalOpen } from '../../../shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
-import {
-  allGrades,
-  describeQuestion,
-  voteResults,
-} from '../../../shared/teaching/questions/question-results.ts';
+import { describeQuestion, voteResults } from '../../../shared/teaching/questions/question-results.ts';
 import {
   compareContent,
   stillContent,
@@ -25,7 +22,6 @@ import {
 } from '../../../shared/teaching/slide-text.ts';
 import type {
   EvidenceLine,
-  GoalProgress,
   Slide,
   SlideContent,
   SlideQuestion,
@@ -37,6 +33,14 @@ import type { ScriptPlayer } from '../teaching/script-player.ts';
 import { debriefContent, debriefedPlayer, momentContent, plotContent, roundContent } from './debrief-view.ts';
 import { exerciseView } from './exercise-view.ts';
 import { forkView } from './fork-view.ts';
+import {
+  clusterName,
+  goalHeadline,
+  goalPlayer,
+  goalProgress,
+  livePicture,
+  resultPicture,
+} from './goal-view.ts';
 import { turnout } from './question-view.ts';
 
 /** Requests that the result quotes. */
@@ -117,16 +121,20 @@ function contentOf(slide: PlannedSlide, sources: SlideSources): SlideContent | n
 }
 
 function questionContent(
-  { driver, roster, slide, scene }: Shown,
+  { driver, roster, slide, scene, chosen }: Shown,
   asked: AskedQuestion | null = null,
 ): SlideContent | null {
   if (asked === null) return null;
   const goal = asked.role?.kind === 'prediction' ? goalProgress(driver) : null;
+  const { plan, position } = driver;
+  const isLive = goal !== null && slide.run === MAIN_RUN && isGoalOpen(plan, position.reached);
+  const player = isLive ? (driver.playerOf(chosen ?? '') ?? goalPlayer(driver)) : undefined;
   return {
     kind: 'question',
     question: slideQuestion(asked, roster),
     given: slide.words.given ?? null,
     scene,
+    ...(player && livePicture(driver, slide, player)),
     goal,
   };
 }
@@ -136,15 +144,17 @@ function resultContent(
   role: 'prediction' | 'apply',
   beat: ResultContent['beat'],
 ): ResultContent | null {
-  const { driver, roster, slide, scene } = shown;
+  const { driver, roster, slide } = shown;
   const asked = driver.asked(role);
   if (asked === null) return null;
   const goal = role === 'prediction' ? goalProgress(driver) : null;
+  const ofGoal = resultPicture(driver, slide);
+  const { scene } = ofGoal ?? shown;
   const right = rightAnswer(asked);
   const content: ResultContent = {
     kind: 'result',
     beat,
-    headline: headlineOf(driver.plan.lesson, asked),
+    headline: (goal && goalHeadline(driver)) ?? headlineOf(driver.plan.lesson, asked),
     explanation: (beat === 'term' ? slide.words.caption : asked.question.explains) ?? '',
     term: termAt(driver.plan, driver.position.shown),
     question: slideQuestion(asked, roster),
@@ -158,7 +168,7 @@ function resultContent(
     goal,
   };
   if (!slide.isExcerpt) return content;
-  const { run, caption, outcome } = stillContent(shown);
+  const { run, caption, outcome } = { ...stillContent(shown), ...ofGoal };
   const picture = role === 'apply' ? { run, caption, outcome } : { run, caption: null, outcome: null };
   return { ...content, beat: beat ?? 'votes', picture, scene };
 }
@@ -199,16 +209,10 @@ function slideQuestion(asked: AskedQuestion, roster: Roster): SlideQuestion {
   };
 }
 
-function goalProgress(driver: LessonDriver): GoalProgress | null {
-  const asked = driver.asked('prediction');
-  if (asked?.question.goal === undefined) return null;
-  const reached = allGrades(asked).filter(({ right }) => right !== null).length;
-  return { text: asked.question.text, reached, clusters: driver.players.length };
-}
-
-function evidenceOf(asked: AskedQuestion, { plan, rehearsal }: LessonDriver): EvidenceLine[] {
+function evidenceOf(asked: AskedQuestion, driver: LessonDriver): EvidenceLine[] {
+  const { plan, rehearsal } = driver;
   if (asked.question.goal !== undefined) {
-    const by = allGrades(asked).find((grade) => grade.by !== null)?.by ?? null;
+    const by = asked.grades[goalPlayer(driver)?.cluster.id ?? '']?.by ?? null;
     return by === null ? [] : [evidenceLine(plan, MAIN_RUN, by)];
   }
   const shown = plan.slides
@@ -236,13 +240,14 @@ function sceneContent(shown: Shown): SceneContent {
   const featured =
     driver.playerOf(chosen ?? '') ??
     debriefedPlayer(driver) ??
+    goalPlayer(driver) ??
     players.find((player) => !isDisturbed(player)) ??
     players[0];
   const isOwn = slide.run === MAIN_RUN;
   const common = {
     ...stillContent(shown),
     ...(plan.isByHand && isOwn ? { run: null } : {}),
-    goal: isOwn && position.shown > plan.questionSlide ? goalProgress(driver) : null,
+    goal: isOwn && isGoalOpen(plan, position.shown) ? goalProgress(driver) : null,
   };
   if (plan.isByHand && isOwn && featured !== undefined && position.shown < position.reached) {
     // The rehearsal lacks the students' moves.
@@ -271,6 +276,7 @@ function sceneContent(shown: Shown): SceneContent {
   const tally = { shown: players.indexOf(featured) + 1, clusters: players.length, finished: finished.length };
   return {
     ...common,
+    ...(goalPlayer(driver) && { run: clusterName(driver, featured) }),
     outcome: featured.isDone && driver.outcomes.holdsIn(featured) ? outcome : null,
     scene:
       rehearsed ??
@@ -280,7 +286,8 @@ function sceneContent(shown: Shown): SceneContent {
           ...slide.picture,
           since,
           offset: since - slide.picture.since,
-          earlier: plan.isByHand ? [] : earlierScenes(driver),
+          // The rehearsal's earlier pictures lack whatever students did of their own accord.
+          earlier: followsScript ? earlierScenes(driver) : [],
         },
         trace,
       ),

@@ -1,20 +1,24 @@
-import { showsNodes } from '../../../shared/teaching/planning/node-slides.ts';
+import { isGoalOpen, runsNodes } from '../../../shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
+import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
 import { compareContent, stillContent } from '../../../shared/teaching/rehearsal/rehearsed-content.ts';
 import { headlineOf, termAt } from '../../../shared/teaching/slide-text.ts';
 import type { PhoneFigure, PhoneStep } from '../../../shared/teaching/slide.ts';
 import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
 import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
+import { isVotingSlide } from '../../../shared/teaching/slides/outline.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { exerciseView } from './exercise-view.ts';
+import { resultPicture } from './goal-view.ts';
 
 export type ClassStep = {
   /** The part that is the same on every phone. `nodeSince` is in script time. */
-  readonly step: Omit<PhoneStep, 'result' | 'teammates'>;
+  readonly step: Omit<PhoneStep, 'result' | 'teammates' | 'goal'>;
   /** The question that the slide answers. */
   readonly answers: 'prediction' | 'apply' | null;
   readonly isTeamVote: boolean;
+  readonly hasGoal: boolean;
 };
 
 /** `isAsking`: the furthest slide waits for the students, so phones stay there when the teacher goes back. */
@@ -25,7 +29,7 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
   if (slide === undefined) return undefined;
   const { spec, words } = slide;
   const isReview = index < position.reached;
-  const hasNode = !isReview && showsNodes(plan, index);
+  const hasNode = !isReview && runsNodes(plan, index);
   const showsExercise = !isReview && [spec, plan.slides[index - 1]?.spec].some(isExercise);
   const hasFigure = !hasNode && !(showsExercise && spec.kind === 'reveal');
   const figure = hasFigure ? figureOf(driver, roster, slide, index) : null;
@@ -47,6 +51,7 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
     answers: spec.kind === 'result' ? 'prediction' : spec.kind === 'apply-result' ? 'apply' : null,
     isTeamVote:
       !isReview && (spec.kind === 'ballot' || (spec.kind === 'exercise' && spec.task.kind === 'team-trial')),
+    hasGoal: isGoalOpen(plan, index) && !isReview,
   };
 }
 
@@ -83,6 +88,9 @@ function figureOf(
   }
   // The rehearsal lacks the students' moves, so the wall does not show these pictures either.
   if (plan.isByHand && (isOwnScene(spec) || (spec.kind === 'result' && !slide.isExcerpt))) return null;
-  const { scene, run } = stillContent(rehearsed);
-  return scene && { kind: 'scene', scene, run };
+  const { scene, run } = resultPicture(driver, slide) ?? stillContent(rehearsed);
+  if (scene === null) return null;
+  if (!isVotingSlide(spec)) return { kind: 'scene', scene, run };
+  const hasOwnNode = slide.run === MAIN_RUN && !slide.isFree && !plan.isByHand;
+  return { kind: 'scene', scene, run: null, ...(hasOwnNode && { hasOwnNode }) };
 }

@@ -28,6 +28,8 @@ import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 /** Requests and replicas get this long to finish after a fault. Virtual milliseconds. */
 const AFTERMATH_MS = 120_000;
+/** Operations that a result's picture has room for. */
+const WITNESS_MAX = 4;
 
 /** The part of a cluster's run that counts. */
 export type GradedPeriod =
@@ -149,8 +151,11 @@ function gradeOf(question: Question, runs: Runs): ClusterGrade {
   const { right, by } = grade(question, runs);
   // Nobody in the cluster has seen the operations of other runs.
   const operations = new Set(runs.main.operations);
-  const own = by.findLast((operation) => operations.has(operation));
-  return { right, by: own === undefined ? null : describeOperation(own) };
+  const own = by.filter((operation) => operations.has(operation));
+  const last = own.at(-1);
+  if (last === undefined) return { right, by: null };
+  const witness = own.slice(-WITNESS_MAX).map(({ id }) => id);
+  return { right, by: describeOperation(last), ...(question.goal !== undefined && { witness }) };
 }
 
 /** Whether the answer depends on how the cluster stood over time. */

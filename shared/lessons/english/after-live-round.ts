@@ -5,6 +5,15 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
   '36-could-one-copy': {
     slides: {
       orange: { outcome: 'Writes wait for all three. Reads use your own copy, as in the round.' },
+      own: {
+        caption: 'This is your history. Could one copy have done this?',
+        given: 'Each request takes effect within its bar.',
+        say: 'These are the requests that you have just sent. Try to place the dots so that both reads are right, or say that it is impossible. Allow about a minute.',
+      },
+      'own-answer': {
+        caption: 'No: wherever Ada’s dot goes, one of the two reads is wrong.',
+        say: 'Ask somebody who tried where they put Ada’s dot. Before Ben’s read, it makes Cleo’s wrong. After Cleo’s, it makes Ben’s wrong.',
+      },
       careful: { outcome: 'She gets blue, but waits, as you did for a majority.' },
     },
   },
@@ -19,7 +28,9 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
   '05-both-said-yes': {
     question: 'In this partition, get a stale read: a colour that a confirmed write has already replaced.',
     choices: [],
-    headline: 'Write on one side, then read on the other, as these bots did.',
+    headline: 'Write on one side, then read on the other.',
+    explains:
+      'A node answers from its own copy, whether or not a confirmed write has reached it. During a partition, no write reaches the other side. A single copy would have returned the new colour.',
     decides: 'Whether any read in your cluster returned a value that a confirmed write had already replaced.',
     slides: {
       partition: {
@@ -27,11 +38,14 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
         say: 'With etcd you could choose a majority, and only one side could write. This store has no majority to ask.',
       },
       question: {
-        say: 'Write and read whatever you like. One person cannot do this alone: work out who must write, who must read, and in which order. Allow about three minutes, and ask two students on different sides what their copies hold. If both sides have written, that is a split brain.',
+        say: 'Write and read whatever you like. One person cannot do this alone: work out who must write, who must read, and in which order. Your phone lists the others in your cluster. The wall follows one cluster, and the goal closes with the next slide. Allow about three minutes, and ask two students on different sides what their copies hold. If both sides have written, that is a split brain.',
       },
       converge: {
         caption: 'The partition heals. Watch your copy: the last write wins.',
         say: 'Every node keeps the value with the latest timestamp, however few nodes had it. Ask whose colour disappeared, and whether they were told.',
+      },
+      result: {
+        say: 'Follow the single copy: once the write is confirmed, it holds the new colour, so it cannot explain the read. A majority system would have avoided that by not serving side A.',
       },
     },
   },

@@ -1,3 +1,4 @@
+import type { Table } from '../../base/table.ts';
 import type { AskedQuestion } from '../questions/asked-question.ts';
 import type { GivenLesson } from '../planning/forks.ts';
 import type { LessonPlan } from '../planning/lesson-plan.ts';
@@ -66,12 +67,19 @@ export function revealExercise(
   if (marking === undefined || prepared === undefined) return { kind: 'reveal', index };
   const votes = new Set(allAnswers(asked));
   const grade = { right: marking.rightChoice(prepared), by: null };
+  const rightVotes: number[] = [];
+  const mistakes: Table<string> = {};
+  for (const vote of votes) {
+    const answer = decodeAnswer(vote, asked.exercise?.sizes ?? []);
+    if (marking.isRight(prepared, answer)) rightVotes.push(vote);
+    else if (answer[0] === grade.right && marking.mistake !== undefined)
+      mistakes[vote] = marking.mistake(prepared, answer);
+  }
   return {
     kind: 'mark',
     index,
     grades: Object.fromEntries(clusters.map((cluster) => [cluster, grade])),
-    rightVotes: [...votes].filter((vote) =>
-      marking.isRight(prepared, decodeAnswer(vote, asked.exercise?.sizes ?? [])),
-    ),
+    rightVotes,
+    mistakes,
   };
 }

@@ -57,5 +57,7 @@ export type ExerciseKind<Spec, Prepared, Task, Outcome, Results> = {
   readonly marking?: {
     rightChoice(prepared: Prepared): number;
     isRight(prepared: Prepared, answer: Answer): boolean;
+    /** What is wrong with the details of an answer whose choice is right. It follows "but". */
+    mistake?(prepared: Prepared, answer: Answer): string;
   };
 };

@@ -1,3 +1,4 @@
+import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
 import { valuesRead } from '../../scene/anomalies.ts';
 import type { Timeline, TimelineValue } from '../../scene/timeline/model.ts';
@@ -5,9 +6,10 @@ import { plainValue } from '../../scene/timeline/single-copy.ts';
 import { timelineOf } from '../../scene/timeline/timeline.ts';
 import { dataOperations, type OperationRecord } from '../../sim/operation.ts';
 import { LessonError } from '../checks/lesson-error.ts';
+import { defaultWords } from '../words.ts';
 import type { Answer } from './answer.ts';
 import type { ExerciseKind } from './kind.ts';
-import { IMPOSSIBLE, onGrid, placementOf, POSSIBLE, type Placement } from './placement.ts';
+import { IMPOSSIBLE, latestWrite, onGrid, placementOf, POSSIBLE, type Placement } from './placement.ts';
 import { isLinearizable, registerRequestOf, type RegisterRequest } from './register-history.ts';
 import type { SpecOf } from './specs.ts';
 
@@ -96,7 +98,7 @@ export const moments: ExerciseKind<
     return { isPossible: prepared.isPossible, timeline: prepared.solved, counts };
   },
 
-  marking: { rightChoice: ({ isPossible }) => (isPossible ? POSSIBLE : IMPOSSIBLE), isRight },
+  marking: { rightChoice: ({ isPossible }) => (isPossible ? POSSIBLE : IMPOSSIBLE), isRight, mistake },
 };
 
 /** Moments are right if the history is still linearizable with each request shrunk to its moment. */
@@ -109,6 +111,15 @@ function isRight({ task: { requests }, isPossible }: Prepared, answer: Answer): 
     return isValid ? [{ ...request, from: at, until: at }] : [];
   });
   return shrunk.length === requests.length && isLinearizable(shrunk);
+}
+
+function mistake({ task: { requests } }: Prepared, answer: Answer): string {
+  const placement = placementOf(requests, answer) ?? [];
+  const unexplained = requests.find(
+    ({ isWrite, value }, i) =>
+      !isWrite && !equal(latestWrite(requests, placement, placement[i] ?? -1)?.value ?? null, value),
+  );
+  return defaultWords.unexplainedRead(unexplained?.client ?? null);
 }
 
 /** Moments in the order of the single copy, at least `gap` apart, and each in the middle of the room that it has. */

@@ -52,6 +52,8 @@ export type LessonPlan = {
   readonly staging: Staging;
   readonly slides: readonly PlannedSlide[];
   readonly questionSlide: number;
+  /** Where the prediction or goal is graded: at the result, or at a scene that closes the goal. */
+  readonly gradingSlide: number;
   readonly resultSlide: number;
   readonly askedAt: number;
   readonly recoveredAt: number;

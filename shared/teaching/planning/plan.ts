@@ -3,7 +3,7 @@ import { defaultQuestionTime, defaultStaging, recoveryTime } from './default-sli
 import type { LessonPlan, Staging } from './lesson-plan.ts';
 import type { Lesson } from '../lesson.ts';
 import { compileRun, isByHand, MAIN_RUN } from './scripts.ts';
-import type { Excerpt, SlideSpec } from '../slide-spec.ts';
+import type { Excerpt, PlannedSpec, SlideSpec } from '../slide-spec.ts';
 import { isOwnScene, SlideBuilder, type Timing } from '../slides/builder.ts';
 import { slideKind } from '../slides/kinds.ts';
 import { allSlides } from '../slides/outline.ts';
@@ -48,6 +48,9 @@ function createPlan(lesson: Lesson): LessonPlan {
       : { slides: lesson.slides, words: lesson.words.slides ?? {} };
   const recoveredAt = recoveryTime(lesson, steps, askedAt);
   const { slides, cards } = build(lesson, { steps, askedAt, recoveredAt }, staging);
+  const questionSlide = slides.findIndex(({ spec }) => spec.kind === 'question');
+  const closesGoal = (spec: PlannedSpec, index: number): boolean =>
+    lesson.goal !== undefined && index > questionSlide && spec.kind === 'scene' && spec.closesGoal === true;
   return {
     lesson,
     steps,
@@ -55,7 +58,8 @@ function createPlan(lesson: Lesson): LessonPlan {
     isByHand: isByHand(lesson.script),
     staging,
     slides,
-    questionSlide: slides.findIndex(({ spec }) => spec.kind === 'question'),
+    questionSlide,
+    gradingSlide: slides.findIndex(({ spec }, i) => spec.kind === 'result' || closesGoal(spec, i)),
     resultSlide: slides.findIndex(({ spec }) => spec.kind === 'result'),
     askedAt,
     recoveredAt,

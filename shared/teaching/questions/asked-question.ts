@@ -10,6 +10,8 @@ const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const ClusterGrade = v.strictObject({
   right: v.nullable(v.number()),
   by: v.nullable(DecidingRequest),
+  /** For a goal that was reached: the IDs of the last few operations that show it, oldest first. */
+  witness: v.optional(v.array(v.string())),
   /** The mechanism behind the answer, or the reason why there is none. */
   why: v.optional(v.string()),
   /** For a canvas prediction: the facts behind `why`. */
@@ -44,7 +46,13 @@ export const AskedQuestion = v.strictObject({
   fork: v.optional(v.strictObject({ slide: Whole, chosen: v.nullable(Whole), played: v.array(Whole) })),
   /** For an exercise: its slide, the sizes of an answer's parts, and the votes marked right (null if it has no marks). */
   exercise: v.optional(
-    v.strictObject({ slide: Whole, sizes: v.array(Whole), rightVotes: v.nullable(v.array(Whole)) }),
+    v.strictObject({
+      slide: Whole,
+      sizes: v.array(Whole),
+      rightVotes: v.nullable(v.array(Whole)),
+      /** By vote: what is wrong with those that have the right choice. Missing up to release 0.7.0. */
+      mistakes: v.optional(v.record(v.string(), v.string())),
+    }),
   ),
   is: v.picklist(['open', 'closed', 'revealed', 'graded']),
   /** Each person's answer: alone, and then after discussion. */

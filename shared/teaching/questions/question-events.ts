@@ -34,6 +34,7 @@ export type QuestionEvent =
       readonly index: number;
       readonly grades: Readonly<Table<ClusterGrade>>;
       readonly rightVotes: readonly number[];
+      readonly mistakes: Readonly<Table<string>>;
     }
   /** Ends the vote of a fork, and plays this option. */
   | { readonly kind: 'choose'; readonly index: number; readonly option: number }
@@ -188,7 +189,7 @@ function change(
       return { ...close(asked, isPresent), is: 'graded', grades: event.grades, changed: [...event.changed] };
     case 'mark': {
       if (asked.exercise === undefined) return asked;
-      const exercise = { ...asked.exercise, rightVotes: [...event.rightVotes] };
+      const exercise = { ...asked.exercise, rightVotes: [...event.rightVotes], mistakes: event.mistakes };
       return { ...close(asked, isPresent), is: 'graded', grades: event.grades, exercise };
     }
     case 'choose': {

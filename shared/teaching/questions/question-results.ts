@@ -83,6 +83,20 @@ export function isAnswerRight(
   return asked.exercise?.rightVotes?.includes(answer) ?? isRight(asked.question, answer, found);
 }
 
+/** What is wrong with an answer to an exercise although its choice is right; null for any other answer. */
+export function mistakeIn(
+  asked: AskedQuestion,
+  answer: number | null,
+  clusters: readonly string[],
+): string | null {
+  const { question, exercise } = asked;
+  if (exercise === undefined || answer === null || isAnswerRight(asked, answer, clusters) !== false)
+    return null;
+  if (optionAt(question, answer) !== gradeFor(asked, clusters)?.right) return null;
+  // Releases that stored no mistakes marked details only where students placed moments.
+  return lookUp(exercise.mistakes ?? {}, String(answer)) ?? defaultWords.unexplainedRead(null);
+}
+
 export function findingsOf(asked: AskedQuestion, grades: readonly (ClusterGrade | undefined)[]): Findings {
   const { question, role } = asked;
   const decided = grades.flatMap((grade) => {

@@ -1,4 +1,5 @@
 import type { LessonPlan, PlannedSlide } from '../planning/plan.ts';
+import { MAIN_RUN } from '../planning/scripts.ts';
 import type { RehearsalSummary } from './rehearsal-summary.ts';
 import type { Still } from './rehearsal.ts';
 import type { SlideOf } from '../slide-spec.ts';
@@ -17,16 +18,18 @@ export type RehearsedSlide = {
 
 export function stillContent({
   plan,
-  slide: { words, run },
+  slide: { words, run, isFree },
   still,
 }: RehearsedSlide): Extract<SlideContent, { kind: 'scene' }> {
+  // Once a goal is set, the class's own run is no longer the rehearsed one.
+  const isSolution = plan.lesson.goal !== undefined && run === MAIN_RUN && isFree;
   return {
     kind: 'scene',
     caption: words.caption ?? '',
     outcome: still?.holds === true ? (words.outcome ?? null) : null,
     hasOutcome: words.outcome !== undefined,
     scene: still?.scenes.get(run) ?? null,
-    run: runLabelIfSeveral(plan.lesson, run),
+    run: isSolution ? defaultWords.botsSolution : runLabelIfSeveral(plan.lesson, run),
     isPlaying: false,
     waiting: [],
     tally: null,

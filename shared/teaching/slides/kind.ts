@@ -25,7 +25,7 @@ export type Graded = { readonly grades: Table<ClusterGrade>; readonly changed: r
 export type SlideEntry = GivenLesson & {
   readonly index: number;
   readonly clusters: Readonly<Table<ClusterMoment>>;
-  /** The prediction's grades. Needed at the result. */
+  /** The prediction's grades. Needed at the slide that grades it. */
   readonly graded: Graded | null;
   /** By slide: what the rehearsal has prepared for an exercise. Needed at its reveal. */
   readonly prepared?: readonly unknown[];

@@ -4,7 +4,7 @@ import { MAIN_RUN, scriptOf } from '../planning/scripts.ts';
 import type { SlideOf } from '../slide-spec.ts';
 import { isOwnScene } from './builder.ts';
 import { checkByHand, checkKnown, isAfterResult, playedUntil } from './checks.ts';
-import { closeQuestion } from './events.ts';
+import { closeQuestion, gradeQuestion } from './events.ts';
 import type { CreatableSlideKind } from './kind.ts';
 import { captionText } from './text.ts';
 import { unlessShowing } from './without-run.ts';
@@ -32,6 +32,7 @@ export const scene: CreatableSlideKind<SlideOf<'scene'>> = {
   plan: (spec, builder) => builder.play(spec),
   onEnter: (entry) => [
     ...closeQuestion(entry, 'prediction'),
+    ...(entry.index === entry.plan.gradingSlide ? gradeQuestion(entry, 'prediction', entry.graded) : []),
     ...(ballotAt(entry.plan, entry.index - 1) === null ? [] : closeQuestion(entry, 'ballot')),
   ],
   text: captionText,

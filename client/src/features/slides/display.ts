@@ -47,7 +47,7 @@ export function displayOf({ content, exercise }: Slide): Display {
 /** The name of the run in the picture, in a lesson that has several. */
 export function runNameOf(display: Display): string | null {
   if (display.kind === 'pictured-result') return display.picture.run;
-  return display.kind === 'scene' ? display.content.run : null;
+  return display.kind === 'scene' || display.kind === 'question' ? (display.content.run ?? null) : null;
 }
 
 /** Whether a slide is a vote that is still open. */

@@ -1,6 +1,6 @@
 import type { Chapter, OwnStory } from '../../../../shared/story/model.ts';
 import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
-import { answerText } from '../../text/questions.ts';
+import { ownAnswerText } from '../../text/questions.ts';
 import { predictionTexts } from '../boards/canvas/prediction/texts.ts';
 import { voteTexts } from '../boards/canvas/vote-texts.ts';
 import type { Question } from './step.ts';
@@ -53,7 +53,7 @@ export function worded(question: PastQuestion, isOwn: boolean): Question {
 /** A student's answers as text: one, or two if the discussion changed their mind. */
 export function ownAnswers(question: Question): string[] {
   const votes = (question.mine ?? []).filter((answer) => answer !== null);
-  return [...new Set(votes)].map((answer) => answerText(question, answer));
+  return [...new Set(votes)].map((answer) => ownAnswerText(question, answer));
 }
 
 /** Of a repeated lesson, only the attempt that counts. */

@@ -5,7 +5,7 @@ import { LIVE_ROUNDS, type LiveRound } from '../../../../../shared/lessons/cours
 import { LIVE_ROUND_TITLES } from '../../../../../shared/lessons/english/courses.ts';
 import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';
 import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
-import { answerText } from '../../../text/questions.ts';
+import { ownAnswerText } from '../../../text/questions.ts';
 import type { LessonResult, Question } from './result-file.ts';
 
 const AFTER_GRADING: readonly Section[] = ['result', 'fix', 'apply', 'summary'];
@@ -40,5 +40,5 @@ function markOf(question: PastQuestion): Question {
   const { text, kind, right, mine, isRight } = question;
   if (kind === 'goal') return { text, answer: null, isRight: (right[0] ?? 0) > 0 };
   const last = mine?.at(-1) ?? null;
-  return { text, answer: last === null ? null : answerText(question, last), isRight };
+  return { text, answer: last === null ? null : ownAnswerText(question, last), isRight };
 }

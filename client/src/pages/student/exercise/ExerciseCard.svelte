@@ -1,11 +1,18 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
   import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
   import ExerciseForm from './ExerciseForm.svelte';
   import { exerciseWords as t } from './words.ts';
 
-  const { exercise, voting }: { readonly exercise: ExerciseActivity; readonly voting: Voting } = $props();
+  type Props = {
+    readonly exercise: ExerciseActivity;
+    readonly voting: Voting;
+    /** What is needed to answer it. It stands between the question and the form. */
+    readonly premise: Snippet;
+  };
+  const { exercise, voting, premise }: Props = $props();
 
   const status = $derived.by(() => {
     if (voting.openQuestion === null) return voteText('closed');
@@ -19,7 +26,7 @@
 {:else}
   <p class="label text-s text-soft">{t.label}</p>
   <h2 dir="auto">{exercise.text}</h2>
-  {#if exercise.given !== null}<p class="text-s text-soft" dir="auto">{exercise.given}</p>{/if}
+  {@render premise()}
 {/if}
 <ExerciseForm {exercise} {voting} />
 {#if !exercise.isRevealed}<p class={['text-s text-soft', { warning: voting.needsAttention }]} role="status">

@@ -43,7 +43,7 @@
   <div class="peers v-stack contained gap-3"><Facts {nodeView} /></div>
   <div class="did"><History {seat} {nodeView} /></div>
   {#if moment === null}<div class="messages">
-      <MessageList entries={nodeView.messages} now={nodeView.now} />
+      <MessageList entries={nodeView.messages} now={nodeView.now} node={nodeView} />
     </div>{/if}
   {#if !student.ended}
     {#if lesson.card !== null}

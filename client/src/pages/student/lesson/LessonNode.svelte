@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { valuesOf, valuesText } from '../../../../../shared/describe/values.ts';
+  import { valuesOf, valuesText, valueText } from '../../../../../shared/describe/values.ts';
   import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
-  import { ownCopy } from '../../../../../shared/describe/own-copy.ts';
+  import { ownCopy, unconfirmedValue } from '../../../../../shared/describe/own-copy.ts';
+  import { keyName } from '../../../../../shared/describe/story-names.ts';
   import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
   import { sentence } from '../../../text/format.ts';
   import { keyValuesOf } from '../node/copy/key-values.ts';
@@ -25,7 +26,7 @@
 
   const KEYS_MAX = 4;
   const nodeView = $derived(lesson.duringStep(wholeNode));
-  const { now } = $derived(nodeView);
+  const { now, labels } = $derived(nodeView);
   const request = $derived(showsRequest && lesson.progress === null ? lesson.latestRequest : null);
   /** The lesson's keys, and then whatever else the node holds. */
   const copies = $derived.by(() => {
@@ -40,9 +41,19 @@
         fromRead: false,
       };
     });
-    const others = held.filter((copy) => !keys.some(({ key }) => key === copy.key));
+    const others = held
+      .filter((copy) => !keys.some(({ key }) => key === copy.key))
+      .map((copy) => ({ ...copy, label: keyName(labels, copy.key) }));
     return [...named, ...others.slice(0, Math.max(0, KEYS_MAX - named.length))];
   });
+  const unconfirmed = $derived(
+    keys.flatMap(({ key, label }) => {
+      const value = unconfirmedValue(nodeView.view, key);
+      return value === undefined
+        ? []
+        : [{ key, text: t.unconfirmed(valueText(value), keys.length > 1 ? label : null) }];
+    }),
+  );
   /** A read that differs from the copy, where the node has no more exact reason to give. */
   const isReadUnexplained = $derived.by(() => {
     const record = request?.record;
@@ -61,13 +72,20 @@
     {#if request.record === null}
       <p>{sentence(outcomeWords.pending.long)}</p>
     {:else}
-      <RequestOutcome record={request.record} {now} form="large" />
+      <RequestOutcome
+        record={{ ...request.record, key: keyName(labels, request.record.key) }}
+        {now}
+        form="large"
+      />
     {/if}
   </section>
 {/if}
 {#if keys.length > 0 && nodeView.view.role !== 'client'}
   <NodeCopy {copies} />
+  {#each unconfirmed as { key, text } (key)}<p class="callout tint-info text-strong" dir="auto">
+      {text}
+    </p>{/each}
   {#if isReadUnexplained}<p class="text-s text-soft">{t.readDiffers}</p>{/if}
 {/if}
 <NodeOverview {nodeView} />
-{#if messages.length > 0}<MessageList entries={messages} {now} />{/if}
+{#if messages.length > 0}<MessageList entries={messages} {now} node={nodeView} />{/if}

@@ -45,6 +45,9 @@
   const team = $derived(seat.part !== null && seat.part.clusters > 1 ? teamName(seat.part.cluster) : null);
   /** An exercise with details, or its outcome, has a picture of its own. */
   const showsFigure = $derived(focus.kind !== 'exercise' || focus.exercise.sizes.length === 1);
+  const isAsking = $derived(
+    focus.kind === 'question' || (focus.kind === 'exercise' && !focus.exercise.isRevealed),
+  );
   const offersFreePlay = $derived(
     activity.allowsFreePlay && voting.openQuestion === null && focus.kind !== 'turn' && focus.kind !== 'goal',
   );
@@ -55,32 +58,42 @@
   <h2 class={{ long: text.length > 60 }} dir="auto">{text}</h2>
 {/snippet}
 
+{#snippet given()}
+  {#if step?.given}<p class="given text-accent"><b>{t.given}</b> <bdi>{step.given}</bdi></p>{/if}
+{/snippet}
+
+{#snippet premise()}
+  {@render given()}
+  {#if step?.figure && showsFigure}
+    {#key slide}<StepFigure figure={step.figure} node={nodeView.id} isPremise />{/key}
+  {/if}
+{/snippet}
+
 {#snippet node()}
   <Notices {seat} {nodeView} code={student.code} ended={false} lookingAt={null} showsPace={false} />
   <!-- The request form shows outcomes itself. -->
   <LessonNode {lesson} {nodeView} keys={activity.keys} showsRequest={focus.kind !== 'goal'} />
 {/snippet}
 
-<main class={tone} use:guardTaps={focus.id ?? ''}>
+<main class={[tone, { right: focus.kind === 'goal' && focus.isReached }]} use:guardTaps={focus.id ?? ''}>
   <div class="content v-stack contained gap-3 break-anywhere">
     {#if step?.teammates}
       <p class="callout" dir="auto">{t.teammates(step.teammates.count, step.teammates.names, team)}</p>
     {/if}
     {#if focus.kind === 'question'}
-      <QuestionCard question={focus.question} {voting} />
-      {#if step?.given}<p class="caption" dir="auto">{step.given}</p>{/if}
-      {#if typeof step?.nodeSince === 'number'}
-        <h3 class="eyebrow">{t.pausedNode}</h3>
-        <LessonNode {lesson} {nodeView} keys={activity.keys} showsRequest />
-      {/if}
+      <QuestionCard question={focus.question} {voting} {premise} />
     {:else if focus.kind === 'exercise'}
       {#await exerciseCard()}
         <p class="caption">{voteText('loading')}</p>
       {:then loaded}
-        <loaded.default exercise={focus.exercise} {voting} />
+        <loaded.default exercise={focus.exercise} {voting} {premise} />
       {:catch}
         <!-- The choice alone is a valid answer. -->
-        {#if voting.openQuestion !== null}<QuestionCard question={voting.openQuestion} {voting} />{/if}
+        {#if voting.openQuestion !== null}<QuestionCard
+            question={voting.openQuestion}
+            {voting}
+            {premise}
+          />{/if}
       {/await}
     {:else if result !== null}
       <div role={delayedResult === null ? undefined : 'status'}>
@@ -90,7 +103,11 @@
       {@render heading(lessonWords.yourTurn, focus.card.prompt ?? lessonWords.defaultPrompt)}
       {@render node()}
     {:else if focus.kind === 'goal'}
-      {@render heading(voteText('goal'), focus.text)}
+      {@render heading(voteText(focus.isReached ? 'goalVerdict.right' : 'goal'), focus.text)}
+      {#if !focus.isReached}
+        {@render given()}
+        {#if step?.goal}<p class="text-s text-soft" dir="auto">{t.partners(step.goal.partners)}</p>{/if}
+      {/if}
       {@render node()}
     {:else if focus.kind === 'watch'}
       <h2>{t.watch}</h2>
@@ -110,7 +127,7 @@
       {@const label = step?.isReview === true ? t.review : isSummary ? t.takeaway : title}
       <div class="slide-text v-stack contained gap-1">
         {@render heading(label, step?.heading ?? activity.caption ?? title)}
-        {#if step?.given}<p class="caption" dir="auto">{step.given}</p>{/if}
+        {@render given()}
         {#if step?.outcome}
           <!-- Its room is kept, so that the figure does not move when it appears. -->
           <p class="text-accent text-strong" style:visibility={hasRested ? null : 'hidden'} dir="auto">
@@ -128,8 +145,12 @@
         <Button wide href={pathOf({ name: 'revision' })} target="_blank">{t.revision}</Button>
       {/if}
     {/if}
-    {#if step?.figure && showsFigure && focus.kind !== 'turn'}
-      {#key slide}<StepFigure figure={step.figure} onrest={() => (restedSlide = slide)} />{/key}
+    {#if step?.figure && showsFigure && !isAsking && focus.kind !== 'turn'}
+      {#key slide}<StepFigure
+          figure={step.figure}
+          node={nodeView.id}
+          onrest={() => (restedSlide = slide)}
+        />{/key}
     {/if}
   </div>
   <div class={['actions', { pinned: focus.kind === 'turn' || focus.kind === 'goal' }]}>
@@ -166,6 +187,9 @@
   }
   .wrong {
     --tone: var(--fail-tint);
+  }
+  .right .label {
+    color: var(--ok);
   }
   .content,
   .actions {
@@ -249,7 +273,8 @@
     .long {
       font-size: var(--text-l);
     }
-    .caption {
+    .caption,
+    .given {
       font-size: var(--text-s);
     }
   }

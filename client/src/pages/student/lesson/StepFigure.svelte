@@ -6,8 +6,15 @@
   import { screenWords as t } from './screen-words.ts';
 
   /** Loads the drawing code, and labels the figure as the wall's. A slide's figure never changes. */
-  type Props = { readonly figure: PhoneFigure; readonly onrest?: () => void };
-  const { figure: latest, onrest = () => undefined }: Props = $props();
+  type Props = {
+    readonly figure: PhoneFigure;
+    /** The student's node. */
+    readonly node: string;
+    /** It stands above a vote's choices, so it is small and keeps its room while it loads. */
+    readonly isPremise?: boolean;
+    readonly onrest?: () => void;
+  };
+  const { figure: latest, node, isPremise = false, onrest = () => undefined }: Props = $props();
 
   // Each update brings a new copy of it, which would start its motion again.
   const figure = untrack(() => latest);
@@ -15,15 +22,27 @@
   loading.catch(() => onrest());
 </script>
 
-<figure class="v-stack contained gap-1">
-  <figcaption class="text-xs text-soft text-strong" dir="auto">
-    {t.onWall(figure.kind === 'scene' ? figure.run : null)}
-  </figcaption>
+<figure class={['v-stack contained gap-1', { premise: isPremise }]}>
+  {#if !isPremise}
+    <figcaption class="text-xs text-soft text-strong" dir="auto">
+      {t.onWall(figure.kind === 'scene' ? figure.run : null)}
+    </figcaption>
+  {/if}
   {#await loading}
     <p class="text-soft">{common('loading')}</p>
   {:then { default: WallFigure }}
-    <WallFigure {figure} {onrest} />
+    <WallFigure {figure} {node} {isPremise} {onrest} />
   {:catch}
     <p class="text-soft">{common('loadFailed')}</p>
   {/await}
 </figure>
+
+<style>
+  .premise {
+    grid-template-rows: minmax(0, 1fr);
+    height: clamp(14rem, 100vh - 27rem, 24rem);
+    margin-inline: calc(-1 * var(--space-2));
+    font-size: var(--text-s);
+    overflow-wrap: normal;
+  }
+</style>

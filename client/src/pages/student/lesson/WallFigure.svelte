@@ -6,30 +6,42 @@
   import ExerciseWall from '../../../features/slides/exercises/ExerciseWall.svelte';
   import Fitted from '../../../features/slides/Fitted.svelte';
   import Picture from '../../../features/slides/Picture.svelte';
+  import { markNode } from './mark-node.ts';
 
   /** The slide's picture, drawn by the wall's own components. `onrest` is called once its motion has ended. */
-  const { figure, onrest }: { readonly figure: PhoneFigure; readonly onrest: () => void } = $props();
+  type Props = {
+    readonly figure: PhoneFigure;
+    readonly node: string;
+    /** It fills its parent, at the size of the text there. */
+    readonly isPremise: boolean;
+    readonly onrest: () => void;
+  };
+  const { figure, node, isPremise, onrest }: Props = $props();
 
   $effect(() => {
     if (figure.kind !== 'scene') onrest();
   });
 </script>
 
-<div class="figure">
-  <Canvas>
-    {#if figure.kind === 'scene'}
-      <Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} />
-    {:else if figure.kind === 'reveal'}
-      <ExerciseWall display={figure.display} />
-    {:else}
-      <div class="table">
-        <Fitted maxHeight="28rem"
-          ><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted
-        >
-      </div>
-    {/if}
-  </Canvas>
-</div>
+{#if isPremise && figure.kind === 'scene'}
+  <Picture scene={figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene} />
+{:else}
+  <div class="figure">
+    <Canvas>
+      {#if figure.kind === 'scene'}
+        <Picture scene={figure.scene} onmotion={(isMoving) => isMoving || onrest()} />
+      {:else if figure.kind === 'reveal'}
+        <ExerciseWall display={figure.display} />
+      {:else}
+        <div class="table">
+          <Fitted maxHeight="28rem"
+            ><CompareTable columns={columnsOf(figure.checks)} runs={figure.runs} /></Fitted
+          >
+        </div>
+      {/if}
+    </Canvas>
+  </div>
+{/if}
 
 <style>
   .table {

@@ -13,7 +13,7 @@ export type Focus = { readonly id: string | null } & (
   | { readonly kind: 'question'; readonly question: QuestionView }
   | { readonly kind: 'exercise'; readonly exercise: ExerciseActivity }
   | { readonly kind: 'turn'; readonly card: LessonCard }
-  | { readonly kind: 'goal'; readonly text: string }
+  | { readonly kind: 'goal'; readonly text: string; readonly isReached: boolean }
   | { readonly kind: 'result'; readonly result: QuestionResult; readonly takesVotes: boolean }
 );
 
@@ -34,7 +34,9 @@ export function focusOf(
   if (card !== null) return { kind: 'turn', id: card.ref, card };
   if ((task === 'vote' || foreground === 'poll') && question !== null) return questionFocus(question);
   if (task === 'goal') {
-    return { kind: 'goal', id: 'goal', text: question?.kind === 'goal' ? question.text : (caption ?? '') };
+    const reached = step?.goal?.reached ?? null;
+    const text = reached ?? (question?.kind === 'goal' ? question.text : (caption ?? ''));
+    return { kind: 'goal', id: `goal ${reached !== null}`, text, isReached: reached !== null };
   }
   const { result } = step ?? activity;
   if (result !== null && step?.isResultDelayed !== true) {
@@ -61,7 +63,7 @@ export function headlineOf(focus: Focus): string {
     case 'turn':
       return `${lessonWords.yourTurn}: ${focus.card.prompt ?? focus.card.button}`;
     case 'goal':
-      return `${voteText('goal')}: ${focus.text}`;
+      return `${voteText(focus.isReached ? 'goalVerdict.right' : 'label.goal')} ${focus.text}`;
     case 'result':
       return `${focus.takesVotes ? voteText(`verdict.${verdictOf(focus.result)}`) : ''} ${focus.result.headline}`;
     default:

@@ -1,4 +1,5 @@
 import { isInStep } from '../../../../../shared/describe/outcome.ts';
+import { keyName } from '../../../../../shared/describe/story-names.ts';
 import {
   isAdministration,
   type OperationRecord,
@@ -87,7 +88,13 @@ export class LessonActivity {
     const card = [this.#lastCard, tap?.card].find((known) => known && isSameRequest(known.request, record));
     if (card === undefined && isAdministration(record.kind)) return null;
     const isMine = card !== undefined && card?.ref === tap?.card.ref;
-    return { label: card?.button ?? operationText(record), isMine, record };
+    const labels = this.#activity?.labels;
+    const named = {
+      ...record,
+      key: keyName(labels, record.key),
+      ...(record.to !== undefined && { to: keyName(labels, record.to) }),
+    };
+    return { label: card?.button ?? operationText(named), isMine, record };
   }
 
   /** The node without the messages of earlier steps. */

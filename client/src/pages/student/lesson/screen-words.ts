@@ -1,3 +1,4 @@
+import type { OwnGoal } from '../../../../../shared/teaching/slide.ts';
 import { formatList } from '../../../text/lists.ts';
 
 /** Text of a lesson's own screen on a phone. */
@@ -13,10 +14,13 @@ export const screenWords = {
 
   watch: 'Watch your node.',
   turnAhead: 'Your turn is coming up.',
-  pausedNode: 'Your node, paused for the vote',
+  given: 'Given:',
+  you: (node: string): string => `${node} (you)`,
   yourRequest: 'Your request',
   lastRequest: 'Last request at your node',
   keptFor: (key: string, node: string): string => `${key}, kept for ${node}`,
+  unconfirmed: (value: string, key: string | null): string =>
+    `${key === null ? '' : `${key}: `}“${value}?” Your node has stored it, but has not seen it confirmed.`,
   readDiffers:
     'Your copy differs from the answer: the read asked other nodes, or the copy has changed since.',
 
@@ -34,6 +38,18 @@ export const screenWords = {
     if (team === null) return 'The whole class is one team.';
     const others = count === 1 ? 'one other student, whose phone says' : `${count} others, whose phones say`;
     return `You decide with ${others} “${team}” at the top.`;
+  },
+
+  /** The others in a student's cluster, group by group. */
+  partners(partners: OwnGoal['partners']): string {
+    if (partners.length === 0) return 'You are the only student in your cluster.';
+    const groups = [...new Set(partners.map(({ group }) => group))].map((group) => {
+      const names = partners
+        .filter((partner) => partner.group === group)
+        .map(({ name, node }) => (name === null ? node : `${name} (${node})`));
+      return group === null ? formatList(names) : `${formatList(names)} in ${group}`;
+    });
+    return `Work with ${groups.join('; ')}.`;
   },
 
   inside: 'Inside your node',

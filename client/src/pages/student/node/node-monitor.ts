@@ -1,3 +1,4 @@
+import type { Labels } from '../../../../../shared/describe/story-names.ts';
 import type { Choice, Mirror } from '../../../../../shared/engine/api.ts';
 import type { MirrorEvent } from '../../../../../shared/sim/timeline.ts';
 import { hubsOf } from '../../../../../shared/systems/common/hubs/layout.ts';
@@ -35,7 +36,7 @@ export class NodeMonitor {
     this.log.add(event);
   }
 
-  nextView(): OwnNodeView {
+  nextView(labels?: Labels): OwnNodeView {
     const { node, plan, view, now, operations: history } = this.#mirror;
     const { id, up, paused } = node;
     const { system, workload, knobs } = plan;
@@ -61,6 +62,7 @@ export class NodeMonitor {
       view,
       nodes,
       peers,
+      labels,
       messages: this.log.entries,
     };
     const silenceMs = silenceLimitOf(knobs);

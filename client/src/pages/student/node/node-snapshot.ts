@@ -1,3 +1,4 @@
+import type { Labels } from '../../../../../shared/describe/story-names.ts';
 import type { NodeId } from '../../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
 import type { System } from '../../../../../shared/systems/system.ts';
@@ -19,6 +20,7 @@ export type NodeSnapshot = {
   readonly nodes: readonly NodeId[];
   /** Every node that it may talk to. A node does not know which ones it cannot reach. */
   readonly peers: readonly Peer[];
+  readonly labels?: Labels;
   /** Newest first. */
   readonly messages: readonly Readonly<LogEntry>[];
 };

@@ -1,5 +1,6 @@
 import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
 import { outcomeOf } from '../../../../../shared/describe/outcome.ts';
+import { keyName, nodeName, type Labels } from '../../../../../shared/describe/story-names.ts';
 import { valuesText, valueText } from '../../../../../shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
 import { formatList } from '../../../text/lists.ts';
@@ -52,18 +53,21 @@ function reasonOf(record: OperationRecord, node: Node): string {
   const namedHolder = outcome.kind === 'failed' ? outcome.holder : null;
   const holder = isInLine ? (firstInLine(record.key, node) ?? null) : namedHolder;
   if (holder !== null && holder !== node.id)
-    return t(record.kind === 'lock' ? 'reason.hasLock' : 'reason.hasKey', { holder, key: record.key });
+    return t(record.kind === 'lock' ? 'reason.hasLock' : 'reason.hasKey', {
+      holder: nodeName(node.labels, holder),
+      key: keyName(node.labels, record.key),
+    });
   const silent = silentOf(node);
   if (outcome.kind === 'ok' || outcome.kind === 'not-applied') {
     return record.kind === 'read' && silent.length > 0 && askedNobody(record, node)
-      ? `${t('reason.maybeOld')} ${noAnswerText(silent)}`
+      ? `${t('reason.maybeOld')} ${noAnswerText(silent, node.labels)}`
       : '';
   }
   const { quorum } = node.work;
   // At the start of an election, answers are merely on their way.
   if (silent.length > 0 && quorum !== null && !isReached(quorum))
     return t('reason.tooFew', { answering: quorum.answering, all: quorum.voters, needed: quorum.needed });
-  if (silent.length > 0) return noAnswerText(silent);
+  if (silent.length > 0) return noAnswerText(silent, node.labels);
   return node.system.hasLeader && node.view.leader === null ? t('reason.noLeader') : '';
 }
 
@@ -78,7 +82,7 @@ function afterwards(record: OperationRecord, node: Node): string {
   if (held === undefined || held.length !== 1) return '';
   const [value = null] = held;
   // An equal value proves nothing: somebody else may have written it.
-  return t('reason.holds', { key: record.key, value: valueText(value) });
+  return t('reason.holds', { key: keyName(node.labels, record.key), value: valueText(value) });
 }
 
 /** Explains why a read and the copy beside it differ, if the copy's value is known to have arrived later. */
@@ -114,10 +118,15 @@ function askedNobody({ invoked, returned }: OperationRecord, { view }: Node): bo
   return returned === invoked && !['leader', 'primary', 'master'].includes(view.role);
 }
 
-export function noAnswerText(nodes: readonly NodeId[]): string {
+export function noAnswerText(nodes: readonly NodeId[], labels: Labels): string {
   return nodes.length > 3
     ? t('reason.noAnswerFromMany', { count: nodes.length })
-    : t('reason.noAnswerFrom', { nodes: formatList(nodes, 'commas') });
+    : t('reason.noAnswerFrom', {
+        nodes: formatList(
+          nodes.map((node) => nodeName(labels, node)),
+          'commas',
+        ),
+      });
 }
 
 /** The peers whose silence can hold a request up. */

@@ -21,3 +21,8 @@ export function roleOf({ id, up, paused, system, view }: NodeSnapshot): Role {
   if (view.role === 'leader' || view.role === 'primary') return 'leader';
   return view.leader === null || view.leader === id ? 'leaderless' : 'follower';
 }
+
+/** Whether a system calls its leader the primary, as the wall then does. */
+export function hasPrimary({ system }: NodeSnapshot): boolean {
+  return system.id === 'primary-replica' || system.id === 'mongodb';
+}

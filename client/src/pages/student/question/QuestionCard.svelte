@@ -14,8 +14,10 @@
     readonly voting: Voting;
     /** What to know before reading the question. */
     readonly children?: Snippet;
+    /** What is needed to answer it. It stands between the question and the choices. */
+    readonly premise?: Snippet;
   };
-  let { question, voting, children }: Props = $props();
+  let { question, voting, children, premise }: Props = $props();
 
   const isOpen = $derived(question.is === 'open');
   const mine = $derived(voting.mine);
@@ -42,6 +44,7 @@
       <p class="label text-s text-accent">{label}</p>
       {@render children?.()}
       <h2 id="question" class={{ long: question.text.length > 110 }} dir="auto">{question.text}</h2>
+      {@render premise?.()}
     </div>
     <div>
       {#if question.span !== null}

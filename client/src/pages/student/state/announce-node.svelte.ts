@@ -52,7 +52,7 @@ export function announceNode(student: StudentState): void {
   const role = $derived.by(() => {
     const view = seat.nodeView?.view;
     if (view === undefined) return null;
-    const name = roleName(view.role);
+    const name = roleName(view.roleName ?? view.role);
     return view.term === null
       ? t('say.role', { role: name })
       : t('say.roleInTerm', { role: name, term: view.term });
@@ -73,7 +73,12 @@ export function announceNode(student: StudentState): void {
   // A cut, as far as a node can notice one, and its end: each is said once, when all that fall silent have.
   const silence = $derived.by(() => {
     const silent = seat.nodeView?.peers.filter((peer) => peer.silent) ?? [];
-    return silent.length === 0 || isServing ? null : noAnswerText(silent.map(({ id }) => id));
+    return silent.length === 0 || isServing
+      ? null
+      : noAnswerText(
+          silent.map(({ id }) => id),
+          seat.nodeView?.labels,
+        );
   });
   $effect(() => {
     const text = silence;

@@ -1,3 +1,5 @@
+import { equal } from '../../../../../shared/base/json.ts';
+import type { Labels } from '../../../../../shared/describe/story-names.ts';
 import type { Mirror } from '../../../../../shared/engine/api.ts';
 import { ENGINE_NUMBER } from '../../../../../shared/engine/number.ts';
 import type { NodeId, OperationRecord, OperationRequest } from '../../../../../shared/sim/operation.ts';
@@ -55,6 +57,7 @@ export class LocalNode {
   #sat: { readonly run: string; readonly node: NodeId } | null = null;
   /** The engine of the class, as the server told before the seat; servers of old had the page's own. */
   #engine = ENGINE_NUMBER;
+  #labels: Labels;
   /** A lesson has paused virtual time. */
   #isPaused = false;
   /** Virtual time waits for somebody's decision. */
@@ -75,7 +78,12 @@ export class LocalNode {
         if (this.#running !== null) this.pendingRequests.follow(this.#running.mirror.operations);
       }),
       connection.on('class', (summary) => this.#onClass(summary)),
-      connection.on('activity', ({ activity }) => this.#setPaused(activity?.isPaused ?? false)),
+      connection.on('activity', ({ activity }) => {
+        this.#setPaused(activity?.isPaused ?? false);
+        if (equal(activity?.labels ?? null, this.#labels ?? null)) return;
+        this.#labels = activity?.labels;
+        this.#draw();
+      }),
       connection.on('turn', ({ turn }) => this.#setWaiting(turn.isWaiting)),
       connection.onStatus(() => this.clock.pace(this.#pace())),
     ];
@@ -254,7 +262,7 @@ export class LocalNode {
   #draw(): void {
     if (this.#running === null) return;
     const { mirror, monitor } = this.#running;
-    const nodeView = monitor.nextView();
+    const nodeView = monitor.nextView(this.#labels);
     for (const observer of this.#observers) observer(nodeView);
     this.#nodeView = nodeView;
     this.pendingRequests.follow(mirror.operations);

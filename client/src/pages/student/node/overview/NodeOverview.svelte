@@ -16,15 +16,16 @@
   const { nodeView, hasGlossary = true }: Props = $props();
 
   const role = $derived(nodeView.up ? nodeView.view.role : 'down');
+  const name = $derived(roleName(nodeView.up ? (nodeView.view.roleName ?? role) : role));
   const { silent } = $derived(nodeView.work);
 </script>
 
 <NodePanel {nodeView} traffic={requestTrafficOf(nodeView)} text={roleSummary(nodeView)}>
   <div class="h-stack">
     <b data-testid="role"
-      >{#if hasGlossary}<Term text={roleName(role)} of={role} />{:else}{roleName(role)}{/if}</b
+      >{#if hasGlossary}<Term text={name} of={role} />{:else}{name}{/if}</b
     >
-    {#if silent.size > 0}<span class="text-fail">{noAnswerText([...silent])}</span>{/if}
+    {#if silent.size > 0}<span class="text-fail">{noAnswerText([...silent], nodeView.labels)}</span>{/if}
   </div>
 </NodePanel>
 

@@ -34,6 +34,8 @@ export const t = defineMessages({
   'job.leads': 'Writes come to your node, which sends them to the other copies.',
   'job.onlyCopy': 'Your node holds the only copy, so every request comes to it.',
   'job.follows': 'Writes go to the leader, {node}. Your node keeps a copy.',
+  'job.followsPrimary': 'Writes go to the primary, {node}. Your node keeps a copy.',
+  'job.primarySilent': 'The primary, {node}, has gone silent. Your node cannot tell why.',
   'job.replicates': 'Your node keeps a copy of the keys of its master, {node}.',
   'job.alone': 'Your node answers without asking anybody, and tells the others afterwards.',
   'job.stores': 'Your node runs {count, number} separate stores, each with its own rules.',

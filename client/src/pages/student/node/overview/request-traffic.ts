@@ -23,7 +23,7 @@ export function requestTrafficOf(nodeView: OwnNodeView): Traffic {
       id: `${label.word} ${beatOf(entry.firstAt)}`,
       kind: label.role === 'ack' || label.role === 'refusal' ? 'reply' : 'data',
       literal: `“${[wordOf(label), values].filter(Boolean).join(' ')}”`,
-      text: t(`transfer.${direction}`, { peers: peersText(entry, 1) }),
+      text: t(`transfer.${direction}`, { peers: peersText(entry, 1, nodeView.labels) }),
     };
   };
   const isWaiting = operations.some(

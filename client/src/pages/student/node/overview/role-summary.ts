@@ -1,7 +1,9 @@
+import { nodeName } from '../../../../../../shared/describe/story-names.ts';
 import { keyValuesOf } from '../copy/key-values.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 import { t as panelText } from '../panel/messages.ts';
 import { isReached } from '../quorum.ts';
+import { hasPrimary } from '../role.ts';
 import { t } from './messages.ts';
 
 /** The roles that only some systems have, as their replicas name them. */
@@ -40,7 +42,9 @@ export function roleSummary(nodeView: OwnNodeView): string {
       if (quorum === null) return t('job.leaderless');
       return panelText(`work.leaderless.${isReached(quorum) ? 'reached' : 'missed'}`, quorum);
     case 'follower': {
-      const node = leader?.id ?? '';
+      const node = nodeName(nodeView.labels, leader?.id ?? '');
+      if (hasPrimary(nodeView))
+        return t(leader?.isSilent === true ? 'job.primarySilent' : 'job.followsPrimary', { node });
       return leader?.isSilent === true
         ? panelText('work.follower.silent', { node })
         : t('job.follows', { node });
@@ -54,10 +58,12 @@ export function roleSummary(nodeView: OwnNodeView): string {
   }
 }
 
-function peerSummary({ id, system, view }: OwnNodeView): string {
+function peerSummary({ id, system, view, labels }: OwnNodeView): string {
   // Where keys have owners, a leader only says who owns which: nobody waits for it with a write.
   if (system.hasLeader) return t(view.role === 'leader' ? 'job.assigns' : 'job.serves');
   if (view.leader !== null)
-    return view.leader === id ? t('job.onlyCopy') : t('job.replicates', { node: view.leader });
+    return view.leader === id
+      ? t('job.onlyCopy')
+      : t('job.replicates', { node: nodeName(labels, view.leader) });
   return t(system.family === 'majority' ? 'job.leadersByKey' : 'job.alike');
 }

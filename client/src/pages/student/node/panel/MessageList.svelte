@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { LogEntry } from '../message-log.ts';
+  import type { NodeSnapshot } from '../node-snapshot.ts';
   import { literalText, peersText } from './message-text.ts';
   import { t } from './messages.ts';
 
@@ -8,18 +9,20 @@
     /** Newest first. */
     readonly entries: readonly Readonly<LogEntry>[];
     readonly now: number;
+    /** Gives a lesson's names, and the values that keys open with. */
+    readonly node?: Pick<NodeSnapshot, 'labels' | 'workload'>;
     /** An activity's own words for a message. */
     readonly describe?: (entry: Readonly<LogEntry>) => string | null;
   };
-  const { entries, now, describe }: Props = $props();
+  const { entries, now, node, describe }: Props = $props();
 
   const SHOWN_MAX = 8;
   const rows = $derived(
     entries.slice(0, SHOWN_MAX).map((entry) => ({
       id: entry.id,
-      route: t(`messages.${entry.direction}`, { peers: peersText(entry, 3) }),
+      route: t(`messages.${entry.direction}`, { peers: peersText(entry, 3, node?.labels) }),
       text: describe?.(entry) ?? t.lookUp(`topic.${entry.topic}`),
-      literal: literalText(entry.label),
+      literal: literalText(entry.label, node),
       seconds: Math.floor((now - entry.lastAt) / 1000),
     })),
   );

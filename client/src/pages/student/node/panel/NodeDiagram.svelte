@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { nodeName } from '../../../../../../shared/describe/story-names.ts';
   import Icon from '../../../../ui/Icon.svelte';
   import { crown, pause, powerOff } from '../../../../ui/icons.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
   import { isReached } from '../quorum.ts';
+  import { hasPrimary } from '../role.ts';
   import Lane from './Lane.svelte';
   import { t } from './messages.ts';
   import Peers from './Peers.svelte';
@@ -24,7 +26,7 @@
     <b translate="no">
       {#if look === 'leader'}<Icon path={crown} size={16} />{/if}
       {#if look === 'stopped'}<Icon path={role === 'down' ? powerOff : pause} size={16} />{/if}
-      {id}
+      {nodeName(nodeView.labels, id)}
     </b>
     <span class="text-soft text-strong">{caption}</span>
   </div>
@@ -37,7 +39,8 @@
     <Lane direction="in" transfer={traffic.incoming} />
   </div>
   {#if leader !== null}
-    {@render node(leader.id, t('caption.leader'), leader.isSilent ? 'silent' : 'leader')}
+    {@const caption = t(hasPrimary(nodeView) ? 'caption.primary' : 'caption.leader')}
+    {@render node(leader.id, caption, leader.isSilent ? 'silent' : 'leader')}
   {:else if hub !== null}
     {@const caption = t(`caption.${hub.state === 'leaderless' ? hub.state : hub.kind}`)}
     {@render node(hub.id, caption, hub.id === nodeView.view.leader ? 'leader' : hub.state)}
@@ -82,9 +85,13 @@
     align-items: center;
     justify-content: center;
     min-width: 3.1em;
+    max-width: 6.5em;
     height: 3.1em;
+    padding: 0 0.3em;
+    overflow: hidden;
     border: 2px solid transparent;
-    border-radius: 50%;
+    border-radius: var(--radius-pill);
+    text-align: center;
     font-size: 0.87em;
     line-height: 1;
   }

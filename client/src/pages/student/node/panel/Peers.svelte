@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { nodeName } from '../../../../../../shared/describe/story-names.ts';
   import type { NodeId } from '../../../../../../shared/sim/operation.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
   import { t } from './messages.ts';
@@ -12,9 +13,13 @@
 
   const STATES = ['quiet', 'silent', 'heard'] as const;
   const ASPECT_RATIO = 2.2;
+  const LINES = 2;
   const namesMax = $derived(isLarge ? 24 : 6);
   const { heard, silent } = $derived(nodeView.work);
   const ids = $derived(isLarge ? [...silent, ...heard] : nodeView.peers.map(({ id }) => id));
+  const names = $derived(ids.map((id) => nodeName(nodeView.labels, id)));
+  /** A story's names need a line each. */
+  const isNamed = $derived(names.some((name, i) => name !== ids[i]));
   const columns = $derived(Math.ceil(Math.sqrt(ids.length * ASPECT_RATIO)));
   const rows = $derived(Math.ceil(ids.length / columns));
 
@@ -31,11 +36,11 @@
   }
 </script>
 
-{#if isLarge || ids.length <= namesMax}
-  <ul class={['h-wrap', { small: !isLarge, few: ids.length <= 4 }]}>
-    {#each ids.slice(0, namesMax) as id (id)}
+{#if isLarge || ids.length <= (isNamed ? LINES : namesMax)}
+  <ul class={['h-wrap', { small: !isLarge, few: ids.length <= 4, named: isNamed }]}>
+    {#each ids.slice(0, namesMax) as id, i (id)}
       <li class={['text-soft text-strong', stateOf(id)]}>
-        <span translate="no">{id}</span>{#if isLarge && silent.has(id)}: {t('noAnswer')}{/if}
+        <span translate="no">{names[i]}</span>{#if isLarge && silent.has(id)}: {t('noAnswer')}{/if}
       </li>
     {/each}
     {#if ids.length > namesMax}<li class="text-soft text-strong">
@@ -76,6 +81,12 @@
   }
   .small.few li {
     width: 42%;
+  }
+  .small.named li {
+    width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   svg {
     flex: 1;

@@ -1,17 +1,29 @@
-import type { MessageLabel } from '../../../../../../shared/describe/messages/label.ts';
+import { openingValue } from '../../../../../../shared/analysis/empty-copy.ts';
+import { isFinding, type MessageLabel } from '../../../../../../shared/describe/messages/label.ts';
+import { keyName, nodeName, type Labels } from '../../../../../../shared/describe/story-names.ts';
 import { valuesText } from '../../../../../../shared/describe/values.ts';
 import { formatList } from '../../../../text/lists.ts';
 import type { LogEntry } from '../message-log.ts';
+import type { NodeSnapshot } from '../node-snapshot.ts';
 import { t } from './messages.ts';
 
 /** Names the nodes that a message went to or came from, or counts them if there are more than `namesMax`. */
-export function peersText({ peers }: Readonly<LogEntry>, namesMax: number): string {
-  return peers.size > namesMax
-    ? t('messages.nodes', { count: peers.size })
-    : formatList([...peers].sort((a, b) => a.length - b.length || a.localeCompare(b)));
+export function peersText({ peers }: Readonly<LogEntry>, namesMax: number, labels: Labels): string {
+  if (peers.size > namesMax) return t('messages.nodes', { count: peers.size });
+  const sorted = [...peers].sort((a, b) => a.length - b.length || a.localeCompare(b));
+  return formatList(sorted.map((peer) => nodeName(labels, peer)));
 }
 
-/** A message in its protocol's own words, such as `write colour: blue`. */
-export function literalText({ word, key, values }: MessageLabel): string {
-  return `${word}${key === null ? '' : ` ${key}`}${values.length === 0 ? '' : `: ${valuesText(values)}`}`;
+/** A message in its protocol's own words, such as `write colour: blue`, `ok (colour)` or `colour = blue`. */
+export function literalText(label: MessageLabel, node?: Pick<NodeSnapshot, 'labels' | 'workload'>): string {
+  const { role, word, key, values } = label;
+  const carried = values.length === 0 ? '' : `: ${valuesText(values)}`;
+  if (key === null) return word + carried;
+  const name = keyName(node?.labels, key);
+  if (isFinding(label)) {
+    const opening = node === undefined ? null : openingValue(node.workload, key);
+    const value = values.length > 0 ? valuesText(values) : opening;
+    return value === null ? `${name} has no value` : `${name} = ${value}`;
+  }
+  return role === 'ack' || role === 'refusal' ? `${word} (${name})${carried}` : `${word} ${name}${carried}`;
 }

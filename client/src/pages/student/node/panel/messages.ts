@@ -5,6 +5,7 @@ export const t = defineMessages({
   title: 'Your node at work',
   'caption.you': 'you',
   'caption.leader': 'leader',
+  'caption.primary': 'primary',
   'caption.member': 'member',
   'caption.relay': 'relay',
   'caption.leaderless': 'no leader',

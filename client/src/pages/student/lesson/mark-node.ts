@@ -1,0 +1,24 @@
+import type { Scene } from '../../../../../shared/scene/scene.ts';
+import { screenWords as t } from './screen-words.ts';
+
+/** Marks a student's node in a still picture. */
+export function markNode(scene: Scene, node: string): Scene {
+  const { groups, timeline } = scene;
+  return {
+    ...scene,
+    groups: groups.map((group) => ({
+      ...group,
+      nodes: group.nodes.map((card) =>
+        card.ids.includes(node) ? { ...card, label: t.you(card.label), isFocused: true } : card,
+      ),
+    })),
+    ...(timeline && {
+      timeline: {
+        ...timeline,
+        lanes: timeline.lanes.map((lane) =>
+          lane.id === node ? { ...lane, label: t.you(lane.label) } : lane,
+        ),
+      },
+    }),
+  };
+}

@@ -1,0 +1,63 @@
+import { equal } from '../base/json.ts';
+import { valuesText, valueText } from '../describe/values.ts';
+import { valuesRead } from '../scene/anomalies.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { Band } from '../scene/timeline/model.ts';
+import { timelineOf } from '../scene/timeline/timeline.ts';
+import type { OperationRecord } from '../sim/operation.ts';
+import type { Lesson } from './lesson.ts';
+import { storyName } from './slide-text.ts';
+import { defaultWords } from './words.ts';
+
+/* How a cluster reached a lesson's goal. `witness`: the operations that show it, oldest first. */
+
+type StaleRead = { readonly write: OperationRecord; readonly read: OperationRecord };
+
+/** Null unless the goal is a stale read of a plain write. */
+export function witnessText(lesson: Lesson, witness: readonly OperationRecord[]): string | null {
+  const stale = staleReadIn(lesson, witness);
+  if (stale === null) return null;
+  const { write, read } = stale;
+  return defaultWords.staleRead(
+    storyName(lesson, write.node),
+    valueText(write.value),
+    storyName(lesson, read.node),
+    valuesText(valuesRead(read)),
+  );
+}
+
+/** A timeline of the witness. A stale read is drawn with the write that it returned, and with the single copy. */
+export function witnessScene(
+  lesson: Lesson,
+  witness: readonly OperationRecord[],
+  history: readonly OperationRecord[],
+  bands: readonly Band[],
+): Scene {
+  const stale = staleReadIn(lesson, witness);
+  const drawn = stale === null ? witness : [...sourceOf(stale, history), stale.write, stale.read];
+  const timeline = timelineOf(drawn, {
+    labels: lesson.words.labels ?? {},
+    faults: bands.flatMap(({ kind, from, until, sides }) =>
+      kind === 'slow' || kind === 'lease' ? [] : [{ kind, from, until, sides }],
+    ),
+    ...(stale !== null && { history: drawn }),
+  });
+  return { groups: [], links: [], summary: [], meter: null, versions: null, timeline };
+}
+
+function staleReadIn({ goal }: Lesson, witness: readonly OperationRecord[]): StaleRead | null {
+  if (goal === undefined || !('mishap' in goal) || goal.mishap !== 'stale read') return null;
+  const [write, read] = witness.slice(-2);
+  return write?.kind === 'write' && read?.kind === 'read' ? { write, read } : null;
+}
+
+/** Empty if the read returned nothing. */
+function sourceOf({ write, read }: StaleRead, history: readonly OperationRecord[]): OperationRecord[] {
+  const [returned = null] = valuesRead(read);
+  return history
+    .filter(
+      ({ kind, key, value, invoked }) =>
+        kind === 'write' && key === read.key && invoked <= write.invoked && equal(value, returned),
+    )
+    .slice(-1);
+}

@@ -59,7 +59,7 @@ async function recordHeadlines(wall: Page): Promise<() => Promise<string[]>> {
     const headlines = new Set<string>();
     new MutationObserver(() => {
       const isLit = document.body.textContent.includes('Right answer:');
-      headlines.add(`${document.querySelector('h1').textContent}${isLit ? ' (lit)' : ''}`);
+      headlines.add(`${document.querySelector('h1')?.textContent}${isLit ? ' (lit)' : ''}`);
     }).observe(document.body, { childList: true, characterData: true, subtree: true });
     return headlines;
   });
@@ -150,7 +150,7 @@ test('a hidden picture stays hidden when looking back, and a key skips the revea
   // The key is pressed as soon as the reveal begins, however slow the machine is.
   await wall.evaluate(() => {
     new MutationObserver(() => {
-      if (document.querySelector('h1').textContent.startsWith('What became'))
+      if (document.querySelector('h1')?.textContent.startsWith('What became'))
         dispatchEvent(new KeyboardEvent('keydown', { key: ' ' }));
     }).observe(document.body, { childList: true, characterData: true, subtree: true });
   });

@@ -1,11 +1,13 @@
 import { test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
-import { PHONE, Stage } from '../support/browser.ts';
+import { PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { IS_FULL_SWEEP } from '../support/sweep.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 
-test('homework plays the chosen branch, keeps it through a reload, and does not grade the choice', async () => {
+test('homework plays the chosen branch, and keeps it through a reload', async () => {
   const page = await stage.newPage({ ...PHONE, reducedMotion: 'reduce' });
   await page.goto(`http://127.0.0.1:${stage.server.port}/solo.html#homework&lesson=13-press-pay-again`);
   const player = new HomeworkPage(page);
@@ -21,6 +23,8 @@ test('homework plays the chosen branch, keeps it through a reload, and does not 
   await outcome.waitFor();
   await page.getByRole('button', { name: 'Retry until confirmed' }).click();
   await player.playUntil(() => player.slide.getByText('Confirmed at last').isVisible());
+  // test/upgrade/stored-homework.integration.test.ts finishes this lesson without a page.
+  if (!IS_FULL_SWEEP) return;
   await player.finish();
   await page.getByText('Finished: 0 of 2 right').waitFor();
 });

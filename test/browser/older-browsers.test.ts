@@ -58,27 +58,20 @@ describe('the oldest browsers that the build is for', () => {
     await latestOperation(phone, /red.*OK/s);
     await phone.reload();
     await latestOperation(phone, /red.*OK/s);
-    const check = await lesson.page('/check', PHONE, age);
-    await check
+    const page = await lesson.page('/check', PHONE, age);
+    await page
       .getByText(/You can join/)
       .first()
       .waitFor();
-    const wall = await lesson.page(lesson.room.screenUrl, PHONE, age);
-    await wall.getByText('QUORUM').first().waitFor();
-    const consolePage = await lesson.page(
-      lesson.room.consoleUrl,
-      { viewport: { width: 1440, height: 900 } },
-      age,
-    );
-    await consolePage.getByText('1 of 3 here').waitFor();
-    const home = await lesson.page('/', PHONE, age);
-    await home.getByRole('heading', { name: 'Give a lesson' }).waitFor();
-    const replay = await lesson.page(
-      `/replay/${lesson.room.id}?tools`,
-      { viewport: { width: 1440, height: 900 } },
-      age,
-    );
-    await replay.getByRole('slider').first().waitFor();
+    await page.goto(lesson.origin + lesson.room.screenUrl);
+    await page.getByText('QUORUM').first().waitFor();
+    await page.goto(lesson.origin);
+    await page.getByRole('heading', { name: 'Give a lesson' }).waitFor();
+
+    const laptop = await lesson.page(lesson.room.consoleUrl, { viewport: { width: 1440, height: 900 } }, age);
+    await laptop.getByText('1 of 3 here').waitFor();
+    await laptop.goto(`${lesson.origin}/replay/${lesson.room.id}?tools`);
+    await laptop.getByRole('slider').first().waitFor();
   });
 
   test('one that is older is told so, on every page', async () => {

@@ -3,10 +3,12 @@ import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
-import { PHONE, Stage } from '../support/browser.ts';
+import { PHONE } from '../support/browser.ts';
+import { SteppedStage } from '../support/browser-stepped.ts';
+import { IS_FULL_SWEEP } from '../support/sweep.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
-const stage = new Stage();
+const stage = new SteppedStage();
 async function openHomework(id: string) {
   const page = await stage.newPage({
     ...PHONE,
@@ -60,6 +62,8 @@ test('one answer is played in both worlds', async () => {
   await expectNow(page.getByRole('region', { name: 'World 1' }).innerText()).toContain('Not consistent');
   await expectNow(page.getByRole('region', { name: 'World 2' }).innerText()).toContain('Correct');
   await expectAccessible(page);
+  // test/solo/every-lesson.integration.test.ts finishes this lesson without a page.
+  if (!IS_FULL_SWEEP) return;
   await player.finish();
   await page.getByText('Finished: 1 of 2 right').waitFor();
 });

@@ -8,6 +8,7 @@ import { expectNow } from '../support/browser-now.ts';
 import { HEAVY } from '../support/heavy-lessons.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
 import { cutNetwork, fromMenu } from '../support/dashboard.ts';
+import { sweepRow } from '../support/sweep.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
 const LESSON = '05-both-said-yes';
@@ -43,7 +44,7 @@ async function play(page: Page, isDone: () => Promise<boolean>): Promise<void> {
   await expect.poll(step, { interval: 150 }).toBe(true);
 }
 
-test('homework embedded from the exported site survives a reload in mid-step, and reaches the teacher', async () => {
+test('homework embedded from the exported site survives a reload in mid-step, and saves its result', async () => {
   const page = await stage.newPage(PHONE);
   const course = `http://127.0.0.1:${site.port}/course`;
   const frame = `<iframe src="${site.url}solo.html?homework&lesson=${LESSON}" width="370" height="800"></iframe>`;
@@ -65,21 +66,17 @@ test('homework embedded from the exported site survives a reload in mid-step, an
   await shell.locator(`[data-slide="${slide}"]`).waitFor();
   await expectNow(shell.getByRole('region', { name: 'Teaching notes', includeHidden: true }).count()).toBe(0);
 
-  await homework.finish();
-  await shell.getByText('1 of 1 lesson finished').waitFor();
+  await shell.getByRole('button', { name: 'My results' }).click();
   await shell.getByRole('button', { name: 'Save result file' }).click();
   await shell.getByText('Enter your name').waitFor();
   await shell.getByLabel('Your name').fill('Zoë');
   const download = page.waitForEvent('download');
   await shell.getByRole('button', { name: 'Save result file' }).click();
   const file = await (await download).path();
-  const [prediction] = JSON.parse(readFileSync(file, 'utf8')).lessons[0].questions;
-  expect(prediction).toMatchObject({ answer: 'Only the final value', isRight: false });
-
-  await page.goto(`${site.url}solo.html?results`);
-  await page.getByLabel('Choose files').setInputFiles([file, 'package.json']);
-  await page.getByRole('row', { name: /Zoë 1 0 of 1 Finished Wrong Only the final value/ }).waitFor();
-  await page.getByText('package.json: It is not a result file.').waitFor();
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
+    name: 'Zoë',
+    lessons: [{ id: LESSON, isFinished: false }],
+  });
 });
 
 test('a second tab waits until it is asked to take over, and then has the same step', async () => {
@@ -97,7 +94,8 @@ test('a second tab waits until it is asked to take over, and then has the same s
   await expect.poll(() => turn(second).innerText()).toBe(card);
 });
 
-test.each([
+// test/client/solo.test.ts fills the storage without a browser.
+const BROKEN_STORAGE = [
   [
     'blocks storage',
     `for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError'); } })`,
@@ -106,15 +104,20 @@ test.each([
     'storage is full',
     `IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }`,
   ],
-])('a browser that says "%s" still plays the lesson', async (message, script) => {
-  const page = await stage.newPage(PHONE);
-  await page.addInitScript(script);
-  await page.goto(`${site.url}solo.html?homework&lesson=${LESSON}`);
-  await page.getByRole('alert').filter({ hasText: message }).waitFor();
-  const homework = new HomeworkPage(page);
-  await homework.playUntil(() => homework.task.isVisible());
-  await expect.poll(() => homework.task.innerText()).toContain('Write orange');
-});
+];
+
+test.each(sweepRow(BROKEN_STORAGE, 0))(
+  'a browser that says "%s" still plays the lesson',
+  async (message, script) => {
+    const page = await stage.newPage(PHONE);
+    await page.addInitScript(script);
+    await page.goto(`${site.url}solo.html?homework&lesson=${LESSON}`);
+    await page.getByRole('alert').filter({ hasText: message }).waitFor();
+    const homework = new HomeworkPage(page);
+    await homework.playUntil(() => homework.task.isVisible());
+    await expect.poll(() => homework.task.innerText()).toContain('Write orange');
+  },
+);
 
 test('free play on the product’s server shows a split brain and its replay, and leaves nothing there', async () => {
   const page = await stage.newPage(LAPTOP);

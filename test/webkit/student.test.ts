@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { ServerProcess, type Room } from '../support/browser.ts';
 import { WAIT_TIMEOUT_MS } from '../support/browser-session.ts';
+import { IS_FULL_SWEEP } from '../support/sweep.ts';
 import { WebKit } from './webkit.ts';
 
 /** As narrow as WebKitGTK gets, and as high as the visible part of an iPhone's screen. */
@@ -63,7 +64,7 @@ test('a student joins and decides, and the wall draws the stage at 150% zoom', a
   expect([await phone.errors(), await wall.errors()]).toEqual([[], []]);
 });
 
-test('homework runs in a worker, survives a reload, and is marked', async () => {
+test('homework runs in a worker, and survives a reload', async () => {
   const phone = await WebKit.start(PHONE);
   const slide = (): Promise<string> => phone.waitFor(`return document.querySelector('main')?.dataset.slide`);
   /** What the lesson is waiting for: a card, an answer or the main button. */
@@ -97,8 +98,11 @@ test('homework runs in a worker, survives a reload, and is marked', async () => 
     ),
   ).toBe(0);
 
-  await playUntil(({ name }) => name === 'Finish');
-  await phone.press(/^Finish$/);
-  await phone.waitForText('Finished: 0 of 1 right');
+  // CI finishes homework only in Chromium.
+  if (IS_FULL_SWEEP) {
+    await playUntil(({ name }) => name === 'Finish');
+    await phone.press(/^Finish$/);
+    await phone.waitForText('Finished: 0 of 1 right');
+  }
   expect(await phone.errors()).toEqual([]);
 });

@@ -23,7 +23,8 @@ function scriptOf(live: LiveClass, task: TaskId, rows: Row[]): RoundScript {
   const { crowd, options, screen, teacher } = live.controls;
   const name = `task ${taskNumber(task)}`;
   const leading = (): string | null => leadingRegionOf(teacher.canvas.regions?.leaders ?? []);
-  let agreedAt = 0;
+  /** The region whose strokes fail. */
+  let stopped: string | null | undefined = null;
   return {
     setup: SETUPS[task],
     name,
@@ -35,7 +36,10 @@ function scriptOf(live: LiveClass, task: TaskId, rows: Row[]): RoundScript {
       rows.push(row(`  all plans for ${name} are stored`, (await crowd.do('plan', ['AB'])) / 1000, 's'));
     },
     async cut() {
-      const links = cutsOf(isolationOf(leading() ?? '')).slice(0, task === 'stop-one' ? 1 : 2);
+      const leader = leading() ?? '';
+      const links = cutsOf(isolationOf(leader)).slice(0, task === 'stop-one' ? 1 : 2);
+      if (task === 'stop-one') stopped = links.flatMap(endsOf).find((region) => region !== leader);
+      else if (task === 'stop-all') stopped = leader;
       for (const [from, to] of links.map(endsOf))
         await command(teacher.socket, {
           kind: 'cut',
@@ -49,7 +53,7 @@ function scriptOf(live: LiveClass, task: TaskId, rows: Row[]): RoundScript {
     act: () => crowd.do('paint', options.paintMs),
     async caughtUp() {
       await screen.shows('One picture again.');
-      agreedAt = monotonicMs();
+      const agreedAt = monotonicMs();
       await teacher.move('reveal');
       await teacher.move('show-plans');
       await until('the plans', () => Array.isArray(teacher.canvas.regions?.outcomes));
@@ -62,12 +66,12 @@ function scriptOf(live: LiveClass, task: TaskId, rows: Row[]): RoundScript {
         ),
       );
     },
-    // A stroke that is turned away, or finds its cell taken, is never drawn.
+    // A stroke that finds its cell taken is never drawn.
     async drawingDelays(strokes) {
       const drawnAt = await screen.drawnAt();
       return strokes.flatMap(({ group, cell, sentAt }) => {
         const at = drawnAt[`${group}${cell}`];
-        return at === undefined || at < sentAt ? [] : at - sentAt;
+        return group === stopped || at === undefined || at < sentAt ? [] : at - sentAt;
       });
     },
     reveal: () => sleep(PAUSE_MS),

@@ -49,15 +49,19 @@ export class Cues {
   async run(cue: Cue, ref: string): Promise<RequestResult<object>> {
     const { act, screens } = this.#deps;
     if (act.ended && cue.kind !== 'podium') return CLASS_ENDED;
+    let isRefused = false;
     try {
-      return await this.#dispatch(cue, ref);
+      const result = await this.#dispatch(cue, ref);
+      isRefused = !result.ok;
+      return result;
     } catch (error) {
       if (error instanceof Cancelled)
         return refusal('refused', 'the lesson or the class has been closed', 'class-closed');
       if (error instanceof QueueFull) return refusal('too-fast', error.message);
       throw error;
     } finally {
-      await screens.publishAllInSlices();
+      // A teacher who keeps pressing too early must not slow down the replays that the class is waiting for.
+      if (!isRefused) await screens.publishAllInSlices();
     }
   }
 

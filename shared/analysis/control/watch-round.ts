@@ -5,6 +5,8 @@ import { playScript, requestsScript, timesIn, PAUSE_MAX_MS, type RecordedRound }
 /** Shorter than an election. The interval grows to keep a long round within `SAMPLES_MAX`. Virtual milliseconds. */
 const SAMPLE_EVERY_MS = 500;
 const SAMPLES_MAX = 400;
+/** A sample reads every node, so a hall gets fewer: otherwise they cost more than the replay. A fault always gets one. */
+const INTERVAL_PER_NODE_MS = 2;
 
 /** Replays a round as it was, for the account of its network. */
 export function watchRound(round: RecordedRound): FaultLog {
@@ -12,7 +14,12 @@ export function watchRound(round: RecordedRound): FaultLog {
   const script = { ...played, end: Math.max(played.simulation.now, Math.min(played.end, round.until.now)) };
   const { simulation, end } = script;
   const logger = new FaultLogger(simulation);
-  const times = timesIn(script, Math.max(SAMPLE_EVERY_MS, Math.ceil((end - simulation.now) / SAMPLES_MAX)));
+  const interval = Math.max(
+    SAMPLE_EVERY_MS,
+    INTERVAL_PER_NODE_MS * simulation.world.nodes.length,
+    Math.ceil((end - simulation.now) / SAMPLES_MAX),
+  );
+  const times = timesIn(script, interval);
   const sample = (): void => {
     logger.add(accountOf(simulation));
   };

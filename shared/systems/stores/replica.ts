@@ -1,6 +1,7 @@
 import { assert } from '../../base/assert.ts';
-import type { Table } from '../../base/table.ts';
+import { copyOf, unorderedKeysOf, type Table } from '../../base/table.ts';
 import type {
+  DataView,
   StepEnvironment,
   Effects,
   Input,
@@ -170,11 +171,18 @@ const mergedTables = new WeakMap<Data, WeakMap<Data, Data>>();
 /** Merges the stores' data. If every view names a hub, the tables are shared and immutable, so the result is cached. */
 function mergeData(views: readonly ReplicaView[]): Data {
   const tables = views.map(({ data }) => data);
-  if (views.some(({ hub }) => hub === undefined)) return Object.assign({}, ...tables) as Data;
+  if (views.some(({ hub }) => hub === undefined)) return tables.reduce(mergeTables);
   return tables.reduce((first, second) => {
     const bySecond = mergedTables.get(first) ?? new WeakMap<Data, Data>();
-    const merged = bySecond.get(second) ?? { ...first, ...second };
+    const merged = bySecond.get(second) ?? mergeTables(first, second);
     mergedTables.set(first, bySecond.set(second, merged));
     return merged;
   });
+}
+
+/** Key by key, because spreading a large table is slow. */
+function mergeTables(first: Data, second: Data): Data {
+  const merged: Table<DataView> = copyOf(first);
+  for (const key of unorderedKeysOf(second)) merged[key] = second[key] as DataView;
+  return merged;
 }

@@ -1,12 +1,14 @@
-import { isClassSized, studentNodesOf } from '../../shared/round/class-size.ts';
+import { FULL_MEMBERS_MAX, isClassSized, studentNodesOf } from '../../shared/round/class-size.ts';
 import type { Command, Entry } from '../../shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
+import { isFault, isRepair } from '../../shared/teaching/grading/fault-commands.ts';
 import { kindsByHand } from '../../shared/systems/system.ts';
 import type { ClientPayload } from '../../shared/wire/events.ts';
 import { newSecret } from '../base/secrets.ts';
 import { readText } from '../stores/read-text.ts';
 import type { ClusterHost, ClusterDeps } from './cluster-deps.ts';
 import { DecisionGate } from './decision-gate.ts';
+import { LiveFaultLog } from './live-fault-log.ts';
 import type { ResumedRecording } from './opening.ts';
 import { Pacer } from './pacer.ts';
 import { Ticker } from './ticker.ts';
@@ -36,6 +38,8 @@ export class Cluster {
   readonly bots: Bots;
   /** Null unless students make decisions manually. */
   readonly decisions: DecisionGate | null;
+  /** Null unless a hall plays a round on it. */
+  readonly faultLog: LiveFaultLog | null;
   readonly showing: PastMomentPresenter;
   readonly seats: Seats;
   readonly presence: Presence;
@@ -72,6 +76,8 @@ export class Cluster {
     });
     this.decisions =
       kindsByHand(simulation.plan.knobs).length > 0 ? new DecisionGate(simulation, host) : null;
+    const isHall = isClassSized(simulation.header) && this.size > FULL_MEMBERS_MAX;
+    this.faultLog = isHall ? new LiveFaultLog(simulation) : null;
     this.#pacer = new Pacer(this.sequencer, clock, this.decisions);
     this.bots = new Bots(this.sequencer, clock);
     this.subscribers = new RecordingSubscribers(simulation, this.run, clock);
@@ -218,6 +224,7 @@ export class Cluster {
       this.presence.applied(command, ref);
       if (command.kind === 'decide' || command.kind === 'seat') this.decisions?.clearMisses(command.node);
     }
+    if (entries.some(({ command }) => isFault(command) || isRepair(command))) this.faultLog?.sample();
     this.subscribers.applied(
       entries,
       entries.some(({ command }) => !BATCHED_KINDS.has(command.kind)),
@@ -233,6 +240,7 @@ export class Cluster {
     const { simulation, health } = this.sequencer;
     this.decisions?.tick(now, !simulation.class.held && health.kind === 'well');
     this.#pacer.tick();
+    this.faultLog?.sampleIfDue();
     this.bots.tick();
     // Students watch the wall for their strokes, whereas other pictures hide the gaps behind their animation.
     if (count % 2 === 0 || isClassSized(simulation.header)) this.subscribers.tick(now);

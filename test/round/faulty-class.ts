@@ -32,7 +32,7 @@ export class FaultyClass {
     );
     const room = await VirtualClass.open(
       { form: { seed: 5, ...form, groups: Object.fromEntries(members) } },
-      form.nodes,
+      form.nodes - (form.knobs?.hubs ?? 0),
     );
     const faulty = new FaultyClass(room);
     if (form.system === 'etcd' && form.stores === undefined && faulty.world.leader === null)

@@ -1,3 +1,4 @@
+import type { Simulation } from '../../engine/api.ts';
 import { accountOf } from '../network/account.ts';
 import { FaultLogger, type FaultLog } from '../network/fault-log.ts';
 import { playScript, requestsScript, timesIn, PAUSE_MAX_MS, type RecordedRound } from './script.ts';
@@ -8,17 +9,17 @@ const SAMPLES_MAX = 400;
 /** A sample reads every node, so a hall gets fewer: otherwise they cost more than the replay. A fault always gets one. */
 const INTERVAL_PER_NODE_MS = 2;
 
+export function sampleIntervalOf({ world }: Simulation): number {
+  return Math.max(SAMPLE_EVERY_MS, INTERVAL_PER_NODE_MS * world.nodes.length);
+}
+
 /** Replays a round as it was, for the account of its network. */
 export function watchRound(round: RecordedRound): FaultLog {
   const played = requestsScript(round, PAUSE_MAX_MS);
   const script = { ...played, end: Math.max(played.simulation.now, Math.min(played.end, round.until.now)) };
   const { simulation, end } = script;
   const logger = new FaultLogger(simulation);
-  const interval = Math.max(
-    SAMPLE_EVERY_MS,
-    INTERVAL_PER_NODE_MS * simulation.world.nodes.length,
-    Math.ceil((end - simulation.now) / SAMPLES_MAX),
-  );
+  const interval = Math.max(sampleIntervalOf(simulation), Math.ceil((end - simulation.now) / SAMPLES_MAX));
   const times = timesIn(script, interval);
   const sample = (): void => {
     logger.add(accountOf(simulation));

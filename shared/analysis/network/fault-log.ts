@@ -64,17 +64,19 @@ export class FaultLogger {
     if (!equal(period, last)) this.#periods.push({ ...period, from: now });
   }
 
+  get periodCount(): number {
+    return this.#periods.length;
+  }
+
   get log(): FaultLog {
     const { header, now, plan, world } = this.#simulation;
     const { system, knobs } = plan;
     const servesAlone = (node: NodeId): boolean =>
       system.judge([{ node, view: world.view(node) }], membersOf(header), knobs).state === 'serving';
     return {
-      periods: this.#periods,
+      ...summaryOf(this.#periods),
       end: now,
       groups: disjointGroups(world.groups, world.nodes),
-      hasCuts: this.#periods.some(({ fault }) => fault.partition !== null),
-      hasCrashes: this.#periods.some(({ fault }) => fault.hasCrashes),
       answersAlone:
         system.family === 'textbook' &&
         system.isExternal !== true &&
@@ -83,6 +85,22 @@ export class FaultLogger {
       ignoresCandidates: system.id === 'etcd' && knobs['checkQuorum'] !== false,
     };
   }
+}
+
+function summaryOf(periods: readonly FaultPeriod[]): Pick<FaultLog, 'periods' | 'hasCuts' | 'hasCrashes'> {
+  return {
+    periods,
+    hasCuts: periods.some(({ fault }) => fault.partition !== null),
+    hasCrashes: periods.some(({ fault }) => fault.hasCrashes),
+  };
+}
+
+/** The part of a log between two moments. */
+export function logBetween(log: FaultLog, from: number, end: number): FaultLog {
+  const periods = periodsBetween(log, from, end).map(({ period }) => {
+    return { ...period, from: Math.max(period.from, from) };
+  });
+  return { ...log, ...summaryOf(periods), end };
 }
 
 /** The period that a moment falls into; undefined before the log begins. */

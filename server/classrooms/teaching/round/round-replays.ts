@@ -9,8 +9,8 @@ import type { BoardDeps } from './board.ts';
 export type RoundReplays<T> = { readonly log: FaultLog; readonly controls: Controls<T> };
 
 /**
- * Replays a cluster's round from the virtual time `from` until now, and then its controls. One job for each replay keeps
- * a large class within the time limit. Throws StoreError, and what `Jobs.run` throws.
+ * Finds the account of a cluster's round from the virtual time `from` until now, and replays its controls. One job for
+ * each replay keeps a large class within the time limit. Throws StoreError, and what `Jobs.run` throws.
  */
 export async function replayRound<T>(
   { store, jobs }: Pick<BoardDeps, 'store' | 'jobs'>,
@@ -18,9 +18,10 @@ export async function replayRound<T>(
   from: number,
   replayControl: (control: Control, round: RecordedRound) => Promise<T>,
 ): Promise<RoundReplays<T>> {
+  const noted = cluster.faultLog?.roundSince(from);
   const { text, seq, now } = await recordedRunOf(store, cluster);
   const round = { text, from, until: { seq, now } };
-  const log = await jobs.run('watchRound', round, [engineOf(cluster)]);
+  const log = noted ?? (await jobs.run('watchRound', round, [engineOf(cluster)]));
   const controls: Controls<T> = {};
   for (const control of controlsFor(log)) controls[control] = await replayControl(control, round);
   return { log, controls };
@@ -30,5 +31,8 @@ export async function replayRound<T>(
 export function startOfRound({ sequencer }: Cluster, isOwnKey: (key: string) => boolean): number {
   const { operations } = sequencer.simulation.world;
   const first = operations.findIndex(({ key }) => isOwnKey(key));
-  return operations[(first === -1 ? operations.length : first) - 1]?.invoked ?? 0;
+  const previous = operations[(first === -1 ? operations.length : first) - 1];
+  if (previous === undefined) return 0;
+  // Its moment is left out, because it may lie in the previous round's partition. Time may have stood still since.
+  return Math.min(previous.invoked + 1, operations[first]?.invoked ?? sequencer.simulation.now);
 }

@@ -1,0 +1,56 @@
+import { PAUSE_MAX_MS } from '../../shared/analysis/control/script.ts';
+import { sampleIntervalOf } from '../../shared/analysis/control/watch-round.ts';
+import { accountOf } from '../../shared/analysis/network/account.ts';
+import { FaultLogger, isFaulty, logBetween, type FaultLog } from '../../shared/analysis/network/fault-log.ts';
+import type { Simulation } from '../../shared/engine/api.ts';
+
+/** A period lists every node, and a flapping link begins one at each sample. */
+const PERIODS_MAX = 400;
+
+/**
+ * The account of a hall's network, noted while the class plays. `watchRound` finds the same in a replay, but a hall
+ * writes no checkpoint while it is busy, and replaying all of it would hold up the reveal. Times are virtual.
+ */
+export class LiveFaultLog {
+  readonly #simulation: Simulation;
+  #logger: FaultLogger;
+  #startedAt: number;
+  #sampledAt = -Infinity;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.#logger = new FaultLogger(simulation);
+    this.#startedAt = simulation.now;
+  }
+
+  /** Call it as soon as a fault or a repair is applied. */
+  sample(): void {
+    const simulation = this.#simulation;
+    if (this.#logger.periodCount >= PERIODS_MAX) {
+      this.#logger = new FaultLogger(simulation);
+      this.#startedAt = simulation.now;
+    }
+    this.#logger.add(accountOf(simulation));
+    this.#sampledAt = simulation.now;
+  }
+
+  sampleIfDue(): void {
+    if (this.#simulation.now - this.#sampledAt >= sampleIntervalOf(this.#simulation)) this.sample();
+  }
+
+  /** The round whose requests and faults came from `from` on. Null if it began before this log, as after a restart. */
+  roundSince(from: number): FaultLog | null {
+    if (from < this.#startedAt) return null;
+    this.sample();
+    const { log } = this.#logger;
+    const { operations } = this.#simulation.world;
+    const end = Math.min(log.end, Math.max(from, operations.at(-1)?.invoked ?? 0) + PAUSE_MAX_MS);
+    // A fault of the previous round counts only if it is still in force at this one's first request or fault.
+    const faultAt = log.periods.find((period, index) => {
+      const previous = log.periods[index - 1];
+      return period.from >= from && isFaulty(period) && (previous === undefined || !isFaulty(previous));
+    })?.from;
+    const requestAt = operations.find(({ invoked }) => invoked >= from)?.invoked;
+    return logBetween(log, Math.min(faultAt ?? end, requestAt ?? end, end) - 1, end);
+  }
+}

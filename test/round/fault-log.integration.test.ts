@@ -1,0 +1,94 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
+import { JobQueue } from '../../server/jobs/queue.ts';
+import { setupForm } from '../../shared/boards/setups.ts';
+import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { crash, cutBetween, FaultyClass } from './faulty-class.ts';
+
+const HALL = { system: 'etcd', workload: 'canvas', nodes: 102, knobs: { hubs: 5 } };
+const SMALL = { system: 'etcd', workload: 'canvas', nodes: 6 };
+
+/** Returns a function that counts the replays of the account. */
+function watchReplays(): () => number {
+  const add = vi.spyOn(JobQueue.prototype, 'add');
+  onTestFinished(() => add.mockRestore());
+  return () => add.mock.calls.filter(([job]) => job.request.task === 'watchRound').length;
+}
+
+/** The last student of each group paints a cell, once the nodes have reacted to the faults. */
+async function paintDuring(faulty: FaultyClass, ...faults: object[]): Promise<void> {
+  await faulty.give(...faults);
+  await faulty.room.pass(6000);
+  const seated = new Set(faulty.room.students.map((student) => faulty.nodeOf(student)));
+  for (const [cell, nodes] of Object.values(faulty.world.groups).entries()) {
+    const node = nodes.findLast((one) => seated.has(one) && faulty.world.node(one).up);
+    expect(await faulty.send(faulty.room.at(node), 'paint', cell)).toBe(true);
+  }
+  await faulty.room.pass(8000);
+}
+
+test('a hall’s reveal needs no replay of its network, and says what one finds after a restart', async () => {
+  const replays = watchReplays();
+  const play = async (beforeReveal: (faulty: FaultyClass) => Promise<void>) => {
+    const faulty = await FaultyClass.open(HALL, 3);
+    await paintDuring(faulty, cutBetween('A', 'C'), crash('n50'));
+    await beforeReveal(faulty);
+    await faulty.reveal();
+    return faulty.finding;
+  };
+  const noted = await play(async () => {});
+  expect(replays()).toBe(0);
+  expect(noted).toMatchObject({ partition: 'partial', down: 1, harmed: { cuts: 1, crashes: 0 } });
+
+  expect(await play(({ room }) => room.restart('kill'))).toEqual(noted);
+  expect(replays()).toBe(1);
+});
+
+test.each([
+  { form: SMALL, hasStrokes: true },
+  { form: SMALL, hasStrokes: false },
+  { form: HALL, hasStrokes: true },
+])(
+  '$form.nodes nodes are not told of the previous round’s cut (strokes in it: $hasStrokes)',
+  async ({ form, hasStrokes }) => {
+    const faulty = await FaultyClass.open(form, 3);
+    if (hasStrokes) await paintDuring(faulty, cutBetween('A', 'C'));
+    else await faulty.give(cutBetween('A', 'C'));
+    await faulty.reveal();
+    expect(faulty.finding.partition).toBe('partial');
+
+    await faulty.move('clear');
+    await paintDuring(faulty, crash(`n${form.nodes}`));
+    await faulty.reveal();
+    expect(faulty.finding).toMatchObject({ partition: null, brokenLinks: [], down: 1 });
+  },
+);
+
+test('a shop’s second trip is not told of the first one’s cut', async () => {
+  const faulty = await FaultyClass.open(setupForm(SHOP_SETUP, 6), 3);
+  const shopDuring = async (fault: object): Promise<void> => {
+    await faulty.give(fault);
+    const errand = {
+      kind: 'errand',
+      trip: faulty.round.content.trip.number,
+      order: { feature: 'price' },
+      attempt: 1,
+    };
+    expect(await faulty.send(faulty.room.at('n1'), 'round-request', errand)).toBe(true);
+    await faulty.room.pass(12_000);
+    await faulty.reveal();
+  };
+  await shopDuring(cutBetween('A', 'C'));
+  await faulty.move('warm-up');
+  await shopDuring(crash('n6'));
+  expect(faulty.finding).toMatchObject({ partition: null, brokenLinks: [], down: 1 });
+});
+
+test('a reveal that comes too early rebuilds no student’s view', async () => {
+  const faulty = await FaultyClass.open(SMALL, 3);
+  await paintDuring(faulty, cutBetween('A', 'C'));
+  const studentView = vi.spyOn(Snapshot.prototype, 'studentView');
+  onTestFinished(() => studentView.mockRestore());
+  expect(await faulty.tryMove('reveal')).toMatchObject({ ok: false });
+  expect(studentView).not.toHaveBeenCalled();
+});

@@ -7,6 +7,7 @@ import type { Questions } from '../teaching/questions/asked-question.ts';
 import type { RehearsalSummary } from '../teaching/rehearsal/rehearsal-summary.ts';
 import { compareContent, stillContent } from '../teaching/rehearsal/rehearsed-content.ts';
 import { isOwnScene } from '../teaching/slides/builder.ts';
+import { defaultWords } from '../teaching/words.ts';
 import type { LessonStill } from './model.ts';
 
 /** The slides that a class has reached, each with the number of the question that it asked. */
@@ -48,9 +49,11 @@ export function stillsOf({ lesson, slides }: SeenSlides, rehearsal: RehearsalSum
     const scenesBefore = plan.slides.slice(0, index).filter((one) => isOwnScene(one.spec) && !one.isFree);
     const after = index > plan.resultSlide ? null : scenesBefore.length;
     const still = { slide: index, after, question, run, caption, lines: [], outcome, scene };
-    // A run's name can give the answer away.
-    if (question !== null)
-      return [{ ...still, run: null, lines: words.given === undefined ? [] : [words.given] }];
+    if (question !== null) {
+      // A name that the lesson gives to a run can give the answer away.
+      const neutralName = run === defaultWords.mainRun ? run : null;
+      return [{ ...still, run: neutralName, lines: words.given === undefined ? [] : [words.given] }];
+    }
     if (spec.kind === 'compare') {
       const { checks, runs } = compareContent(rehearsed, spec, rehearsal.requests);
       const lines = runs.map(({ label, cells }) =>

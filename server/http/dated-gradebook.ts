@@ -2,7 +2,6 @@ import type { Gradebook, GradebookScope } from '../../shared/wire/gradebook.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import type { HeaderCache } from './header-cache.ts';
-import { ApiError } from './route.ts';
 
 /** A day means something else in each time zone, so the caller names instants. */
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
@@ -23,20 +22,22 @@ export async function datedGradebook(
   return gradebookOf(stored, scope, actTimes);
 }
 
-/** Throws ApiError. */
-export function scopeIn(query: URLSearchParams): GradebookScope {
-  return {
-    from: instantIn(query, 'from'),
-    until: instantIn(query, 'until'),
+/** A malformed time is ignored with a warning, because this route has always accepted any query. */
+export function scopeIn(query: URLSearchParams): { scope: GradebookScope; warnings: string[] } {
+  const scope = {
+    from: instantOf(query.get('from')),
+    until: instantOf(query.get('until')),
     parts: query.has('part') ? query.getAll('part') : undefined,
   };
+  const warnings = (['from', 'until'] as const)
+    .filter((name) => query.has(name) && scope[name] === undefined)
+    .map((name) => `${name} was ignored: give a time with its zone, such as 2027-01-11T00:00-05:00.`);
+  return { scope, warnings };
 }
 
-function instantIn(query: URLSearchParams, name: string): number | undefined {
+function instantOf(parameter: string | null): number | undefined {
   // An unescaped plus sign arrives as a space.
-  const text = query.get(name)?.replace(' ', '+');
-  if (text === undefined) return undefined;
+  const text = parameter?.replace(' ', '+') ?? '';
   const instant = INSTANT.test(text) ? Date.parse(text) : NaN;
-  if (!Number.isNaN(instant)) return instant;
-  throw new ApiError(400, 'malformed', `${name}: give a time with its zone, such as 2027-01-11T00:00-05:00.`);
+  return Number.isNaN(instant) ? undefined : instant;
 }

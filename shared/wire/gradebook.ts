@@ -65,6 +65,8 @@ export const Gradebook = v.object({
       isCombinedByName: v.optional(v.literal(true)),
     }),
   ),
+  /** A message for each query parameter that was ignored because it is malformed. */
+  warnings: v.optional(v.array(v.string())),
 });
 export type Gradebook = v.InferOutput<typeof Gradebook>;
 

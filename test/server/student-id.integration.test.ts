@@ -109,5 +109,13 @@ test('the gradebook covers the times and parts that are asked for', async () => 
   const queries = [`from=${inTokyo}`, `until=${inTokyo}`, 'part=other&part=polls', 'part=other'];
   const replies = await Promise.all(queries.map(read));
   expect(replies.map(({ body }) => body.students[0].unmarked)).toEqual([[1], undefined, [1], undefined]);
-  expect((await read('from=2027-01-11')).status).toBe(400);
+
+  const whole = await read('');
+  expect(whole.body).not.toHaveProperty('warnings');
+  const malformed = await read('from=2999-01-11&until=');
+  expect(malformed.status).toBe(200);
+  expect(malformed.body).toEqual({
+    ...whole.body,
+    warnings: [expect.stringMatching(/^from was ignored/), expect.stringMatching(/^until was ignored/)],
+  });
 });

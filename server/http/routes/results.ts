@@ -40,15 +40,17 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        "Returns each student's marks. To cover only some of the class, add `?from=` and `?until=` with times such as `2027-01-11T00:00-05:00`, or `?part=` once for each ID from `parts`.",
+        "Returns each student's marks. To cover only some of the class, add `?from=` and `?until=` with times such as `2027-01-11T00:00-05:00`, or `?part=` once for each ID from `parts`. A malformed time is ignored, and the reply then has `warnings`, a list of messages.",
       response:
         'The reply is `{questions: [{number, lesson, text}], students: [{name, marks}]}`. `marks` has an entry for each graded question: `null` if the student did not answer, otherwise `{first, final}`, which say whether the first and the final vote were right. `first` is `null` if there was no first vote. A student who gave one also has a `studentId`. A question that was graded again in a repeated lesson or round has `isSuperseded: true`, and counts towards no score. Its last attempt has the mark that counts for each student, with `carriedFrom`, a question number, if they earned it earlier. If there are answers without a mark, `polls: [{number, text}]` lists the ungraded polls, and `unmarked` the numbers of the polls and questions that a student answered. `parts: [{id, kind, times}]` lists the lessons, rounds and own questions that are covered, with times in milliseconds since 1970, and `tookPart` has the IDs of those in which a student answered or played. See [which marks count](../teaching/results.md#which-marks-count).',
-      errors: '400 `malformed`, 403 `not-allowed`, 404 `no-room`',
+      errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {
       const stored = await classByCode(context, request);
       if (stored === null) throw noSuchRoom();
-      return ok(await datedGradebook(stored, context.headers, scopeIn(request.query)));
+      const { scope, warnings } = scopeIn(request.query);
+      const gradebook = await datedGradebook(stored, context.headers, scope);
+      return ok(warnings.length === 0 ? gradebook : { ...gradebook, warnings });
     },
   },
   {

@@ -22,7 +22,7 @@ export function roleOf({ id, up, paused, system, view }: NodeSnapshot): Role {
   return view.leader === null || view.leader === id ? 'leaderless' : 'follower';
 }
 
-/** Whether a system calls its leader the primary, as the wall then does. */
-export function hasPrimary({ system }: NodeSnapshot): boolean {
-  return system.id === 'primary-replica' || system.id === 'mongodb';
+/** Whether a system calls its leader the primary, as the wall then does. The canvas's wall always says leader. */
+export function hasPrimary({ system, workload }: NodeSnapshot): boolean {
+  return workload.id !== 'canvas' && (system.id === 'primary-replica' || system.id === 'mongodb');
 }

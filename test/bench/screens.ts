@@ -48,8 +48,8 @@ const SCRIPTS: Readonly<Record<string, BoardScript>> = {
       await warmUp(teacher);
     },
     play(teacher, crowd) {
-      const { trip } = teacher.round?.round.content as ShopView;
-      return crowd.do('shop', trip?.number ?? 0, PLAY_MS);
+      const view = teacher.round?.round.content as ShopView;
+      return crowd.do('shop', view.trip?.number ?? 0, PLAY_MS);
     },
   },
   reads: {

@@ -75,7 +75,7 @@ function fileOf(type: string, user: string): string | null {
   return imported === undefined ? null : path.posix.join(path.posix.dirname(user), imported);
 }
 
-/** Prettier indents every line of a declaration but the first and a closing brace. */
+/** The formatter indents every line of a declaration but the first and a closing brace. */
 function declarationOf(type: string, file: string): string | null {
   const body = new RegExp(String.raw`^(?:export )?type ${type} =(.*(?:\n[ }].*)*)`, 'm').exec(
     read(file),

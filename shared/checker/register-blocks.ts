@@ -7,7 +7,8 @@ import { findConflict, type Block, type Conflict, type Member, type Precedence }
 
 /** `undecided`: repeated values, a claim or a failed compare-and-set require the general search. */
 export type RegisterVerdict =
-  { readonly kind: 'ok' | 'undecided' } | { readonly kind: 'violated'; readonly certificate: Certificate };
+  | { readonly kind: 'ok' | 'undecided' }
+  | { readonly kind: 'violated'; readonly certificate: Certificate };
 
 /**
  * Checks the linearizability of one register in O(n log n), provided that each read can be matched with a single write

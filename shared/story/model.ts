@@ -130,7 +130,8 @@ export type LessonChapter = ChapterBase & {
   readonly prediction: number | null;
   /** Null unless the class reached the lesson's result. */
   readonly learned:
-    (LearnedLesson & { readonly definition: string | null; readonly takeaway: string | null }) | null;
+    | (LearnedLesson & { readonly definition: string | null; readonly takeaway: string | null })
+    | null;
 };
 
 export type FreePlayChapter = ChapterBase & {

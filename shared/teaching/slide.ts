@@ -330,7 +330,7 @@ export type PresenterNotes = {
   readonly next:
     | {
         readonly does: 'slide';
-        readonly to: SlideContent['kind']; /** Only if the next slide introduces the term. */
+        readonly to: SlideContent['kind'] /** Only if the next slide introduces the term. */;
         readonly beat?: 'term';
         readonly closesSparseVote: boolean;
       }

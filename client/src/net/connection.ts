@@ -17,7 +17,8 @@ import { localTransport, type ClassSocket, type LocalTransport } from './transpo
 
 /** The server's reply, or why there is none. Only `no-answer` leaves it unknown whether the request took effect. */
 export type RequestResult<E extends ClientEventName> =
-  ClientReply<E> | { readonly ok: false; readonly code: 'offline' | 'no-answer' | 'too-large' };
+  | ClientReply<E>
+  | { readonly ok: false; readonly code: 'offline' | 'no-answer' | 'too-large' };
 
 /** One classroom's socket, typed by the contract. The state classes depend on this interface only. */
 export interface Connection {

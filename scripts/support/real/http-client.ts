@@ -5,7 +5,8 @@ export type Question = { readonly method: string; readonly url: string; readonly
 
 /** The answer to a question over HTTP; `error`: none came, for the reason that Node's client gives. */
 export type Answered =
-  { readonly status: number; readonly body: string } | { readonly status: null; readonly error: string };
+  | { readonly status: number; readonly body: string }
+  | { readonly status: null; readonly error: string };
 
 /** An HTTP client that runs at a node, as a program of its own. */
 await answerRequests(sendRequest);

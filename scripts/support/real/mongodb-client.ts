@@ -12,7 +12,8 @@ import { answerRequests } from './client-program.ts';
 
 /** A request to the client at one node: an operation on data, or a command of an administrator. */
 export type ClientRequest =
-  { readonly ask: MongoOperation } | { readonly command: Readonly<Record<string, unknown>> };
+  | { readonly ask: MongoOperation }
+  | { readonly command: Readonly<Record<string, unknown>> };
 
 type MongoOperation = {
   readonly kind: string;

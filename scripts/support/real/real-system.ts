@@ -4,7 +4,8 @@ import type { Host } from './hosts.ts';
 
 /** A program that must be on this machine: with the Debian package that has it, or with who else has it. */
 export type Program = { readonly name: string } & (
-  { readonly package: string } | { readonly notInDebian: string }
+  | { readonly package: string }
+  | { readonly notInDebian: string }
 );
 
 /** A node of a real cluster: its host, and a folder that outlives its process. */

@@ -4,7 +4,15 @@ import type { Probe, Played, When, Witness, Written } from './play.ts';
 
 /** The outcome of a write, as all clients see it after the heal. docs/reference/scenarios.md explains the words. */
 export type WriteOutcome =
-  'kept' | 'overwritten' | 'in conflict' | 'diverged' | 'dropped' | 'lost' | 'happened' | 'unseen' | 'none';
+  | 'kept'
+  | 'overwritten'
+  | 'in conflict'
+  | 'diverged'
+  | 'dropped'
+  | 'lost'
+  | 'happened'
+  | 'unseen'
+  | 'none';
 
 /** The outcome of a client's write to a key that only it writes. */
 export function outcomeAlone({ write, after }: Written): WriteOutcome {

@@ -8,7 +8,12 @@ import { eventualContradiction, stalenessContradiction } from './staleness.ts';
 
 /** Every consistency model except linearizability, roughly from strongest to weakest. */
 export type WeakModel =
-  'sequential' | 'causal-convergence' | 'causal' | Guarantee | 'bounded-staleness' | 'eventual';
+  | 'sequential'
+  | 'causal-convergence'
+  | 'causal'
+  | Guarantee
+  | 'bounded-staleness'
+  | 'eventual';
 
 /**
  * The result of a weak check. `contradiction` is the operations that violate the model, null if none, or 'undecided'.

@@ -16,7 +16,8 @@ export type Tokens = {
 };
 
 export type TokensResult =
-  ({ readonly kind: 'known' } & Tokens) | { readonly kind: 'undecided'; readonly reason: string };
+  | ({ readonly kind: 'known' } & Tokens)
+  | { readonly kind: 'undecided'; readonly reason: string };
 
 /** Collects the tokens of a lock history; `undecided` if an acquisition has none. Empty for other data types. */
 export function tokensOf({ model, operations }: History): TokensResult {

@@ -123,7 +123,15 @@ function acceptsMessage(state: CassandraState, { kind }: Message): boolean {
 }
 
 type AnswerKind =
-  'mutated' | 'incremented' | 'data' | 'digest' | 'promise' | 'proposed' | 'tree' | 'stream' | 'pushed';
+  | 'mutated'
+  | 'incremented'
+  | 'data'
+  | 'digest'
+  | 'promise'
+  | 'proposed'
+  | 'tree'
+  | 'stream'
+  | 'pushed';
 
 /** Routes a response to its request. It is ignored if that has finished, or began before a restart (`nextId`). */
 function onAnswer(ctx: StepContext, from: NodeId, message: Message & { kind: AnswerKind }): void {

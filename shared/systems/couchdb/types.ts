@@ -259,4 +259,11 @@ export type Reply =
  * a replication's timeout or backoff. `wait-ID`: a request's timeout, or the startup delay of a `_replicate`.
  */
 export type Timer =
-  'tick' | 'reconnect' | 'call' | 'system' | 'sync' | 'checkpoint' | `job-${string}` | `wait-${number}`;
+  | 'tick'
+  | 'reconnect'
+  | 'call'
+  | 'system'
+  | 'sync'
+  | 'checkpoint'
+  | `job-${string}`
+  | `wait-${number}`;

@@ -29,7 +29,8 @@ export type Store = {
 
 /** A change as a watch of all keys reports it. Without a value, the key was deleted. */
 export type StoreEvent =
-  readonly [key: string, revision: number] | readonly [key: string, revision: number, value: StoredValue];
+  | readonly [key: string, revision: number]
+  | readonly [key: string, revision: number, value: StoredValue];
 
 export const FIRST_REVISION = 1;
 

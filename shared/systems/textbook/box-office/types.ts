@@ -126,7 +126,9 @@ export type BoxOfficeState = {
 
 export type BoxOfficeRequest = Command | Reservation;
 export type BoxOfficeReply =
-  Effect | { readonly kind: 'sold' } | { readonly kind: 'refused'; readonly error: string };
+  | Effect
+  | { readonly kind: 'sold' }
+  | { readonly kind: 'refused'; readonly error: string };
 
 export interface BoxOfficeShape extends ProtocolTypes {
   readonly knobs: BoxOfficeKnobs;

@@ -5,7 +5,15 @@ import type { Headline } from '../../../../../shared/analysis/situation.ts';
  * current state.
  */
 export type ClusterOutcome =
-  'lost' | 'conflicts' | 'split-brain' | 'fail' | 'info' | 'no-quorum' | 'ok' | 'ready' | 'unseen';
+  | 'lost'
+  | 'conflicts'
+  | 'split-brain'
+  | 'fail'
+  | 'info'
+  | 'no-quorum'
+  | 'ok'
+  | 'ready'
+  | 'unseen';
 
 /** Good, bad, or neither: the colours of outcomes. */
 export type Tone = 'ok' | 'fail' | 'info';

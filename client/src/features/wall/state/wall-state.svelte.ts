@@ -20,7 +20,14 @@ const ACT_MS = 4000;
 
 /** What the wall shows: an activity, how to join, the next act, one, two or many clusters, or the final results. */
 type View =
-  Exclude<Foreground, 'lesson' | 'cluster'> | 'slide' | 'join' | 'act' | 'one' | 'two' | 'many' | 'results';
+  | Exclude<Foreground, 'lesson' | 'cluster'>
+  | 'slide'
+  | 'join'
+  | 'act'
+  | 'one'
+  | 'two'
+  | 'many'
+  | 'results';
 
 /** The wall: a watched classroom, and what its keys and the mouse do. */
 export class Wall {

@@ -20,7 +20,17 @@ export const CONTROL = 'dashboard';
 export type Controls = {
   readonly [
     name in
-      'hold' | 'step' | 'slower' | 'faster' | 'cut' | 'heal' | 'undo' | 'join' | 'names' | 'lock' | 'help'
+      | 'hold'
+      | 'step'
+      | 'slower'
+      | 'faster'
+      | 'cut'
+      | 'heal'
+      | 'undo'
+      | 'join'
+      | 'names'
+      | 'lock'
+      | 'help'
   ]: () => void;
 };
 

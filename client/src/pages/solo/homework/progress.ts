@@ -3,7 +3,12 @@ import type { LessonResult } from './result-file.ts';
 
 /** Why results are not where they should be. All but `unstored` occur only in a SCORM package. */
 export type ProgressWarning =
-  'unstored' | 'noCourseSite' | 'noCredit' | 'offline' | 'reopen' | 'reopenWithoutBackup';
+  | 'unstored'
+  | 'noCourseSite'
+  | 'noCredit'
+  | 'offline'
+  | 'reopen'
+  | 'reopenWithoutBackup';
 
 /** Where a student's results are kept: in this browser, or in the course site that launched a SCORM package. */
 export interface Progress {

@@ -6,7 +6,15 @@ import type { NodeSnapshot } from './node-snapshot.ts';
  * `spare`: it has not joined the cluster.
  */
 export type Role =
-  'leader' | 'follower' | 'leaderless' | 'cache' | 'alone' | 'peer' | 'spare' | 'paused' | 'down';
+  | 'leader'
+  | 'follower'
+  | 'leaderless'
+  | 'cache'
+  | 'alone'
+  | 'peer'
+  | 'spare'
+  | 'paused'
+  | 'down';
 
 /** In these, every node stores every key and answers before it tells the others. */
 const ANSWERING_ALONE: ReadonlySet<string> = new Set(['last-write-wins', 'vector-clock']);

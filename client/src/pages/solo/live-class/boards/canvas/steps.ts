@@ -36,7 +36,15 @@ export type Prompt =
 export type Action =
   | {
       readonly kind:
-        'start' | 'predict' | 'cut' | 'heal' | 'reveal' | 'merge' | 'vote-rule' | 'auto-merge' | 'compare';
+        | 'start'
+        | 'predict'
+        | 'cut'
+        | 'heal'
+        | 'reveal'
+        | 'merge'
+        | 'vote-rule'
+        | 'auto-merge'
+        | 'compare';
     }
   | { readonly kind: 'round'; readonly setup: CanvasSetup };
 

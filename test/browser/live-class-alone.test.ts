@@ -81,7 +81,6 @@ async function playRegionsAsHomework(): Promise<void> {
   const page = await open(`${site.url}solo.html?homework#open=live-regions`, {
     viewport: { width: 320, height: 568 },
   });
-  await page.getByRole('button', { name: 'Start: Three regions' }).click();
   const visitor = new Visitor(page, async (step) => {
     if (step === 'fewest cuts partition') await page.reload();
   });

@@ -81,7 +81,7 @@
       <p class="callout" dir="auto">{t.teammates(step.teammates.count, step.teammates.names, team)}</p>
     {/if}
     {#if focus.kind === 'question'}
-      <QuestionCard question={focus.question} {voting} {premise} />
+      <QuestionCard question={focus.question} {voting} {premise} hasPicture={Boolean(step?.figure)} />
     {:else if focus.kind === 'exercise'}
       {#await exerciseCard()}
         <p class="caption">{voteText('loading')}</p>

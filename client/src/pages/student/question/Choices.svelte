@@ -8,12 +8,23 @@
     readonly choices: readonly string[];
     readonly mine: number | null;
     readonly isOpen: boolean;
+    /** A picture above them leaves little room. */
+    readonly isCompact?: boolean;
     readonly onanswer: (choice: number) => void;
   };
-  let { choices, mine, isOpen, onanswer }: Props = $props();
+  let { choices, mine, isOpen, isCompact = false, onanswer }: Props = $props();
+
+  /** Characters that fit half of a small phone. */
+  const SHORT_MAX = 20;
+  const isPaired = $derived(
+    isCompact && choices.length > 3 && choices.every(({ length }) => length <= SHORT_MAX),
+  );
 </script>
 
-<ol class="v-stack contained gap-3" use:guardTaps={`${isOpen} ${choices.join()}`}>
+<ol
+  class={['v-stack contained gap-3', { compact: isCompact, paired: isPaired }]}
+  use:guardTaps={`${isOpen} ${choices.join()}`}
+>
   {#each choices as text, index (index)}
     <li>
       <button
@@ -81,6 +92,19 @@
     border-radius: var(--radius-pill);
     background: var(--ink);
     color: var(--on-ink);
+  }
+  .compact {
+    gap: var(--space-2);
+  }
+  .compact button {
+    min-height: 3rem;
+    padding-block: var(--space-1);
+  }
+  .paired {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, max(8.5rem, 40%)), 1fr));
+  }
+  .paired button {
+    height: 100%;
   }
   @media (max-height: 42rem) {
     ol {

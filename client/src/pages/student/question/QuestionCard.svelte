@@ -16,8 +16,9 @@
     readonly children?: Snippet;
     /** What is needed to answer it. It stands between the question and the choices. */
     readonly premise?: Snippet;
+    readonly hasPicture?: boolean;
   };
-  let { question, voting, children, premise }: Props = $props();
+  let { question, voting, children, premise, hasPicture = false }: Props = $props();
 
   const isOpen = $derived(question.is === 'open');
   const mine = $derived(voting.mine);
@@ -43,7 +44,9 @@
     <div class="prompt">
       <p class="label text-s text-accent">{label}</p>
       {@render children?.()}
-      <h2 id="question" class={{ long: question.text.length > 110 }} dir="auto">{question.text}</h2>
+      <h2 id="question" class={{ long: hasPicture || question.text.length > 110 }} dir="auto">
+        {question.text}
+      </h2>
       {@render premise?.()}
     </div>
     <div>
@@ -57,7 +60,13 @@
           <p class="number">{t('label.yourAnswer')} <bdi>{numberText(mine, question.span.unit)}</bdi></p>
         {/if}
       {:else if question.kind === 'choice'}
-        <Choices choices={question.choices} {mine} {isOpen} onanswer={(choice) => voting.answer(choice)} />
+        <Choices
+          choices={question.choices}
+          {mine}
+          {isOpen}
+          isCompact={hasPicture}
+          onanswer={(choice) => voting.answer(choice)}
+        />
       {/if}
     </div>
     <p class={['status text-s text-soft', { warning: voting.needsAttention }]} role="status">{status}</p>

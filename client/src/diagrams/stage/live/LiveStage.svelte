@@ -62,6 +62,9 @@
     void revision;
     return `${simulation.seq} ${simulation.now}`;
   });
+  /** Every update of the class brings a new copy of the names, and must not draw the scene again. */
+  const namesJson = $derived(JSON.stringify(names));
+  const labels = $derived(JSON.parse(namesJson) as typeof names);
   const isLive = $derived(staging?.since === undefined);
   /** A cluster that paints is drawn as its picture, unless somebody has asked for another view. */
   const painting = $derived.by(() => {
@@ -73,7 +76,7 @@
     const options: SceneOptions = {
       focus: [],
       since: Math.max(0, simulation.now - RECENT),
-      labels: names,
+      labels,
       requests: [],
       planned: [],
       isLive,

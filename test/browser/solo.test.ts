@@ -127,6 +127,8 @@ test('free play on the product’s server shows a split brain and its replay, an
   page.on('request', (request) => asked.push(request.url()));
   await page.goto(`${origin}/solo.html?free`);
   const screen = page.frameLocator('main iframe');
+  // The large button changes when the phones join, and tests have no tap guard.
+  await screen.getByText('2 of 4 here').waitFor();
   await cutNetwork(screen);
   for (const [phone, colour] of [
     [1, 'red'],

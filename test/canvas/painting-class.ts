@@ -81,6 +81,8 @@ export class PaintingClass {
   }
 
   async vote(choices = 4): Promise<void> {
+    // A hall's phones get their views up to a second apart.
+    await this.room.until(() => this.room.students.every(({ question }) => question));
     await this.room.settle(
       Promise.all(
         this.room.students.map((student, i) =>

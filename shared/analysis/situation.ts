@@ -6,6 +6,7 @@ import type { Simulation, World } from '../engine/api.ts';
 import { membersOf } from '../sim/members.ts';
 import type { NodeId } from '../sim/operation.ts';
 import type { DataView, ReplicaView } from '../sim/protocol.ts';
+import { storeViews } from '../systems/stores/parts.ts';
 import { latestVoters, type KeyService, type SideMember, type SideStatus } from '../systems/system.ts';
 import { keysOfWorkload } from '../workloads/workload.ts';
 import { distinctData } from '../engine/key-snapshot.ts';
@@ -120,7 +121,7 @@ export function assess(simulation: Simulation): ClusterStatus {
   });
   const leading = system.hasLeader ? LEADING_ROLES : ['leader'];
   const leaders = header.nodes.filter((node) => leading.includes(views.get(node)?.role ?? ''));
-  const compared = compareData(views, expectedReplicas(simulation), isBoxOffice(simulation));
+  const compared = compareStores(views, expectedReplicas(simulation), isBoxOffice(simulation));
   const [conflicts, diverged] = [compared.conflictingKeys.length, compared.divergedKeys.length];
   const rivals = system.isExternal ? 0 : rivalsAmong(whole).length;
   const sides = whole.map((side) => ({ ...side, keys: someOf(side.keys, judged.slice(0, KEYS_SHOWN)) }));
@@ -257,8 +258,28 @@ function groupsOf(world: World, nodes: readonly NodeId[]): string[] {
 /** The keys that the workload begins with and those that some replica stores. */
 function keysInUse(offered: readonly string[], views: readonly ReplicaView[]): string[] {
   const stored: Table<true> = {};
-  for (const data of distinctData(views)) for (const key of unorderedKeysOf(data)) stored[key] = true;
+  for (const data of distinctData(views.flatMap(storeViews)))
+    for (const key of unorderedKeysOf(data)) stored[key] = true;
   return [...new Set([...offered, ...keysOf(stored)])];
+}
+
+type ComparedKeys = Pick<ClusterStatus, 'conflictingKeys' | 'divergedKeys'>;
+type StoreReplica = Pick<ReplicaView, 'role' | 'data'>;
+
+function compareStores(
+  views: ReadonlyMap<NodeId, ReplicaView>,
+  replicasOf: (key: string) => readonly NodeId[],
+  isWrittenOnce: boolean,
+): ComparedKeys {
+  const stores: Map<NodeId, StoreReplica>[] = [];
+  for (const [node, view] of views)
+    for (const [index, { data }] of storeViews(view).entries())
+      (stores[index] ??= new Map()).set(node, { role: view.role, data });
+  const compared = stores.map((replicas) => compareData(replicas, replicasOf, isWrittenOnce));
+  return {
+    conflictingKeys: compared.flatMap(({ conflictingKeys }) => conflictingKeys).sort(),
+    divergedKeys: compared.flatMap(({ divergedKeys }) => divergedKeys).sort(),
+  };
 }
 
 /**
@@ -266,10 +287,10 @@ function keysInUse(offered: readonly string[], views: readonly ReplicaView[]): s
  * `isWrittenOnce`: no value replaces another, so two values of a key conflict even on different nodes.
  */
 function compareData(
-  views: ReadonlyMap<NodeId, ReplicaView>,
+  views: ReadonlyMap<NodeId, StoreReplica>,
   replicasOf: (key: string) => readonly NodeId[],
   isWrittenOnce: boolean,
-): Pick<ClusterStatus, 'conflictingKeys' | 'divergedKeys'> {
+): ComparedKeys {
   const firstCopies = new Map<string, DataView>();
   const conflicting = new Set<string>();
   const diverging = new Set<string>();
@@ -296,7 +317,7 @@ function compareData(
   for (const key of stored.keys())
     if (!diverging.has(key) && dataAt(replicasOf(key)).some((data) => lookUp(data, key) === undefined))
       diverging.add(key);
-  return { conflictingKeys: [...conflicting].sort(), divergedKeys: [...diverging].sort() };
+  return { conflictingKeys: [...conflicting], divergedKeys: [...diverging] };
 }
 
 export function isRunning(world: World, node: NodeId): boolean {

@@ -20,7 +20,7 @@ export function storageViews({ world }: Simulation, onlyKey?: string): Views {
  * The data of these replicas, with each object listed once. In a large cluster, replicas with equal data share one
  * object, so code that reads every replica should use this.
  */
-export function distinctData(views: readonly ReplicaView[]): ReplicaView['data'][] {
+export function distinctData(views: readonly Pick<ReplicaView, 'data'>[]): ReplicaView['data'][] {
   return [...new Set(views.map(({ data }) => data))];
 }
 

@@ -8,6 +8,7 @@ import { CATCH_UP_MAX_MS } from '../../round/network.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import type { ReplicaView } from '../../sim/protocol.ts';
 import { hubsOf } from '../../systems/common/hubs/layout.ts';
+import { storeViews } from '../../systems/stores/parts.ts';
 import type { Choice } from './design.ts';
 import { featureOfKey, storeView, type Trip } from './trip.ts';
 
@@ -34,8 +35,8 @@ export function witnessAmong({ world }: Simulation, nodes: readonly NodeId[]): N
 export type Copy = (key: string) => number | null;
 
 export function copyAt({ world }: Simulation, node: NodeId | null): Copy {
-  const data = node === null ? {} : world.view(node).data;
-  return (key) => numberAt(data, key);
+  const tables = node === null ? [] : storeViews(world.view(node)).map(({ data }) => data);
+  return (key) => numberAt(tables.find((data) => lookUp(data, key) !== undefined) ?? {}, key);
 }
 
 function tablesOf(views: readonly ReplicaView[], choice: Choice): Data[] {

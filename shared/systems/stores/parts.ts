@@ -2,7 +2,8 @@
 // their messages and timers are tagged with the store's name. This file has the helpers for both.
 
 import { assert } from '../../base/assert.ts';
-import { lookUp, type Table } from '../../base/table.ts';
+import { keysOf, lookUp, type Table } from '../../base/table.ts';
+import type { ReplicaView } from '../../sim/protocol.ts';
 import type { RunnableSystem } from '../system.ts';
 
 /** The name of the main store, which holds every key that does not start with another store's name and a slash. */
@@ -32,6 +33,15 @@ export function partOf<T>(parts: Table<T>, name: string): T {
   const part = lookUp(parts, name);
   assert(part !== undefined, `there is no store ${name}`);
   return part;
+}
+
+/**
+ * A node's view of each store, or its only view. Code that reads every node should use these: far fewer of the stores'
+ * tables differ than of their unions, and no union has to be built.
+ */
+export function storeViews(view: ReplicaView): ReplicaView[] {
+  const { parts } = view;
+  return parts === undefined ? [view] : keysOf(parts).map((name) => partOf(parts, name));
 }
 
 /** Prefixes a timer's name with its store, to make it unique. */

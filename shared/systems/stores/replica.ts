@@ -10,7 +10,16 @@ import type {
   ReplicaView,
   ProtocolTypes,
 } from '../../sim/protocol.ts';
-import { perStore, withStoreName, partOf, tag, untag, type Stores, type Tagged } from './parts.ts';
+import {
+  perStore,
+  withStoreName,
+  partOf,
+  storeViews,
+  tag,
+  untag,
+  type Stores,
+  type Tagged,
+} from './parts.ts';
 import { sharedLanes, sharedStreams, type Lanes } from './streams.ts';
 
 /**
@@ -147,23 +156,42 @@ function mergeViews(names: readonly string[], viewIn: (name: string) => ReplicaV
   const views = names.map((name) => partOf(parts, name));
   const leading = views.find(({ role }) => role === 'leader') ?? views[0];
   assert(leading !== undefined, 'there is no store');
-  return {
+  const merged: Omit<ReplicaView, 'data'> = {
     role: leading.role,
     ...(leading.roleName === undefined ? {} : { roleName: leading.roleName }),
     term: leading.term,
     leader: leading.leader,
-    data: mergeData(views),
-    facts: names.flatMap((name) =>
-      partOf(parts, name).facts.map(([label, text]) => [withStoreName(name, label), text] as const),
+    facts: concat(
+      names.map((name) =>
+        partOf(parts, name).facts.map(([label, text]) => [withStoreName(name, label), text] as const),
+      ),
     ),
-    log: views.flatMap(({ log = [] }) => log),
-    hints: views.flatMap(({ hints = [] }) => hints),
-    prepared: views.flatMap(({ prepared = [] }) => prepared),
+    log: concat(views.map(({ log = [] }) => log)),
+    hints: concat(views.map(({ hints = [] }) => hints)),
+    prepared: concat(views.map(({ prepared = [] }) => prepared)),
     parts,
   };
+  return Object.defineProperty(merged, 'data', LAZY_DATA) as ReplicaView;
+}
+
+/** Several times faster than `flatMap`, and screens merge every node's views for each picture. */
+function concat<T>(lists: readonly (readonly T[])[]): T[] {
+  return ([] as T[]).concat(...lists);
 }
 
 type Data = ReplicaView['data'];
+
+const dataOfViews = new WeakMap<ReplicaView, Data>();
+
+/** Merging copies every key, so it waits until `data` is read. All views share this getter, which is fastest. */
+const LAZY_DATA: PropertyDescriptor = {
+  enumerable: true,
+  get(this: ReplicaView): Data {
+    const data = dataOfViews.get(this) ?? mergeData(storeViews(this));
+    dataOfViews.set(this, data);
+    return data;
+  },
+};
 
 /** A cache of merged tables, keyed by the first table and then by the second. */
 const mergedTables = new WeakMap<Data, WeakMap<Data, Data>>();

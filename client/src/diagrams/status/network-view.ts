@@ -2,6 +2,7 @@ import { keysOf, type Table } from '../../../../shared/base/table.ts';
 import type { Simulation, World } from '../../../../shared/engine/api.ts';
 import type { NodeId } from '../../../../shared/sim/operation.ts';
 import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
+import { storeViews } from '../../../../shared/systems/stores/parts.ts';
 import { groupsOf, type GroupView } from './groups.ts';
 
 /** One node as it is drawn. */
@@ -64,7 +65,7 @@ function drawNode({ world, class: lesson }: Run, id: NodeId, group: number, isol
     state: !up ? 'crashed' : paused ? 'paused' : 'up',
     role: view.role,
     term: view.term,
-    siblings: mostSiblings(view),
+    siblings: Math.max(...storeViews(view).map(mostSiblings)),
     isolated,
     seat: seat === undefined || seat.by === 'bot' ? 'bot' : seat.is,
   };

@@ -1,0 +1,50 @@
+import { expect, test, vi } from 'vitest';
+import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
+import { accountOf } from '../../shared/analysis/network/account.ts';
+import { assess } from '../../shared/analysis/situation.ts';
+import { shopSidesOf } from '../../shared/boards/shop/sides.ts';
+import { CUT } from '../support/guided-run.ts';
+import { ScriptedTrip } from './scripted-trip.ts';
+
+/** Both stores have a write that the other side lacks. */
+function dividedShop(hubs: number): ScriptedTrip {
+  const shop = new ScriptedTrip({ price: 'ap', review: 'ap', stock: 'cp', card: 'cp' }, 10, hubs);
+  shop.apply(CUT);
+  shop.pass(8000);
+  shop.send(shop.header.groups.A.at(-1), { feature: 'review', stars: 5 });
+  shop.send(shop.header.groups.B.at(-1), { feature: 'card' });
+  shop.pass(3000);
+  return shop;
+}
+
+test.each([0, 5])('with %i hubs, the keys that differ are found in both stores', (hubs) => {
+  const { simulation } = dividedShop(hubs);
+  const written = simulation.world.operations.map(({ key }) => key).sort();
+  expect(written.map((key) => key.slice(0, 2))).toEqual(['ap', 'cp']);
+  expect(assess(simulation).divergedKeys).toEqual(written);
+});
+
+test('a node’s view has the data of both stores, also in a copy', () => {
+  const shop = dividedShop(0);
+  shop.apply({ kind: 'heal', between: null });
+  shop.pass(20_000);
+  const { world } = shop.simulation;
+  const view = world.view('n1');
+  expect(Object.keys(view.data).sort()).toEqual(world.operations.map(({ key }) => key).sort());
+  expect({ ...view }.data).toBe(view.data);
+});
+
+test('a picture of a hall never merges a node’s stores', () => {
+  const { simulation, trip } = dividedShop(5);
+  const viewOf = simulation.world.view.bind(simulation.world);
+  const fields = new Set();
+  vi.spyOn(simulation.world, 'view').mockImplementation(
+    (node) => new Proxy(viewOf(node), { get: (view, field) => (fields.add(field), view[field]) }),
+  );
+  const status = assess(simulation);
+  accountOf(simulation, status);
+  networkViewOf(simulation);
+  shopSidesOf(simulation, trip, [], status);
+  expect(fields).toContain('parts');
+  expect(fields).not.toContain('data');
+});

@@ -43,13 +43,17 @@ export type RosterSnapshot = {
 export class Roster {
   #before: readonly RosterRow[] = [];
 
-  read(simulation: Simulation, snapshot: RosterSnapshot, history: History): readonly RosterRow[] {
+  read(
+    simulation: Simulation,
+    snapshot: RosterSnapshot,
+    history: History,
+    leader: NodeId | null,
+  ): readonly RosterRow[] {
     const people = new Map(snapshot.people.map((person) => [person.node, person]));
     const groups = new Map<NodeId, string>();
     for (const [name, members] of Object.entries(simulation.world.groups)) {
       for (const node of members) groups.set(node, name);
     }
-    const leader = simulation.world.leader;
     const hubs = hubsIn(simulation);
     const rows = simulation.header.nodes.map((node, index): RosterRow => {
       const person = people.get(node);

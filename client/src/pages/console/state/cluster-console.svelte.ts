@@ -116,13 +116,15 @@ export class ClusterConsole {
     this.#track(() => {
       if (this.live.simulation === null) return [];
       this.history.read(this.live.simulation);
-      return this.#roster.read(this.live.simulation, this.#rosterSnapshot, this.history);
+      return this.#roster.read(this.live.simulation, this.#rosterSnapshot, this.history, this.leader);
     }),
   );
   readonly attendance = $derived(countHere(this.roster));
-  readonly leader: NodeId | null = $derived.by(() =>
-    this.#track(() => this.live.simulation?.world.leader ?? null),
-  );
+  /** Finding it reads every replica, so it is as fresh as the situation. */
+  readonly leader: NodeId | null = $derived.by(() => {
+    void this.live.situation;
+    return this.live.simulation?.world.leader ?? null;
+  });
   readonly system: System | null = $derived.by(() => this.live.simulation?.plan.system ?? null);
   readonly workload: Workload | null = $derived.by(() => this.live.simulation?.plan.workload ?? null);
   readonly nodes: readonly NodeId[] = $derived.by(() => this.live.simulation?.header.nodes ?? []);

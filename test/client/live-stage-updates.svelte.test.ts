@@ -20,6 +20,9 @@ test('the stage is drawn again for a new name, but not for a copy of the same na
   onTestFinished(() => unmount(stage));
   flushSync();
   const view = vi.spyOn(simulation.world, 'view');
+  // The run goes on between two revisions.
+  simulation.advance(4100);
+  view.mockClear();
 
   flushSync(() => (names = { n1: 'Ana' }));
   expect(view).not.toHaveBeenCalled();

@@ -9,6 +9,7 @@
   import type { Trace } from '../../../../../shared/scene/story/trace.ts';
   import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
   import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
+  import { latch } from '../../../ui/latch.svelte.ts';
   import GroupMap from '../../map/GroupMap.svelte';
   import type { MapLayout } from '../../map/layout.ts';
   import { leastServiceOf, mapViewOf, trafficOf } from '../../map/map-view.ts';
@@ -39,17 +40,21 @@
     readonly names?: Readonly<Record<string, string>>;
     readonly children?: Snippet<[Layout]> | undefined;
   };
-  const {
-    simulation,
-    trace,
-    revision,
-    situation = null,
-    isNow = false,
-    view = null,
-    staging = null,
-    names = {},
-    children,
-  }: Props = $props();
+  const { children, ...props }: Props = $props();
+
+  /** Both change only with their value, so `revised` follows nothing else. It stands still while the run does. */
+  const { simulation: run, revision } = $derived(props);
+  const revised = $derived.by(() => {
+    void revision;
+    return `${run.seq} ${run.now}`;
+  });
+  const inputs = latch(() => {
+    const { simulation, trace, situation = null, isNow = false, view = null, staging = null } = props;
+    // Every update of the class brings a new copy of the names, and must not draw the scene again.
+    const namesJson = JSON.stringify(props.names ?? {});
+    return { simulation, trace, situation, isNow, view, staging, moment: revised, namesJson };
+  });
+  const { simulation, trace, situation, isNow, view, staging, moment, namesJson } = $derived(inputs.current);
 
   /** How long a request stays in the picture. Virtual milliseconds. */
   const RECENT = 15_000;
@@ -57,14 +62,7 @@
   /** The most room that the stage's summary has needed, so that the groups do not jump. */
   let footer = $state(0);
 
-  /** It stands still while the run does. */
-  const moment = $derived.by(() => {
-    void revision;
-    return `${simulation.seq} ${simulation.now}`;
-  });
-  /** Every update of the class brings a new copy of the names, and must not draw the scene again. */
-  const namesJson = $derived(JSON.stringify(names));
-  const labels = $derived(JSON.parse(namesJson) as typeof names);
+  const labels = $derived(JSON.parse(namesJson) as Readonly<Record<string, string>>);
   const isLive = $derived(staging?.since === undefined);
   /** A cluster that paints is drawn as its picture, unless somebody has asked for another view. */
   const painting = $derived.by(() => {
@@ -144,7 +142,7 @@
 {/snippet}
 
 {#if painting !== null}
-  <PictureStage {simulation} revision={moment} {situation} {...painting} {names} {children} />
+  <PictureStage {simulation} revision={moment} {situation} {...painting} names={labels} {children} />
 {:else if map === null}
   {@render stage(null)}
 {:else}

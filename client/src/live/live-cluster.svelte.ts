@@ -13,7 +13,7 @@ import { networkViewOf, type NetworkView } from '../diagrams/status/network-view
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
 import { CostThrottle, OverloadDetector } from '../ui/cost-limits.ts';
-import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
+import { everyMeasuredFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
 import { nextShownTime, lagOf, type PlaybackState } from './playback.ts';
 import { LiveNarrative } from './live-narrative.svelte.ts';
 import { LiveSimulation } from './live-simulation.ts';
@@ -50,8 +50,12 @@ const RESYNC_EVERY_MS = 8000;
 const SITUATION_EVERY_MS = 250;
 /** A frame may spend this share of the previous one's length on simulating. Staying current comes before smoothness. */
 const SIMULATION_SHARE_MAX = 0.6;
-/** The share of real time that simulating may take before an observer of its events is dropped. */
-const OBSERVED_SHARE_MAX = { listener: 0.15, trace: 0.3 };
+/** The listener is dropped when simulating takes more than this share of real time. */
+const LISTENED_SHARE_MAX = 0.15;
+/** The trace is dropped when whole frames take more than this share: drawing messages costs more than tracing them. */
+const TRACED_SHARE_MAX = 0.7;
+/** A longer gap between frames says that the page was hidden or loading, not that it is slow. */
+const FRAME_MAX_MS = 250;
 /** Names a `performance` mark whose detail is the virtual time of the latest picture, for profiles and benchmarks. */
 const SHOWN_MARK = 'cluster-shown';
 const ROUTINE_COMMANDS: ReadonlySet<Command['kind']> = new Set(['operate', 'seat', 'presence', 'horizon']);
@@ -108,8 +112,8 @@ export class LiveCluster {
     narrative: new CostThrottle(0.02, Infinity),
   };
   readonly #overload = {
-    listener: new OverloadDetector(OBSERVED_SHARE_MAX.listener),
-    trace: new OverloadDetector(OBSERVED_SHARE_MAX.trace),
+    listener: new OverloadDetector(LISTENED_SHARE_MAX),
+    trace: new OverloadDetector(TRACED_SHARE_MAX),
   };
   /** Everything is published in the next frame, whatever it costs. */
   #isOutdated = true;
@@ -155,7 +159,7 @@ export class LiveCluster {
 
   /** Advances on every animation frame. Returns a function that stops it. */
   start(): () => void {
-    return everyFrame((realNow) => this.tick(realNow));
+    return everyMeasuredFrame((realNow, frameCost) => this.tick(realNow, frameCost));
   }
 
   /** Reports to the listener whatever it costs, from this call until the returned function is called. */
@@ -251,9 +255,10 @@ export class LiveCluster {
     this.pastView = header === undefined ? null : pastViewOf(header, payload);
   }
 
-  /** Advances by one frame. Public so that tests can supply the time. */
-  tick(realNow: number): void {
-    const elapsed = Math.min(250, realNow - (this.#lastTick ?? realNow));
+  /** Advances by one frame. `frameCost`: what the previous one took in all. Real milliseconds. */
+  tick(realNow: number, frameCost: number): void {
+    const elapsed = Math.min(FRAME_MAX_MS, realNow - (this.#lastTick ?? realNow));
+    if (!this.catchingUp) this.#overload.trace.add(Math.min(frameCost, elapsed), elapsed);
     this.#lastTick = realNow;
     const live = this.#live;
     if (live === null || this.failure !== null) return;
@@ -287,9 +292,7 @@ export class LiveCluster {
         : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => this.#clock() > deadline);
     this.#shown = isDone ? target : live.simulation.now;
-    if (this.catchingUp) return;
-    const cost = this.#clock() - startedAt;
-    for (const detector of Object.values(this.#overload)) detector.add(cost, elapsed);
+    if (!this.catchingUp) this.#overload.listener.add(this.#clock() - startedAt, elapsed);
   }
 
   #setCatchingUp(catchingUp: boolean): void {

@@ -7,6 +7,16 @@ export function everyFrame(callback: (realNow: number) => void): () => void {
   return () => cancelAnimationFrame(frame);
 }
 
+/** Like `everyFrame`, and also reports how long the previous frame took, with its layout and paint. */
+export function everyMeasuredFrame(callback: (realNow: number, frameCost: number) => void): () => void {
+  let frameCost = 0;
+  return everyFrame((realNow) => {
+    callback(realNow, frameCost);
+    // A task that a frame queues runs once the frame is drawn.
+    setTimeout(() => (frameCost = performance.now() - realNow));
+  });
+}
+
 /** How often screens update, in real milliseconds. Faster is unreadable, and slower looks broken. */
 export const UPDATE_EVERY_MS = 100;
 /** Work a frame may take before the rest waits for the next one. */

@@ -3,7 +3,7 @@ import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';
-import { everyFrame } from '../../../ui/frames.ts';
+import { everyMeasuredFrame } from '../../../ui/frames.ts';
 
 /** A cluster that the page around the wall already replays. Reactive. */
 export type PageReplay = () => LiveCluster | undefined;
@@ -25,7 +25,10 @@ export class Sight {
     this.connection = new ConnectionState(this.socket);
     this.#own = new LiveCluster({ resync: () => void this.socket.request('resync', {}) });
     this.#pageReplay = pageReplay;
-    this.#ends = [this.#own.listen(this.socket), everyFrame((realNow) => this.tick(realNow))];
+    this.#ends = [
+      this.#own.listen(this.socket),
+      everyMeasuredFrame((realNow, cost) => this.tick(realNow, cost)),
+    ];
   }
 
   /** The page's replay if it is of the same recording, so that no tab simulates a large class twice. */
@@ -41,8 +44,8 @@ export class Sight {
   }
 
   /** Advances by one frame. Public so that tests can supply the time. */
-  tick(realNow: number): void {
-    if (this.live === this.#own) this.#own.tick(realNow);
+  tick(realNow: number, frameCost: number): void {
+    if (this.live === this.#own) this.#own.tick(realNow, frameCost);
     // Only a screen's socket is told which names the class may see.
     else this.live.names = this.#own.names;
   }

@@ -64,25 +64,32 @@ test.each([
   },
 );
 
-test('a shop’s second trip is not told of the first one’s cut', async () => {
-  const faulty = await FaultyClass.open(setupForm(SHOP_SETUP, 6), 3);
-  const shopDuring = async (fault: object): Promise<void> => {
-    await faulty.give(fault);
-    const errand = {
-      kind: 'errand',
-      trip: faulty.round.content.trip.number,
-      order: { feature: 'price' },
-      attempt: 1,
+test.each([true, false])(
+  'a shop’s second trip is not told of the first one’s cut (one more after its last errand: %s)',
+  async (cutsAgain) => {
+    const faulty = await FaultyClass.open(setupForm(SHOP_SETUP, 6), 3);
+    const askPrice = async (): Promise<void> => {
+      const { number: trip } = faulty.round.content.trip;
+      const errand = { kind: 'errand', trip, order: { feature: 'price' }, attempt: 1 };
+      expect(await faulty.send(faulty.room.at('n1'), 'round-request', errand)).toBe(true);
+      await faulty.room.pass(12_000);
     };
-    expect(await faulty.send(faulty.room.at('n1'), 'round-request', errand)).toBe(true);
-    await faulty.room.pass(12_000);
+    await faulty.give(cutBetween('A', 'C'));
+    await askPrice();
+    if (cutsAgain) {
+      await faulty.give(cutBetween('A', 'B'));
+      await faulty.room.pass(20_000);
+    }
     await faulty.reveal();
-  };
-  await shopDuring(cutBetween('A', 'C'));
-  await faulty.move('warm-up');
-  await shopDuring(crash('n6'));
-  expect(faulty.finding).toMatchObject({ partition: null, brokenLinks: [], down: 1 });
-});
+    expect(faulty.finding.partition).not.toBeNull();
+
+    await faulty.move('warm-up');
+    await faulty.give(crash('n6'));
+    await askPrice();
+    await faulty.reveal();
+    expect(faulty.finding).toMatchObject({ partition: null, brokenLinks: [], down: 1 });
+  },
+);
 
 test('a reveal that comes too early rebuilds no student’s view', async () => {
   const faulty = await FaultyClass.open(SMALL, 3);

@@ -58,6 +58,8 @@ const ShopRecord = v.strictObject({
   vote: DesignVote,
   designs: StudentDesigns,
   result: ShopResult,
+  /** Virtual milliseconds. Missing up to release 0.7.0. */
+  revealedAt: v.optional(Whole),
   /** By person. */
   receipts: v.record(v.string(), v.array(ReceiptLine)),
   /** Null if the replays failed. Errands are named by `errandId`. Release 0.7.0 stored only `comparison` and `harmedWithoutCut`. */

@@ -27,6 +27,7 @@ import {
   type ByChoice,
 } from '../../../../../shared/boards/shop/replay.ts';
 import type { Errand } from '../../../../../shared/boards/shop/errands.ts';
+import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
 import { lookUp, type Table } from '../../../../../shared/base/table.ts';
 import type { Simulation } from '../../../../../shared/engine/api.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
@@ -41,6 +42,11 @@ const RECORDS_MAX = 5;
 export function currentRecord({ opened, records }: ShopState): ShopRecord | null {
   const last = records.at(-1);
   return last !== undefined && last.trip.number === opened?.trip.number ? last : null;
+}
+
+/** The virtual time of the last reveal before a trip; 0 if none is known. */
+export function previousRevealOf({ records }: ShopState, { number }: Trip): number {
+  return records.findLast(({ trip }) => trip.number < number)?.revealedAt ?? 0;
 }
 
 /** Judges the trip that is open, once for the whole class. Bots get no receipts. `replayed` is null after a failure. */
@@ -64,7 +70,8 @@ export function withRecord(
       if (errand.feature === feature && !bots.has(errand.shopper))
         (receipts[errand.shopper] ??= []).push(errand.line);
   const replays = replayed && explain(opened.trip.design, result, judged, replayed);
-  const record = { ...opened, designs: completedDesigns(state), result, receipts, replays };
+  const designs = completedDesigns(state);
+  const record = { ...opened, designs, result, revealedAt: simulation.now, receipts, replays };
   return { ...state, records: [...records, record].slice(-RECORDS_MAX) };
 }
 

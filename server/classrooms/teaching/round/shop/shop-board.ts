@@ -36,6 +36,7 @@ import {
   currentRecord,
   lacksComparison,
   ownPartOf,
+  previousRevealOf,
   shopStory,
   withComparison,
   withRecord,
@@ -84,7 +85,7 @@ class ShopBoard implements ServerBoard<'shop'> {
     if (takesRequests(phase) && !isContinued) return this.#withNewTrip(round);
     if (!isRevealed(phase) || state.opened === null) return state;
     const { trip } = state.opened;
-    const { design, alternatives } = this.#replaysOf(trip);
+    const { design, alternatives } = this.#replaysOf(state, trip);
     const { simulation } = this.#cluster.sequencer;
     const revealed = withRecord(state, simulation, this.#partsOf(trip).shoppers.log.all, design.result);
     return alternatives.result === null
@@ -93,9 +94,10 @@ class ShopBoard implements ServerBoard<'shop'> {
   }
 
   /** The reveal waits for the replays of the class's own design, and is stored with them. */
-  isCatchingUp({ state: { opened } }: ShopRound): boolean {
+  isCatchingUp({ state }: ShopRound): boolean {
+    const { opened } = state;
     if (opened === null) return false;
-    if (this.#replaysOf(opened.trip).design.isPending) return true;
+    if (this.#replaysOf(state, opened.trip).design.isPending) return true;
     return shopCatchUpOf(this.#cluster.sequencer.simulation, opened.trip).state === 'running';
   }
 
@@ -144,15 +146,15 @@ class ShopBoard implements ServerBoard<'shop'> {
   }
 
   /** It goes on after a restart, and while the class plays the next trip. */
-  async #compare({ number }: ShopRound, { trip }: ShopRecord): Promise<void> {
-    const replays = this.#replaysOf(trip);
+  async #compare(round: ShopRound, { trip }: ShopRecord): Promise<void> {
+    const replays = this.#replaysOf(round.state, trip);
     replays.close();
     const { result } = replays.alternatives;
     if (result === null) return replays.alternatives.start();
     if (this.#isStoringComparison) return;
     this.#isStoringComparison = true;
     await this.#context
-      .update(number, ({ state }) => withComparison(state, trip.number, result))
+      .update(round.number, ({ state }) => withComparison(state, trip.number, result))
       .finally(() => (this.#isStoringComparison = false));
   }
 
@@ -163,14 +165,14 @@ class ShopBoard implements ServerBoard<'shop'> {
     this.#publishAnswers();
     if (takesRequests(phase))
       await Promise.all([phase === 'paint' && shoppers.dropPrice(), hasBots && bots.shop()]);
-    else if (phase === 'catch-up') await this.#replaysOf(state.opened.trip).prepare();
+    else if (phase === 'catch-up') await this.#replaysOf(state, state.opened.trip).prepare();
   }
 
   view(round: ShopRound): ShopView {
     const { opened, costs } = round.state;
     const parts = opened && this.#partsOf(opened.trip);
     const record = currentRecord(round.state);
-    const replays = opened && this.#replaysOf(opened.trip);
+    const replays = opened && this.#replaysOf(round.state, opened.trip);
     const isReplaying = round.phase === 'catch-up' && replays?.isPending === true;
     const designHarms = record?.replays?.designHarms;
     const isComparing = designHarms !== undefined && replays?.alternatives.hasFailed === false;
@@ -219,8 +221,10 @@ class ShopBoard implements ServerBoard<'shop'> {
     return (this.#parts = { shoppers, bots: new ShopBots(cluster, shoppers) });
   }
 
-  #replaysOf(trip: Trip): TripReplays {
-    const replays = this.#replays.get(trip.number) ?? new TripReplays(this.#context, this.#cluster, trip);
+  #replaysOf(state: ShopState, trip: Trip): TripReplays {
+    const replays =
+      this.#replays.get(trip.number) ??
+      new TripReplays(this.#context, this.#cluster, trip, previousRevealOf(state, trip));
     this.#replays.set(trip.number, replays);
     return replays;
   }

@@ -24,12 +24,14 @@ export class TripReplays {
   readonly #deps: BoardDeps;
   readonly #cluster: Cluster;
   readonly #trip: Trip;
+  readonly #previousRevealAt: number;
   #finalOperations: number | null = null;
 
-  constructor(deps: BoardDeps, cluster: Cluster, trip: Trip) {
+  constructor(deps: BoardDeps, cluster: Cluster, trip: Trip, previousRevealAt: number) {
     this.#deps = deps;
     this.#cluster = cluster;
     this.#trip = trip;
+    this.#previousRevealAt = previousRevealAt;
     const operations = (): number => this.#operations;
     this.design = new ReplayTask(deps, operations, () => this.#replayDesign());
     this.alternatives = new ReplayTask(deps, operations, () => this.#replayAlternatives());
@@ -57,7 +59,9 @@ export class TripReplays {
 
   async #replayDesign(): Promise<DesignReplays> {
     const steps = await this.#steps();
-    const from = startOfRound(this.#cluster, (key) => featureOfKey(key, this.#trip) !== null);
+    const afterErrands = startOfRound(this.#cluster, (key) => featureOfKey(key, this.#trip) !== null);
+    // The previous trip may have had a cut after its last errand.
+    const from = Math.max(afterErrands, this.#previousRevealAt);
     return replayRound(this.#deps, this.#cluster, from, (control) => this.#replay(steps, 'chosen', control));
   }
 

@@ -3,6 +3,7 @@ import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
 import { JobQueue } from '../../server/jobs/queue.ts';
 import { setupForm } from '../../shared/boards/setups.ts';
 import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { sweepCases } from '../support/sweep.ts';
 import { crash, cutBetween, FaultyClass } from './faulty-class.ts';
 
 const HALL = { system: 'etcd', workload: 'canvas', nodes: 102, knobs: { hubs: 5 } };
@@ -27,22 +28,43 @@ async function paintDuring(faulty: FaultyClass, ...faults: object[]): Promise<vo
   await faulty.room.pass(8000);
 }
 
-test('a hall’s reveal needs no replay of its network, and says what one finds after a restart', async () => {
-  const replays = watchReplays();
-  const play = async (beforeReveal: (faulty: FaultyClass) => Promise<void>) => {
-    const faulty = await FaultyClass.open(HALL, 3);
-    await paintDuring(faulty, cutBetween('A', 'C'), crash('n50'));
-    await beforeReveal(faulty);
-    await faulty.reveal();
-    return faulty.finding;
-  };
-  const noted = await play(async () => {});
-  expect(replays()).toBe(0);
-  expect(noted).toMatchObject({ partition: 'partial', down: 1, harmed: { cuts: 1, crashes: 0 } });
+const HALL_FAULTS = [
+  {
+    name: 'a partial cut and a crash',
+    faults: [cutBetween('A', 'C'), crash('n50')],
+    finding: { partition: 'partial', down: 1, harmed: { cuts: 1, crashes: 0 } },
+  },
+  {
+    name: 'one-way cuts',
+    faults: [cutBetween('A', 'C', { oneWay: true }), cutBetween('B', 'C', { oneWay: true })],
+    finding: { partition: 'one-way', down: 0 },
+  },
+  {
+    name: 'a flapping cut',
+    faults: [cutBetween('A', 'C', { flap: { down: 3000, up: 1500 } })],
+    finding: { partition: 'partial', isFlapping: true },
+  },
+];
 
-  expect(await play(({ room }) => room.restart('kill'))).toEqual(noted);
-  expect(replays()).toBe(1);
-});
+test.each(sweepCases(HALL_FAULTS, (one) => one === HALL_FAULTS[0]))(
+  'after $name, a hall’s reveal needs no replay of its network, and says what one finds after a restart',
+  async ({ faults, finding }) => {
+    const replays = watchReplays();
+    const play = async (beforeReveal: (faulty: FaultyClass) => Promise<void>) => {
+      const faulty = await FaultyClass.open(HALL, 3);
+      await paintDuring(faulty, ...faults);
+      await beforeReveal(faulty);
+      await faulty.reveal();
+      return faulty.finding;
+    };
+    const noted = await play(async () => {});
+    expect(replays()).toBe(0);
+    expect(noted).toMatchObject(finding);
+
+    expect(await play(({ room }) => room.restart('kill'))).toEqual(noted);
+    expect(replays()).toBe(1);
+  },
+);
 
 test.each([
   { form: SMALL, hasStrokes: true },

@@ -84,6 +84,14 @@ test('a clicker leads a round in the chosen groups, one step for each press, and
   expect([classroom.setup, sides()]).toEqual(['merge', ['ABCD']]);
 });
 
+test('the large button works while the closing of a vote is still on its way', async () => {
+  const { after, sides } = await openConsole({ system: 'last-write-wins', workload: 'key-value', nodes: 6 });
+  await after(click('Put to the vote'));
+  await click('Close the vote');
+  await after(click('Cut the network'));
+  expect(sides()).toHaveLength(2);
+});
+
 test('in free play, the class predicts the large button’s cut among three groups, and can skip the wait', async () => {
   const form = { system: 'last-write-wins', workload: 'key-value', nodes: 6, groups: 3 };
   const { classroom, connected, after, pass } = await openConsole(form);

@@ -9,18 +9,27 @@
   const { clusterConsole, mode }: { readonly clusterConsole: ClusterConsole; readonly mode: ConsoleMode } =
     $props();
 
-  /** The controls through which it sends its cues. */
-  const STEP_CUES = ['act', 'merge', 'round', 'question'];
+  /** The controls whose cues change what the button does next. */
+  const STEP_CUES = ['act', 'merge', 'round'];
 
   const { classroom, commands } = $derived(clusterConsole);
   const { lesson, cues, isPresenting } = $derived(classroom);
   const move = $derived(withCrashReveal(mode.stepOf(clusterConsole), clusterConsole));
 
+  /** The button's own cue for a question is unanswered. Closing a vote elsewhere must not swallow a press. */
+  let isAwaitingQuestion = false;
+  $effect(() => {
+    if (!cues.isPending('question')) isAwaitingQuestion = false;
+  });
+
   function makeMove(): void {
-    if (commands.isPending(CONTROL) || STEP_CUES.some((cue) => cues.isPending(cue))) return;
+    if (isAwaitingQuestion || commands.isPending(CONTROL) || STEP_CUES.some((cue) => cues.isPending(cue)))
+      return;
+    const wasQuestionPending = cues.isPending('question');
     // The wall returns to the live picture, so that the class sees the step.
     clusterConsole.rewinder.show(null);
     move.press?.();
+    isAwaitingQuestion = !wasQuestionPending && cues.isPending('question');
   }
 
   $effect(() => classroom.offerLargeButton(makeMove));

@@ -30,7 +30,8 @@ async function findSeriousViolations(): Promise<string[]> {
     const lesser = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
     const rules = Object.fromEntries(lesser.map(({ id }) => [id, { enabled: false }]));
     // Describing the elements that pass would take longer than checking them.
-    const { violations } = await axe.run({ rules, resultTypes: ['violations'] });
+    // Given the document, axe finds no root if that is an object of a frame's window, as `frameElement` can make it.
+    const { violations } = await axe.run('html', { rules, resultTypes: ['violations'] });
     return violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`,
     );

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createLog } from '../../server/monitoring/create-log.ts';
 import { SoloHost } from '../../server/solo/solo-host.ts';
 import { WIRE_VERSION } from '../../shared/wire/event.ts';
@@ -59,11 +60,11 @@ export class SoloTab {
   /** `chunks`: those of an earlier tab, to resume its class. */
   static async open(opening: object, chunks = [], browser: Browser = {}): Promise<SoloTab> {
     const tab = new SoloTab(opening, chunks, browser);
-    await tab.until(() => (tab.keys ?? tab.failure) !== undefined);
+    await tab.#untilLoaded(() => (tab.keys ?? tab.failure) !== undefined);
     if (tab.keys === undefined) return tab;
     tab.teacher = tab.#connect({ role: 'instructor', secret: tab.keys.secret });
     tab.phones = tab.keys.tokens.map((token) => tab.#connect({ role: 'student', token, resume: null }));
-    await tab.until(() => [tab.teacher, ...tab.phones].every(({ latest }) => 'question' in latest));
+    await tab.#untilLoaded(() => [tab.teacher, ...tab.phones].every(({ latest }) => 'question' in latest));
     return tab;
   }
 
@@ -84,10 +85,11 @@ export class SoloTab {
     return this.phones.map(({ latest }) => latest.turn?.turn.open?.id);
   }
 
-  async until(condition: () => boolean): Promise<void> {
+  async until(condition: () => boolean, pause?: () => Promise<void>): Promise<void> {
     for (let waited = 0; !condition(); waited += 50) {
-      if (waited > 600_000) throw new Error(`still waiting at slide ${this.slide.index}`);
+      if (waited > 600_000) throw new Error(`still waiting for ${String(condition)}`);
       await this.clock.pass(50);
+      if (pause && !condition()) await pause();
     }
   }
 
@@ -134,7 +136,7 @@ export class SoloTab {
     near.onmessage = ({ data }) => (reply = data);
     const authorization = bearer && `Bearer ${bearer}`;
     void this.#host.receive({ kind: 'fetch', method: 'GET', url, authorization, body: undefined }, far);
-    await this.until(() => reply !== undefined);
+    await this.#untilLoaded(() => reply !== undefined);
     return new Blob(reply.parts).text();
   }
 
@@ -142,6 +144,14 @@ export class SoloTab {
   async questions() {
     return JSON.parse(await this.get(`/api/classrooms/${this.keys.code}/questions`, this.keys.tokens[0]))
       .questions;
+  }
+
+  /**
+   * Waits for work that may load a lesson or a released engine from disk. That takes real time, in which a fake clock
+   * without pauses would advance by minutes.
+   */
+  async #untilLoaded(condition: () => boolean): Promise<void> {
+    await this.until(condition, () => sleep(10));
   }
 
   #connect(hello: object) {

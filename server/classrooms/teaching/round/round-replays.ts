@@ -27,8 +27,19 @@ export async function replayRound<T>(
   return { log, controls };
 }
 
-/** A round's faults come after the last request before its first. Virtual milliseconds. */
-export function startOfRound({ sequencer }: Cluster, isOwnKey: (key: string) => boolean): number {
+/**
+ * A round's faults come after the last request before its first, and after the previous round's reveal: that round may
+ * have had a cut after its last request. Virtual milliseconds.
+ */
+export function startOfRound(
+  cluster: Cluster,
+  isOwnKey: (key: string) => boolean,
+  previousRevealAt: number,
+): number {
+  return Math.max(afterEarlierRequests(cluster, isOwnKey), previousRevealAt);
+}
+
+function afterEarlierRequests({ sequencer }: Cluster, isOwnKey: (key: string) => boolean): number {
   const { operations } = sequencer.simulation.world;
   const first = operations.findIndex(({ key }) => isOwnKey(key));
   const previous = operations[(first === -1 ? operations.length : first) - 1];

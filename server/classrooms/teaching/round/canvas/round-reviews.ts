@@ -63,12 +63,11 @@ export class RoundReviews {
     if (known?.basis === basis) return known.replays;
     const prepared: { readonly basis: string; replays: Replays | null } = { basis, replays: null };
     this.#prepared.set(cluster, prepared);
-    // The previous round may have had a cut after its last stroke.
     const previous = this.#deps.history.current.rounds?.findLast(
       (one) => one.cluster === cluster.id && one.picture.number < picture.number,
     );
-    const afterStrokes = startOfRound(cluster, (key) => cellOf(key, picture) !== null);
-    const from = Math.max(afterStrokes, previous?.result?.revealedAt ?? 0);
+    const isOwnKey = (key: string): boolean => cellOf(key, picture) !== null;
+    const from = startOfRound(cluster, isOwnKey, previous?.result?.revealedAt ?? 0);
     return (prepared.replays = await replayRound(this.#deps, cluster, from, (control, round) =>
       this.#deps.jobs.run('harmedStrokes', { ...round, control, picture }, [engineOf(cluster)]),
     ));

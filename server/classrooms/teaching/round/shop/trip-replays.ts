@@ -59,9 +59,8 @@ export class TripReplays {
 
   async #replayDesign(): Promise<DesignReplays> {
     const steps = await this.#steps();
-    const afterErrands = startOfRound(this.#cluster, (key) => featureOfKey(key, this.#trip) !== null);
-    // The previous trip may have had a cut after its last errand.
-    const from = Math.max(afterErrands, this.#previousRevealAt);
+    const isOwnKey = (key: string): boolean => featureOfKey(key, this.#trip) !== null;
+    const from = startOfRound(this.#cluster, isOwnKey, this.#previousRevealAt);
     return replayRound(this.#deps, this.#cluster, from, (control) => this.#replay(steps, 'chosen', control));
   }
 

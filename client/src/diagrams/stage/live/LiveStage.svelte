@@ -42,17 +42,18 @@
   };
   const { children, ...props }: Props = $props();
 
-  /** Both change only with their value, so `revised` follows nothing else. It stands still while the run does. */
-  const { simulation: run, revision } = $derived(props);
-  const revised = $derived.by(() => {
+  // Derived, so that a change of another prop does not read the position again.
+  const { simulation: latestSimulation, revision } = $derived(props);
+  /** How far the simulation had got at the last revision. */
+  const position = $derived.by(() => {
     void revision;
-    return `${run.seq} ${run.now}`;
+    return `${latestSimulation.seq} ${latestSimulation.now}`;
   });
   const inputs = latch(() => {
     const { simulation, trace, situation = null, isNow = false, view = null, staging = null } = props;
     // Every update of the class brings a new copy of the names, and must not draw the scene again.
     const namesJson = JSON.stringify(props.names ?? {});
-    return { simulation, trace, situation, isNow, view, staging, moment: revised, namesJson };
+    return { simulation, trace, situation, isNow, view, staging, moment: position, namesJson };
   });
   const { simulation, trace, situation, isNow, view, staging, moment, namesJson } = $derived(inputs.current);
 

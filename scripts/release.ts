@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { readRegistry, registerEngine } from './support/engine/registry.ts';
-import { chooseVersion, closeChangelog, runReleaseChecks } from './support/release.ts';
+import { chooseVersion, closeChangelog, runReleaseChecks, skipPassedChecks } from './support/release.ts';
 
 const USAGE = `Usage: npm run release [-- VERSION]
 
@@ -88,6 +88,8 @@ async function release(requested: string | undefined): Promise<void> {
   const version = chooseVersion(current, requested, number !== null);
   const commit = git('rev-parse', 'HEAD');
   const summary = number === null ? 'The engine is unchanged.' : `Engine ${number} is frozen from ${commit}.`;
+  // Not in node_modules, which is installed again when the version changes.
+  const passedChecks = git('rev-parse', '--git-path', 'passed-release-checks');
   try {
     if (number !== null) {
       edit(NUMBER_FILE, (text) => text.replace(/(ENGINE_NUMBER: number = )\d+/, `$1${number}`));
@@ -100,7 +102,7 @@ async function release(requested: string | undefined): Promise<void> {
     const { passed, output } = runTests(...COMPATIBILITY_TESTS);
     console.log(output);
     if (!passed) throw new Error('The compatibility tests failed.');
-    runReleaseChecks(runCommand, process.env);
+    runReleaseChecks(skipPassedChecks(runCommand, passedChecks, `${version} at ${commit}`), process.env);
     git('add', '--', ...OUTPUTS);
     git('commit', '--message', `Release ${version}`, '--message', summary);
   } catch (error) {
@@ -110,6 +112,7 @@ async function release(requested: string | undefined): Promise<void> {
       cause: error,
     });
   }
+  rmSync(passedChecks);
   console.log(`Released ${version}. ${summary}`);
 }
 

@@ -1,3 +1,5 @@
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+
 type Version = readonly [major: number, minor: number, patch: number];
 
 function parseVersion(text: string): Version {
@@ -44,11 +46,28 @@ const RELEASE_CHECKS = [
 /** The sweeps always run at full size. These bound only the long fuzz run, which takes hours by default. */
 const LONG_RUN_SIZE = { SEED: undefined, FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };
 
-/** Runs the checks that a release requires, and throws at the first for which `run` returns false. */
-export function runReleaseChecks(
-  run: (command: string, env: NodeJS.ProcessEnv) => boolean,
-  env: NodeJS.ProcessEnv,
-): void {
+/** Returns whether the command passed. */
+type RunCheck = (command: string, env: NodeJS.ProcessEnv) => boolean;
+
+/**
+ * Notes each passed check in `file`, and skips those that have passed for the same `candidate`. An interrupted release
+ * thus continues where it stopped.
+ */
+export function skipPassedChecks(run: RunCheck, file: string, candidate: string): RunCheck {
+  return (command, env) => {
+    const entry = `${candidate}: ${command}`;
+    if (existsSync(file) && readFileSync(file, 'utf8').split('\n').includes(entry)) {
+      console.log(`${command} has already passed for ${candidate}.`);
+      return true;
+    }
+    const hasPassed = run(command, env);
+    if (hasPassed) appendFileSync(file, `${entry}\n`);
+    return hasPassed;
+  };
+}
+
+/** Runs the checks that a release requires, and throws at the first that fails. */
+export function runReleaseChecks(run: RunCheck, env: NodeJS.ProcessEnv): void {
   for (const command of RELEASE_CHECKS) {
     if (!run(command, { ...env, ...LONG_RUN_SIZE, FULL_SWEEPS: '1' }))
       throw new Error(`"${command}" failed: see the messages above.`);

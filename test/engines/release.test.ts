@@ -1,5 +1,12 @@
+import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { chooseVersion, closeChangelog, runReleaseChecks } from '../../scripts/support/release.ts';
+import {
+  chooseVersion,
+  closeChangelog,
+  runReleaseChecks,
+  skipPassedChecks,
+} from '../../scripts/support/release.ts';
+import { temporaryFolder } from '../support/app.ts';
 
 test.each([
   ['0.3.0-dev', undefined, true, '0.3.0'],
@@ -46,4 +53,16 @@ test('a release runs the lint, every sweep whole and the fuzz run at its own siz
 
 test.each(CHECKS)('a release stops if %s fails', (failing) => {
   expect(() => runReleaseChecks((command) => command !== failing, {})).toThrow(`"${failing}" failed`);
+});
+
+test('another attempt continues at the check that failed, unless the commit has changed', async () => {
+  const file = path.join(await temporaryFolder(), 'passed');
+  const attempt = (candidate: string) => {
+    const run = vi.fn((command) => command !== CHECKS[2]);
+    expect(() => runReleaseChecks(skipPassedChecks(run, file, candidate), {})).toThrow(CHECKS[2]);
+    return run.mock.calls.map(([command]) => command);
+  };
+  expect(attempt('0.8.0 at abc')).toEqual(CHECKS.slice(0, 3));
+  expect(attempt('0.8.0 at abc')).toEqual([CHECKS[2]]);
+  expect(attempt('0.8.0 at def')).toEqual(CHECKS.slice(0, 3));
 });

@@ -34,14 +34,14 @@ export function closeChangelog(text: string, version: string, date: string): str
 const RELEASE_CHECKS = [
   'npm run lint',
   'npm run lint:typed',
-  // In shards, so that a failure ends the release sooner.
+  // In shards, so that a failure ends the release sooner. CI sees least of the long run, so it goes first.
+  'npm run fuzz -- --project fuzz --shard=1/3',
+  'npm run fuzz -- --project fuzz --shard=2/3',
+  'npm run fuzz -- --project fuzz --shard=3/3',
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
   'npm run test:integration -- --project ui --project ui-integration --project superseded',
   'npm run test:integration -- --project browser --project webkit',
-  'npm run fuzz -- --project fuzz --shard=1/3',
-  'npm run fuzz -- --project fuzz --shard=2/3',
-  'npm run fuzz -- --project fuzz --shard=3/3',
 ];
 /** The sweeps always run at full size. These bound only the long fuzz run, which takes hours by default. */
 const LONG_RUN_SIZE = { SEED: undefined, FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5' };

@@ -35,13 +35,13 @@ test('unreleased changes become those of the version', () => {
 const CHECKS = [
   'npm run lint',
   'npm run lint:typed',
+  'npm run fuzz -- --project fuzz --shard=1/3',
+  'npm run fuzz -- --project fuzz --shard=2/3',
+  'npm run fuzz -- --project fuzz --shard=3/3',
   'npm run fuzz -- --project sweeps --shard=1/2',
   'npm run fuzz -- --project sweeps --shard=2/2',
   'npm run test:integration -- --project ui --project ui-integration --project superseded',
   'npm run test:integration -- --project browser --project webkit',
-  'npm run fuzz -- --project fuzz --shard=1/3',
-  'npm run fuzz -- --project fuzz --shard=2/3',
-  'npm run fuzz -- --project fuzz --shard=3/3',
 ];
 
 test('a release runs the lint, every sweep whole and the fuzz run at its own size, whatever the environment says', () => {

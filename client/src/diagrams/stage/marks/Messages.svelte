@@ -8,6 +8,7 @@
     distance,
     heading,
     moved,
+    overlap,
     pathUpTo,
     pointAt,
     svgPoints,
@@ -76,11 +77,19 @@
     for (const { trail, path, drawn, stop } of trails) {
       if (stop === undefined || isFaded(trail)) continue;
       const point = pointAt(path, drawn);
-      if (!isCrowd || kept.every((other) => distance(other.point, point) > MARK_GAP))
-        kept.push({ key: trail.key, stop, point });
+      const isClear =
+        !coversLinkLabel(point) && kept.every((other) => distance(other.point, point) > MARK_GAP);
+      if (!isCrowd || isClear) kept.push({ key: trail.key, stop, point });
     }
     return kept;
   });
+
+  function coversLinkLabel(point: Point): boolean {
+    return elements.linkLabels.some(({ key }) => {
+      const label = layout.boxes.get(key);
+      return label !== undefined && overlap(label, { ...point, width: MARK_GAP, height: MARK_GAP }) > 0;
+    });
+  }
 
   function frameOf(trail: Trail, time: number): DrawnTrail[] {
     const route = layout.routes.get(trail.key);
@@ -148,12 +157,12 @@
   const at = ({ x, y }: Point): string => `calc(${x}em - 50%) calc(${y}em - 50%)`;
 </script>
 
-<Sparks {layout} activity={playhead.schedule.activity} />
 <svg
   viewBox="0 0 {layout.bounds.width} {layout.floor}"
   style:width="{layout.bounds.width}em"
   style:height="{layout.floor}em"
 >
+  <Sparks {layout} activity={playhead.schedule.activity} time={playhead.activityTime} />
   {#each trails as { trail, path, drawn, stop, colour, moving } (trail.key)}
     <!-- At rest, a faint line without a label would only raise questions. -->
     {#if drawn > 0 && (fans !== null || !isFaded(trail))}

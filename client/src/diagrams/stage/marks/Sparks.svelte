@@ -4,68 +4,63 @@
   import { cutsOf } from '../layout/borders.ts';
   import { HOP_MS, type Schedule } from '../motion/choreograph.ts';
 
-  /** Dots for a live cluster's background traffic. They never rest, so CSS moves them, without script or paint. */
-  const { layout, activity }: { readonly layout: Layout; readonly activity: Schedule['activity'] } = $props();
+  /**
+   * Dots for a live cluster's background traffic, inside an SVG. They share two paths: with a CSS animation for each
+   * dot, the browser restyles all of them in every frame.
+   */
+  type Props = { readonly layout: Layout; readonly activity: Schedule['activity']; readonly time: number };
+  const { layout, activity, time }: Props = $props();
+
+  type Flight = {
+    readonly origin: Point;
+    readonly target: Point;
+    readonly start: number;
+    readonly arrival: number;
+  };
 
   /** The share of a hop after which a stopped message has reached the partition. */
   const STOPS_AFTER = 2 / 3;
 
-  const sparks = $derived.by(() => {
+  const flights = $derived.by(() => {
     const cuts = cutsOf(layout.borders.at(-1) ?? []);
-    return activity.flatMap(({ id, from, to, fate, delayMs }) => {
+    return activity.flatMap(({ from, to, fate, start }): Flight[] => {
       const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
       if (sender === undefined || receiver === undefined) return [];
       // Between the groups of a map, the cables show the traffic.
       if (layout.isFramed && layout.nodes.get(from)?.region !== layout.nodes.get(to)?.region) return [];
       const { ahead } = heading(sender, receiver);
-      const start = moved(sender, ahead, reach(sender, sender, ahead));
-      const end = moved(receiver, ahead, -reach(receiver, receiver, ahead));
+      const origin = moved(sender, ahead, reach(sender, sender, ahead));
+      const target = moved(receiver, ahead, -reach(receiver, receiver, ahead));
       if (fate !== 'queued' && fate !== 'blocked')
-        return [{ id, isStop: false, style: flight(start, end, delayMs, HOP_MS) }];
-      const stop = between(start, end, crossing([start, end], cuts) ?? 0.5);
-      const flightMs = STOPS_AFTER * HOP_MS;
-      return [
-        { id, isStop: false, style: flight(start, stop, delayMs, flightMs) },
-        { id: `${id} stop`, isStop: true, style: flight(stop, stop, delayMs + flightMs, HOP_MS - flightMs) },
-      ];
+        return [{ origin, target, start, arrival: start + HOP_MS }];
+      const stop = between(origin, target, crossing([origin, target], cuts) ?? 0.5);
+      return [{ origin, target: stop, start, arrival: start + STOPS_AFTER * HOP_MS }];
     });
   });
+  const visible = $derived(flights.filter(({ start }) => time >= start && time < start + HOP_MS));
+  const moving = $derived(visible.filter(({ arrival }) => time < arrival));
+  const stopped = $derived(visible.filter(({ arrival }) => time >= arrival));
 
-  function flight(from: Point, to: Point, delayMs: number, ms: number): string {
-    const way = `--from: ${from.x}em, ${from.y}em; --to: ${to.x}em, ${to.y}em`;
-    return `${way}; animation-delay: ${delayMs}ms; animation-duration: ${ms}ms`;
+  /** A line without length, whose round caps make a dot. */
+  function dotOf({ origin, target, start, arrival }: Flight): string {
+    const { x, y } = between(origin, target, Math.min(1, (time - start) / (arrival - start)));
+    return `M${x.toFixed(2)} ${y.toFixed(2)}h0`;
   }
 </script>
 
-{#each sparks as { id, isStop, style } (id)}<span class:stop={isStop} {style}></span>{/each}
+{#if flights.length > 0}
+  <path data-sparks="moving" d={moving.map(dotOf).join('')} />
+  <path data-sparks="stopped" d={stopped.map(dotOf).join('')} />
+{/if}
 
 <style>
-  span {
-    --radius: 0.18em;
-    position: absolute;
-    top: calc(-1 * var(--radius));
-    left: calc(-1 * var(--radius));
-    padding: var(--radius);
-    border-radius: 50%;
-    background: var(--line-strong);
-    opacity: 0;
-    will-change: transform, opacity;
-    animation-name: fly;
-    /* In steps, so that a computer without a graphics chip draws few frames. */
-    animation-timing-function: steps(21);
+  path {
+    stroke: var(--line-strong);
+    stroke-linecap: round;
+    stroke-width: 0.36;
   }
-  .stop {
-    --radius: 0.36em;
-    background: var(--fail);
-  }
-  @keyframes fly {
-    from {
-      opacity: 1;
-      transform: translate(var(--from));
-    }
-    to {
-      opacity: 1;
-      transform: translate(var(--to));
-    }
+  [data-sparks='stopped'] {
+    stroke: var(--fail);
+    stroke-width: 0.72;
   }
 </style>

@@ -21,11 +21,8 @@ export type Schedule = {
   /** When each beat is reached. */
   readonly beats: readonly number[];
   readonly end: number;
-  /** The background activity that is still to be drawn. Each takes one hop from its `start`, `delayMs` after it was added. */
-  readonly activity: readonly (Story['activity'][number] & {
-    readonly start: number;
-    readonly delayMs: number;
-  })[];
+  /** The background activity that is still to be drawn. Each takes one hop from its `start`. */
+  readonly activity: readonly (Story['activity'][number] & { readonly start: number })[];
 };
 
 export const STILL: Schedule = { spans: new Map(), beats: [], end: -Infinity, activity: [] };
@@ -81,10 +78,7 @@ export function choreograph(
   const underWay = previous.activity.filter(({ start }) => start + HOP_MS > now);
   const fresh = activity
     .filter(({ id }) => !previous.activity.some((known) => known.id === id))
-    .map((message, i) => {
-      const delayMs = (i * HOP_MS) / (3 * activity.length);
-      return { ...message, start: now + delayMs, delayMs };
-    });
+    .map((message, i) => ({ ...message, start: now + (i * HOP_MS) / (3 * activity.length) }));
   return { spans, beats, end: beats.at(-1) ?? -Infinity, activity: [...underWay, ...fresh] };
 }
 

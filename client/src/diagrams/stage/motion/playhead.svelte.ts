@@ -2,7 +2,7 @@ import { untrack } from 'svelte';
 import type { Story } from '../../../../../shared/scene/story/model.ts';
 import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { everyFrame } from '../../../ui/frames.ts';
-import { choreograph, STILL, type Schedule } from './choreograph.ts';
+import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';
 import { beatAt } from './frame.ts';
 import { prefersStillness, Stepper } from './stepper.svelte.ts';
 
@@ -26,6 +26,8 @@ export class Playhead {
   /** The last beat that has been reached; Infinity once the story is over. */
   beat = $state(Infinity);
   readonly startedAt = this.#clock;
+  /** The time for background traffic. It runs on while the story rests, so that only the dots are drawn again. */
+  activityTime = $state(this.startedAt);
 
   constructor(story: () => Story | undefined, isLive: () => boolean) {
     let toldUntil = 0;
@@ -62,14 +64,20 @@ export class Playhead {
       this.isMoving = this.time < this.schedule.end;
       this.beat = beatAt(this.schedule, this.time);
     });
-    const isRunning = $derived(this.#clock < this.schedule.end);
+    const activityEnd = $derived(Math.max(...this.schedule.activity.map(({ start }) => start + HOP_MS)));
+    const isRunning = $derived(this.#clock < this.schedule.end || this.activityTime < activityEnd);
     const throttle = new CostThrottle(LIVE_STEPS.share, LIVE_STEPS.gapMaxMs);
     const clock = (): number => performance.now();
     const step = (now: number): void => {
       if (!isLive() || throttle.isDue(now, LIVE_STEPS.gapMinMs))
-        throttle.run(now, clock, () => (this.#clock = clock()));
+        throttle.run(now, clock, () => this.#advanceTo(clock()));
     };
     $effect(() => (isRunning ? everyFrame(step) : undefined));
+  }
+
+  #advanceTo(now: number): void {
+    if (this.#clock < this.schedule.end) this.#clock = now;
+    this.activityTime = now;
   }
 }
 

@@ -68,8 +68,9 @@ export function skipPassedChecks(run: RunCheck, file: string, candidate: string)
 
 /** Runs the checks that a release requires, and throws at the first that fails. */
 export function runReleaseChecks(run: RunCheck, env: NodeJS.ProcessEnv): void {
+  // Building the engine makes Vite set NODE_ENV to `production`, in which the components' tests cannot load.
+  const checkEnv = { ...env, ...LONG_RUN_SIZE, FULL_SWEEPS: '1', NODE_ENV: 'test' };
   for (const command of RELEASE_CHECKS) {
-    if (!run(command, { ...env, ...LONG_RUN_SIZE, FULL_SWEEPS: '1' }))
-      throw new Error(`"${command}" failed: see the messages above.`);
+    if (!run(command, checkEnv)) throw new Error(`"${command}" failed: see the messages above.`);
   }
 }

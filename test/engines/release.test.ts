@@ -46,8 +46,22 @@ const CHECKS = [
 
 test('a release runs the lint, every sweep whole and the fuzz run at its own size, whatever the environment says', () => {
   const run = vi.fn(() => true);
-  runReleaseChecks(run, { PATH: '/bin', SEED: '42', FIRST_SEED: '9', FUZZ_SEEDS: '3', ROUNDS: '1' });
-  const env = { PATH: '/bin', FIRST_SEED: '1', FUZZ_SEEDS: '600', ROUNDS: '5', FULL_SWEEPS: '1' };
+  runReleaseChecks(run, {
+    PATH: '/bin',
+    NODE_ENV: 'production',
+    SEED: '42',
+    FIRST_SEED: '9',
+    FUZZ_SEEDS: '3',
+    ROUNDS: '1',
+  });
+  const env = {
+    PATH: '/bin',
+    NODE_ENV: 'test',
+    FIRST_SEED: '1',
+    FUZZ_SEEDS: '600',
+    ROUNDS: '5',
+    FULL_SWEEPS: '1',
+  };
   expect(run.mock.calls).toEqual(CHECKS.map((command) => [command, env]));
 });
 

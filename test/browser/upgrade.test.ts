@@ -171,7 +171,7 @@ describe('homework begun with version 0.4.0', () => {
   });
 });
 
-test.each(['0.5.0', '0.6.0', '0.7.0'])(
+test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
   'a student’s browser of version %s resumes all that it held, and can be given up',
   async (version) => {
     const { date, storage, running, ended, homework, sessionStorage } = readJson(

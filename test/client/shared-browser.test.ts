@@ -57,7 +57,7 @@ describe('leaving', () => {
   const openDialog = (exit: string, release = async () => ({ ok: false })) =>
     render(LeaveDialog, { exit, seat: SEAT, release, onclose() {} });
 
-  test.each(['0.5.0', '0.6.0', '0.7.0'])(
+  test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
     'removes all that release %s stored of a student',
     async (version) => {
       const fixture = readJson(fixturesOf(version), 'browser/student.json');

@@ -38,8 +38,10 @@ test('a backup by version 0.5.0 is restored, and its class merges the remaining 
 test('a backup by version 0.6.0 is restored, and its class merges by the rule that it voted for', () =>
   finishRuleVote(path.join(fixturesOf('0.6.0'), 'backup'), restoreAndServe, WEEK_AFTER_0_6_0));
 
-test('a backup by version 0.7.0 is restored a week later, with the stories of its rounds', () =>
-  finishAfterRounds(path.join(fixturesOf('0.7.0'), 'backup'), restoreAndServe, 7 * 24));
+test.each(['0.7.0', '0.8.0'])(
+  'a backup by version %s is restored a week later, with the stories of its rounds',
+  (version) => finishAfterRounds(path.join(fixturesOf(version), 'backup'), restoreAndServe, 7 * 24),
+);
 
 test.each([
   ['0.3.2', 4],
@@ -47,6 +49,7 @@ test.each([
   ['0.5.0', 3],
   ['0.6.0', 3],
   ['0.7.0', 5],
+  ['0.8.0', 5],
 ])('every recording in a class export by version %s verifies as it did then', (version, count) => {
   const recordings = recordingsIn(readFileSync(path.join(fixturesOf(version), 'export/class.zip')));
   const summaries = recordings.map(([name, content]) => [name, run('replay', ['-', '--verify'], content)]);

@@ -9,6 +9,7 @@ import { testClassesOf040 } from './classes-0.4.0.ts';
 import { testClassesOf050 } from './classes-0.5.0.ts';
 import { testClassesOf060 } from './classes-0.6.0.ts';
 import { testClassesOf070 } from './classes-0.7.0.ts';
+import { testClassesOf080 } from './classes-0.8.0.ts';
 
 async function serve(fixture: string, date: number): Promise<string> {
   const folder = await temporaryFolder();
@@ -22,3 +23,4 @@ describe('classes that version 0.4.0 left in a data folder', () => testClassesOf
 describe('classes that version 0.5.0 left in a data folder', () => testClassesOf050('folder', serve));
 describe('classes that version 0.6.0 left in a data folder', () => testClassesOf060('folder', serve));
 describe('classes that version 0.7.0 left in a data folder', () => testClassesOf070('folder', serve));
+describe('classes that version 0.8.0 left in a data folder', () => testClassesOf080('folder', serve));

@@ -27,6 +27,7 @@ test.each([
   ['0.5.0', 37],
   ['0.6.0', 38],
   ['0.7.0', 38],
+  ['0.8.0', 38],
 ])('every lesson id of version %s still names a lesson', async (version, count) => {
   const downloads = downloadsOf(version);
   const { url } = await startApp();
@@ -54,7 +55,7 @@ test('a teacher’s lesson file for version 0.2.0 plays to its grade', async () 
 });
 
 // Opening a class rehearses its lesson, which is too slow to repeat for every file.
-test.each(['0.2.0', '0.3.2', '0.4.0', '0.5.0', '0.6.0', '0.7.0'])(
+test.each(['0.2.0', '0.3.2', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
   'every lesson file downloaded from version %s is read without loss',
   (version) => {
     for (const file of downloadsOf(version)) expect(parseLesson(file)).toMatchObject(file);

@@ -11,6 +11,7 @@ import { testClassesOf040 } from './classes-0.4.0.ts';
 import { testClassesOf050 } from './classes-0.5.0.ts';
 import { testClassesOf060 } from './classes-0.6.0.ts';
 import { testClassesOf070 } from './classes-0.7.0.ts';
+import { testClassesOf080 } from './classes-0.8.0.ts';
 import { readJson } from './fixtures.ts';
 import { restoreRedis } from './redis-dump.ts';
 
@@ -30,3 +31,4 @@ describe('classes that version 0.4.0 left in Redis', () => testClassesOf040('red
 describe('classes that version 0.5.0 left in Redis', () => testClassesOf050('redis', serve));
 describe('classes that version 0.6.0 left in Redis', () => testClassesOf060('redis', serve));
 describe('classes that version 0.7.0 left in Redis', () => testClassesOf070('redis', serve));
+describe('classes that version 0.8.0 left in Redis', () => testClassesOf080('redis', serve));

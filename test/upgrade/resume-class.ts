@@ -65,6 +65,12 @@ export async function resumeClass(fixture: string, serve: Serve, date: number) {
   return { url, saved, instructor, students, questions, gradebook };
 }
 
+const HOUR = 3_600_000;
+
+/** For fixtures that note when they were written, as they do since 0.7.0. */
+export const resumeLater = (fixture: string, serve: Serve, hoursLater = 1) =>
+  resumeClass(fixture, serve, readJson(fixture, 'class.json').date + hoursLater * HOUR);
+
 /** Each student's final marks: R is right, W wrong, and a dash unanswered. */
 export const marksIn = ({ students }): string[] =>
   students.map(({ marks }) => marks.map((mark) => (mark === null ? '-' : mark.final ? 'R' : 'W')).join(''));

@@ -18,7 +18,7 @@ function linkedDeck(given: string | object) {
   return decks.get(json);
 }
 
-test.each(['0.5.0', '0.6.0', '0.7.0'])(
+test.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0'])(
   'every slide link and embed code of version %s opens the same kind of slide',
   (version) => {
     const links = readJson(fixturesOf(version), 'slide-links.json');

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { writeBrowserFixtures as writeBrowserFixtures032 } from './writer/browser-0.3.2.ts';
 import { writeBrowserFixtures as writeBrowserFixtures040 } from './writer/browser-0.4.0.ts';
-import { writeBackupAndExport, writeClasses } from './writer/classes.ts';
+import { writeBackupAndExport, writeClasses, type Scenario } from './writer/classes.ts';
 import { writeLessons } from './writer/lessons.ts';
 import { Release } from './writer/release.ts';
 import { SCENARIOS as SCENARIOS_0_2_0 } from './writer/scenarios-0.2.0.ts';
@@ -11,6 +11,7 @@ import { SCENARIOS as SCENARIOS_0_4_0 } from './writer/scenarios-0.4.0.ts';
 import { SCENARIOS as SCENARIOS_0_5_0 } from './writer/scenarios-0.5.0.ts';
 import { SCENARIOS as SCENARIOS_0_6_0 } from './writer/scenarios-0.6.0.ts';
 import { SCENARIOS as SCENARIOS_0_7_0 } from './writer/scenarios-0.7.0.ts';
+import { SCENARIOS as SCENARIOS_0_8_0 } from './writer/scenarios-0.8.0.ts';
 import { writeSlideLinks } from './writer/slide-links.ts';
 import { writeStudentBrowser } from './writer/student-browser.ts';
 
@@ -32,25 +33,19 @@ const WRITERS: Record<string, (release: Release) => Promise<unknown>> = {
     await writeBackupAndExport(release, SCENARIOS_0_4_0['mid-merge']);
     await writeBrowserFixtures040(release);
   },
-  '0.5.0': async (release) => {
-    await writeClasses(release, SCENARIOS_0_5_0);
-    await writeBackupAndExport(release, SCENARIOS_0_5_0['canvas-merge']);
-    await writeSlideLinks(release);
-    await writeStudentBrowser(release);
-  },
-  '0.6.0': async (release) => {
-    await writeClasses(release, SCENARIOS_0_6_0);
-    await writeBackupAndExport(release, SCENARIOS_0_6_0['rule-vote']);
-    await writeSlideLinks(release);
-    await writeStudentBrowser(release);
-  },
-  '0.7.0': async (release) => {
-    await writeClasses(release, SCENARIOS_0_7_0);
-    await writeBackupAndExport(release, SCENARIOS_0_7_0['after-rounds']);
-    await writeSlideLinks(release);
-    await writeStudentBrowser(release);
-  },
+  '0.5.0': (release) => writeFixtures(release, SCENARIOS_0_5_0, 'canvas-merge'),
+  '0.6.0': (release) => writeFixtures(release, SCENARIOS_0_6_0, 'rule-vote'),
+  '0.7.0': (release) => writeFixtures(release, SCENARIOS_0_7_0, 'after-rounds'),
+  '0.8.0': (release) => writeFixtures(release, SCENARIOS_0_8_0, 'after-rounds'),
 };
+
+/** `backupName`: the scenario that is also backed up and exported. */
+async function writeFixtures(release: Release, scenarios: Record<string, Scenario>, backupName: string) {
+  await writeClasses(release, scenarios);
+  await writeBackupAndExport(release, scenarios[backupName]);
+  await writeSlideLinks(release);
+  await writeStudentBrowser(release);
+}
 
 const [checkout, folder] = process.argv.slice(2).map((argument) => path.resolve(argument));
 if (folder === undefined) throw new Error('Usage: write-fixtures.ts CHECKOUT FOLDER');

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { parseScript, ScriptError, type Script } from '../shared/simulate/script.ts';
+import { parseScript, ScriptError, type Script } from '#shared/simulate/script.ts';
 import { readKnownDifferences } from './support/measured/folder.ts';
 import { MeasurementError, measurementText, parseMeasurement } from './support/measured/measurement.ts';
 import { describeDifferences } from './support/measured/describe-differences.ts';

@@ -1,7 +1,7 @@
 // npm run screenshots: takes the pictures in docs/images from the built product.
 import type { Page } from 'playwright-core';
-import { english } from '../shared/lessons/english/index.ts';
-import { LESSONS } from '../shared/lessons/index.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
 import { LAPTOP, PhotoSession, saveImage, SETTLE_MS, WALL } from './support/photo-session.ts';
 import { isOver } from './support/storyboard/give-lesson.ts';
 import { SimulatedClass } from './support/storyboard/simulated-class.ts';

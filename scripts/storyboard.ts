@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { textOfFile } from '../shared/base/file-text.ts';
-import { afterLiveRound } from '../shared/lessons/after-live-round.ts';
-import { english } from '../shared/lessons/english/index.ts';
-import { LESSONS } from '../shared/lessons/index.ts';
-import { parseLesson } from '../shared/teaching/checks/check-lesson.ts';
+import { textOfFile } from '#shared/base/file-text.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { Camera } from './support/storyboard/camera.ts';
 import { buildPages } from './support/storyboard/pages.ts';
 import type { Row } from './support/storyboard/report.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { DEFAULT_MAX_NODES } from '../shared/teaching/checks/limits.ts';
+import { DEFAULT_MAX_NODES } from '#shared/teaching/checks/limits.ts';
 import { redisUrlFault } from './stores/redis-url.ts';
 
 /** An invalid setting. The message names the key and the valid values. */

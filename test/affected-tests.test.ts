@@ -28,7 +28,7 @@ const SOURCES = {
   'test/browser/page.test.ts': '',
   'test/files.test.ts': "read(`./fixtures/old/${name}`); read(path.join(root, 'docs'));",
   'test/process.test.ts': "import './support/process.ts'; run('scripts/zip.mjs');",
-  'test/sum.test.ts': "import '../shared/sum.ts?raw'; import '../shared/deleted.ts'; const role = 'client';",
+  'test/sum.test.ts': "import '#shared/sum.ts?raw'; import '../shared/deleted.ts'; const role = 'client';",
 };
 const ALL = ['app', 'page', 'files', 'process', 'sum'];
 const names = (files: string[]) => files.map((file) => path.basename(file, '.test.ts'));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { planChunks } from '../scripts/support/build/chunk-plan.ts';
+import { planChunks } from '#scripts/support/build/chunk-plan.ts';
 
 const PARTS = { wall: [/^wall$/], console: [/^console$/], phone: [/^phone$/] };
 

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readConfig } from '../server/config.ts';
-import { CHAIN_START, decodeLine } from '../shared/recording/codec.ts';
-import { compileScript } from '../shared/simulate/compile.ts';
-import { parseScript } from '../shared/simulate/script.ts';
-import { parseLesson } from '../shared/teaching/checks/check-lesson.ts';
-import { httpText } from '../scripts/support/http-text.ts';
-import { wireText } from '../scripts/support/wire-text.ts';
+import { readConfig } from '#server/config.ts';
+import { CHAIN_START, decodeLine } from '#shared/recording/codec.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { httpText } from '#scripts/support/http-text.ts';
+import { wireText } from '#scripts/support/wire-text.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const docs = path.join(root, 'docs');

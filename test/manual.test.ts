@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { manualFiles } from '../scripts/support/manual/pages.ts';
+import { manualFiles } from '#scripts/support/manual/pages.ts';
 
 const files = manualFiles(path.join(import.meta.dirname, '../docs'));
 const pages = [...files].filter(([file]) => file.endsWith('.html'));

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { documents } from '../scripts/support/documents.ts';
+import { documents } from '#scripts/support/documents.ts';
 
 const docs = path.join(import.meta.dirname, '../docs/reference');
 

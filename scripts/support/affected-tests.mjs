@@ -74,6 +74,7 @@ function findDependents(sources, changed) {
 /** What the strings in a file could name, from its own folder or from the root: imports, workers, fixtures. */
 function pathsIn(file, text) {
   return [...text.matchAll(QUOTED_PATH)].flatMap(({ 1: quoted, 2: end, index }) => {
+    if (/^#\w+\//.test(quoted)) return [quoted.slice(1)];
     // package.json names the files behind imports such as `#platform`.
     if (quoted.startsWith('#')) return text.includes(`from '${quoted}'`) ? ['package.json'] : [];
     const name = end === '${' ? quoted.slice(0, quoted.lastIndexOf('/') + 1) : quoted;

@@ -1,5 +1,5 @@
-import type { Cue } from '../../shared/wire/classroom.ts';
-import type { SlideCue } from '../../shared/wire/slides.ts';
+import type { Cue } from '#shared/wire/classroom.ts';
+import type { SlideCue } from '#shared/wire/slides.ts';
 
 /** A record, so that a new kind of cue does not compile until it is described. */
 const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {

@@ -1,4 +1,4 @@
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { cliText } from './cli-text.ts';
 import { httpText } from './http-text.ts';
 import { readKnownDifferences, readMeasurements } from './measured/folder.ts';

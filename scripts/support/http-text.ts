@@ -1,6 +1,6 @@
-import type { ApiRoute } from '../../server/http/context.ts';
-import type { Access } from '../../server/http/route.ts';
-import { ROUTE_SECTIONS } from '../../server/http/routes/index.ts';
+import type { ApiRoute } from '#server/http/context.ts';
+import type { Access } from '#server/http/route.ts';
+import { ROUTE_SECTIONS } from '#server/http/routes/index.ts';
 
 const CALLERS: Readonly<Record<Access, string>> = {
   anyone: 'Anyone',

@@ -7,7 +7,7 @@ const SUFFIX = '?loaders';
 const LISTED = /^import \{ (\w+) \} from '\.\/([^']+)\.ts';$/gm;
 
 /**
- * `import loaders from 'shared/systems/index.ts?loaders'` gives what that list imports, each thing under the name of
+ * `import loaders from '#shared/systems/index.ts?loaders'` gives what that list imports, each thing under the name of
  * its file and loaded when it is asked for. A phone then loads the system of its class alone, and a new system stands
  * in one list.
  */

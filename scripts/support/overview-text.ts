@@ -1,4 +1,4 @@
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { markdownTable } from './markdown.ts';
 import { summaryCell, type PlayedSystem } from './scenarios/scenario-table.ts';
 import { SCENARIOS } from './scenarios/scenarios.ts';

@@ -1,5 +1,5 @@
-import type { OperationOption, OptionDomain } from '../../shared/systems/options.ts';
-import type { Knob, System } from '../../shared/systems/system.ts';
+import type { OperationOption, OptionDomain } from '#shared/systems/options.ts';
+import type { Knob, System } from '#shared/systems/system.ts';
 import { markdownTable } from './markdown.ts';
 import { scenarioTables, type PlayedSystem } from './scenarios/scenario-table.ts';
 

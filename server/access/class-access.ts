@@ -1,4 +1,4 @@
-import type { RoomCode } from '../../shared/classroom/room-code.ts';
+import type { RoomCode } from '#shared/classroom/room-code.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { CodeGuessLimiter } from './code-guess-limiter.ts';
 import type { Registry } from '../registry/registry.ts';

@@ -1,4 +1,4 @@
-import type { NodeLimits } from '../../shared/round/ready-form.ts';
+import type { NodeLimits } from '#shared/round/ready-form.ts';
 import type { ClusterDeps, ClusterSettings } from '../clusters/cluster-deps.ts';
 import type { JobPool } from '../jobs/pool.ts';
 import type { LessonLibrary } from './teaching/lesson-library.ts';

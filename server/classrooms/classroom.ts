@@ -1,6 +1,6 @@
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import { isLessonRef } from '../../shared/teaching/progress/cluster-progress.ts';
-import { isCanvas } from '../../shared/workloads/canvas.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
+import { isCanvas } from '#shared/workloads/canvas.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
 import type { Jobs } from '../jobs/pool.ts';

@@ -1,11 +1,11 @@
 import path from 'node:path';
-import { notesOf } from '../../shared/challenges/notes.ts';
-import type { Example, Report } from '../../shared/challenges/report.ts';
-import { CHALLENGE_IDS, type ChallengeId } from '../../shared/challenges/rules.ts';
-import { describeStep } from '../../shared/challenges/schedule.ts';
-import { TASKS } from '../../shared/challenges/tasks.ts';
-import { recordingText } from '../../shared/recording/recording-text.ts';
-import type { OperationRecord } from '../../shared/sim/operation.ts';
+import { notesOf } from '#shared/challenges/notes.ts';
+import type { Example, Report } from '#shared/challenges/report.ts';
+import { CHALLENGE_IDS, type ChallengeId } from '#shared/challenges/rules.ts';
+import { describeStep } from '#shared/challenges/schedule.ts';
+import { TASKS } from '#shared/challenges/tasks.ts';
+import { recordingText } from '#shared/recording/recording-text.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { startThread } from '../sandbox/start-thread.ts';
 import { superviseTest } from '../sandbox/supervise-test.ts';
 import { readSourceInput } from './support/input.ts';

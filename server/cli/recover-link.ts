@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { formatRoomCode, parseRoomCode } from '../../shared/classroom/room-code.ts';
-import { ClassSummary } from '../../shared/wire/class-list.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
+import { ClassSummary } from '#shared/wire/class-list.ts';
 import { issueConsoleLink } from '../access/console-link.ts';
 import { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { isoTime } from '../base/clock.ts';

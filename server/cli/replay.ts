@@ -1,9 +1,9 @@
-import { HeaderError } from '../../shared/engine/header.ts';
-import { playedBy } from '../../shared/engine/released.ts';
-import { readImported } from '../../shared/recording/imported.ts';
-import { endOf, type Recording } from '../../shared/recording/recording.ts';
-import { Replay, ReplayError } from '../../shared/recording/replay.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
+import { HeaderError } from '#shared/engine/header.ts';
+import { playedBy } from '#shared/engine/released.ts';
+import { readImported } from '#shared/recording/imported.ts';
+import { endOf, type Recording } from '#shared/recording/recording.ts';
+import { Replay, ReplayError } from '#shared/recording/replay.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { reportOf } from './support/run-report.ts';
 import { loadEngine } from '../platform/load-engine.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';

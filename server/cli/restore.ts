@@ -1,4 +1,4 @@
-import { parseRoomCode } from '../../shared/classroom/room-code.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
 import { BackupFolder } from '../stores/transfer/backup-folder.ts';
 import { classesInBackup } from '../stores/transfer/restore-backup.ts';
 import { classesSetAside, restoreAll, type Restorable } from '../stores/transfer/restore.ts';

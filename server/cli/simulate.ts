@@ -1,11 +1,11 @@
-import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
-import { membersOf } from '../../shared/sim/members.ts';
-import { currentEngine, planOf } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
+import { membersOf } from '#shared/sim/members.ts';
+import { currentEngine, planOf } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 import { reportOf, type RunReport } from './support/run-report.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript, ScriptError, type Script } from '../../shared/simulate/script.ts';
-import { systemFor } from '../../shared/systems/system.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript, ScriptError, type Script } from '#shared/simulate/script.ts';
+import { systemFor } from '#shared/systems/system.ts';
 import { checkFormat, HISTORY_OPTIONS, historyWriter, type HistoryArguments } from './support/history.ts';
 import { readInput } from './support/input.ts';
 import { writeOutput } from './support/output.ts';

@@ -1,6 +1,6 @@
-import type { Entry } from '../../shared/engine/command.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
-import type { ServerPayload } from '../../shared/wire/events.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Log } from '../monitoring/log.ts';
 import type { Store } from '../stores/store.ts';

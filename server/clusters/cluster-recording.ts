@@ -1,5 +1,5 @@
-import type { Entry } from '../../shared/engine/command.ts';
-import { readIncrementally } from '../../shared/recording/read.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { readIncrementally } from '#shared/recording/read.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Cluster } from './cluster.ts';
 import { Slices } from './recording/slices.ts';

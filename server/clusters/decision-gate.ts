@@ -1,7 +1,7 @@
-import type { Simulation } from '../../shared/engine/api.ts';
-import { openDecisions } from '../../shared/engine/open-decisions.ts';
-import type { OpenDecision } from '../../shared/sim/decision.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { openDecisions } from '#shared/engine/open-decisions.ts';
+import type { OpenDecision } from '#shared/sim/decision.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { ClusterHost } from './cluster-deps.ts';
 
 /** Real seconds that a student has for a decision, unless the teacher changes it. */

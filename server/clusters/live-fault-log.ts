@@ -1,8 +1,8 @@
-import { PAUSE_MAX_MS } from '../../shared/analysis/control/script.ts';
-import { sampleIntervalOf } from '../../shared/analysis/control/watch-round.ts';
-import { accountOf } from '../../shared/analysis/network/account.ts';
-import { FaultLogger, isFaulty, logBetween, type FaultLog } from '../../shared/analysis/network/fault-log.ts';
-import type { Simulation } from '../../shared/engine/api.ts';
+import { PAUSE_MAX_MS } from '#shared/analysis/control/script.ts';
+import { sampleIntervalOf } from '#shared/analysis/control/watch-round.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import { FaultLogger, isFaulty, logBetween, type FaultLog } from '#shared/analysis/network/fault-log.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 
 /** A period lists every node, and a flapping link begins one at each sample. */
 const PERIODS_MAX = 400;

@@ -1,19 +1,13 @@
-import {
-  Checkpointer,
-  endOf,
-  entryLine,
-  headerLine,
-  type Recording,
-} from '../../shared/recording/recording.ts';
-import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
-import { patch } from '../../shared/base/delta.ts';
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import type { Simulation, State } from '../../shared/engine/api.ts';
-import { engineOf, createSimulation } from '../../shared/engine/engines.ts';
-import { HeaderError, type Header } from '../../shared/engine/header.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
-import type { ResumeError } from '../../shared/wire/resume-error.ts';
+import { Checkpointer, endOf, entryLine, headerLine, type Recording } from '#shared/recording/recording.ts';
+import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
+import { patch } from '#shared/base/delta.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import type { Simulation, State } from '#shared/engine/api.ts';
+import { engineOf, createSimulation } from '#shared/engine/engines.ts';
+import { HeaderError, type Header } from '#shared/engine/header.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ResumeError } from '#shared/wire/resume-error.ts';
 import type { OpenedRecording, Pause, RecordingLog, Store } from '../stores/store.ts';
 import { noteHeard, type HeardTable } from './seats/feeds.ts';
 import { SnapshotError, type RestartSnapshot } from './recording/restart-snapshot.ts';

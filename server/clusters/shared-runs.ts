@@ -1,12 +1,12 @@
-import { canonical } from '../../shared/base/json.ts';
-import { locationOf } from '../../shared/classroom/recording-id.ts';
-import type { Entry } from '../../shared/engine/command.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import type { Header } from '../../shared/engine/header.ts';
-import { Segment } from '../../shared/engine/sharing/segment.ts';
-import { SharedSimulation } from '../../shared/engine/sharing/shared-simulation.ts';
-import { kindsByHand } from '../../shared/systems/system.ts';
-import { isLessonRef, isStepOrExtra } from '../../shared/teaching/progress/cluster-progress.ts';
+import { canonical } from '#shared/base/json.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { Segment } from '#shared/engine/sharing/segment.ts';
+import { SharedSimulation } from '#shared/engine/sharing/shared-simulation.ts';
+import { kindsByHand } from '#shared/systems/system.ts';
+import { isLessonRef, isStepOrExtra } from '#shared/teaching/progress/cluster-progress.ts';
 
 /** Sharing has a cost of its own, which a few clusters would not repay. */
 const UNSHARED_CLUSTERS = 10;

@@ -1,9 +1,9 @@
-import type { Delta } from '../../shared/base/delta.ts';
-import { readIncrementally } from '../../shared/recording/read.ts';
-import { Replay, ReplayError } from '../../shared/recording/replay.ts';
-import type { Simulation } from '../../shared/engine/api.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
-import { packSimulation } from '../../shared/wire/whole.ts';
+import type { Delta } from '#shared/base/delta.ts';
+import { readIncrementally } from '#shared/recording/read.ts';
+import { Replay, ReplayError } from '#shared/recording/replay.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { packSimulation } from '#shared/wire/whole.ts';
 import { sleep, type Clock } from '../base/clock.ts';
 import { refusal, type RequestResult } from './recording/request-result.ts';
 import { Slices } from './recording/slices.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Token } from '../../shared/wire/event.ts';
+import { Token } from '#shared/wire/event.ts';
 import { authorize } from './authorize.ts';
 import { createContext, type ApiContext, type ApiDeps } from './context.ts';
 import { malformed, noSuchRoute, toApiError } from './errors.ts';

@@ -1,4 +1,4 @@
-import { unreachable } from '../../shared/base/assert.ts';
+import { unreachable } from '#shared/base/assert.ts';
 import { roleIn } from '../access/class-access.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { ApiContext, ApiRoute } from './context.ts';

@@ -1,6 +1,6 @@
 import { Zip, ZipDeflate } from 'fflate';
-import { readIncrementally, type RecordingReadResult } from '../../shared/recording/read.ts';
-import type { ClassSummary } from '../../shared/wire/class-list.ts';
+import { readIncrementally, type RecordingReadResult } from '#shared/recording/read.ts';
+import type { ClassSummary } from '#shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { pastQuestions } from '../classrooms/views/past-questions.ts';
 import { sleep, type Clock } from '../base/clock.ts';

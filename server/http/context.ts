@@ -1,4 +1,4 @@
-import type { TunnelStatus } from '../../shared/wire/tunnel.ts';
+import type { TunnelStatus } from '#shared/wire/tunnel.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import type { LessonLibrary } from '../classrooms/teaching/lesson-library.ts';
 import { realClock, type Clock } from '../base/clock.ts';

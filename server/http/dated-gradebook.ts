@@ -1,4 +1,4 @@
-import type { Gradebook, GradebookScope } from '../../shared/wire/gradebook.ts';
+import type { Gradebook, GradebookScope } from '#shared/wire/gradebook.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { gradebookOf } from '../classrooms/views/gradebook.ts';
 import type { HeaderCache } from './header-cache.ts';

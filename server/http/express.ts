@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { json, type ErrorRequestHandler, type Request, type RequestHandler, type Response } from 'express';
-import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { sourceOf } from '../access/request-source.ts';
 import { addressOf } from '../access/client-address.ts';
 import type { Log } from '../monitoring/log.ts';

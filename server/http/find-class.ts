@@ -1,5 +1,5 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { parseRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
 import { mayLookUp } from '../access/class-access.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';

@@ -1,5 +1,5 @@
-import type { Header } from '../../shared/engine/header.ts';
-import { readHeader } from '../../shared/recording/read.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { readHeader } from '#shared/recording/read.ts';
 import type { Registry } from '../registry/registry.ts';
 import { StoreError } from '../stores/store.ts';
 

@@ -1,4 +1,4 @@
-import { locationOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import type { Registry } from '../registry/registry.ts';
 import { StoreError } from '../stores/store.ts';

@@ -1,5 +1,5 @@
-import { LessonError } from '../../shared/teaching/checks/lesson-error.ts';
-import type { Lesson } from '../../shared/teaching/lesson.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import { Cancelled, QueueFull } from '../jobs/errors.ts';
 import type { ApiDeps } from './context.ts';
 import { ApiError, type RouteRequest } from './route.ts';

@@ -1,6 +1,6 @@
-import { locationOf } from '../../shared/classroom/recording-id.ts';
-import { isIdleAct } from '../../shared/wire/act-result.ts';
-import type { ClassSummary, ListedRecording } from '../../shared/wire/class-list.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import { isIdleAct } from '#shared/wire/act-result.ts';
+import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
 import { isoTime } from '../base/clock.ts';
 import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../retention/expiry.ts';

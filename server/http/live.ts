@@ -1,4 +1,4 @@
-import { locationOf, classroomOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf, classroomOf } from '#shared/classroom/recording-id.ts';
 import type { Registry } from '../registry/registry.ts';
 import type { SharedOwners } from '../owners/owners.ts';
 

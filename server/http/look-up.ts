@@ -1,6 +1,6 @@
-import type { RoomCode } from '../../shared/classroom/room-code.ts';
-import type { ActResult } from '../../shared/wire/act-result.ts';
-import type { ResumeError } from '../../shared/wire/resume-error.ts';
+import type { RoomCode } from '#shared/classroom/room-code.ts';
+import type { ActResult } from '#shared/wire/act-result.ts';
+import type { ResumeError } from '#shared/wire/resume-error.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import { RetryableError } from '../registry/not-now.ts';
 import type { Registry } from '../registry/registry.ts';

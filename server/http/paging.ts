@@ -1,4 +1,4 @@
-import { locationOf } from '../../shared/classroom/recording-id.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
 import { ApiError } from './route.ts';
 
 export type Page<T> = { readonly items: readonly T[]; readonly next: string | null };

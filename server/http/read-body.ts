@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { formatIssues } from '../../shared/base/format-issues.ts';
+import { formatIssues } from '#shared/base/format-issues.ts';
 import { ApiError, type RouteRequest } from './route.ts';
 
 /** The request's JSON body, if it fits the schema. Throws ApiError. */

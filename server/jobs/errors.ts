@@ -1,4 +1,4 @@
-import type { Resource } from '../../shared/teaching/checks/limit-error.ts';
+import type { Resource } from '#shared/teaching/checks/limit-error.ts';
 import { StoreError } from '../stores/store.ts';
 
 /** The result is no longer needed: the class was closed or the request was aborted. */

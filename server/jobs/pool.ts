@@ -1,4 +1,4 @@
-import { LessonError } from '../../shared/teaching/checks/lesson-error.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import type { Clock } from '../base/clock.ts';
 import { StoreError } from '../stores/store.ts';
 import { Cancelled, JobAborted } from './errors.ts';

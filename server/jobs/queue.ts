@@ -1,4 +1,4 @@
-import { CHECK_SECONDS_MAX } from '../../shared/teaching/checks/limit-error.ts';
+import { CHECK_SECONDS_MAX } from '#shared/teaching/checks/limit-error.ts';
 import { QueueFull } from './errors.ts';
 
 /** Whom a job is for: a class, by its ID, or an address that has sent a lesson file. */

@@ -1,5 +1,5 @@
-import { withBudget } from '../../shared/base/work-budget.ts';
-import { LessonError } from '../../shared/teaching/checks/lesson-error.ts';
+import { withBudget } from '#shared/base/work-budget.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
 import { loadEngine } from '../platform/load-engine.ts';
 import { StoreError } from '../stores/store.ts';
 import { TASKS } from './tasks/index.ts';

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { formatRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
+import { formatRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
 import { reachable, type Surroundings } from './cards.ts';
 import { hostOf, isLoopback } from './urls.ts';
 

@@ -1,5 +1,5 @@
 import { renderUnicodeCompact } from 'uqr';
-import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelStatus } from '../../shared/wire/tunnel.ts';
+import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelStatus } from '#shared/wire/tunnel.ts';
 import { isLoopback } from './urls.ts';
 
 /** What the startup banner shows. */

@@ -1,4 +1,4 @@
-import type { RoomCode } from '../../shared/classroom/room-code.ts';
+import type { RoomCode } from '#shared/classroom/room-code.ts';
 
 /** `lastUsed`: the last write, in wall-clock milliseconds. Infinite if unknown, or if the class is in use. */
 export type Known = { readonly id: string; readonly lastUsed: number };

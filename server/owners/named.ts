@@ -1,5 +1,5 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { parseRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { parseRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
 
 /** How a request identifies its class. */
 export type ClassReference = { readonly code: RoomCode } | { readonly id: string };

@@ -1,6 +1,6 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import type { RoomCode } from '../../shared/classroom/room-code.ts';
+import type { RoomCode } from '#shared/classroom/room-code.ts';
 import { sleep, type Clock } from '../base/clock.ts';
 import { addressOf, setForwardedAddress } from '../access/client-address.ts';
 import type { Owner, SharedOwners } from './owners.ts';

@@ -1,4 +1,4 @@
-import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
+import { drawRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
 import type { Codes, Known } from './codes.ts';
 import { drawBelow } from '../base/secrets.ts';
 import { storeErrorOf } from '../stores/redis-retry.ts';

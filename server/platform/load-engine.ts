@@ -1,8 +1,8 @@
 import { platform } from '#platform';
-import type { Engine } from '../../shared/engine/api.ts';
-import { addEngine, missingEngine } from '../../shared/engine/engines.ts';
-import type { Header } from '../../shared/engine/header.ts';
-import { adopt, type Released } from '../../shared/engine/released.ts';
+import type { Engine } from '#shared/engine/api.ts';
+import { addEngine, missingEngine } from '#shared/engine/engines.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { adopt, type Released } from '#shared/engine/released.ts';
 
 /** Where the files of released engines register themselves. */
 const shelf = globalThis as { quorumCallEngines?: Readonly<Record<number, Released>> };

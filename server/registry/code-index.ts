@@ -1,5 +1,5 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { drawRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
 import { drawBelow } from '../base/secrets.ts';
 import type { Store, StoredRecording } from '../stores/store.ts';
 import type { Codes, Known } from '../owners/codes.ts';

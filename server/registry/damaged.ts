@@ -1,5 +1,5 @@
-import { readHeader } from '../../shared/recording/read.ts';
-import type { ResumeError } from '../../shared/wire/resume-error.ts';
+import { readHeader } from '#shared/recording/read.ts';
+import type { ResumeError } from '#shared/wire/resume-error.ts';
 import type { Log } from '../monitoring/log.ts';
 import {
   StoreError,

@@ -1,6 +1,6 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import type { RoomCode } from '../../shared/classroom/room-code.ts';
-import type { Header } from '../../shared/engine/header.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import type { RoomCode } from '#shared/classroom/room-code.ts';
+import type { Header } from '#shared/engine/header.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
 import { SharedRuns } from '../clusters/shared-runs.ts';
 import { describeError } from '../monitoring/log.ts';

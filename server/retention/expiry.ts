@@ -1,4 +1,4 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { Config } from '../config.ts';
 import type { StoredRecording } from '../stores/store.ts';
 

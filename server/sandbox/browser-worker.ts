@@ -1,5 +1,5 @@
-import '../../shared/base/array-copies.ts';
-import type { TestRequest } from '../../shared/challenges/report.ts';
+import '#shared/base/array-copies.ts';
+import type { TestRequest } from '#shared/challenges/report.ts';
 import { serveTest } from './serve-test.ts';
 import type { WorkerMessage } from './worker-protocol.ts';
 

@@ -1,14 +1,14 @@
 import { guestSource } from '#guest-source';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
 import * as v from 'valibot';
-import { LIBRARY } from '../../shared/challenges/library.ts';
+import { LIBRARY } from '#shared/challenges/library.ts';
 import {
   SLIP_KINDS,
   type Crash,
   type Reaction,
   type Slip,
   type Streams,
-} from '../../shared/challenges/sandbox.ts';
+} from '#shared/challenges/sandbox.ts';
 import { FILE_NAME, HOOKS, ONE_FILE } from './constants.ts';
 import { OUT_OF_MEMORY, type FixedMemory } from './fixed-memory.ts';
 import type { GuestFile } from './guest-source/guest-file.ts';

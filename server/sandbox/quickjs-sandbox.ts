@@ -1,7 +1,7 @@
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
-import type { Crash, Process, Reaction, Sandbox, Slip, Streams } from '../../shared/challenges/sandbox.ts';
-import { nodeNames } from '../../shared/challenges/schedule.ts';
+import type { Crash, Process, Reaction, Sandbox, Slip, Streams } from '#shared/challenges/sandbox.ts';
+import { nodeNames } from '#shared/challenges/schedule.ts';
 import { FixedMemory, OUT_OF_MEMORY } from './fixed-memory.ts';
 import { Interpreter } from './interpreter.ts';
 import { prepareSource, withProbes, type PreparedSource } from './source/prepare.ts';

@@ -1,5 +1,5 @@
-import type { Progress, TestRequest } from '../../shared/challenges/report.ts';
-import { testProgram } from '../../shared/challenges/search.ts';
+import type { Progress, TestRequest } from '#shared/challenges/report.ts';
+import { testProgram } from '#shared/challenges/search.ts';
 import { createSandbox } from './quickjs-sandbox.ts';
 import type { WorkerMessage } from './worker-protocol.ts';
 

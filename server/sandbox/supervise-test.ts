@@ -1,4 +1,4 @@
-import type { Progress, Report, TestRequest } from '../../shared/challenges/report.ts';
+import type { Progress, Report, TestRequest } from '#shared/challenges/report.ts';
 import type { WorkerMessage } from './worker-protocol.ts';
 
 /** A slow built-in function cannot be interrupted, so a worker that is silent for this long is ended. */

@@ -1,4 +1,4 @@
-import type { Progress, Report } from '../../shared/challenges/report.ts';
+import type { Progress, Report } from '#shared/challenges/report.ts';
 
 /** What a worker sends in answer to its one `TestRequest`. Progress is also its sign of life. */
 export type WorkerMessage =

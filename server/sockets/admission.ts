@@ -1,9 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import * as v from 'valibot';
-import { parseRoomCode } from '../../shared/classroom/room-code.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { Hello } from '../../shared/wire/events.ts';
-import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { Hello } from '#shared/wire/events.ts';
+import type { ConnectionRefusal } from '#shared/wire/refusals.ts';
 import { mayLookUp } from '../access/class-access.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/connection.ts';

@@ -1,6 +1,6 @@
 import { KeyedBuckets, TokenBucket } from '../base/token-bucket.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
-import type { Role } from '../../shared/wire/event.ts';
+import type { Role } from '#shared/wire/event.ts';
 
 /**
  * How long a rate-limited client waits for its refusal, in milliseconds. This slows a connection loop to one attempt a

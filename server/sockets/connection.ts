@@ -1,5 +1,5 @@
 import type { Socket } from 'socket.io';
-import type { ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
+import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
 import type { GoneReason } from '../clusters/seats/connection.ts';
 import type { Clock } from '../base/clock.ts';
 import { FrameCompressor } from './frame-compressor.ts';

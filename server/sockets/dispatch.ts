@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { formatIssues } from '../../shared/base/format-issues.ts';
-import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
-import type { Refusal } from '../../shared/wire/refusals.ts';
+import { formatIssues } from '#shared/base/format-issues.ts';
+import { CLIENT_EVENTS, type ClientEventName } from '#shared/wire/events.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import { refusal } from '../clusters/recording/request-result.ts';
 import { OutcomeUnknown } from '../clusters/recording/health.ts';
 import type { Clock } from '../base/clock.ts';

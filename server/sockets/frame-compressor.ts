@@ -1,11 +1,5 @@
-import {
-  COPY_BASE,
-  COPY_MAX,
-  COPY_MIN,
-  DICTIONARY_LENGTH,
-  WINDOW,
-} from '../../shared/wire/compressed-frames.ts';
-import type { ServerPayload } from '../../shared/wire/events.ts';
+import { COPY_BASE, COPY_MAX, COPY_MIN, DICTIONARY_LENGTH, WINDOW } from '#shared/wire/compressed-frames.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 
 /** A shorter message compresses much better together with its frame. */
 const BATCH_LENGTH_MIN = 300;

@@ -1,4 +1,4 @@
-import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
+import type { ConnectionRefusal } from '#shared/wire/refusals.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import { sleep } from '../base/clock.ts';
 import type { CodeGuessLimiter } from '../access/code-guess-limiter.ts';

@@ -1,6 +1,6 @@
-import { isAdministration } from '../../shared/sim/operation.ts';
-import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
-import type { Refusal } from '../../shared/wire/refusals.ts';
+import { isAdministration } from '#shared/sim/operation.ts';
+import type { ClientEventName, ClientPayload, ClientReply } from '#shared/wire/events.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Seat } from '../classrooms/actions/student-sessions.ts';
 import { refusal } from '../clusters/recording/request-result.ts';
 import type { Visitor } from './visitor.ts';

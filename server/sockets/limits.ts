@@ -1,4 +1,4 @@
-import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
+import { CLIENT_EVENTS, type ClientEventName } from '#shared/wire/events.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { PersonId } from '../clusters/seats/connection.ts';
 import { TokenBucket } from '../base/token-bucket.ts';

@@ -1,4 +1,4 @@
-import type { Role } from '../../shared/wire/event.ts';
+import type { Role } from '#shared/wire/event.ts';
 import type { SignIn } from '../access/sign-in.ts';
 import type { Classroom } from '../classrooms/classroom.ts';
 import type { Connection, PersonId } from '../clusters/seats/connection.ts';

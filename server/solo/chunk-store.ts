@@ -1,6 +1,6 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { readIncrementally } from '../../shared/recording/read.ts';
-import type { Chunk, FileChange } from '../../shared/wire/solo.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { readIncrementally } from '#shared/recording/read.ts';
+import type { Chunk, FileChange } from '#shared/wire/solo.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Aside, RecordingLog, Store } from '../stores/store.ts';
 

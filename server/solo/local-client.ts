@@ -1,6 +1,6 @@
-import type { ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
-import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
-import type { ConnectRequest, PageMessage, ServiceMessage } from '../../shared/wire/solo.ts';
+import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
+import type { ConnectionRefusal } from '#shared/wire/refusals.ts';
+import type { ConnectRequest, PageMessage, ServiceMessage } from '#shared/wire/solo.ts';
 import type { GoneReason } from '../clusters/seats/connection.ts';
 import type { Gateway, Session } from '../sockets/gateway.ts';
 import type { ClientConnection } from '../sockets/visitor.ts';

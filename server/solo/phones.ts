@@ -1,4 +1,4 @@
-import { rolesOf, type LessonPlan } from '../../shared/teaching/planning/plan.ts';
+import { rolesOf, type LessonPlan } from '#shared/teaching/planning/plan.ts';
 
 /** Each phone of a rehearsal is a frame with a page of its own. Bots play any further roles. */
 const PHONES_MAX = 5;

@@ -1,13 +1,13 @@
-import { parseRoomCode } from '../../shared/classroom/room-code.ts';
-import { validateLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { LessonError } from '../../shared/teaching/checks/lesson-error.ts';
-import { DEFAULT_MAX_NODES } from '../../shared/teaching/checks/limits.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { isByHand } from '../../shared/teaching/planning/scripts.ts';
-import type { Casting } from '../../shared/teaching/planning/single-player.ts';
-import { contentVersion } from '../../shared/teaching/student-copy.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import type { ClientEventName, ClientPayload, ClientReply } from '../../shared/wire/events.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import { validateLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import { DEFAULT_MAX_NODES } from '#shared/teaching/checks/limits.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { isByHand } from '#shared/teaching/planning/scripts.ts';
+import type { Casting } from '#shared/teaching/planning/single-player.ts';
+import { contentVersion } from '#shared/teaching/student-copy.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ClientEventName, ClientPayload, ClientReply } from '#shared/wire/events.ts';
 import type {
   ClassKeys,
   FetchReply,
@@ -16,7 +16,7 @@ import type {
   StartMessage,
   StartRequest,
   WorkerRequest,
-} from '../../shared/wire/solo.ts';
+} from '#shared/wire/solo.ts';
 import type { Clock } from '../base/clock.ts';
 import { readConfig } from '../config.ts';
 import { createApi, type Api } from '../http/api.ts';

@@ -1,5 +1,5 @@
-import '../../shared/base/array-copies.ts';
-import type { WorkerRequest } from '../../shared/wire/solo.ts';
+import '#shared/base/array-copies.ts';
+import type { WorkerRequest } from '#shared/wire/solo.ts';
 import { realClock } from '../base/clock.ts';
 import { runJob } from '../jobs/run-job.ts';
 import type { JobRequest, ThreadEvent } from '../jobs/thread.ts';

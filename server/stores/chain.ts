@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { CHAIN_START } from '../../shared/recording/codec.ts';
-import type { RecordingPosition } from '../../shared/recording/read.ts';
+import { CHAIN_START } from '#shared/recording/codec.ts';
+import type { RecordingPosition } from '#shared/recording/read.ts';
 
 /** A line's prefix. It is followed by the chain hash, `",` and the content. */
 const LINE_PREFIX = Buffer.from('{"chain":"');

@@ -1,4 +1,4 @@
-import { UNSYNCED_MAX } from '../../shared/recording/read.ts';
+import { UNSYNCED_MAX } from '#shared/recording/read.ts';
 import { reasonOf, StoreError, type RecordingLog } from './store.ts';
 
 /** The subset of Node's FileHandle that a log needs. */

@@ -1,6 +1,6 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { realClock, type Clock } from '../base/clock.ts';
 import { appendLine } from './append-line.ts';
 import { FileLog, type LogFile } from './file-log.ts';

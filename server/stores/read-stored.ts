@@ -3,7 +3,7 @@ import {
   readIncrementally,
   type RecordingPosition,
   type RecordingReadResult,
-} from '../../shared/recording/read.ts';
+} from '#shared/recording/read.ts';
 import { LINE_BREAK, linesBefore } from './chain.ts';
 import type { OpenOptions, Pause } from './store.ts';
 

@@ -1,4 +1,4 @@
-import type { RecordingReadResult } from '../../shared/recording/read.ts';
+import type { RecordingReadResult } from '#shared/recording/read.ts';
 
 /**
  * Why a stored recording cannot be resumed, as a sentence without its subject; null if it can. `id`: the recording that

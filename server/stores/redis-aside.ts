@@ -1,4 +1,4 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { withTemporaryLease, retryWrite, readWithRetry } from './redis-retry.ts';
 import type { ClassroomLease, WriteCommand, SidePlan } from './fenced-writer.ts';
 import type { RedisDeps } from './redis-log.ts';

@@ -1,4 +1,4 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 
 const key = (name: string) => `quorum-call:${name}`;
 

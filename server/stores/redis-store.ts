@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip, gunzip, gzip } from 'node:zlib';
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { LINE_BREAK } from './chain.ts';
 import { FolderWatch } from './folder-watch.ts';
 import { withTemporaryLease, retryWrite, readWithRetry } from './redis-retry.ts';

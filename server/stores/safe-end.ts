@@ -1,4 +1,4 @@
-import { UNSYNCED_MAX } from '../../shared/recording/read.ts';
+import { UNSYNCED_MAX } from '#shared/recording/read.ts';
 import { LINE_BREAK } from './chain.ts';
 import { writeWhole, type RecoverableFile } from './recoverable-file.ts';
 

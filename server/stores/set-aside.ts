@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { Disk } from './disk.ts';
 import { writeWhole } from './recoverable-file.ts';
 import { renameWithRetry } from './rename-with-retry.ts';

@@ -1,4 +1,4 @@
-import type { RecordingPosition, RecordingReadResult } from '../../shared/recording/read.ts';
+import type { RecordingPosition, RecordingReadResult } from '#shared/recording/read.ts';
 
 /**
  * Storage for recordings. Failures throw StoreError. Every store is tested for these guarantees:

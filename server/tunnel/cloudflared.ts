@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import * as v from 'valibot';
-import { isTunnelUrl } from '../../shared/wire/tunnel.ts';
+import { isTunnelUrl } from '#shared/wire/tunnel.ts';
 import { FAILURES } from './failures.ts';
 
 export type TunnelEvent =

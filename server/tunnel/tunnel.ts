@@ -1,5 +1,5 @@
 import type { Server as HttpServer } from 'node:http';
-import { sharedUrlOf, type TunnelStatus } from '../../shared/wire/tunnel.ts';
+import { sharedUrlOf, type TunnelStatus } from '#shared/wire/tunnel.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Config } from '../config.ts';
 import type { Reachability, TunnelClient, TunnelEvent } from './cloudflared.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { compareRuns } from '../../client/src/features/analysis/comparison.ts';
-import { NO_CHANGE } from '../../shared/recording/what-if.ts';
+import { compareRuns } from '#client/src/features/analysis/comparison.ts';
+import { NO_CHANGE } from '#shared/recording/what-if.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
 function cartRun(system: string) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../shared/analysis/analysed-run.ts';
-import { scoreTables } from '../../client/src/features/report/tables.ts';
+import { judgeScript } from '#shared/analysis/analysed-run.ts';
+import { scoreTables } from '#client/src/features/report/tables.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
 const read = (node) => ({ kind: 'operate', node, operation: { kind: 'read', key: 'colour' } });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
-import { idsWith } from '../../shared/analysis/fates/model.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { idsWith } from '#shared/analysis/fates/model.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { COMMON_FAULTS, nextFault, repairs } from '../support/fuzz-faults.ts';
 import { createChance } from '../support/runs.ts';
 import { sweepEvery, sweepSeeds } from '../support/sweep.ts';

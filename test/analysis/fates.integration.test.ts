@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
-import { withBudget } from '../../shared/base/work-budget.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { withBudget } from '#shared/base/work-budget.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 
 const groups = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] };
 const cut = (second) => ({ at: second * 1000, do: 'cut', between: ['A', 'B'] });

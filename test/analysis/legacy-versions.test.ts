@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
-import { readEngine } from '../../server/platform/load-engine.ts';
-import { timestampOf, upgradeSnapshot } from '../../shared/analysis/legacy-versions.ts';
-import { addEngine, createSimulation } from '../../shared/engine/engines.ts';
-import { keySnapshots, storageViews } from '../../shared/engine/key-snapshot.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { readEngine } from '#server/platform/load-engine.ts';
+import { timestampOf, upgradeSnapshot } from '#shared/analysis/legacy-versions.ts';
+import { addEngine, createSimulation } from '#shared/engine/engines.ts';
+import { keySnapshots, storageViews } from '#shared/engine/key-snapshot.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 
 beforeAll(async () => addEngine(await readEngine(9)));
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../shared/analysis/analysed-run.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { judgeScript } from '#shared/analysis/analysed-run.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 
 test('the judge names a write that a failover has lost, and its node', () => {
   const until = 60_000;

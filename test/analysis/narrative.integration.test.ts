@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { chaptersOf, mainChapters } from '../../shared/analysis/narrative/chapters.ts';
-import { NO_NARRATIVE, type Line } from '../../shared/analysis/narrative/model.ts';
-import { narrate } from '../../shared/analysis/narrative/narrate.ts';
-import { observe } from '../../shared/analysis/observation.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { score } from '../../shared/checker/scorecard.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { chaptersOf, mainChapters } from '#shared/analysis/narrative/chapters.ts';
+import { NO_NARRATIVE, type Line } from '#shared/analysis/narrative/model.ts';
+import { narrate } from '#shared/analysis/narrative/narrate.ts';
+import { observe } from '#shared/analysis/observation.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { score } from '#shared/checker/scorecard.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
-import { factText, verdictText } from '../../client/src/text/narrative/fact-text.ts';
-import { verdictOf } from '../../shared/analysis/narrative/verdict.ts';
+import { factText, verdictText } from '#client/src/text/narrative/fact-text.ts';
+import { verdictOf } from '#shared/analysis/narrative/verdict.ts';
 import { sweepRow } from '../support/sweep.ts';
 
 const storyOf = (run: GuidedRun) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
-import { accountOf } from '../../shared/analysis/network/account.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
+import { setupFrom } from '#server/classrooms/setup/class-setup.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
 
 const FAILOVER = { mode: 'asynchronous', failover: 'automatic', majority: false, failoverAfter: 3000 };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { sideStateText } from '../../client/src/diagrams/status/situation-text.ts';
-import { assess } from '../../shared/analysis/situation.ts';
+import { sideStateText } from '#client/src/diagrams/status/situation-text.ts';
+import { assess } from '#shared/analysis/situation.ts';
 import { CUT, GuidedRun } from '../support/guided-run.ts';
 
 test.each(['etcd', 'zookeeper', 'mongodb'])('on %s, pages count the same votes as the engine', (system) => {

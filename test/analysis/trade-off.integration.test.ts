@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../shared/analysis/analysed-run.ts';
-import { NOTHING_PROMISED } from '../../shared/analysis/targets.ts';
-import { capEvidenceOf, tradeOffOf } from '../../shared/analysis/trade-off.ts';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
+import { judgeScript } from '#shared/analysis/analysed-run.ts';
+import { NOTHING_PROMISED } from '#shared/analysis/targets.ts';
+import { capEvidenceOf, tradeOffOf } from '#shared/analysis/trade-off.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
 const write = (node, value) => request(node, 'write', 'colour', value);

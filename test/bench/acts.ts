@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Cue } from '../../shared/wire/classroom.ts';
+import { Cue } from '#shared/wire/classroom.ts';
 import { percentile, row } from './measure.ts';
 import type { Bench } from './report.ts';
 import { cue, cutDelays, withServer } from './support/server.ts';

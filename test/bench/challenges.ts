@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
-import { verdictWords } from '../../client/src/features/challenges/verdict-words.ts';
-import type { ChallengeVerdict } from '../../shared/challenges/report.ts';
+import { verdictWords } from '#client/src/features/challenges/verdict-words.ts';
+import type { ChallengeVerdict } from '#shared/challenges/report.ts';
 import { CORRECT, MISTAKES, type Solution } from '../challenges/solutions.ts';
 import { paste, resultOf } from '../support/challenge-page.ts';
 import { launchBrowser } from '../support/chromium.ts';

@@ -1,9 +1,9 @@
-import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { check } from '../../shared/checker/check.ts';
-import { CONSISTENCIES, type Consistency } from '../../shared/checker/consistencies.ts';
-import { hasReturned, type History, type Operation } from '../../shared/checker/history.ts';
-import { LiveCheck } from '../../shared/checker/live.ts';
-import type { OperationRecord } from '../../shared/sim/operation.ts';
+import { LiveRun } from '#client/src/features/analysis/live-run.ts';
+import { check } from '#shared/checker/check.ts';
+import { CONSISTENCIES, type Consistency } from '#shared/checker/consistencies.ts';
+import { hasReturned, type History, type Operation } from '#shared/checker/history.ts';
+import { LiveCheck } from '#shared/checker/live.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { prepareLines } from '../support/checker/agreement.ts';
 import { largeHistory, type Shape } from '../support/checker/large-history.ts';
 import { headerFor } from '../support/recordings.ts';

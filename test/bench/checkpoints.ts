@@ -1,8 +1,8 @@
-import { realClock } from '../../server/base/clock.ts';
-import { Slices } from '../../server/clusters/recording/slices.ts';
-import { stringifyIncrementally } from '../../shared/base/incremental.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
+import { realClock } from '#server/base/clock.ts';
+import { Slices } from '#server/clusters/recording/slices.ts';
+import { stringifyIncrementally } from '#shared/base/incremental.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { CHECKPOINT_EVERY, Checkpointer } from '#shared/recording/recording.ts';
 import { headerFor } from '../support/recordings.ts';
 import { timed } from './measure.ts';
 import type { Bench, Row } from './report.ts';

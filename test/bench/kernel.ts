@@ -1,8 +1,8 @@
-import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
-import type { Entry } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { Checkpointer, checkpointLine, entryLine } from '../../shared/recording/recording.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { Checkpointer, checkpointLine, entryLine } from '#shared/recording/recording.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { headerFor } from '../support/recordings.ts';
 import { timed } from './measure.ts';
 import type { Bench, Row } from './report.ts';

@@ -1,5 +1,5 @@
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 import { row, timed } from './measure.ts';
 import type { Bench } from './report.ts';

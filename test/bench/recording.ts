@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type { Command } from '../../shared/engine/command.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { CHECKPOINT_EVERY } from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { FORMAT_VERSION } from '#shared/recording/codec.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { CHECKPOINT_EVERY } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
 import { headerFor, record, textOf } from '../support/recordings.ts';
 import { createChance } from '../support/runs.ts';
 import { percentile, timed } from './measure.ts';

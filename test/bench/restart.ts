@@ -1,6 +1,6 @@
 import { copyFileSync, linkSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { drawRoomCode } from '../../shared/classroom/room-code.ts';
+import { drawRoomCode } from '#shared/classroom/room-code.ts';
 import { createChance } from '../support/runs.ts';
 import { median, monotonicMs, percentile, row } from './measure.ts';
 import { recordedHour } from './recording.ts';

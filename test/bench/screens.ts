@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
-import type { ShopView } from '../../shared/boards/shop/model.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import type { ShopView } from '#shared/boards/shop/model.ts';
 import { launchBrowser } from '../support/chromium.ts';
 import { Teacher, until } from './canvas/live-class.ts';
 import { median, monotonicMs, row } from './measure.ts';

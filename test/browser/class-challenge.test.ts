@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { unpackJson } from '../../shared/packing/packed-json.ts';
-import { TASKS } from '../../shared/challenges/tasks.ts';
+import { unpackJson } from '#shared/packing/packed-json.ts';
+import { TASKS } from '#shared/challenges/tasks.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { Stage } from '../support/browser.ts';

@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { t } from '../../client/src/features/cluster-setup/messages.ts';
-import { bothSaidYes } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { t } from '#client/src/features/cluster-setup/messages.ts';
+import { bothSaidYes } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { join as joinOnPhone, PHONE } from '../support/browser.ts';
 import { join, newRef, type Seated } from '../support/browser-line.ts';

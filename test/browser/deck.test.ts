@@ -1,7 +1,7 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { fileFragment, lessonInFragment } from '../../client/src/features/lesson-picker/links.ts';
-import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { fileFragment, lessonInFragment } from '#client/src/features/lesson-picker/links.ts';
+import { bothSaidYes as words } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { expectAccessible } from '../support/axe.ts';
 import type { BrowserClass } from '../support/browser.ts';
 import { join, newRef } from '../support/browser-line.ts';

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { CARD_TIMEOUT_MS } from '../../shared/teaching/progress/next-action.ts';
+import { CARD_TIMEOUT_MS } from '#shared/teaching/progress/next-action.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { whoMayWrite as words } from '../../shared/lessons/english/01-who-may-write.ts';
+import { whoMayWrite as words } from '#shared/lessons/english/01-who-may-write.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recordingText } from '../../shared/recording/recording-text.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { recordingText } from '#shared/recording/recording-text.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 

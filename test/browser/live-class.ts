@@ -1,7 +1,7 @@
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
-import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
 import { PHONE, type BrowserClass } from '../support/browser.ts';
 import { join, type Seated } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';

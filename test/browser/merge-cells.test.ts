@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { test } from 'vitest';
-import { positionOf } from '../../shared/boards/canvas/picture.ts';
-import { stencilCells } from '../../shared/boards/canvas/stencils.ts';
+import { positionOf } from '#shared/boards/canvas/picture.ts';
+import { stencilCells } from '#shared/boards/canvas/stencils.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { teach } from '../support/browser-teacher.ts';
 import { join, PHONE } from '../support/browser.ts';

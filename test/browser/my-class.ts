@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { PSEUDO_LANGUAGE } from '../../scripts/support/messages/pseudo-language.ts';
+import { PSEUDO_LANGUAGE } from '#scripts/support/messages/pseudo-language.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { pseudo } from '../support/pseudo-language.ts';

@@ -1,6 +1,6 @@
 import { test } from 'vitest';
-import { UNITS } from '../../shared/lessons/courses.ts';
-import { english } from '../../shared/lessons/english/index.ts';
+import { UNITS } from '#shared/lessons/courses.ts';
+import { english } from '#shared/lessons/english/index.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectFewControls } from '../support/dashboard.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
 import { newRef } from '../support/browser-line.ts';
 import { expectNow } from '../support/browser-now.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
+import { fileFragment } from '#client/src/features/lesson-picker/links.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';

@@ -1,10 +1,10 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { currentEngine } from '../../shared/engine/engines.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
 import { join, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectTranslatable, inPseudoLanguage, pseudo } from '../support/pseudo-language.ts';
-import { cart } from '../../shared/workloads/cart.ts';
+import { cart } from '#shared/workloads/cart.ts';
 
 const stage = new SteppedStage();
 const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;

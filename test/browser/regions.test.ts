@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { english } from '../../shared/lessons/english/index.ts';
+import { english } from '#shared/lessons/english/index.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';

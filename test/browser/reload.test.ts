@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import type { ClientPayload } from '../../shared/wire/events.ts';
+import type { ClientPayload } from '#shared/wire/events.ts';
 import { type BrowserLine, connectInstructor, newRef } from '../support/browser-line.ts';
 import { latestOperation, nodeOf, operate } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { STATEMENTS } from '../../client/src/pages/revision/content.ts';
+import { STATEMENTS } from '#client/src/pages/revision/content.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { hostExportedSite } from '../support/static-host.ts';

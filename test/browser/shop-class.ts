@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import type { Design } from '../../shared/boards/shop/design.ts';
-import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
-import { PRODUCTS } from '../../shared/boards/shop/trip.ts';
-import { setupForm } from '../../shared/boards/setups.ts';
+import type { Design } from '#shared/boards/shop/design.ts';
+import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
+import { PRODUCTS } from '#shared/boards/shop/trip.ts';
+import { setupForm } from '#shared/boards/setups.ts';
 import { PHONE } from '../support/browser.ts';
 import { join } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';

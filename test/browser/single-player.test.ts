@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { fileFragment } from '../../client/src/features/lesson-picker/links.ts';
+import { fileFragment } from '#client/src/features/lesson-picker/links.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { operate, PHONE, Stage } from '../support/browser.ts';

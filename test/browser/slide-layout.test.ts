@@ -6,16 +6,16 @@ import type { Browser, Page } from 'playwright-core';
 import * as v from 'valibot';
 import { build, preview, type PreviewServer } from 'vite';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { loaders } from '../../scripts/support/loaders.ts';
-import type { Inspection } from '../../scripts/support/storyboard/report.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { whoMayWrite } from '../../shared/lessons/01-who-may-write.ts';
-import type { Scene } from '../../shared/scene/scene.ts';
-import { Lesson } from '../../shared/teaching/lesson.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import type { Slide } from '../../shared/teaching/slide.ts';
-import type { Ending } from '../../shared/wire/ending.ts';
+import { loaders } from '#scripts/support/loaders.ts';
+import type { Inspection } from '#scripts/support/storyboard/report.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { whoMayWrite } from '#shared/lessons/01-who-may-write.ts';
+import type { Scene } from '#shared/scene/scene.ts';
+import { Lesson } from '#shared/teaching/lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { rehearse } from '#shared/teaching/rehearsal/rehearsal.ts';
+import type { Slide } from '#shared/teaching/slide.ts';
+import type { Ending } from '#shared/wire/ending.ts';
 import {
   compareContent,
   JOIN,

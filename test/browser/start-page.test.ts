@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { bothSaidYes as words } from '../../shared/lessons/english/05-both-said-yes.ts';
+import { bothSaidYes as words } from '#shared/lessons/english/05-both-said-yes.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';

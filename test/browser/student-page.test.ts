@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { setupForm } from '../../shared/boards/setups.ts';
-import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { setupForm } from '#shared/boards/setups.ts';
+import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { cutsOf, isolationOf } from '../../shared/boards/canvas/regions/plans.ts';
+import { cutsOf, isolationOf } from '#shared/boards/canvas/regions/plans.ts';
 import type { LiveClass } from './live-class.ts';
 import type { Checkpoint } from './three-rounds.ts';
 

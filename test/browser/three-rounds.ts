@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { positionOf } from '../../shared/boards/canvas/picture.ts';
-import { stencilCells } from '../../shared/boards/canvas/stencils.ts';
+import { positionOf } from '#shared/boards/canvas/picture.ts';
+import { stencilCells } from '#shared/boards/canvas/stencils.ts';
 import type { LiveClass } from './live-class.ts';
 
 /** Longer than a stroke waits for etcd's answer. */

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import type { Page } from 'playwright-core';
 import { build, preview } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { translationHook } from '../../scripts/support/build/translation-hook.ts';
+import { translationHook } from '#scripts/support/build/translation-hook.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { teach } from '../support/browser-teacher.ts';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { latestOperation, nodeOf, operate, PHONE, Stage, type BrowserClass } from '../support/browser.ts';
 import { openSinceBefore } from '../support/earlier-pages.ts';
 import { leaveOpen } from '../support/left-open.ts';

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
-import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
-import { readyForm } from '../../shared/round/ready-form.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
+import { readyForm } from '#shared/round/ready-form.ts';
 import type { BrowserClass } from '../support/browser.ts';
 import { connectInstructor, join, newRef, type BrowserLine, type Seated } from '../support/browser-line.ts';
 import type { SteppedStage } from '../support/browser-stepped.ts';

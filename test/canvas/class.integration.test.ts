@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { sacrificeOf } from '../../shared/boards/canvas/comparison.ts';
-import { quorumCountOf } from '../../shared/boards/canvas/drop-out.ts';
-import { nodesFor, readyForm } from '../../shared/round/ready-form.ts';
-import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
+import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+import { quorumCountOf } from '#shared/boards/canvas/drop-out.ts';
+import { nodesFor, readyForm } from '#shared/round/ready-form.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { expectedCosts, expectTruePhones, voteOn } from './class-checks.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { quorumCountOf } from '../../shared/boards/canvas/drop-out.ts';
-import { SWITCH_EVERY_MS } from '../../shared/boards/canvas/round.ts';
+import { quorumCountOf } from '#shared/boards/canvas/drop-out.ts';
+import { SWITCH_EVERY_MS } from '#shared/boards/canvas/round.ts';
 import { CUT } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
 import { PaintingClass, refusal } from './painting-class.ts';

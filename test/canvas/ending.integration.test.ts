@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { largestCost } from '../../client/src/features/boards/canvas/comparison/comparison-text.ts';
-import { runMarks } from '../../client/src/features/boards/canvas/comparison/run-marks.ts';
-import { isPictureHidden } from '../../shared/boards/canvas/round.ts';
+import { largestCost } from '#client/src/features/boards/canvas/comparison/comparison-text.ts';
+import { runMarks } from '#client/src/features/boards/canvas/comparison/run-marks.ts';
+import { isPictureHidden } from '#shared/boards/canvas/round.ts';
 import { CUT } from '../support/guided-run.ts';
 import { PaintingClass, refusal, viewOf } from './painting-class.ts';
 

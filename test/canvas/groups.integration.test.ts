@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { cellKey } from '../../shared/boards/canvas/picture.ts';
-import { nodesFor, OPENING_NODES } from '../../shared/round/ready-form.ts';
-import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
+import { cellKey } from '#shared/boards/canvas/picture.ts';
+import { nodesFor, OPENING_NODES } from '#shared/round/ready-form.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
 import { VirtualClass } from '../teaching/virtual-class.ts';
 import { CUT } from '../support/guided-run.ts';
 import { groupOf, PaintingClass } from './painting-class.ts';

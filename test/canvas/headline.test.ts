@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { statusOf } from '../../client/src/diagrams/canvas/marks.ts';
-import { sideMarksOf } from '../../client/src/diagrams/canvas/side-marks.ts';
-import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
-import { panelsOf } from '../../shared/boards/canvas/panels.ts';
-import { cellKey, strokeValue } from '../../shared/boards/canvas/picture.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { statusOf } from '#client/src/diagrams/canvas/marks.ts';
+import { sideMarksOf } from '#client/src/diagrams/canvas/side-marks.ts';
+import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { panelsOf } from '#shared/boards/canvas/panels.ts';
+import { cellKey, strokeValue } from '#shared/boards/canvas/picture.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 
 const picture = { number: 1, size: 7 };

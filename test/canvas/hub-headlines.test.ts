@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { accountOf } from '../../shared/analysis/network/account.ts';
-import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
-import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
-import { cellKey } from '../../shared/boards/canvas/picture.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
+import { setupFrom } from '#server/classrooms/setup/class-setup.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { cellKey } from '#shared/boards/canvas/picture.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
 
 const PICTURE = { number: 1, size: 7 };
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { rivalStrokes, strokesIn } from '../../shared/boards/canvas/strokes.ts';
-import { platform } from '../../server/platform/node.ts';
-import { sacrificeOf } from '../../shared/boards/canvas/comparison.ts';
-import { cellsIn } from '../../shared/boards/canvas/picture.ts';
-import { OPENING_NODES } from '../../shared/round/ready-form.ts';
+import { rivalStrokes, strokesIn } from '#shared/boards/canvas/strokes.ts';
+import { platform } from '#server/platform/node.ts';
+import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+import { cellsIn } from '#shared/boards/canvas/picture.ts';
+import { OPENING_NODES } from '#shared/round/ready-form.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { expectedCosts, expectTruePhones, voteOn } from './class-checks.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { dealInGroups } from '../../server/classrooms/seating/dealing.ts';
-import { headerOf, setupFrom } from '../../server/classrooms/setup/class-setup.ts';
-import { groupBy } from '../../shared/checker/history.ts';
-import { studentNodesOf } from '../../shared/round/class-size.ts';
-import { OPENING_NODES, readyForm } from '../../shared/round/ready-form.ts';
-import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
-import { hubGroups } from '../../shared/systems/common/hubs/layout.ts';
+import { dealInGroups } from '#server/classrooms/seating/dealing.ts';
+import { headerOf, setupFrom } from '#server/classrooms/setup/class-setup.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import { studentNodesOf } from '#shared/round/class-size.ts';
+import { OPENING_NODES, readyForm } from '#shared/round/ready-form.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { hubGroups } from '#shared/systems/common/hubs/layout.ts';
 import { groupOf, PaintingClass } from './painting-class.ts';
 
 const HUBS = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
-import { sacrificeOf } from '../../shared/boards/canvas/comparison.ts';
-import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
+import { SteppedClock } from '#scripts/support/storyboard/stepped-clock.ts';
+import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
-import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
-import { catchUpOf } from '../../shared/boards/canvas/results.ts';
-import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
-import { readyForm } from '../../shared/round/ready-form.ts';
+import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
+import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { catchUpOf } from '#shared/boards/canvas/results.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
+import { readyForm } from '#shared/round/ready-form.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 

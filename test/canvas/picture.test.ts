@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cellKey, cellNumbers, cellOf, SIZE_MAX } from '../../shared/boards/canvas/picture.ts';
-import { viewportAround, viewportCells } from '../../shared/boards/canvas/stencils.ts';
+import { cellKey, cellNumbers, cellOf, SIZE_MAX } from '#shared/boards/canvas/picture.ts';
+import { viewportAround, viewportCells } from '#shared/boards/canvas/stencils.ts';
 
 test.each([7, 9, 10, 17, 29, SIZE_MAX])('a phone can reach every cell of a picture of size %i', (size) => {
   const picture = { number: 1, size };

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { predictionTexts } from '../../client/src/features/boards/canvas/prediction/texts.ts';
-import { onQuestion } from '../../client/src/net/on-question.ts';
-import { ruleSentences } from '../../client/src/text/stroke-rule/rule-text.ts';
-import { Reason, StrokeRule } from '../../shared/boards/canvas/prediction.ts';
-import { fullRule } from '../../shared/boards/canvas/rule-statements.ts';
-import { CANVAS_SETUPS } from '../../shared/boards/canvas/setups.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { canvasQuestion, premiseOf } from '../../shared/teaching/guidance/canvas-question.ts';
-import { reasonText, statementText } from '../../shared/teaching/guidance/canvas-words.ts';
+import { predictionTexts } from '#client/src/features/boards/canvas/prediction/texts.ts';
+import { onQuestion } from '#client/src/net/on-question.ts';
+import { ruleSentences } from '#client/src/text/stroke-rule/rule-text.ts';
+import { Reason, StrokeRule } from '#shared/boards/canvas/prediction.ts';
+import { fullRule } from '#shared/boards/canvas/rule-statements.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { canvasQuestion, premiseOf } from '#shared/teaching/guidance/canvas-question.ts';
+import { reasonText, statementText } from '#shared/teaching/guidance/canvas-words.ts';
 
 const STORED = {
   text: 'Stored text',

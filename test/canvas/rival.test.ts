@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { guideStepOf } from '../../client/src/pages/solo/live-class/boards/canvas/steps.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { stencilCells } from '../../shared/boards/canvas/stencils.ts';
+import { guideStepOf } from '#client/src/pages/solo/live-class/boards/canvas/steps.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { stencilCells } from '#shared/boards/canvas/stencils.ts';
 import { CUT } from '../support/guided-run.ts';
 import { PaintingClass, viewOf } from './painting-class.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { sacrificeOf } from '../../shared/boards/canvas/comparison.ts';
-import { panelsOf } from '../../shared/boards/canvas/panels.ts';
-import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
-import { strokesIn } from '../../shared/boards/canvas/strokes.ts';
+import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+import { panelsOf } from '#shared/boards/canvas/panels.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
+import { strokesIn } from '#shared/boards/canvas/strokes.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef } from '../teaching/virtual-class.ts';
 import { PaintingClass, refusal, viewOf } from './painting-class.ts';

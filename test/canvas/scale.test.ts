@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { PeakLoadGate } from '../../server/clusters/recording/peak-load.ts';
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
-import { judge } from '../../shared/analysis/judge.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { summarize } from '../../shared/analysis/summary.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { PeakLoadGate } from '#server/clusters/recording/peak-load.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { judge } from '#shared/analysis/judge.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { summarize } from '#shared/analysis/summary.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 import { CUT, HEAL, request } from '../support/guided-run.ts';
 
 /** A canvas cluster after its first election. A has 40% of the nodes. */

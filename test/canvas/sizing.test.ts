@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { SIZE_MAX } from '../../shared/boards/canvas/picture.ts';
-import { SIZE_MIN, sizingFor } from '../../shared/boards/canvas/sizing.ts';
-import { stencilCells } from '../../shared/boards/canvas/stencils.ts';
+import { SIZE_MAX } from '#shared/boards/canvas/picture.ts';
+import { SIZE_MIN, sizingFor } from '#shared/boards/canvas/sizing.ts';
+import { stencilCells } from '#shared/boards/canvas/stencils.ts';
 
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
 const STENCILS = new Map(

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { predictionTexts } from '../../client/src/features/boards/canvas/prediction/texts.ts';
-import { preventsDoublePromise } from '../../shared/boards/canvas/stroke-rule.ts';
-import { promisedTwice, strokesIn } from '../../shared/boards/canvas/strokes.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
+import { predictionTexts } from '#client/src/features/boards/canvas/prediction/texts.ts';
+import { preventsDoublePromise } from '#shared/boards/canvas/stroke-rule.ts';
+import { promisedTwice, strokesIn } from '#shared/boards/canvas/strokes.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 import { sweepCases, sweepEvery } from '../support/sweep.ts';

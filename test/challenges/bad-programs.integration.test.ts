@@ -1,10 +1,10 @@
 import crypto from 'node:crypto';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { createSandbox } from '../../server/sandbox/quickjs-sandbox.ts';
-import { LIBRARY } from '../../shared/challenges/library.ts';
-import { FULL_EFFORT, testProgram } from '../../shared/challenges/search.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
+import { createSandbox } from '#server/sandbox/quickjs-sandbox.ts';
+import { LIBRARY } from '#shared/challenges/library.ts';
+import { FULL_EFFORT, testProgram } from '#shared/challenges/search.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { sweepSize } from '../support/sweep.ts';
 import { solution, testHere } from './solutions.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { createSandbox } from '../../server/sandbox/quickjs-sandbox.ts';
-import { randomSchedule } from '../../shared/challenges/random-schedule.ts';
-import { RULES } from '../../shared/challenges/rules.ts';
-import { Run } from '../../shared/challenges/run.ts';
+import { createSandbox } from '#server/sandbox/quickjs-sandbox.ts';
+import { randomSchedule } from '#shared/challenges/random-schedule.ts';
+import { RULES } from '#shared/challenges/rules.ts';
+import { Run } from '#shared/challenges/run.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { CORRECT, testHere, type Solution } from './solutions.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Example } from '../../shared/challenges/report.ts';
-import { CHALLENGE_IDS } from '../../shared/challenges/rules.ts';
-import { TASKS } from '../../shared/challenges/tasks.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { readImported } from '../../shared/recording/imported.ts';
-import { recordingText } from '../../shared/recording/recording-text.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
+import type { Example } from '#shared/challenges/report.ts';
+import { CHALLENGE_IDS } from '#shared/challenges/rules.ts';
+import { TASKS } from '#shared/challenges/tasks.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { readImported } from '#shared/recording/imported.ts';
+import { recordingText } from '#shared/recording/recording-text.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { sweepCases, sweepSize } from '../support/sweep.ts';
 import { CORRECT, MISTAKES, solution, testHere } from './solutions.ts';
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Report, TestRequest, ChallengeVerdict } from '../../shared/challenges/report.ts';
-import type { ChallengeId } from '../../shared/challenges/rules.ts';
-import { FULL_EFFORT, testProgram } from '../../shared/challenges/search.ts';
-import { loadQuickJs } from '../../server/sandbox/quickjs-sandbox.ts';
+import type { Report, TestRequest, ChallengeVerdict } from '#shared/challenges/report.ts';
+import type { ChallengeId } from '#shared/challenges/rules.ts';
+import { FULL_EFFORT, testProgram } from '#shared/challenges/search.ts';
+import { loadQuickJs } from '#server/sandbox/quickjs-sandbox.ts';
 
 const PROGRAMS_FOLDER = path.join(import.meta.dirname, 'programs');
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { superviseTest, type TestOptions } from '../../server/sandbox/supervise-test.ts';
-import type { WorkerMessage } from '../../server/sandbox/worker-protocol.ts';
+import { superviseTest, type TestOptions } from '#server/sandbox/supervise-test.ts';
+import type { WorkerMessage } from '#server/sandbox/worker-protocol.ts';
 
 const PROGRESS: WorkerMessage = { kind: 'progress', progress: { phase: 'searching', runs: 3, share: 0.01 } };
 

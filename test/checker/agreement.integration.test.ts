@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { MODELS } from '../../shared/checker/history.ts';
-import { isLinearizable, partition, violationOf } from '../../shared/checker/linearizable.ts';
-import { explain, upTo, relaxAllBut } from '../../shared/checker/witness.ts';
+import { MODELS } from '#shared/checker/history.ts';
+import { isLinearizable, partition, violationOf } from '#shared/checker/linearizable.ts';
+import { explain, upTo, relaxAllBut } from '#shared/checker/witness.ts';
 import {
   firstDisagreement,
   judgeLinearizable,

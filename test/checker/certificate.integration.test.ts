@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { isProof, type Certificate } from '../../shared/checker/certificate.ts';
-import type { HistoryLine, Operation } from '../../shared/checker/history.ts';
-import { decideRegister } from '../../shared/checker/register-blocks.ts';
+import { isProof, type Certificate } from '#shared/checker/certificate.ts';
+import type { HistoryLine, Operation } from '#shared/checker/history.ts';
+import { decideRegister } from '#shared/checker/register-blocks.ts';
 import { prepareLines } from '../support/checker/agreement.ts';
 import { isLinearizableByForce } from '../support/checker/brute-force.ts';
 import { uniqueRegister } from '../support/checker/unique-registers.ts';

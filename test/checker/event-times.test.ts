@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseTimestamp, UNITS_PER_NANOSECOND } from '../../shared/checker/formats/timestamps.ts';
-import { readHistory } from '../../shared/checker/read-history.ts';
+import { parseTimestamp, UNITS_PER_NANOSECOND } from '#shared/checker/formats/timestamps.ts';
+import { readHistory } from '#shared/checker/read-history.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { sweepSize } from '../support/sweep.ts';
 

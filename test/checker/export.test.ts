@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { toEdn } from '../../shared/checker/formats/to-edn.ts';
-import type { HistoryLine } from '../../shared/checker/history.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
-import { ShivizLog } from '../../shared/histories/shiviz.ts';
-import type { TimelineEvent } from '../../shared/sim/timeline.ts';
+import { toEdn } from '#shared/checker/formats/to-edn.ts';
+import type { HistoryLine } from '#shared/checker/history.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { ShivizLog } from '#shared/histories/shiviz.ts';
+import type { TimelineEvent } from '#shared/sim/timeline.ts';
 
 const base = { client: 'n1', key: 'x', value: null, out: null, ret: null, status: 'ok' } as const;
 const lines: readonly HistoryLine[] = [

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { CONSISTENCIES } from '../../shared/checker/consistencies.ts';
-import { toEdn } from '../../shared/checker/formats/to-edn.ts';
-import { toPorcupine } from '../../shared/checker/formats/to-porcupine.ts';
-import { MODELS, type HistoryLine } from '../../shared/checker/history.ts';
+import { CONSISTENCIES } from '#shared/checker/consistencies.ts';
+import { toEdn } from '#shared/checker/formats/to-edn.ts';
+import { toPorcupine } from '#shared/checker/formats/to-porcupine.ts';
+import { MODELS, type HistoryLine } from '#shared/checker/history.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';

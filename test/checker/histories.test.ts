@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { anomaliesOf } from '../../shared/checker/anomalies.ts';
-import { check } from '../../shared/checker/check.ts';
-import { prepare } from '../../shared/checker/prepare.ts';
-import { readHistory } from '../../shared/checker/read-history.ts';
+import { anomaliesOf } from '#shared/checker/anomalies.ts';
+import { check } from '#shared/checker/check.ts';
+import { prepare } from '#shared/checker/prepare.ts';
+import { readHistory } from '#shared/checker/read-history.ts';
 
 const parseHistory = (text: string) => prepare(readHistory(text).lines);
 

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { operationRows, toCsv } from '../../client/src/features/analysis/csv.ts';
-import { revealFor } from '../../client/src/features/analysis/reveal.ts';
-import type { Script } from '../../shared/analysis/analysed-run.ts';
-import { carryOut, type Order, type Report } from '../../client/src/features/analysis/orders.ts';
-import { pack, unpack } from '../../client/src/features/report/packed.ts';
-import { reportHtml } from '../../client/src/features/report/report.ts';
-import { recordingText } from '../../shared/recording/recording-text.ts';
-import type { ServiceTargets } from '../../shared/checker/scorecard.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { planOf } from '../../shared/engine/engines.ts';
-import { NO_CHANGE } from '../../shared/recording/what-if.ts';
+import { operationRows, toCsv } from '#client/src/features/analysis/csv.ts';
+import { revealFor } from '#client/src/features/analysis/reveal.ts';
+import type { Script } from '#shared/analysis/analysed-run.ts';
+import { carryOut, type Order, type Report } from '#client/src/features/analysis/orders.ts';
+import { pack, unpack } from '#client/src/features/report/packed.ts';
+import { reportHtml } from '#client/src/features/report/report.ts';
+import { recordingText } from '#shared/recording/recording-text.ts';
+import type { ServiceTargets } from '#shared/checker/scorecard.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { planOf } from '#shared/engine/engines.ts';
+import { NO_CHANGE } from '#shared/recording/what-if.ts';
 import { headerFor } from '../support/recordings.ts';
 
 const NONE = { availability: null, window: null };

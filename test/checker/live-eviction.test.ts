@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { randomAt, randomBelow } from '../../shared/base/random.ts';
-import { hasReturned, type Operation } from '../../shared/checker/history.ts';
-import { isLinearizable } from '../../shared/checker/linearizable.ts';
-import { LiveKey } from '../../shared/checker/live-key.ts';
-import { firstViolationTime } from '../../shared/checker/live.ts';
-import { upTo } from '../../shared/checker/witness.ts';
+import { randomAt, randomBelow } from '#shared/base/random.ts';
+import { hasReturned, type Operation } from '#shared/checker/history.ts';
+import { isLinearizable } from '#shared/checker/linearizable.ts';
+import { LiveKey } from '#shared/checker/live-key.ts';
+import { firstViolationTime } from '#shared/checker/live.ts';
+import { upTo } from '#shared/checker/witness.ts';
 import { prepareLines } from '../support/checker/agreement.ts';
 
 const write = (value, call, ret = call + 1) => ({ op: 'write', value, out: null, call, ret });

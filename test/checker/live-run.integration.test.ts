@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { LiveRun } from '../../client/src/features/analysis/live-run.ts';
-import { judge, type AnalysedRun } from '../../shared/analysis/judge.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
-import type { OperationRecord } from '../../shared/sim/operation.ts';
+import { LiveRun } from '#client/src/features/analysis/live-run.ts';
+import { judge, type AnalysedRun } from '#shared/analysis/judge.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { sweepEvery } from '../support/sweep.ts';
 
 const NONE = { availability: null, window: null };

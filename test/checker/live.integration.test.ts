@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../shared/base/json.ts';
-import { hasReturned, type Operation } from '../../shared/checker/history.ts';
-import { isLinearizable } from '../../shared/checker/linearizable.ts';
-import { LiveCheck } from '../../shared/checker/live.ts';
-import { LiveKey, type LiveVerdict } from '../../shared/checker/live-key.ts';
-import { decideRegister } from '../../shared/checker/register-blocks.ts';
-import { upTo } from '../../shared/checker/witness.ts';
+import type { Json } from '#shared/base/json.ts';
+import { hasReturned, type Operation } from '#shared/checker/history.ts';
+import { isLinearizable } from '#shared/checker/linearizable.ts';
+import { LiveCheck } from '#shared/checker/live.ts';
+import { LiveKey, type LiveVerdict } from '#shared/checker/live-key.ts';
+import { decideRegister } from '#shared/checker/register-blocks.ts';
+import { upTo } from '#shared/checker/witness.ts';
 import { prepareLines } from '../support/checker/agreement.ts';
 import { uniqueRegister } from '../support/checker/unique-registers.ts';
 

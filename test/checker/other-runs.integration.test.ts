@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Script } from '../../shared/analysis/analysed-run.ts';
-import { carryOut } from '../../client/src/features/analysis/orders.ts';
-import type { OtherRun, SystemRow } from '../../client/src/features/analysis/other-runs.ts';
-import { NO_CHANGE, type Change } from '../../shared/recording/what-if.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
+import type { Script } from '#shared/analysis/analysed-run.ts';
+import { carryOut } from '#client/src/features/analysis/orders.ts';
+import type { OtherRun, SystemRow } from '#client/src/features/analysis/other-runs.ts';
+import { NO_CHANGE, type Change } from '#shared/recording/what-if.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { parseScript } from '#shared/simulate/script.ts';
 
 const targets = { availability: null, window: null };
 const A = ['n1', 'n2'];

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checkParts } from '../../shared/checker/check.ts';
-import { MODELS } from '../../shared/checker/history.ts';
-import { partOf } from '../../shared/checker/parts.ts';
+import { checkParts } from '#shared/checker/check.ts';
+import { MODELS } from '#shared/checker/history.ts';
+import { partOf } from '#shared/checker/parts.ts';
 import { judged } from '../support/checker/judge-text.ts';
 import { randomHistory } from '../support/checker/random-history.ts';
 import { createChance } from '../support/runs.ts';

@@ -5,7 +5,7 @@ import {
   totalDuration,
   type ScoredOperation,
   type StableInterval,
-} from '../../shared/checker/scorecard.ts';
+} from '#shared/checker/scorecard.ts';
 
 const LEFT = { nodes: ['n1', 'n2'], groups: ['A'], acceptsWrites: true };
 const RIGHT = { nodes: ['n3'], groups: ['B'], acceptsWrites: false };

@@ -1,11 +1,11 @@
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { describe, expect, test } from 'vitest';
-import type { StableInterval } from '../../shared/checker/scorecard.ts';
-import { ANSWER_MAX, servedAs, type ServedRequest } from '../../shared/checker/served.ts';
-import { judge, type RunJudgement } from '../../shared/analysis/judge.ts';
-import { heldBy, observe } from '../../shared/analysis/observation.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
+import type { StableInterval } from '#shared/checker/scorecard.ts';
+import { ANSWER_MAX, servedAs, type ServedRequest } from '#shared/checker/served.ts';
+import { judge, type RunJudgement } from '#shared/analysis/judge.ts';
+import { heldBy, observe } from '#shared/analysis/observation.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { parseScript } from '#shared/simulate/script.ts';
 
 const ALL = ['n1', 'n2', 'n3'];
 

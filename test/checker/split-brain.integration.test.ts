@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { score, type Scorecard } from '../../shared/checker/scorecard.ts';
-import { Observation } from '../../shared/analysis/observation.ts';
-import { acceptsWrites, assess, type ClusterStatus } from '../../shared/analysis/situation.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import type { Header } from '../../shared/engine/header.ts';
+import { score, type Scorecard } from '#shared/checker/scorecard.ts';
+import { Observation } from '#shared/analysis/observation.ts';
+import { acceptsWrites, assess, type ClusterStatus } from '#shared/analysis/situation.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import type { Header } from '#shared/engine/header.ts';
 import { headerFor } from '../support/recordings.ts';
 
 type Moment = { readonly at: number; readonly isSplit: boolean; readonly isStuck: boolean };

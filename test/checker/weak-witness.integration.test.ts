@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { check } from '../../shared/checker/check.ts';
-import type { Operation } from '../../shared/checker/history.ts';
-import { collectionsOf, restrictCollections } from '../../shared/checker/weak/collections.ts';
-import { contradictionOf } from '../../shared/checker/weak/contradiction.ts';
-import { relationsOf, type Relations } from '../../shared/checker/weak/relations.ts';
-import { visibilityContradiction } from '../../shared/checker/weak/visibility.ts';
-import { historyOfOnly } from '../../shared/checker/weak/witness.ts';
+import { check } from '#shared/checker/check.ts';
+import type { Operation } from '#shared/checker/history.ts';
+import { collectionsOf, restrictCollections } from '#shared/checker/weak/collections.ts';
+import { contradictionOf } from '#shared/checker/weak/contradiction.ts';
+import { relationsOf, type Relations } from '#shared/checker/weak/relations.ts';
+import { visibilityContradiction } from '#shared/checker/weak/visibility.ts';
+import { historyOfOnly } from '#shared/checker/weak/witness.ts';
 import { prepareLines, uniqueHistory, WEAKER } from '../support/checker/agreement.ts';
 import { collectionHistory } from '../support/checker/collections-by-force.ts';
 import { BOUND } from '../support/checker/weak-by-force.ts';

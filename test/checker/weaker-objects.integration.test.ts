@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { check } from '../../shared/checker/check.ts';
-import type { Consistency } from '../../shared/checker/consistencies.ts';
-import type { HistoryLine, Model, Operation } from '../../shared/checker/history.ts';
-import { additiveContradiction } from '../../shared/checker/weak/additive.ts';
-import type { WeakModel } from '../../shared/checker/weak/contradiction.ts';
-import { restrictTally, talliesOf } from '../../shared/checker/weak/tallies.ts';
-import { restrictTokens, tokenContradiction, tokensOf } from '../../shared/checker/weak/tokens.ts';
+import { check } from '#shared/checker/check.ts';
+import type { Consistency } from '#shared/checker/consistencies.ts';
+import type { HistoryLine, Model, Operation } from '#shared/checker/history.ts';
+import { additiveContradiction } from '#shared/checker/weak/additive.ts';
+import type { WeakModel } from '#shared/checker/weak/contradiction.ts';
+import { restrictTally, talliesOf } from '#shared/checker/weak/tallies.ts';
+import { restrictTokens, tokenContradiction, tokensOf } from '#shared/checker/weak/tokens.ts';
 import { OF_SUMS, prepareLines } from '../support/checker/agreement.ts';
 import { lockHistory } from '../support/checker/orders-by-force.ts';
 import { bankHistory, countHistory } from '../support/checker/sums-by-force.ts';

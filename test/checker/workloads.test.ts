@@ -1,15 +1,15 @@
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { describe, expect, test } from 'vitest';
 import {
   judge,
   type RunAnomaly,
   type RunJudgement,
   type ConsistencyVerdict,
-} from '../../shared/analysis/judge.ts';
-import type { StableInterval } from '../../shared/checker/scorecard.ts';
-import { heldBy } from '../../shared/analysis/observation.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
+} from '#shared/analysis/judge.ts';
+import type { StableInterval } from '#shared/checker/scorecard.ts';
+import { heldBy } from '#shared/analysis/observation.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
 
 type Step = { readonly at: number; readonly do: string; readonly node: string; readonly key: string } & {
   readonly [field: string]: unknown;

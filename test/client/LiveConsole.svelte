@@ -1,8 +1,8 @@
 <script lang="ts">
-  import Gestures from '../../client/src/diagrams/stage/live/Gestures.svelte';
-  import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
-  import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
-  import type { Simulation } from '../../shared/engine/api.ts';
+  import Gestures from '#client/src/diagrams/stage/live/Gestures.svelte';
+  import LiveStage from '#client/src/diagrams/stage/live/LiveStage.svelte';
+  import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
 
   /** A live stage with the dashboard's gestures. */
   type Handler = (...values: unknown[]) => void;

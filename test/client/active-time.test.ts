@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ActiveTime } from '../../client/src/pages/replay/active-time.ts';
+import { ActiveTime } from '#client/src/pages/replay/active-time.ts';
 
 test('idle stretches take no room on the timeline, and playing skips them', () => {
   const time = new ActiveTime([60_000, 10_000, 12_000], 600_000);

@@ -1,6 +1,6 @@
 import { flushSync } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { closeOnBack } from '../../client/src/ui/back-button.svelte.ts';
+import { closeOnBack } from '#client/src/ui/back-button.svelte.ts';
 
 /** A page with two inner screens, in a browser that came to it from another page. */
 function openPage() {

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { readsStepOf } from '../../client/src/pages/console/reads/reads-step.ts';
-import { shopStepOf } from '../../client/src/pages/console/shop/shop-step.ts';
-import { byFeature } from '../../shared/boards/shop/design.ts';
-import { tripFor } from '../../shared/boards/shop/trip.ts';
+import { readsStepOf } from '#client/src/pages/console/reads/reads-step.ts';
+import { shopStepOf } from '#client/src/pages/console/shop/shop-step.ts';
+import { byFeature } from '#shared/boards/shop/design.ts';
+import { tripFor } from '#shared/boards/shop/trip.ts';
 
 /** A console on a healthy cluster of two nodes. */
 function consoleAt(setup: string, phase: string, students: number, content: object = { trip: null }) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { BotPlayer } from '../../client/src/features/lesson-picker/bot-player.svelte.ts';
+import { BotPlayer } from '#client/src/features/lesson-picker/bot-player.svelte.ts';
 
 const PLAYED = { problem: null, played: null };
 let workers: SilentWorker[];

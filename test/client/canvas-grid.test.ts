@@ -1,7 +1,7 @@
 import { render } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import CanvasGrid from '../../client/src/diagrams/canvas/CanvasGrid.svelte';
-import { paintLayers } from '../../client/src/diagrams/canvas/paint-layers.ts';
+import CanvasGrid from '#client/src/diagrams/canvas/CanvasGrid.svelte';
+import { paintLayers } from '#client/src/diagrams/canvas/paint-layers.ts';
 
 const colours = Array.from({ length: 48 * 48 }, (_, cell) => [['A'], ['B'], ['A', 'B']][cell % 3]);
 

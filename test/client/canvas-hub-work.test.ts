@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { workText } from '../../client/src/pages/student/canvas/node/work-text.ts';
+import { workText } from '#client/src/pages/student/canvas/node/work-text.ts';
 import { CanvasCluster, type CanvasPhone } from './canvas-phone-support.ts';
 
 /** One phone at each hub: n6 at n1, n7 at n2, and so on. */

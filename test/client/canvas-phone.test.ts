@@ -1,9 +1,9 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { beforeAll, expect, test } from 'vitest';
-import { MODES } from '../../client/src/pages/student/modes/modes.ts';
-import Student from '../../client/src/pages/student/Student.svelte';
-import { announcements } from '../../client/src/ui/announce.svelte.ts';
+import { MODES } from '#client/src/pages/student/modes/modes.ts';
+import Student from '#client/src/pages/student/Student.svelte';
+import { announcements } from '#client/src/ui/announce.svelte.ts';
 import { CanvasCluster } from './canvas-phone-support.ts';
 import { QUESTION } from './phone-support.ts';
 

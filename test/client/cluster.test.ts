@@ -1,12 +1,12 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { describe, expect, test, vi } from 'vitest';
-import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
-import { situationText } from '../../client/src/diagrams/status/situation-text.ts';
-import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
+import LiveStage from '#client/src/diagrams/stage/live/LiveStage.svelte';
+import { situationText } from '#client/src/diagrams/status/situation-text.ts';
+import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
 import LiveConsole from './LiveConsole.svelte';
 
 function simulationAfter(...commands: Command[]): Simulation {

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { RequestResult, Connection } from '../../client/src/net/connection.ts';
-import type { ConnectionStatus } from '../../client/src/net/status.ts';
-import { Commands } from '../../client/src/pages/console/state/commands.svelte.ts';
+import type { RequestResult, Connection } from '#client/src/net/connection.ts';
+import type { ConnectionStatus } from '#client/src/net/status.ts';
+import { Commands } from '#client/src/pages/console/state/commands.svelte.ts';
 
 /** A connection whose answers the test writes. */
 class Script implements Pick<Connection, 'request' | 'status' | 'on' | 'onStatus'> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { FaultAnnouncer, type Announcement } from '../../client/src/pages/console/state/fault-announcer.ts';
-import { FaultList } from '../../client/src/moments/faults.ts';
+import { FaultAnnouncer, type Announcement } from '#client/src/pages/console/state/fault-announcer.ts';
+import { FaultList } from '#client/src/moments/faults.ts';
 import { CUT_AB, Run } from './console-support.ts';
 
 /** Everything that is told while a run goes on to a time, looked at ten times a virtual second. */

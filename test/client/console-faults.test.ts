@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { faultText } from '../../client/src/text/faults.ts';
-import { FaultList, undoAll } from '../../client/src/moments/faults.ts';
+import { faultText } from '#client/src/text/faults.ts';
+import { FaultList, undoAll } from '#client/src/moments/faults.ts';
 import { CUT_AB, Run } from './console-support.ts';
 
 function listed(run: Run): string[] {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { InstructorKey, readKey } from '../../client/src/net/instructor-key.ts';
+import { InstructorKey, readKey } from '#client/src/net/instructor-key.ts';
 
 const SECRET = 'u5fPfsTcIgajCFJ2H-uOa-6cOPg8HR40iYBLd7Vf9Pk';
 const key = new InstructorKey('K7M2QD');

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { ConnectedConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
+import { ConnectedConsole } from '#client/src/pages/console/state/connect.svelte.ts';
 import { HEADER } from './console-support.ts';
 import { FakeConnection } from './student-support.ts';
 

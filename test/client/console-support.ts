@@ -1,8 +1,8 @@
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import type { Header } from '../../shared/engine/header.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { FORMAT_VERSION } from '#shared/recording/codec.ts';
 
 export const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

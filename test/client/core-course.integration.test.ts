@@ -1,17 +1,17 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { portTransport } from '../../client/src/net/port-transport.ts';
-import { useLocalTransport } from '../../client/src/net/transport.ts';
-import MainButton from '../../client/src/pages/console/dashboard/MainButton.svelte';
-import { modeOf } from '../../client/src/pages/console/modes/modes.ts';
-import LessonDialog from '../../client/src/pages/console/presenter/LessonDialog.svelte';
-import StepButtons from '../../client/src/pages/console/presenter/StepButtons.svelte';
-import ClickerKeys from '../../client/src/pages/console/shell/ClickerKeys.svelte';
-import { connectConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
-import { setupForm, setupOf } from '../../shared/boards/setups.ts';
-import { COURSES, REGIONS_ROUND, UNITS } from '../../shared/lessons/courses.ts';
-import { english } from '../../shared/lessons/english/index.ts';
+import { portTransport } from '#client/src/net/port-transport.ts';
+import { useLocalTransport } from '#client/src/net/transport.ts';
+import MainButton from '#client/src/pages/console/dashboard/MainButton.svelte';
+import { modeOf } from '#client/src/pages/console/modes/modes.ts';
+import LessonDialog from '#client/src/pages/console/presenter/LessonDialog.svelte';
+import StepButtons from '#client/src/pages/console/presenter/StepButtons.svelte';
+import ClickerKeys from '#client/src/pages/console/shell/ClickerKeys.svelte';
+import { connectConsole } from '#client/src/pages/console/state/connect.svelte.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
+import { COURSES, REGIONS_ROUND, UNITS } from '#shared/lessons/courses.ts';
+import { english } from '#shared/lessons/english/index.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 
 const STEP_MS = 250;

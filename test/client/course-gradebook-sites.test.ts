@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
-import { filledFile, planFill } from '../../client/src/features/results/course-gradebook/fill.ts';
+import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
+import { filledFile, planFill } from '#client/src/features/results/course-gradebook/fill.ts';
 import { withoutColumns } from '../support/course-gradebook.ts';
 
 /** Ada has three of four right. Where the file states no maximum, the teacher enters 10. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
-import type { FillOptions } from '../../client/src/features/results/course-gradebook/fill.ts';
-import type { Gradebook } from '../../shared/wire/gradebook.ts';
+import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
+import type { FillOptions } from '#client/src/features/results/course-gradebook/fill.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 import { fill, student, withoutColumns } from '../support/course-gradebook.ts';
 import { sweepSize } from '../support/sweep.ts';
 

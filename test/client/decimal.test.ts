@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDecimal } from '../../client/src/text/decimal.ts';
+import { parseDecimal } from '#client/src/text/decimal.ts';
 
 test.each([
   ['15,5', 15.5],

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
-import { UNMARKED } from '../../client/src/pages/editor/answers.ts';
+import { lessonFileText } from '#client/src/features/lesson-picker/lesson-file.ts';
+import { UNMARKED } from '#client/src/pages/editor/answers.ts';
 import {
   deleteDraft,
   listDrafts,
@@ -8,11 +8,11 @@ import {
   loadDraft,
   saveDraft,
   markDownloaded,
-} from '../../client/src/pages/editor/drafts/draft-store.ts';
-import { Draft } from '../../client/src/pages/editor/drafts/draft.svelte.ts';
-import { draftFromBuiltIn, draftFromFile } from '../../client/src/pages/editor/drafts/new-draft.ts';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import type { Lesson } from '../../shared/teaching/lesson.ts';
+} from '#client/src/pages/editor/drafts/draft-store.ts';
+import { Draft } from '#client/src/pages/editor/drafts/draft.svelte.ts';
+import { draftFromBuiltIn, draftFromFile } from '#client/src/pages/editor/drafts/new-draft.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import { builtIn, stubStorage } from './editor-support.ts';
 
 let failure: { name: string | null };

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import * as answers from '../../client/src/pages/editor/answers.ts';
-import { describeFact, factOf, formOf, outlineOf } from '../../client/src/pages/editor/conditions.ts';
-import * as edits from '../../client/src/pages/editor/edits.ts';
-import { longSlides } from '../../client/src/pages/editor/long-slides.ts';
-import { findAuthoringProblem, locateProblem } from '../../client/src/pages/editor/problems.ts';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { lessonFileText } from '../../client/src/features/lesson-picker/lesson-file.ts';
-import type { Lesson } from '../../shared/teaching/lesson.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
+import * as answers from '#client/src/pages/editor/answers.ts';
+import { describeFact, factOf, formOf, outlineOf } from '#client/src/pages/editor/conditions.ts';
+import * as edits from '#client/src/pages/editor/edits.ts';
+import { longSlides } from '#client/src/pages/editor/long-slides.ts';
+import { findAuthoringProblem, locateProblem } from '#client/src/pages/editor/problems.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { lessonFileText } from '#client/src/features/lesson-picker/lesson-file.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { releasedLesson } from '../lessons/support.ts';
 import { builtIn, play } from './editor-support.ts';
 

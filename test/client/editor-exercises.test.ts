@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { removeRun, removeSlide } from '../../client/src/pages/editor/edits.ts';
+import { removeRun, removeSlide } from '#client/src/pages/editor/edits.ts';
 import { releasedLesson } from '../lessons/support.ts';
 import { play } from './editor-support.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { removeRun, removeSlide, splitSlide } from '../../client/src/pages/editor/edits.ts';
-import { optionText } from '../../client/src/pages/editor/forks.ts';
+import { removeRun, removeSlide, splitSlide } from '#client/src/pages/editor/edits.ts';
+import { optionText } from '#client/src/pages/editor/forks.ts';
 import { builtIn, play } from './editor-support.ts';
 
 const indexOf = (lesson, id: string): number => lesson.slides.findIndex((slide) => slide.id === id);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { lessonFromScript } from '../../client/src/features/lesson-from-run/lesson-from-script.ts';
-import { scriptFromRun, type Run } from '../../client/src/features/lesson-from-run/script-from-run.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { lessonFromScript } from '#client/src/features/lesson-from-run/lesson-from-script.ts';
+import { scriptFromRun, type Run } from '#client/src/features/lesson-from-run/script-from-run.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 import { play } from './editor-support.ts';
 
 const groups = { A: ['n1'], B: ['n2', 'n3'] };

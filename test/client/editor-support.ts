@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { dryRun, type DryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
-import type { Lesson } from '../../shared/teaching/lesson.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { dryRun, type DryRun } from '#client/src/features/lesson-picker/dry-run.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 
 export function play(lesson: object | string): DryRun {
   return dryRun(typeof lesson === 'string' ? lesson : JSON.stringify(lesson));

@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import FaultPanel from '../../client/src/pages/console/faults/FaultPanel.svelte';
-import Inspector from '../../client/src/pages/console/node/Inspector.svelte';
-import { CauseName } from '../../shared/simulate/causes.ts';
-import { DistanceName } from '../../shared/simulate/distances.ts';
-import { ShapeName } from '../../shared/sim/shapes.ts';
-import { causeWords, distanceWords } from '../../client/src/pages/console/faults/words.ts';
-import { shapeText } from '../../client/src/text/faults.ts';
+import FaultPanel from '#client/src/pages/console/faults/FaultPanel.svelte';
+import Inspector from '#client/src/pages/console/node/Inspector.svelte';
+import { CauseName } from '#shared/simulate/causes.ts';
+import { DistanceName } from '#shared/simulate/distances.ts';
+import { ShapeName } from '#shared/sim/shapes.ts';
+import { causeWords, distanceWords } from '#client/src/pages/console/faults/words.ts';
+import { shapeText } from '#client/src/text/faults.ts';
 import { LocalConsole } from './local-console.ts';
 
 afterEach(cleanup);

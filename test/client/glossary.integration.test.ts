@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { explain } from '../../client/src/text/glossary.ts';
-import { outcomeWords } from '../../shared/describe/outcome-words.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { hasMembership, type RunnableSystem } from '../../shared/systems/system.ts';
-import type { OperationRequest } from '../../shared/sim/operation.ts';
-import type { ReplicaView } from '../../shared/sim/protocol.ts';
+import { explain } from '#client/src/text/glossary.ts';
+import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { hasMembership, type RunnableSystem } from '#shared/systems/system.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import type { ReplicaView } from '#shared/sim/protocol.ts';
 import { Cluster } from './student-support.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];

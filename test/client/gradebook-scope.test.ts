@@ -1,8 +1,8 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import GradebookButton from '../../client/src/features/report/GradebookButton.svelte';
-import { daysOf, partChoices, weeksOf } from '../../client/src/features/report/scope/scopes.ts';
-import type { Gradebook } from '../../shared/wire/gradebook.ts';
+import GradebookButton from '#client/src/features/report/GradebookButton.svelte';
+import { daysOf, partChoices, weeksOf } from '#client/src/features/report/scope/scopes.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 
 const at = (...times: string[]) => times.map((time) => Date.parse(time));
 /** In New York: Sunday evening, on the day that clocks go forward, and the Monday and Wednesday after it. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { duration } from '../../client/src/text/format.ts';
-import { groupStyle, shapePath } from '../../client/src/ui/groups.ts';
-import { verdictOf } from '../../client/src/pages/check/checks.ts';
+import { duration } from '#client/src/text/format.ts';
+import { groupStyle, shapePath } from '#client/src/ui/groups.ts';
+import { verdictOf } from '#client/src/pages/check/checks.ts';
 
 test('groups A to H differ in hue, shape and letter, each by itself', () => {
   const looks = [...'ABCDEFGH'].map(groupStyle);

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import LiveClass from '../../client/src/pages/home/LiveClass.svelte';
-import { firstSentence } from '../../client/src/features/cluster-setup/families.ts';
-import { partsOf } from '../../client/src/features/cluster-setup/parts.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { WORKLOADS } from '../../shared/workloads/index.ts';
+import LiveClass from '#client/src/pages/home/LiveClass.svelte';
+import { firstSentence } from '#client/src/features/cluster-setup/families.ts';
+import { partsOf } from '#client/src/features/cluster-setup/parts.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { WORKLOADS } from '#shared/workloads/index.ts';
 
 let asked: unknown;
 

@@ -1,12 +1,12 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Results from '../../client/src/pages/solo/homework/collect/Results.svelte';
-import { BrowserProgress } from '../../client/src/pages/solo/homework/browser-progress.svelte.ts';
-import { migrateSharedResults } from '../../client/src/pages/solo/homework/progress-storage.ts';
-import { resultText } from '../../client/src/pages/solo/homework/result-text.ts';
-import { readSubmissions } from '../../client/src/pages/solo/homework/collect/read-results.ts';
-import { resultsCsv, tabulate } from '../../client/src/pages/solo/homework/collect/results-table.ts';
+import Results from '#client/src/pages/solo/homework/collect/Results.svelte';
+import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
+import { migrateSharedResults } from '#client/src/pages/solo/homework/progress-storage.ts';
+import { resultText } from '#client/src/pages/solo/homework/result-text.ts';
+import { readSubmissions } from '#client/src/pages/solo/homework/collect/read-results.ts';
+import { resultsCsv, tabulate } from '#client/src/pages/solo/homework/collect/results-table.ts';
 
 const lesson = (id: string, ...marks: boolean[]) => ({
   id,

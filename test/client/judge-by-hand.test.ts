@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { judgeScript } from '../../shared/analysis/analysed-run.ts';
-import { compare, playOther } from '../../client/src/features/analysis/other-runs.ts';
-import { judgeWords } from '../../client/src/features/analysis/words.ts';
-import { NO_CHANGE } from '../../shared/recording/what-if.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { judgeScript } from '#shared/analysis/analysed-run.ts';
+import { compare, playOther } from '#client/src/features/analysis/other-runs.ts';
+import { judgeWords } from '#client/src/features/analysis/words.ts';
+import { NO_CHANGE } from '#shared/recording/what-if.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 
 const NOTHING = { availability: null, window: null };
 const ignore = () => undefined;

@@ -1,14 +1,14 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import SituationStrip from '../../client/src/diagrams/status/SituationStrip.svelte';
-import Sides from '../../client/src/features/wall/plain/Sides.svelte';
-import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
-import { t } from '../../client/src/diagrams/status/messages.ts';
-import { assess, type ClusterStatus } from '../../shared/analysis/situation.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import type { Command } from '../../shared/engine/command.ts';
+import SituationStrip from '#client/src/diagrams/status/SituationStrip.svelte';
+import Sides from '#client/src/features/wall/plain/Sides.svelte';
+import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
+import { t } from '#client/src/diagrams/status/messages.ts';
+import { assess, type ClusterStatus } from '#shared/analysis/situation.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import type { Command } from '#shared/engine/command.ts';
 import { CUT_AB, HEADER } from './console-support.ts';
-import { situationText } from '../../client/src/diagrams/status/situation-text.ts';
+import { situationText } from '#client/src/diagrams/status/situation-text.ts';
 
 afterEach(cleanup);
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { arrangeCrowds } from '../../client/src/diagrams/stage/picture/crowd-columns.ts';
-import { SetupDraft } from '../../client/src/features/cluster-setup/draft.svelte.ts';
-import { seatingPreviewOf, startOf } from '../../client/src/pages/console/acts/next-act.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
+import { arrangeCrowds } from '#client/src/diagrams/stage/picture/crowd-columns.ts';
+import { SetupDraft } from '#client/src/features/cluster-setup/draft.svelte.ts';
+import { seatingPreviewOf, startOf } from '#client/src/pages/console/acts/next-act.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
 
 const HUBS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

@@ -11,13 +11,13 @@ import {
   rehearsalLink,
   slideLink,
   soloLink,
-} from '../../client/src/features/lesson-picker/links.ts';
-import { parseAddress } from '../../client/src/pages/solo/address.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import { Lesson } from '../../shared/teaching/lesson.ts';
-import { contentVersion, withoutNotes } from '../../shared/teaching/student-copy.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
+} from '#client/src/features/lesson-picker/links.ts';
+import { parseAddress } from '#client/src/pages/solo/address.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { Lesson } from '#shared/teaching/lesson.ts';
+import { contentVersion, withoutNotes } from '#shared/teaching/student-copy.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 
 const lesson = { id: 'mine', words: { title: 'Überall? 分区 <b>🙂</b>', hint: 'a long hint '.repeat(500) } };
 const fragmentOf = (text: string) =>

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import LessonPicker from '../../client/src/features/lesson-picker/LessonPicker.svelte';
-import { readLessonFile } from '../../client/src/features/lesson-picker/lesson-file.ts';
-import { HttpError } from '../../client/src/net/http.ts';
+import LessonPicker from '#client/src/features/lesson-picker/LessonPicker.svelte';
+import { readLessonFile } from '#client/src/features/lesson-picker/lesson-file.ts';
+import { HttpError } from '#client/src/net/http.ts';
 
 const file = (content: BlobPart): File => new File([content], 'mine.json');
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE, LISTED } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
-import { sectionsOf } from '../../client/src/features/lesson-picker/sections.ts';
-import { CORE_CLASSES, COURSES, OPENING_ROUNDS, nextCorePart, UNITS } from '../../shared/lessons/courses.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
+import { CATALOGUE, LISTED } from '#client/src/features/lesson-picker/catalogue.ts';
+import { searchLessons } from '#client/src/features/lesson-picker/search.ts';
+import { sectionsOf } from '#client/src/features/lesson-picker/sections.ts';
+import { CORE_CLASSES, COURSES, OPENING_ROUNDS, nextCorePart, UNITS } from '#shared/lessons/courses.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
 
 const all = LESSONS.map(({ id }) => id).toSorted();
 

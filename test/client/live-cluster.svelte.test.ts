@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { LiveCluster } from '../../client/src/live/live-cluster.svelte.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { Entry, Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { packSimulation } from '../../shared/wire/whole.ts';
-import type { Header } from '../../shared/engine/header.ts';
+import { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { Entry, Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { packSimulation } from '#shared/wire/whole.ts';
+import type { Header } from '#shared/engine/header.ts';
 
 const HEADER: Header = {
   format: 'quorum-call',

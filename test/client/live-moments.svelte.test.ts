@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LiveNarrative } from '../../client/src/live/live-narrative.svelte.ts';
-import { LiveMoments } from '../../client/src/pages/console/state/live-moments.svelte.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
+import { LiveNarrative } from '#client/src/live/live-narrative.svelte.ts';
+import { LiveMoments } from '#client/src/pages/console/state/live-moments.svelte.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
 import { CUT_AB, HEADER, Run } from './console-support.ts';
 
 /** Fed by the narrator, as on the console. */

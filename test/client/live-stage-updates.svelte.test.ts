@@ -1,7 +1,7 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
-import { Simulation } from '../../shared/engine/simulation.ts';
+import LiveStage from '#client/src/diagrams/stage/live/LiveStage.svelte';
+import { Simulation } from '#shared/engine/simulation.ts';
 import { HEADER } from './console-support.ts';
 
 test('the stage is drawn again for a new name, but not for a copy of the same names', () => {

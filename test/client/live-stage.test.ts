@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { elementsOf } from '../../client/src/diagrams/stage/elements.ts';
-import { arrangeCrowd, type CrowdLayout } from '../../client/src/diagrams/stage/layout/crowd.ts';
-import { distance, overlap, pointAt } from '../../client/src/diagrams/base/geometry.ts';
-import { arrangeSteadily } from '../../client/src/diagrams/stage/layout/steady.ts';
-import { swatchesOf } from '../../client/src/diagrams/stage/marks/crowd-values.ts';
-import { choreograph, STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';
-import { beatAt, LiveBeats, stateAt } from '../../client/src/diagrams/stage/motion/frame.ts';
-import { nodesOf } from '../../shared/scene/contents.ts';
-import type { Scene } from '../../shared/scene/scene.ts';
+import { elementsOf } from '#client/src/diagrams/stage/elements.ts';
+import { arrangeCrowd, type CrowdLayout } from '#client/src/diagrams/stage/layout/crowd.ts';
+import { distance, overlap, pointAt } from '#client/src/diagrams/base/geometry.ts';
+import { arrangeSteadily } from '#client/src/diagrams/stage/layout/steady.ts';
+import { swatchesOf } from '#client/src/diagrams/stage/marks/crowd-values.ts';
+import { choreograph, STILL } from '#client/src/diagrams/stage/motion/choreograph.ts';
+import { beatAt, LiveBeats, stateAt } from '#client/src/diagrams/stage/motion/frame.ts';
+import { nodesOf } from '#shared/scene/contents.ts';
+import type { Scene } from '#shared/scene/scene.ts';
 import { run } from '../support/scenes.ts';
 
 const WALL = { width: 52, height: 20 };

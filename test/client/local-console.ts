@@ -1,9 +1,9 @@
 import { flushSync } from 'svelte';
-import type { Connection } from '../../client/src/net/connection.ts';
-import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
-import { ClusterConsole } from '../../client/src/pages/console/state/cluster-console.svelte.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import type { InstructorCommand, Person, PeopleAction } from '../../shared/wire/watch.ts';
+import type { Connection } from '#client/src/net/connection.ts';
+import { ConsoleClassroom } from '#client/src/pages/console/state/console-classroom.svelte.ts';
+import { ClusterConsole } from '#client/src/pages/console/state/cluster-console.svelte.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { InstructorCommand, Person, PeopleAction } from '#shared/wire/watch.ts';
 import { HEADER, Run } from './console-support.ts';
 
 /** A console whose server is a run in this process: what is asked is recorded and takes effect at once. */

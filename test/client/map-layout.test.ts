@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { contains, distance, grown, meets, overlap } from '../../client/src/diagrams/base/geometry.ts';
-import { arrangeMap } from '../../client/src/diagrams/map/layout.ts';
-import { arrangeRing } from '../../client/src/diagrams/map/ring.ts';
-import { arrangeInGroups, divideGroups } from '../../client/src/diagrams/stage/picture/group-layout.ts';
+import { contains, distance, grown, meets, overlap } from '#client/src/diagrams/base/geometry.ts';
+import { arrangeMap } from '#client/src/diagrams/map/layout.ts';
+import { arrangeRing } from '#client/src/diagrams/map/ring.ts';
+import { arrangeInGroups, divideGroups } from '#client/src/diagrams/stage/picture/group-layout.ts';
 
 /** In em: a wall, a wall with a panel beside the picture, and a phone. */
 const SIZES = [

@@ -1,15 +1,15 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { linkCommands } from '../../client/src/diagrams/map/link-commands.ts';
-import { findingMapOf, mapViewOf } from '../../client/src/diagrams/map/map-view.ts';
-import SmallMap from '../../client/src/diagrams/map/SmallMap.svelte';
-import LiveStage from '../../client/src/diagrams/stage/live/LiveStage.svelte';
-import { TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
-import { accountOf } from '../../shared/analysis/network/account.ts';
-import type { Finding } from '../../shared/analysis/review/model.ts';
-import { cellKey } from '../../shared/boards/canvas/picture.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
+import { linkCommands } from '#client/src/diagrams/map/link-commands.ts';
+import { findingMapOf, mapViewOf } from '#client/src/diagrams/map/map-view.ts';
+import SmallMap from '#client/src/diagrams/map/SmallMap.svelte';
+import LiveStage from '#client/src/diagrams/stage/live/LiveStage.svelte';
+import { TAP_GUARD_MS } from '#client/src/ui/tap-guard.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import type { Finding } from '#shared/analysis/review/model.ts';
+import { cellKey } from '#shared/boards/canvas/picture.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
 import { HEADER } from './console-support.ts';
 
 afterEach(() => vi.useRealTimers());

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import PairTally from '../../client/src/features/wall/canvas/merge/PairTally.svelte';
-import { guessesFor } from '../../client/src/pages/student/canvas/merge/guess.ts';
-import PairGuess from '../../client/src/pages/student/canvas/merge/PairGuess.svelte';
+import PairTally from '#client/src/features/wall/canvas/merge/PairTally.svelte';
+import { guessesFor } from '#client/src/pages/student/canvas/merge/guess.ts';
+import PairGuess from '#client/src/pages/student/canvas/merge/PairGuess.svelte';
 
 afterEach(cleanup);
 

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
-import { ClassroomState } from '../../client/src/live/classroom.svelte.ts';
-import NewOwner from '../../client/src/features/wall/notices/NewOwner.svelte';
+import { ClassroomState } from '#client/src/live/classroom.svelte.ts';
+import NewOwner from '#client/src/features/wall/notices/NewOwner.svelte';
 
 test('a screen knows which server the class came from', () => {
   const handlers = new Map<string, (payload: never) => void>();

@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import Student from '../../client/src/pages/student/Student.svelte';
-import { MODES } from '../../client/src/pages/student/modes/modes.ts';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/pages/student/state/token.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { ServerPayload } from '../../shared/wire/events.ts';
+import Student from '#client/src/pages/student/Student.svelte';
+import { MODES } from '#client/src/pages/student/modes/modes.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
+import { SeatToken } from '#client/src/pages/student/state/token.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 
 const TOKEN = 'a-token-of-twenty-letters';

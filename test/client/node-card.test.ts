@@ -1,8 +1,8 @@
 import { render } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import NodeCard from '../../client/src/diagrams/stage/parts/NodeCard.svelte';
-import NoteLine from '../../client/src/diagrams/stage/parts/NoteLine.svelte';
-import type { SceneNode } from '../../shared/scene/model.ts';
+import NodeCard from '#client/src/diagrams/stage/parts/NodeCard.svelte';
+import NoteLine from '#client/src/diagrams/stage/parts/NoteLine.svelte';
+import type { SceneNode } from '#shared/scene/model.ts';
 import { nodeIn, run } from '../support/scenes.ts';
 
 const draw = (node: SceneNode) => render(NodeCard, { node }).container;

@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { loadLabels } from '../../client/src/pages/student/node/message-labels.ts';
-import { NodeMonitor } from '../../client/src/pages/student/node/node-monitor.ts';
-import { requestTrafficOf } from '../../client/src/pages/student/node/overview/request-traffic.ts';
-import { roleSummary } from '../../client/src/pages/student/node/overview/role-summary.ts';
-import type { OwnNodeView } from '../../client/src/pages/student/node/own-node-view.ts';
-import { noteHeard, seatOf, type HeardTable } from '../../server/clusters/seats/feeds.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { createSimulation, currentEngine } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { loadLabels } from '#client/src/pages/student/node/message-labels.ts';
+import { NodeMonitor } from '#client/src/pages/student/node/node-monitor.ts';
+import { requestTrafficOf } from '#client/src/pages/student/node/overview/request-traffic.ts';
+import { roleSummary } from '#client/src/pages/student/node/overview/role-summary.ts';
+import type { OwnNodeView } from '#client/src/pages/student/node/own-node-view.ts';
+import { noteHeard, seatOf, type HeardTable } from '#server/clusters/seats/feeds.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { createSimulation, currentEngine } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { sweepRow } from '../support/sweep.ts';
 
 const A = ['n1', 'n2'];

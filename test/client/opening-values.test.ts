@@ -1,9 +1,9 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import DataCard from '../../client/src/pages/student/node/copy/DataCard.svelte';
-import { findSystem } from '../../shared/systems/index.ts';
-import { bank } from '../../shared/workloads/bank.ts';
-import { stock } from '../../shared/workloads/stock.ts';
+import DataCard from '#client/src/pages/student/node/copy/DataCard.svelte';
+import { findSystem } from '#shared/systems/index.ts';
+import { bank } from '#shared/workloads/bank.ts';
+import { stock } from '#shared/workloads/stock.ts';
 
 function copyOn(system: string, workload: object, role: string, data = {}): string {
   const nodeView = { id: 'n1', system: findSystem(system), workload, view: { role, data }, operations: [] };

@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import OperationForm from '../../client/src/pages/student/requests/OperationForm.svelte';
-import type { OperationRequest } from '../../shared/sim/operation.ts';
-import { findSystem, SYSTEMS } from '../../shared/systems/index.ts';
-import { withStores } from '../../shared/systems/stores/stores.ts';
-import type { RunnableSystem, System } from '../../shared/systems/system.ts';
-import { findWorkload, WORKLOADS } from '../../shared/workloads/index.ts';
-import type { Workload } from '../../shared/workloads/workload.ts';
+import OperationForm from '#client/src/pages/student/requests/OperationForm.svelte';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { findSystem, SYSTEMS } from '#shared/systems/index.ts';
+import { withStores } from '#shared/systems/stores/stores.ts';
+import type { RunnableSystem, System } from '#shared/systems/system.ts';
+import { findWorkload, WORKLOADS } from '#shared/workloads/index.ts';
+import type { Workload } from '#shared/workloads/workload.ts';
 
 afterEach(cleanup);
 

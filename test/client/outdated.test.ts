@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { reloadWhenOutdated } from '../../client/src/net/outdated.ts';
+import { reloadWhenOutdated } from '#client/src/net/outdated.ts';
 
 const reload = vi.fn();
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { checkDraft, type QuestionDraft } from '../../client/src/pages/console/poll/own-question.ts';
-import { GOALS, MEASURES } from '../../client/src/pages/console/poll/presets.ts';
-import { Question } from '../../shared/teaching/questions/question.ts';
+import { checkDraft, type QuestionDraft } from '#client/src/pages/console/poll/own-question.ts';
+import { GOALS, MEASURES } from '#client/src/pages/console/poll/presets.ts';
+import { Question } from '#shared/teaching/questions/question.ts';
 
 const draft: QuestionDraft = {
   kind: 'choice',

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { PastNodeView } from '../../client/src/pages/student/state/past-node-view.svelte.ts';
+import { PastNodeView } from '#client/src/pages/student/state/past-node-view.svelte.ts';
 import { Cluster, FakeConnection, summary } from './student-support.ts';
 
 /** A class that went on after the moment that is shown. */

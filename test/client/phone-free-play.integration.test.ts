@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
-import NodeCopy from '../../client/src/pages/student/node/copy/NodeCopy.svelte';
+import NodeCopy from '#client/src/pages/student/node/copy/NodeCopy.svelte';
 import { openPhone } from './phone-support.ts';
 
 const button = (name: string) => screen.queryByRole('button', { name });

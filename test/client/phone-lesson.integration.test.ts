@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ScreenWakeLock } from '../../client/src/ui/wake-lock.svelte.ts';
+import { ScreenWakeLock } from '#client/src/ui/wake-lock.svelte.ts';
 import { run } from '../support/scenes.ts';
 import { openPhone, stepOf } from './phone-support.ts';
 import { summary } from './student-support.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { DecisionSender } from '../../client/src/pages/student/decision/decision-sender.svelte.ts';
-import { Turns } from '../../client/src/pages/student/decision/turns.svelte.ts';
+import { DecisionSender } from '#client/src/pages/student/decision/decision-sender.svelte.ts';
+import { Turns } from '#client/src/pages/student/decision/turns.svelte.ts';
 import { openPhone } from './phone-support.ts';
 import { FakeConnection } from './student-support.ts';
 

@@ -1,14 +1,14 @@
 import { render } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { onTestFinished } from 'vitest';
-import type { QuestionView } from '../../client/src/text/questions.ts';
-import Student from '../../client/src/pages/student/Student.svelte';
-import { MODES } from '../../client/src/pages/student/modes/modes.ts';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/pages/student/state/token.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { PhoneStep, StudentLessonView } from '../../shared/teaching/slide.ts';
+import type { QuestionView } from '#client/src/text/questions.ts';
+import Student from '#client/src/pages/student/Student.svelte';
+import { MODES } from '#client/src/pages/student/modes/modes.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
+import { SeatToken } from '#client/src/pages/student/state/token.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { PhoneStep, StudentLessonView } from '#shared/teaching/slide.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 
 export const QUESTION: QuestionView = {

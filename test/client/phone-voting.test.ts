@@ -1,6 +1,6 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { parseWholeNumber } from '../../client/src/pages/student/question/parse-number.ts';
+import { parseWholeNumber } from '#client/src/pages/student/question/parse-number.ts';
 import { openPhone } from './phone-support.ts';
 import { freePlay, ownStoryOf, serveStory, storyOf } from './story-fixture.ts';
 

@@ -1,9 +1,9 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { plainStepOf } from '../../client/src/pages/console/plain/plain-step.ts';
-import { Commands } from '../../client/src/pages/console/state/commands.svelte.ts';
-import ResultScreen from '../../client/src/pages/student/plain/result/ResultScreen.svelte';
+import { plainStepOf } from '#client/src/pages/console/plain/plain-step.ts';
+import { Commands } from '#client/src/pages/console/state/commands.svelte.ts';
+import ResultScreen from '#client/src/pages/student/plain/result/ResultScreen.svelte';
 
 afterEach(cleanup);
 

@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import Actions from '../../client/src/pages/solo/player/Actions.svelte';
+import Actions from '#client/src/pages/solo/player/Actions.svelte';
 
 test.each([
   [{ kind: 'debrief', report: null }, 'Running…'],

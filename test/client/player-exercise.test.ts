@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import ExerciseStep from '../../client/src/pages/solo/player/steps/ExerciseStep.svelte';
+import ExerciseStep from '#client/src/pages/solo/player/steps/ExerciseStep.svelte';
 import { run } from '../support/scenes.ts';
 import { questionOf } from './slide-support.ts';
 

@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Wall } from '../../client/src/features/wall/state/wall-state.svelte.ts';
-import Views from '../../client/src/pages/console/shell/Views.svelte';
-import { ConsoleClassroom } from '../../client/src/pages/console/state/console-classroom.svelte.ts';
-import { ClusterConsole } from '../../client/src/pages/console/state/cluster-console.svelte.ts';
-import { InstructorKey } from '../../client/src/net/instructor-key.ts';
-import type { PresenterNotes, Slide, SlideContent, SlideQuestion } from '../../shared/teaching/slide.ts';
+import { Wall } from '#client/src/features/wall/state/wall-state.svelte.ts';
+import Views from '#client/src/pages/console/shell/Views.svelte';
+import { ConsoleClassroom } from '#client/src/pages/console/state/console-classroom.svelte.ts';
+import { ClusterConsole } from '#client/src/pages/console/state/cluster-console.svelte.ts';
+import { InstructorKey } from '#client/src/net/instructor-key.ts';
+import type { PresenterNotes, Slide, SlideContent, SlideQuestion } from '#shared/teaching/slide.ts';
 import { HEADER, Run } from './console-support.ts';
 import { FakeConnection } from './student-support.ts';
 

@@ -1,14 +1,14 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { expect, test, vi } from 'vitest';
-import ResultPlot from '../../client/src/features/boards/reads/ResultPlot.svelte';
-import ResultTable from '../../client/src/features/boards/reads/ResultTable.svelte';
-import { resultHeadline } from '../../client/src/features/boards/reads/texts.ts';
-import { chapterSteps } from '../../client/src/features/story/boards/reads/chapter.ts';
-import PredictScreen from '../../client/src/pages/student/reads/PredictScreen.svelte';
-import ReadButton from '../../client/src/pages/student/reads/ReadButton.svelte';
-import ResultScreen from '../../client/src/pages/student/reads/ResultScreen.svelte';
-import type { JudgedRead } from '../../shared/boards/reads/model.ts';
-import { summarize } from '../../shared/boards/reads/results.ts';
+import ResultPlot from '#client/src/features/boards/reads/ResultPlot.svelte';
+import ResultTable from '#client/src/features/boards/reads/ResultTable.svelte';
+import { resultHeadline } from '#client/src/features/boards/reads/texts.ts';
+import { chapterSteps } from '#client/src/features/story/boards/reads/chapter.ts';
+import PredictScreen from '#client/src/pages/student/reads/PredictScreen.svelte';
+import ReadButton from '#client/src/pages/student/reads/ReadButton.svelte';
+import ResultScreen from '#client/src/pages/student/reads/ResultScreen.svelte';
+import type { JudgedRead } from '#shared/boards/reads/model.ts';
+import { summarize } from '#shared/boards/reads/results.ts';
 
 const READS: JudgedRead[] = [
   ['healthy', 'majority', 'fresh', 20, 20, 420, false],

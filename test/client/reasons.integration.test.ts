@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { LocalNode } from '../../client/src/pages/student/state/seat.svelte.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { OperationRequest } from '../../shared/sim/operation.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { LocalNode } from '#client/src/pages/student/state/seat.svelte.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { sweepRow } from '../support/sweep.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
 

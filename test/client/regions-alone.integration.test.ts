@@ -1,9 +1,9 @@
 import { flushSync } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { portTransport } from '../../client/src/net/port-transport.ts';
-import { useLocalTransport } from '../../client/src/net/transport.ts';
-import { singlePlayerClass } from '../../client/src/pages/solo/class-specs.ts';
-import { LiveClassDriver } from '../../client/src/pages/solo/live-class/live-class-driver.svelte.ts';
+import { portTransport } from '#client/src/net/port-transport.ts';
+import { useLocalTransport } from '#client/src/net/transport.ts';
+import { singlePlayerClass } from '#client/src/pages/solo/class-specs.ts';
+import { LiveClassDriver } from '#client/src/pages/solo/live-class/live-class-driver.svelte.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 
 const STEP_MS = 250;

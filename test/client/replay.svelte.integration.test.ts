@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { openFile, openText } from '../../client/src/pages/replay/open.ts';
-import { ReplayRun } from '../../client/src/pages/replay/replay-run.svelte.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import type { Header } from '../../shared/engine/header.ts';
+import { openFile, openText } from '#client/src/pages/replay/open.ts';
+import { ReplayRun } from '#client/src/pages/replay/replay-run.svelte.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import type { Header } from '#shared/engine/header.ts';
 import {
   Checkpointer,
   checkpointLine,
   entryLine,
   headerLine,
   type Recording,
-} from '../../shared/recording/recording.ts';
+} from '#shared/recording/recording.ts';
 
 const HEADER: Header = {
   format: 'quorum-call',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { toCsv } from '../../client/src/features/analysis/csv.ts';
-import { questionRows, questionsCsv, questionSection } from '../../client/src/features/report/questions.ts';
-import type { PastQuestion } from '../../shared/wire/past-question.ts';
+import { toCsv } from '#client/src/features/analysis/csv.ts';
+import { questionRows, questionsCsv, questionSection } from '#client/src/features/report/questions.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 
 function asked(names: readonly [string[][], string[][]] | null): PastQuestion {
   return {

@@ -1,18 +1,12 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import {
-  CHECKLIST,
-  CHOICES,
-  PROPERTIES,
-  STATEMENTS,
-  SYSTEMS,
-} from '../../client/src/pages/revision/content.ts';
-import { evidenceLink } from '../../client/src/pages/revision/evidence-link.ts';
-import { parseAddress } from '../../client/src/pages/solo/address.ts';
-import { manualFiles } from '../../scripts/support/manual/pages.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { slideId } from '../../shared/teaching/slide-spec.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { CHECKLIST, CHOICES, PROPERTIES, STATEMENTS, SYSTEMS } from '#client/src/pages/revision/content.ts';
+import { evidenceLink } from '#client/src/pages/revision/evidence-link.ts';
+import { parseAddress } from '#client/src/pages/solo/address.ts';
+import { manualFiles } from '#scripts/support/manual/pages.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
 
 /** By the start of each point: what its slide must say. The lessons' tests check that their runs agree with their words. */
 const SHOWS = {

@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { InstructorKey } from '../../client/src/net/instructor-key.ts';
-import { portTransport } from '../../client/src/net/port-transport.ts';
-import { useLocalTransport } from '../../client/src/net/transport.ts';
-import Views from '../../client/src/pages/console/shell/Views.svelte';
-import { connectConsole } from '../../client/src/pages/console/state/connect.svelte.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { setupForm, setupOf } from '../../shared/boards/setups.ts';
+import { InstructorKey } from '#client/src/net/instructor-key.ts';
+import { portTransport } from '#client/src/net/port-transport.ts';
+import { useLocalTransport } from '#client/src/net/transport.ts';
+import Views from '#client/src/pages/console/shell/Views.svelte';
+import { connectConsole } from '#client/src/pages/console/state/connect.svelte.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 
 const STEP_MS = 250;

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { paintBars } from '../../client/src/diagrams/spacetime/paint-items.ts';
+import { paintBars } from '#client/src/diagrams/spacetime/paint-items.ts';
 
 test('an operation is painted on a canvas without roundRect, as in Firefox before 112', () => {
   const methods = ['setLineDash', 'beginPath', 'moveTo', 'arcTo', 'closePath', 'fill', 'stroke'];

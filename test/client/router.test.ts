@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRoute, pathOf, type Route } from '../../client/src/ui/router.ts';
+import { parseRoute, pathOf, type Route } from '#client/src/ui/router.ts';
 
 const routes: [string, Exclude<Route, { name: 'unknown' }>][] = [
   ['/', { name: 'home' }],

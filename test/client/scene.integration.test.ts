@@ -1,10 +1,10 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
-import Player from '../../client/src/pages/replay/Player.svelte';
-import { ReplayRun } from '../../client/src/pages/replay/replay-run.svelte.ts';
-import Stage from '../../client/src/diagrams/stage/Stage.svelte';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import Player from '#client/src/pages/replay/Player.svelte';
+import { ReplayRun } from '#client/src/pages/replay/replay-run.svelte.ts';
+import Stage from '#client/src/diagrams/stage/Stage.svelte';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { golden } from '../support/golden.ts';
 import { run } from '../support/scenes.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { homeworkClass } from '../../client/src/pages/solo/class-specs.ts';
-import { ScormProgress } from '../../client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
-import { ScormSession } from '../../client/src/pages/solo/homework/scorm/session.ts';
+import { homeworkClass } from '#client/src/pages/solo/class-specs.ts';
+import { ScormProgress } from '#client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
+import { ScormSession } from '#client/src/pages/solo/homework/scorm/session.ts';
 
 const STATUS = 'cmi.core.lesson_status';
 

@@ -1,9 +1,9 @@
 import { Scorm12API } from 'scorm-again/scorm12';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { courseAssignment } from '../../client/src/pages/solo/homework/assignment.ts';
-import { ScormProgress } from '../../client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
-import { ScormSession } from '../../client/src/pages/solo/homework/scorm/session.ts';
-import { homeworkClass } from '../../client/src/pages/solo/class-specs.ts';
+import { courseAssignment } from '#client/src/pages/solo/homework/assignment.ts';
+import { ScormProgress } from '#client/src/pages/solo/homework/scorm/scorm-progress.svelte.ts';
+import { ScormSession } from '#client/src/pages/solo/homework/scorm/session.ts';
+import { homeworkClass } from '#client/src/pages/solo/class-specs.ts';
 
 const result = (marks: (boolean | null)[], isFinished = true, version = '0123abcd') => ({
   id: 'a',

@@ -1,8 +1,8 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import { absencesOf, momentsOf } from '../../client/src/moments/key-moments.ts';
-import { ActiveTime } from '../../client/src/pages/replay/active-time.ts';
-import Scrubber from '../../client/src/pages/replay/Scrubber.svelte';
+import { absencesOf, momentsOf } from '#client/src/moments/key-moments.ts';
+import { ActiveTime } from '#client/src/pages/replay/active-time.ts';
+import Scrubber from '#client/src/pages/replay/Scrubber.svelte';
 
 afterEach(cleanup);
 

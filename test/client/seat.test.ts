@@ -1,13 +1,13 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { OperationSet } from '../../client/src/pages/student/state/operation-set.svelte.ts';
-import { LocalNode } from '../../client/src/pages/student/state/seat.svelte.ts';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import systems from '../../shared/systems/index.ts?loaders';
-import { WORKLOADS } from '../../shared/workloads/index.ts';
-import workloads from '../../shared/workloads/index.ts?loaders';
+import { OperationSet } from '#client/src/pages/student/state/operation-set.svelte.ts';
+import { LocalNode } from '#client/src/pages/student/state/seat.svelte.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import systems from '#shared/systems/index.ts?loaders';
+import { WORKLOADS } from '#shared/workloads/index.ts';
+import workloads from '#shared/workloads/index.ts?loaders';
 import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 
 const opened: LocalNode[] = [];
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { sendWithRetry } from '../../client/src/net/send-with-retry.ts';
-import { SyncState } from '../../client/src/net/sync-state.svelte.ts';
+import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
+import { SyncState } from '#client/src/net/sync-state.svelte.ts';
 import { FakeConnection } from './student-support.ts';
 
 const OK = { ok: true } as const;

@@ -1,6 +1,6 @@
 import { render } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import Sentence from '../../client/src/ui/Sentence.svelte';
+import Sentence from '#client/src/ui/Sentence.svelte';
 
 test.each([
   ['No classroom with code K7M-2QD.', '', ['K7M-2QD']],

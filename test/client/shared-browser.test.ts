@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { browserStudent } from '../../client/src/features/browser-data/browser-student.svelte.ts';
-import { workspaceOf } from '../../client/src/features/challenges/workspace.svelte.ts';
-import LeaveDialog from '../../client/src/features/shared-browser/LeaveDialog.svelte';
-import ReturningStudent from '../../client/src/features/shared-browser/ReturningStudent.svelte';
-import SaveButton from '../../client/src/features/story/saving/SaveButton.svelte';
-import JoinCard from '../../client/src/pages/student/join/JoinCard.svelte';
-import { SeatToken } from '../../client/src/pages/student/state/token.ts';
-import { listStorage, readStorage, writeStorage } from '../../client/src/ui/storage.ts';
+import { browserStudent } from '#client/src/features/browser-data/browser-student.svelte.ts';
+import { workspaceOf } from '#client/src/features/challenges/workspace.svelte.ts';
+import LeaveDialog from '#client/src/features/shared-browser/LeaveDialog.svelte';
+import ReturningStudent from '#client/src/features/shared-browser/ReturningStudent.svelte';
+import SaveButton from '#client/src/features/story/saving/SaveButton.svelte';
+import JoinCard from '#client/src/pages/student/join/JoinCard.svelte';
+import { SeatToken } from '#client/src/pages/student/state/token.ts';
+import { listStorage, readStorage, writeStorage } from '#client/src/ui/storage.ts';
 import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
 import { ownStoryOf, storyOf } from './story-fixture.ts';
 

@@ -1,16 +1,16 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import ComparisonBoard from '../../client/src/features/boards/shop/ComparisonBoard.svelte';
-import { symbolsOf } from '../../client/src/features/boards/shop/pictogram.ts';
-import { receiptHeadline } from '../../client/src/features/boards/shop/receipt-text.ts';
-import Receipt from '../../client/src/features/boards/shop/Receipt.svelte';
-import { revealText } from '../../client/src/features/boards/shop/reveal-text.ts';
-import { comparisonHeadline, ownScoreText } from '../../client/src/features/boards/shop/shop-text.ts';
-import DesignScreen from '../../client/src/pages/student/shop/DesignScreen.svelte';
-import ErrandRow from '../../client/src/pages/student/shop/ErrandRow.svelte';
-import { DEFAULT_COSTS, scoresOf } from '../../shared/boards/shop/costs.ts';
-import { byFeature } from '../../shared/boards/shop/design.ts';
+import ComparisonBoard from '#client/src/features/boards/shop/ComparisonBoard.svelte';
+import { symbolsOf } from '#client/src/features/boards/shop/pictogram.ts';
+import { receiptHeadline } from '#client/src/features/boards/shop/receipt-text.ts';
+import Receipt from '#client/src/features/boards/shop/Receipt.svelte';
+import { revealText } from '#client/src/features/boards/shop/reveal-text.ts';
+import { comparisonHeadline, ownScoreText } from '#client/src/features/boards/shop/shop-text.ts';
+import DesignScreen from '#client/src/pages/student/shop/DesignScreen.svelte';
+import ErrandRow from '#client/src/pages/student/shop/ErrandRow.svelte';
+import { DEFAULT_COSTS, scoresOf } from '#shared/boards/shop/costs.ts';
+import { byFeature } from '#shared/boards/shop/design.ts';
 
 afterEach(cleanup);
 

@@ -1,7 +1,7 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import SlideView from '../../client/src/features/slides/SlideView.svelte';
+import SlideView from '#client/src/features/slides/SlideView.svelte';
 import { check } from '../lessons/support.ts';
 import { STAGED } from '../teaching/example.ts';
 import { JOIN, resultContent, sceneContent, slideOf } from './slide-support.ts';

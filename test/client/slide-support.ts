@@ -1,6 +1,6 @@
-import type { QuestionView } from '../../client/src/text/questions.ts';
-import type { Scene } from '../../shared/scene/scene.ts';
-import type { ComparedRun, Slide, SlideContent, SlideQuestion } from '../../shared/teaching/slide.ts';
+import type { QuestionView } from '#client/src/text/questions.ts';
+import type { Scene } from '#shared/scene/scene.ts';
+import type { ComparedRun, Slide, SlideContent, SlideQuestion } from '#shared/teaching/slide.ts';
 
 type Content<Kind> = Extract<SlideContent, { kind: Kind }>;
 

@@ -1,8 +1,8 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import type { QuestionView } from '../../client/src/text/questions.ts';
-import SlideView from '../../client/src/features/slides/SlideView.svelte';
-import type { SlideContent } from '../../shared/teaching/slide.ts';
+import type { QuestionView } from '#client/src/text/questions.ts';
+import SlideView from '#client/src/features/slides/SlideView.svelte';
+import type { SlideContent } from '#shared/teaching/slide.ts';
 import {
   compareContent,
   JOIN,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Superseded } from '../../client/src/features/browser-data/class-database.ts';
-import { PhoneRack } from '../../client/src/pages/solo/phone-rack.svelte.ts';
-import { Saver } from '../../client/src/pages/solo/storage/saver.ts';
+import { Superseded } from '#client/src/features/browser-data/class-database.ts';
+import { PhoneRack } from '#client/src/pages/solo/phone-rack.svelte.ts';
+import { Saver } from '#client/src/pages/solo/storage/saver.ts';
 
 describe('saving a class', () => {
   beforeEach(() => void vi.useFakeTimers());

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Chunk } from '../../client/src/diagrams/spacetime/chunk.ts';
-import { Chronicle } from '../../client/src/diagrams/spacetime/chronicle.ts';
-import { Diagram } from '../../client/src/diagrams/spacetime/diagram-state.svelte.ts';
-import { LivePast } from '../../client/src/diagrams/spacetime/live-past.ts';
-import { mergeSpans } from '../../client/src/diagrams/spacetime/spans.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { endOf, type Recording } from '../../shared/recording/recording.ts';
+import type { Chunk } from '#client/src/diagrams/spacetime/chunk.ts';
+import { Chronicle } from '#client/src/diagrams/spacetime/chronicle.ts';
+import { Diagram } from '#client/src/diagrams/spacetime/diagram-state.svelte.ts';
+import { LivePast } from '#client/src/diagrams/spacetime/live-past.ts';
+import { mergeSpans } from '#client/src/diagrams/spacetime/spans.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { endOf, type Recording } from '#shared/recording/recording.ts';
 import { headerFor, recordingOf, recordSome } from '../support/recordings.ts';
 
 const RECORDING = recordingOf(recordSome(headerFor('etcd', 5, 3), 12_000, 5000));

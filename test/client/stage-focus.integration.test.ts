@@ -1,8 +1,8 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import SlideView from '../../client/src/features/slides/SlideView.svelte';
-import { focusOf } from '../../shared/teaching/slides/focus.ts';
+import SlideView from '#client/src/features/slides/SlideView.svelte';
+import { focusOf } from '#shared/teaching/slides/focus.ts';
 import { nodesIn, run, texts } from '../support/scenes.ts';
 import { JOIN, sceneContent, slideOf } from './slide-support.ts';
 

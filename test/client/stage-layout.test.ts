@@ -1,18 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { elementsOf } from '../../client/src/diagrams/stage/elements.ts';
-import { arrange, arrangeEnlarged } from '../../client/src/diagrams/stage/layout/arrange.ts';
-import {
-  contains,
-  crossing,
-  distance,
-  meets,
-  overlap,
-  pointAt,
-} from '../../client/src/diagrams/base/geometry.ts';
-import { positionsOf } from '../../client/src/diagrams/stage/layout/positions.ts';
-import { choreograph, STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';
-import { beatAt, requestAt, stateAt, trailAt } from '../../client/src/diagrams/stage/motion/frame.ts';
-import type { Scene } from '../../shared/scene/scene.ts';
+import { elementsOf } from '#client/src/diagrams/stage/elements.ts';
+import { arrange, arrangeEnlarged } from '#client/src/diagrams/stage/layout/arrange.ts';
+import { contains, crossing, distance, meets, overlap, pointAt } from '#client/src/diagrams/base/geometry.ts';
+import { positionsOf } from '#client/src/diagrams/stage/layout/positions.ts';
+import { choreograph, STILL } from '#client/src/diagrams/stage/motion/choreograph.ts';
+import { beatAt, requestAt, stateAt, trailAt } from '#client/src/diagrams/stage/motion/frame.ts';
+import type { Scene } from '#shared/scene/scene.ts';
 import { nodeIn, run } from '../support/scenes.ts';
 
 const WALL = { width: 49.7, height: 20 };

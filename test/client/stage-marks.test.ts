@@ -1,11 +1,11 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { pointAt } from '../../client/src/diagrams/base/geometry.ts';
-import { elementsOf } from '../../client/src/diagrams/stage/elements.ts';
-import { arrangeCrowd } from '../../client/src/diagrams/stage/layout/crowd.ts';
-import Messages from '../../client/src/diagrams/stage/marks/Messages.svelte';
-import { HOP_MS, STILL } from '../../client/src/diagrams/stage/motion/choreograph.ts';
-import Stage from '../../client/src/diagrams/stage/Stage.svelte';
+import { pointAt } from '#client/src/diagrams/base/geometry.ts';
+import { elementsOf } from '#client/src/diagrams/stage/elements.ts';
+import { arrangeCrowd } from '#client/src/diagrams/stage/layout/crowd.ts';
+import Messages from '#client/src/diagrams/stage/marks/Messages.svelte';
+import { HOP_MS, STILL } from '#client/src/diagrams/stage/motion/choreograph.ts';
+import Stage from '#client/src/diagrams/stage/Stage.svelte';
 import { run } from '../support/scenes.ts';
 
 const NODES = Array.from({ length: 12 }, (_, i) => `n${i + 1}`);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { DemoCluster } from '../../client/src/pages/home/demo-cluster.ts';
-import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { GUIDES } from '../../client/src/features/lesson-picker/guides.ts';
-import { searchLessons } from '../../client/src/features/lesson-picker/search.ts';
-import { sketchOf } from '../../client/src/features/lesson-picker/sketch.ts';
+import { DemoCluster } from '#client/src/pages/home/demo-cluster.ts';
+import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { GUIDES } from '#client/src/features/lesson-picker/guides.ts';
+import { searchLessons } from '#client/src/features/lesson-picker/search.ts';
+import { sketchOf } from '#client/src/features/lesson-picker/sketch.ts';
 
 function settle(cluster: DemoCluster): number {
   let passed = 0;

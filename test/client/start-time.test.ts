@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startTimeOf } from '../../client/src/pages/replay/start-time.ts';
+import { startTimeOf } from '#client/src/pages/replay/start-time.ts';
 import { CUT_AB } from './console-support.ts';
 
 const seat = { kind: 'seat', node: 'n1', by: 'student' } as const;

@@ -1,9 +1,9 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import ClassSummary from '../../client/src/features/story/ClassSummary.svelte';
-import { sectionsOf } from '../../client/src/features/story/sections.ts';
-import StoryDocument from '../../client/src/features/story/saving/StoryDocument.svelte';
-import StorySummary from '../../client/src/features/story/StorySummary.svelte';
+import ClassSummary from '#client/src/features/story/ClassSummary.svelte';
+import { sectionsOf } from '#client/src/features/story/sections.ts';
+import StoryDocument from '#client/src/features/story/saving/StoryDocument.svelte';
+import StorySummary from '#client/src/features/story/StorySummary.svelte';
 import { CLASS_ID, freePlay, ownStoryOf, serveStory, storyOf } from './story-fixture.ts';
 
 afterEach(() => {

@@ -1,7 +1,7 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import StrokeClocks from '../../client/src/features/wall/canvas/vector-clocks/StrokeClocks.svelte';
-import { cellKey, strokeValue } from '../../shared/boards/canvas/picture.ts';
+import StrokeClocks from '#client/src/features/wall/canvas/vector-clocks/StrokeClocks.svelte';
+import { cellKey, strokeValue } from '#shared/boards/canvas/picture.ts';
 import { Played, SIDES } from './wall-support.ts';
 
 const picture = { number: 1, size: 7 };

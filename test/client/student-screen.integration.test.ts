@@ -1,14 +1,14 @@
 import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { announcements } from '../../client/src/ui/announce.svelte.ts';
-import Student from '../../client/src/pages/student/Student.svelte';
-import { MODES } from '../../client/src/pages/student/modes/modes.ts';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/pages/student/state/token.ts';
+import { announcements } from '#client/src/ui/announce.svelte.ts';
+import Student from '#client/src/pages/student/Student.svelte';
+import { MODES } from '#client/src/pages/student/modes/modes.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
+import { SeatToken } from '#client/src/pages/student/state/token.ts';
 import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { CLASS_ID, freePlay, serveStory, storyOf } from './story-fixture.ts';
 
 let connection: FakeConnection;

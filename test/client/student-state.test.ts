@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import type { Connection } from '../../client/src/net/connection.ts';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/pages/student/state/token.ts';
-import type { Hello } from '../../shared/wire/events.ts';
+import type { Connection } from '#client/src/net/connection.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
+import { SeatToken } from '#client/src/pages/student/state/token.ts';
+import type { Hello } from '#shared/wire/events.ts';
 import { choice, Cluster, FakeConnection } from './student-support.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 
 const TOKEN = 'a-token-of-twenty-letters';
 let connection: FakeConnection;

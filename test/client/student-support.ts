@@ -1,16 +1,16 @@
-import type { Choice } from '../../shared/engine/api.ts';
-import { flatten } from '../../shared/wire/frame.ts';
-import type { ClientEventName, ServerEventName, ServerPayload } from '../../shared/wire/events.ts';
-import { packMirror } from '../../shared/sim/seat.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import { World } from '../../shared/sim/world.ts';
-import { Ledger } from '../../shared/sim/ledger.ts';
-import { findSystem } from '../../shared/systems/index.ts';
-import { resolveKnobs } from '../../shared/systems/system.ts';
-import { clone } from '../../shared/base/json.ts';
-import type { RequestResult, Connection } from '../../client/src/net/connection.ts';
-import type { ConnectionStatus } from '../../client/src/net/status.ts';
+import type { Choice } from '#shared/engine/api.ts';
+import { flatten } from '#shared/wire/frame.ts';
+import type { ClientEventName, ServerEventName, ServerPayload } from '#shared/wire/events.ts';
+import { packMirror } from '#shared/sim/seat.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import { World } from '#shared/sim/world.ts';
+import { Ledger } from '#shared/sim/ledger.ts';
+import { findSystem } from '#shared/systems/index.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { clone } from '#shared/base/json.ts';
+import type { RequestResult, Connection } from '#client/src/net/connection.ts';
+import type { ConnectionStatus } from '#client/src/net/status.ts';
 
 type Asked = {
   readonly event: ClientEventName;

@@ -1,13 +1,13 @@
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import Student from '../../client/src/pages/student/Student.svelte';
-import { MODES } from '../../client/src/pages/student/modes/modes.ts';
-import { loadRunner } from '../../client/src/pages/student/parts.ts';
-import { StudentState } from '../../client/src/pages/student/state/student-state.svelte.ts';
-import { SeatToken } from '../../client/src/pages/student/state/token.ts';
-import { announcements } from '../../client/src/ui/announce.svelte.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
+import Student from '#client/src/pages/student/Student.svelte';
+import { MODES } from '#client/src/pages/student/modes/modes.ts';
+import { loadRunner } from '#client/src/pages/student/parts.ts';
+import { StudentState } from '#client/src/pages/student/state/student-state.svelte.ts';
+import { SeatToken } from '#client/src/pages/student/state/token.ts';
+import { announcements } from '#client/src/ui/announce.svelte.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { choice, Cluster, FakeConnection, summary } from './student-support.ts';
 
 let connection: FakeConnection;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cutOff } from '../../client/src/diagrams/stage/live/gesture-commands.ts';
-import { lineOf, nodesCutOff } from '../../client/src/diagrams/stage/live/swipe.ts';
+import { cutOff } from '#client/src/diagrams/stage/live/gesture-commands.ts';
+import { lineOf, nodesCutOff } from '#client/src/diagrams/stage/live/swipe.ts';
 
 /* n1 n2 n3
    n4 n5 n6 */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { guardTaps, TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
+import { guardTaps, TAP_GUARD_MS } from '#client/src/ui/tap-guard.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {

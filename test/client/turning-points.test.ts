@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { momentOfRefusal, momentsOfStory } from '../../client/src/moments/key-moments.ts';
+import { momentOfRefusal, momentsOfStory } from '#client/src/moments/key-moments.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 
 /** A cut at 4 s, a write on each side at 8 s, and a heal at 14 s. */

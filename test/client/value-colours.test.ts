@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { NAMED, PALETTE } from '../../client/src/diagrams/stage/parts/value-colours.ts';
+import { NAMED, PALETTE } from '#client/src/diagrams/stage/parts/value-colours.ts';
 
 const linear = (hex: string) =>
   [1, 3, 5]

@@ -1,8 +1,8 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import type { ConsistencyVerdict } from '../../shared/analysis/judge.ts';
-import VerdictList from '../../client/src/features/analysis/VerdictList.svelte';
-import { witnessesOf } from '../../client/src/features/analysis/witness.ts';
+import type { ConsistencyVerdict } from '#shared/analysis/judge.ts';
+import VerdictList from '#client/src/features/analysis/VerdictList.svelte';
+import { witnessesOf } from '#client/src/features/analysis/witness.ts';
 
 afterEach(cleanup);
 

@@ -1,7 +1,7 @@
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import Ending from '../../client/src/features/wall/ending/Ending.svelte';
-import type { LearnedLesson, PodiumPlace } from '../../shared/wire/ending.ts';
+import Ending from '#client/src/features/wall/ending/Ending.svelte';
+import type { LearnedLesson, PodiumPlace } from '#shared/wire/ending.ts';
 import { CLASS_ID, freePlay, serveStory, storyOf } from './story-fixture.ts';
 
 afterEach(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { groupsOf } from '../../client/src/diagrams/status/groups.ts';
-import { clusterHeadline } from '../../client/src/features/wall/headline/headline.ts';
-import { assess } from '../../shared/analysis/situation.ts';
+import { groupsOf } from '#client/src/diagrams/status/groups.ts';
+import { clusterHeadline } from '#client/src/features/wall/headline/headline.ts';
+import { assess } from '#shared/analysis/situation.ts';
 import { CUT, GuidedRun, request } from '../support/guided-run.ts';
 
 test('the wall keeps the term SPLIT BRAIN once both sides have written', () => {

@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { markArt, paintArt } from '../../client/src/diagrams/canvas/cell-art.ts';
-import { CellBitmap } from '../../client/src/diagrams/canvas/cell-bitmap.ts';
-import { pictureArt } from '../../client/src/diagrams/canvas/picture-art.ts';
-import { arrangeNodes } from '../../client/src/diagrams/stage/picture/node-columns.ts';
-import { NodeFlashes } from '../../client/src/diagrams/stage/picture/node-flashes.ts';
-import { REVEAL_END, revealMomentAt } from '../../client/src/features/wall/canvas/reveal-timeline.ts';
-import { Sounds } from '../../client/src/features/wall/round/sound/sounds.svelte.ts';
+import { markArt, paintArt } from '#client/src/diagrams/canvas/cell-art.ts';
+import { CellBitmap } from '#client/src/diagrams/canvas/cell-bitmap.ts';
+import { pictureArt } from '#client/src/diagrams/canvas/picture-art.ts';
+import { arrangeNodes } from '#client/src/diagrams/stage/picture/node-columns.ts';
+import { NodeFlashes } from '#client/src/diagrams/stage/picture/node-flashes.ts';
+import { REVEAL_END, revealMomentAt } from '#client/src/features/wall/canvas/reveal-timeline.ts';
+import { Sounds } from '#client/src/features/wall/round/sound/sounds.svelte.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

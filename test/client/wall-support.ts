@@ -1,6 +1,6 @@
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
 import { CUT_AB, HEADER } from './console-support.ts';
 
 export const SIDES = { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5'] } as const;

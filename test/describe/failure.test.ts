@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { findErrorEntry } from '../../shared/describe/error-entry.ts';
-import { failureOf, type FailureCause } from '../../shared/describe/failure.ts';
-import { outcomeLabel } from '../../shared/describe/outcome-words.ts';
-import { outcomeOf } from '../../shared/describe/outcome.ts';
-import { findSystem, SYSTEMS } from '../../shared/systems/index.ts';
+import { findErrorEntry } from '#shared/describe/error-entry.ts';
+import { failureOf, type FailureCause } from '#shared/describe/failure.ts';
+import { outcomeLabel } from '#shared/describe/outcome-words.ts';
+import { outcomeOf } from '#shared/describe/outcome.ts';
+import { findSystem, SYSTEMS } from '#shared/systems/index.ts';
 
 test('every literal error of every system has its cause', async () => {
   const errors = new Set(SYSTEMS.flatMap((system) => system.errors.map(({ error }) => error)));

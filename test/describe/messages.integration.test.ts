@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { loadEngine } from '../../server/platform/load-engine.ts';
-import { labelMessage, type MessageLabel } from '../../shared/describe/messages/index.ts';
-import { valuesText } from '../../shared/describe/values.ts';
-import type { Simulation } from '../../shared/engine/api.ts';
-import { createSimulation, currentEngine } from '../../shared/engine/engines.ts';
-import { endOf } from '../../shared/recording/recording.ts';
-import type { MessageBody } from '../../shared/sim/node.ts';
-import type { InFlightMessage } from '../../shared/sim/timeline.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import type { Script, ScriptStep } from '../../shared/simulate/script.ts';
+import { loadEngine } from '#server/platform/load-engine.ts';
+import { labelMessage, type MessageLabel } from '#shared/describe/messages/index.ts';
+import { valuesText } from '#shared/describe/values.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { createSimulation, currentEngine } from '#shared/engine/engines.ts';
+import { endOf } from '#shared/recording/recording.ts';
+import type { MessageBody } from '#shared/sim/node.ts';
+import type { InFlightMessage } from '#shared/sim/timeline.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import type { Script, ScriptStep } from '#shared/simulate/script.ts';
 import { golden, GOLDEN } from '../support/golden.ts';
 import { sweepEvery } from '../support/sweep.ts';
 

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { buildEngine } from '../../scripts/support/engine/build.ts';
-import { readEngine } from '../../server/platform/load-engine.ts';
-import type { Engine } from '../../shared/engine/api.ts';
-import { engine } from '../../shared/engine/engine.ts';
-import { RELEASED } from '../../shared/engine/released.ts';
-import { endOf, type Recording } from '../../shared/recording/recording.ts';
+import { buildEngine } from '#scripts/support/engine/build.ts';
+import { readEngine } from '#server/platform/load-engine.ts';
+import type { Engine } from '#shared/engine/api.ts';
+import { engine } from '#shared/engine/engine.ts';
+import { RELEASED } from '#shared/engine/released.ts';
+import { endOf, type Recording } from '#shared/recording/recording.ts';
 import { GOLDEN, golden } from '../support/golden.ts';
 
 /*

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { RELEASED } from '../../shared/engine/released.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { RELEASED } from '#shared/engine/released.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');

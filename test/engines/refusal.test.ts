@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { readEngine } from '../../server/platform/load-engine.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { RELEASED } from '../../shared/engine/released.ts';
+import { readEngine } from '#server/platform/load-engine.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { RELEASED } from '#shared/engine/released.ts';
 import { headerFor } from '../support/recordings.ts';
 
 /** What later versions may think of, and today's types do not know. */

@@ -5,7 +5,7 @@ import {
   closeChangelog,
   runReleaseChecks,
   skipPassedChecks,
-} from '../../scripts/support/release.ts';
+} from '#scripts/support/release.ts';
 import { temporaryFolder } from '../support/app.ts';
 
 test.each([

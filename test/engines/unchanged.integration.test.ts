@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { engine } from '../../shared/engine/engine.ts';
-import { setupOf } from '../../shared/engine/setup.ts';
-import { World } from '../../shared/sim/world.ts';
+import { engine } from '#shared/engine/engine.ts';
+import { setupOf } from '#shared/engine/setup.ts';
+import { World } from '#shared/sim/world.ts';
 import { GOLDEN } from '../support/golden.ts';
 import { headerFor } from '../support/recordings.ts';
 import { createChance, lifetimeOf, liveThrough } from '../support/runs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Engine } from '../../shared/engine/api.ts';
-import { engine } from '../../shared/engine/engine.ts';
+import type { Engine } from '#shared/engine/api.ts';
+import { engine } from '#shared/engine/engine.ts';
 import { ADVICE, expectSameRun, LATEST_GOLDEN, loadBundle } from './bundle.ts';
 
 const bundle = await loadBundle();

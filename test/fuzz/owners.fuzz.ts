@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { ensureBuilt } from '../../scripts/prepare.mjs';
+import { ensureBuilt } from '#scripts/prepare.mjs';
 import { percentile } from '../bench/measure.ts';
 import { Fleet } from '../support/several/fleet.ts';
 import { playRivalries } from '../support/several/rivalry.ts';

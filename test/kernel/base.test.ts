@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { BucketQueue } from '../../shared/base/bucket-queue.ts';
-import { digest } from '../../shared/base/digest.ts';
-import { canonical, clone, equal, freeze } from '../../shared/base/json.ts';
-import { randomBelow, randomAt, mix, streamSeed } from '../../shared/base/random.ts';
-import { copyOf, isName, keysOf, lookUp } from '../../shared/base/table.ts';
+import { BucketQueue } from '#shared/base/bucket-queue.ts';
+import { digest } from '#shared/base/digest.ts';
+import { canonical, clone, equal, freeze } from '#shared/base/json.ts';
+import { randomBelow, randomAt, mix, streamSeed } from '#shared/base/random.ts';
+import { copyOf, isName, keysOf, lookUp } from '#shared/base/table.ts';
 import { changed, plain, shuffled } from '../support/plain.ts';
 
 describe('BucketQueue', () => {

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { damageOf } from '../../shared/analysis/find-damage.ts';
-import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { MERGE_MODES } from '../../shared/systems/textbook/box-office/types.ts';
-import { drawRequest } from '../../shared/workloads/load.ts';
-import { flatten, unflatten } from '../../shared/wire/frame.ts';
+import { damageOf } from '#shared/analysis/find-damage.ts';
+import { currentEngine, createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { MERGE_MODES } from '#shared/systems/textbook/box-office/types.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
+import { flatten, unflatten } from '#shared/wire/frame.ts';
 import { COMMON_FAULTS, nextFault } from '../support/fuzz-faults.ts';
 import { createChance } from '../support/runs.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { traceDamage } from '../../shared/analysis/trace-damage.ts';
+import { traceDamage } from '#shared/analysis/trace-damage.ts';
 import { sweepSeeds, sweepUntil } from '../support/sweep.ts';
 import { playByHand } from './by-hand-fuzz.ts';
 

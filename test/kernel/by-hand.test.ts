@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
-import { flatten, unflatten } from '../../shared/wire/frame.ts';
+import { currentEngine, createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { flatten, unflatten } from '#shared/wire/frame.ts';
 
 const cut = {
   at: 0,

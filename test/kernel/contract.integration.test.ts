@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Protocol } from '../../shared/sim/protocol.ts';
-import type { Setup } from '../../shared/sim/setup.ts';
-import { World } from '../../shared/sim/world.ts';
-import { findSystem, SYSTEMS } from '../../shared/systems/index.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { Setup } from '#shared/sim/setup.ts';
+import { World } from '#shared/sim/world.ts';
+import { findSystem, SYSTEMS } from '#shared/systems/index.ts';
 import { checkedDriver, checkedProtocol, type ContractCounts } from '../support/contract.ts';
 import { createChance, lifetimeOf, liveThrough, setupOfSystem } from '../support/runs.ts';
 import { sweepSeeds } from '../support/sweep.ts';

@@ -13,7 +13,7 @@ import {
   removeItem,
   setFlag,
   updateField,
-} from '../../shared/data/crdt/collections.ts';
+} from '#shared/data/crdt/collections.ts';
 import {
   addToCounter,
   grow,
@@ -22,11 +22,11 @@ import {
   totalOf,
   valueOfCounter,
   ZERO,
-} from '../../shared/data/crdt/counter.ts';
-import { mergeLww } from '../../shared/data/crdt/lww-register.ts';
-import { mergeMv, type MvRegister, writeMv } from '../../shared/data/crdt/mv-register.ts';
-import { mergeObserved, NOTHING } from '../../shared/data/crdt/observed-remove.ts';
-import { compareClocks, descends } from '../../shared/data/vector-clock.ts';
+} from '#shared/data/crdt/counter.ts';
+import { mergeLww } from '#shared/data/crdt/lww-register.ts';
+import { mergeMv, type MvRegister, writeMv } from '#shared/data/crdt/mv-register.ts';
+import { mergeObserved, NOTHING } from '#shared/data/crdt/observed-remove.ts';
+import { compareClocks, descends } from '#shared/data/vector-clock.ts';
 
 const actors = ['n1', 'n2', 'n3'] as const;
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { difference, patch, type Delta } from '../../shared/base/delta.ts';
-import { canonical, clone, freeze, type Json } from '../../shared/base/json.ts';
+import { difference, patch, type Delta } from '#shared/base/delta.ts';
+import { canonical, clone, freeze, type Json } from '#shared/base/json.ts';
 import { changed, plain } from '../support/plain.ts';
 import { sweepSize } from '../support/sweep.ts';
 

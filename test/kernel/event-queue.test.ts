@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { EventQueue, type QueuedEvent } from '../../shared/sim/event-queue.ts';
+import { EventQueue, type QueuedEvent } from '#shared/sim/event-queue.ts';
 
 function delivery(at: number, number: number): QueuedEvent & { kind: 'deliver' } {
   return { kind: 'deliver', at, from: 0, to: 1, number, sentAt: 0, body: { kind: 'disconnected' } };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterCommand, Side } from '../../shared/sim/command.ts';
-import type { TimelineEvent } from '../../shared/sim/timeline.ts';
-import { World } from '../../shared/sim/world.ts';
+import type { ClusterCommand, Side } from '#shared/sim/command.ts';
+import type { TimelineEvent } from '#shared/sim/timeline.ts';
+import { World } from '#shared/sim/world.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
 
 const heal = (from: Side, to: Side, oneWay = false): ClusterCommand => ({

@@ -1,7 +1,7 @@
 import { ValiError } from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { NodeInput } from '../../shared/sim/node.ts';
-import { flatten, unflatten, type FlatInputs } from '../../shared/wire/frame.ts';
+import type { NodeInput } from '#shared/sim/node.ts';
+import { flatten, unflatten, type FlatInputs } from '#shared/wire/frame.ts';
 import { createChance } from '../support/runs.ts';
 
 const arrival = { kind: 'arrival', from: 'n2', number: 7 } as const;

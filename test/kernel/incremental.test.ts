@@ -1,14 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { difference, patch, type Delta } from '../../shared/base/delta.ts';
-import { digest, digestIncrementally } from '../../shared/base/digest.ts';
-import { canonical, clone, freeze, type Json } from '../../shared/base/json.ts';
-import {
-  runToCompletion,
-  cloneIncrementally,
-  stringifyIncrementally,
-} from '../../shared/base/incremental.ts';
-import { DeltaError, provenDifference } from '../../shared/base/proven-difference.ts';
+import { difference, patch, type Delta } from '#shared/base/delta.ts';
+import { digest, digestIncrementally } from '#shared/base/digest.ts';
+import { canonical, clone, freeze, type Json } from '#shared/base/json.ts';
+import { runToCompletion, cloneIncrementally, stringifyIncrementally } from '#shared/base/incremental.ts';
+import { DeltaError, provenDifference } from '#shared/base/proven-difference.ts';
 import { changed, plain } from '../support/plain.ts';
 import { sweepSize } from '../support/sweep.ts';
 

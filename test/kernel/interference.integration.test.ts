@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
-import type { Setup } from '../../shared/sim/setup.ts';
-import { World } from '../../shared/sim/world.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { resolveKnobs } from '../../shared/systems/system.ts';
-import { flatten } from '../../shared/wire/frame.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { Setup } from '#shared/sim/setup.ts';
+import { World } from '#shared/sim/world.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { flatten } from '#shared/wire/frame.ts';
 import { commandsAmong, createChance, lifetimeOf, liveThrough, setupOfSystem } from '../support/runs.ts';
 import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 import { toySetup } from '../support/toy.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { auditDisks } from '../../shared/sim/audit.ts';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { Protocol } from '../../shared/sim/protocol.ts';
-import { World } from '../../shared/sim/world.ts';
+import { auditDisks } from '#shared/sim/audit.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
 import { AUDITED_INPUTS } from '../support/audit.ts';
 import { notesOf, operate, toySetup, TOY_TIMEOUT_MS } from '../support/toy.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Side } from '../../shared/sim/command.ts';
-import { Network } from '../../shared/sim/network.ts';
-import { World } from '../../shared/sim/world.ts';
+import type { Side } from '#shared/sim/command.ts';
+import { Network } from '#shared/sim/network.ts';
+import { World } from '#shared/sim/world.ts';
 import { notesOf, operate, toySetup } from '../support/toy.ts';
 
 const n1: Side = { nodes: ['n1'] };

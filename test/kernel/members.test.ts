@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { assess } from '../../shared/analysis/situation.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript, type Script } from '../../shared/simulate/script.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript, type Script } from '#shared/simulate/script.ts';
 
 const script = (changes: object): Script =>
   parseScript(

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { Mirror } from '../../shared/sim/mirror.ts';
-import type { Setup } from '../../shared/sim/setup.ts';
-import { World } from '../../shared/sim/world.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { flatten, unflatten, type FlatInputs } from '../../shared/wire/frame.ts';
-import { packMirror, unpackMirror, type SeatMirror } from '../../shared/sim/seat.ts';
+import { Mirror } from '#shared/sim/mirror.ts';
+import type { Setup } from '#shared/sim/setup.ts';
+import { World } from '#shared/sim/world.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { flatten, unflatten, type FlatInputs } from '#shared/wire/frame.ts';
+import { packMirror, unpackMirror, type SeatMirror } from '#shared/sim/seat.ts';
 import { createChance, liveThrough, setupOfSystem } from '../support/runs.ts';
 import { sweepEvery, sweepSeeds } from '../support/sweep.ts';
 import { cut, operate, toySetup } from '../support/toy.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { ClusterCommand, type Side } from '../../shared/sim/command.ts';
-import { World } from '../../shared/sim/world.ts';
+import { ClusterCommand, type Side } from '#shared/sim/command.ts';
+import { World } from '#shared/sim/world.ts';
 import { cut, operate, toySetup } from '../support/toy.ts';
 
 const n1: Side = { nodes: ['n1'] };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { revisionHash } from '../../shared/data/revision-hash.ts';
+import { revisionHash } from '#shared/data/revision-hash.ts';
 
 const first = { generation: 1, hash: '967a00dff5e02add41819138abb3284d' };
 

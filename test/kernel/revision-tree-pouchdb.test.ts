@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { collectConflicts, merge as mergeIntoPouch, winningRev } from 'pouchdb-merge';
 import { expect, test } from 'vitest';
-import { conflictsOf, edit, graft, revisionOf, winnerOf } from '../../shared/data/revision-tree.ts';
+import { conflictsOf, edit, graft, revisionOf, winnerOf } from '#shared/data/revision-tree.ts';
 import { sweepSize } from '../support/sweep.ts';
 
 /** CouchDB's revs_limit, which both trees use. */

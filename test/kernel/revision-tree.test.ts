@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { randomAt } from '../../shared/base/random.ts';
+import { randomAt } from '#shared/base/random.ts';
 import {
   conflictsOf,
   edit,
@@ -7,7 +7,7 @@ import {
   revisionOf,
   type Revisions,
   winnerOf,
-} from '../../shared/data/revision-tree.ts';
+} from '#shared/data/revision-tree.ts';
 
 type Tree = Revisions<string>;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../shared/engine/engines.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
 import { headerFor } from '../support/recordings.ts';
 
 test('seats that were read or saved keep their values when more students sit down', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { pairsOfShape, refuseShape, type ShapeName } from '../../shared/sim/shapes.ts';
+import { pairsOfShape, refuseShape, type ShapeName } from '#shared/sim/shapes.ts';
 
 /** For each node, the sorted list of nodes that it can hear, including itself. */
 function heard(shape: ShapeName, count: number, sides = 3): number[][] {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { Segment } from '../../shared/engine/sharing/segment.ts';
-import { SharedSimulation } from '../../shared/engine/sharing/shared-simulation.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { isByHand } from '../../shared/teaching/planning/scripts.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { Segment } from '#shared/engine/sharing/segment.ts';
+import { SharedSimulation } from '#shared/engine/sharing/shared-simulation.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { isByHand } from '#shared/teaching/planning/scripts.ts';
 import { headerFor } from '../support/recordings.ts';
 import { createChance } from '../support/runs.ts';
 import { sweepEvery } from '../support/sweep.ts';

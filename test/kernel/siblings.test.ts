@@ -1,13 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  dotted,
-  NO_SIBLINGS,
-  type SiblingRules,
-  type Siblings,
-  undotted,
-} from '../../shared/data/siblings.ts';
-import { describeClock, type VectorClock } from '../../shared/data/vector-clock.ts';
+import { dotted, NO_SIBLINGS, type SiblingRules, type Siblings, undotted } from '#shared/data/siblings.ts';
+import { describeClock, type VectorClock } from '#shared/data/vector-clock.ts';
 
 const actors = ['r1', 'r2', 'r3'];
 

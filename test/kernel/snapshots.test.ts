@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { expectedReplicas } from '../../shared/engine/replicas.ts';
-import { SnapshotNeed } from '../../shared/engine/snapshot-need.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { expectedReplicas } from '#shared/engine/replicas.ts';
+import { SnapshotNeed } from '#shared/engine/snapshot-need.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { request } from '../support/guided-run.ts';
 
 function start(system: string, workload = 'key-value') {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { TimelineEvent } from '../../shared/sim/timeline.ts';
-import { World } from '../../shared/sim/world.ts';
+import type { TimelineEvent } from '#shared/sim/timeline.ts';
+import { World } from '#shared/sim/world.ts';
 import { sweepSize } from '../support/sweep.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
 

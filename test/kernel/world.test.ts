@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { Effects, ProtocolTypes } from '../../shared/sim/protocol.ts';
-import type { TimelineEvent } from '../../shared/sim/timeline.ts';
-import { World } from '../../shared/sim/world.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { Effects, ProtocolTypes } from '#shared/sim/protocol.ts';
+import type { TimelineEvent } from '#shared/sim/timeline.ts';
+import { World } from '#shared/sim/world.ts';
 import { cut, notesOf, operate, toySetup } from '../support/toy.ts';
 
 /** A busy script with every kind of fault. */

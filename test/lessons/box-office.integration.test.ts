@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { debriefOf, roundsOf } from '../../shared/teaching/decisions/debrief.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { compileRun } from '../../shared/teaching/planning/scripts.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { debriefOf, roundsOf } from '#shared/teaching/decisions/debrief.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { compileRun } from '#shared/teaching/planning/scripts.ts';
 import { BUILT_IN, check } from './support.ts';
 
 const FILE = BUILT_IN.find(({ id }) => id === '31-box-office');

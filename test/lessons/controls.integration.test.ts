@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { outcomeOf } from '../../shared/describe/outcome.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { dataOperations } from '../../shared/sim/operation.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { find } from '../../shared/teaching/grading/facts.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import { MAIN_RUN, scriptOf } from '../../shared/teaching/planning/scripts.ts';
+import { outcomeOf } from '#shared/describe/outcome.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { dataOperations } from '#shared/sim/operation.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { find } from '#shared/teaching/grading/facts.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { playRun } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { MAIN_RUN, scriptOf } from '#shared/teaching/planning/scripts.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { BUILT_IN, LISTED, UNLISTED } from './support.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { outcomeOf } from '../../shared/simulate/outcome.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { scriptOf } from '../../shared/teaching/planning/scripts.ts';
+import { outcomeOf } from '#shared/simulate/outcome.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { scriptOf } from '#shared/teaching/planning/scripts.ts';
 import { BUILT_IN, check, releasedLesson } from './support.ts';
 
 const lessonOf = (id) => parseLesson(BUILT_IN.find((file) => file.id === id));

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { find } from '../../shared/teaching/grading/facts.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import { scriptOf } from '../../shared/teaching/planning/scripts.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { find } from '#shared/teaching/grading/facts.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { playRun } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { scriptOf } from '#shared/teaching/planning/scripts.ts';
 import { BUILT_IN } from './support.ts';
 
 const lessonOf = (id) => parseLesson(BUILT_IN.find((file) => file.id === id));

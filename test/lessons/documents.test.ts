@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
 import {
   classMinutes,
   CORE_CLASSES,
@@ -9,12 +9,12 @@ import {
   OPENING_ROUNDS,
   REGIONS_ROUND,
   SEMESTER,
-} from '../../shared/lessons/courses.ts';
-import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '../../shared/lessons/english/courses.ts';
-import { homework } from '../../shared/lessons/english/homework.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+} from '#shared/lessons/courses.ts';
+import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { homework } from '#shared/lessons/english/homework.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { BUILT_IN, check } from './support.ts';
 
 const read = (name: string) => readFileSync(path.join(import.meta.dirname, '../../docs', name), 'utf8');

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { RUN_ANOMALY_KINDS } from '../../shared/analysis/judge.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
+import { RUN_ANOMALY_KINDS } from '#shared/analysis/judge.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { EXAMPLE, STAGED } from '../teaching/example.ts';
 import { check, releasedLesson } from './support.ts';
 

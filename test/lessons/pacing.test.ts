@@ -1,17 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
-import {
-  classMinutes,
-  CORE_CLASSES,
-  OPENING_ROUNDS,
-  REGIONS_ROUND,
-  UNITS,
-} from '../../shared/lessons/courses.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { minutesOf } from '../../shared/teaching/planning/minutes.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { isOwnScene } from '../../shared/teaching/slides/builder.ts';
-import { isVotingSlide } from '../../shared/teaching/slides/outline.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { classMinutes, CORE_CLASSES, OPENING_ROUNDS, REGIONS_ROUND, UNITS } from '#shared/lessons/courses.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { minutesOf } from '#shared/teaching/planning/minutes.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { isOwnScene } from '#shared/teaching/slides/builder.ts';
+import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
 import { BUILT_IN, releasedLesson } from './support.ts';
 
 test.each([

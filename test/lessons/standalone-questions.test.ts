@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { afterLiveRound } from '../../shared/lessons/after-live-round.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { kindOf } from '../../shared/teaching/exercises/kinds.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { compileRun } from '../../shared/teaching/planning/scripts.ts';
-import { slideId } from '../../shared/teaching/slide-spec.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { kindOf } from '#shared/teaching/exercises/kinds.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { compileRun } from '#shared/teaching/planning/scripts.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
 import { BUILT_IN } from './support.ts';
 
 const NETWORK = /partition|cut[ -]off|link|firewall|offline/i;

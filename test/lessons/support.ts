@@ -1,8 +1,8 @@
-import { positionOf } from '../../shared/lessons/courses.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import { checkLesson, parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { positionOf } from '#shared/lessons/courses.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { checkLesson, parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
 import { fixturesOf, readJson } from '../upgrade/fixtures.ts';
 
 export const BUILT_IN = LESSONS.map((facts) => ({ ...facts, words: english[facts.id] }));

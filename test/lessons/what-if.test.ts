@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import type { Simulation } from '../../shared/engine/api.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { playWhatIf } from '../../shared/teaching/rehearsal/what-if.ts';
+import { setupFrom } from '#server/classrooms/setup/class-setup.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { playWhatIf } from '#shared/teaching/rehearsal/what-if.ts';
 
 const CUT = { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false } as const;
 const HEAL = { kind: 'heal', between: null } as const;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { compare, compareIgnoringFaults, differenceOf } from '../../scripts/support/measured/compare.ts';
-import { measurementText, parseMeasurement } from '../../scripts/support/measured/measurement.ts';
-import { readMeasurements } from '../../scripts/support/measured/folder.ts';
+import { compare, compareIgnoringFaults, differenceOf } from '#scripts/support/measured/compare.ts';
+import { measurementText, parseMeasurement } from '#scripts/support/measured/measurement.ts';
+import { readMeasurements } from '#scripts/support/measured/folder.ts';
 
 const ok = (took, value) => ({ ok: true, took, ...(value === undefined ? {} : { value }) });
 const no = (took, error) => ({ ok: false, took, error });

@@ -1,7 +1,7 @@
 import http from 'node:http';
 import { afterAll, expect, test } from 'vitest';
-import { HttpAtNode } from '../../scripts/support/real/http-at-node.ts';
-import { killAll } from '../../scripts/support/real/processes.ts';
+import { HttpAtNode } from '#scripts/support/real/http-at-node.ts';
+import { killAll } from '#scripts/support/real/processes.ts';
 
 afterAll(killAll);
 

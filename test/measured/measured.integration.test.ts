@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { compare, nameOfDifference, describeBoth } from '../../scripts/support/measured/compare.ts';
-import { readKnownDifferences, readMeasurements } from '../../scripts/support/measured/folder.ts';
+import { compare, nameOfDifference, describeBoth } from '#scripts/support/measured/compare.ts';
+import { readKnownDifferences, readMeasurements } from '#scripts/support/measured/folder.ts';
 
 const measurements = readMeasurements();
 const listed = readKnownDifferences().flatMap(({ steps }) => steps);

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { measure } from '../../scripts/support/real/measure.ts';
-import { scheduleOf } from '../../scripts/support/real/schedule.ts';
+import { measure } from '#scripts/support/real/measure.ts';
+import { scheduleOf } from '#scripts/support/real/schedule.ts';
 
 const script = (steps, more = {}) => ({ system: 'etcd', seed: 1, nodes: 3, until: 9000, steps, ...more });
 const faults = (steps, more = {}) =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readsModule } from '../../server/classrooms/teaching/round/reads/reads-board.ts';
-import { currentPrice } from '../../shared/boards/reads/auction.ts';
-import { READS_MAX, READS_SETUP, rightPredictionOf, stageOf } from '../../shared/boards/reads/model.ts';
-import { setupForm } from '../../shared/boards/setups.ts';
+import { readsModule } from '#server/classrooms/teaching/round/reads/reads-board.ts';
+import { currentPrice } from '#shared/boards/reads/auction.ts';
+import { READS_MAX, READS_SETUP, rightPredictionOf, stageOf } from '#shared/boards/reads/model.ts';
+import { setupForm } from '#shared/boards/setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bidderOf, PRICE_KEY } from '../../shared/boards/reads/auction.ts';
+import { bidderOf, PRICE_KEY } from '#shared/boards/reads/auction.ts';
 import { nodesIn, run } from '../support/scenes.ts';
 
 test('the picture credits a student with their read, but not with a bid at their node', () => {

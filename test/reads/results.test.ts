@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { JudgedRead } from '../../shared/boards/reads/model.ts';
-import { judgeOf, summarize, harmToRead, isAsHarmed } from '../../shared/boards/reads/results.ts';
-import type { OperationRecord } from '../../shared/sim/operation.ts';
+import type { JudgedRead } from '#shared/boards/reads/model.ts';
+import { judgeOf, summarize, harmToRead, isAsHarmed } from '#shared/boards/reads/results.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 
 const operation = (fields: object) => ({ key: 'price', class: 'ok', ...fields }) as OperationRecord;
 const bid = (value: number, returned: number, applied = true) =>

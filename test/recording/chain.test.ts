@@ -2,8 +2,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { CHAIN_START } from '../../shared/recording/codec.ts';
-import { setSha256, chainHash } from '../../shared/recording/chain.ts';
+import { CHAIN_START } from '#shared/recording/codec.ts';
+import { setSha256, chainHash } from '#shared/recording/chain.ts';
 
 test('the platform chains lines as a browser does', () => {
   let hashes = 0;

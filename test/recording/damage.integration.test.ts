@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { encodeLine, type Line } from '../../shared/recording/codec.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { entryLine } from '../../shared/recording/recording.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
+import { encodeLine, type Line } from '#shared/recording/codec.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { entryLine } from '#shared/recording/recording.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { headerFor, record, recordSome, textOf } from '../support/recordings.ts';
 import { sweepCases } from '../support/sweep.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { canonical } from '../../shared/base/json.ts';
-import { CHAIN_START, decodeLine, encodeLine, LineError, type Line } from '../../shared/recording/codec.ts';
-import { HeaderError } from '../../shared/engine/header.ts';
-import { headerLine } from '../../shared/recording/recording.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { Replay, ReplayError } from '../../shared/recording/replay.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
+import { canonical } from '#shared/base/json.ts';
+import { CHAIN_START, decodeLine, encodeLine, LineError, type Line } from '#shared/recording/codec.ts';
+import { HeaderError } from '#shared/engine/header.ts';
+import { headerLine } from '#shared/recording/recording.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay, ReplayError } from '#shared/recording/replay.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { headerFor, recordingOf, recordSome, textOf } from '../support/recordings.ts';
 import { createChance } from '../support/runs.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { decodeFile, FILE_BYTES_MAX, textOfFile } from '../../shared/base/file-text.ts';
-import { readImported } from '../../shared/recording/imported.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { decodeFile, FILE_BYTES_MAX, textOfFile } from '#shared/base/file-text.ts';
+import { readImported } from '#shared/recording/imported.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import { headerFor, recordSome, textOf } from '../support/recordings.ts';
 
 const text = textOf(recordSome(headerFor('etcd', 3, 9), 900, 300));

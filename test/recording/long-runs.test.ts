@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Line } from '../../shared/recording/codec.ts';
-import { CHECKPOINT_EVERY } from '../../shared/recording/recording.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
+import type { Line } from '#shared/recording/codec.ts';
+import { CHECKPOINT_EVERY } from '#shared/recording/recording.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
 
 const MINUTES = 5;
 

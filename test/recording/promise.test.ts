@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { promisedIn } from '../../shared/analysis/targets.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { InstructorCommand } from '../../shared/wire/watch.ts';
-import { recordingText } from '../../shared/recording/recording-text.ts';
+import { promisedIn } from '#shared/analysis/targets.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { InstructorCommand } from '#shared/wire/watch.ts';
+import { recordingText } from '#shared/recording/recording-text.ts';
 import { headerFor } from '../support/recordings.ts';
 
 const PROMISE = { kind: 'promise', availabilityPerMille: 990, window: 500 } as const satisfies Command;

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { encodeLine, type Line } from '../../shared/recording/codec.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { encodeLine, type Line } from '#shared/recording/codec.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import {
   Checkpointer,
   checkpointLine,
   endOf,
   entryLine,
   type Recording,
-} from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+} from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { headerFor, recordingOf, recordSome, textOf } from '../support/recordings.ts';
 import { createChance } from '../support/runs.ts';
 import { sweepEvery } from '../support/sweep.ts';

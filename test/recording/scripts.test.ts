@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Line } from '../../shared/recording/codec.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { outcomeOf } from '../../shared/simulate/outcome.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript, ScriptError } from '../../shared/simulate/script.ts';
+import type { Line } from '#shared/recording/codec.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { outcomeOf } from '#shared/simulate/outcome.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript, ScriptError } from '#shared/simulate/script.ts';
 import { recordingOf } from '../support/recordings.ts';
 
 const base = {

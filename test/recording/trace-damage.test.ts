@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeDamage } from '../../shared/analysis/damage.ts';
-import { traceDamage } from '../../shared/analysis/trace-damage.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
+import { describeDamage } from '#shared/analysis/damage.ts';
+import { traceDamage } from '#shared/analysis/trace-damage.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 
 const END = 6000;
 const decide = (at, node, option, decision = undefined) => ({ at, do: 'decide', node, option, decision });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../shared/engine/command.ts';
-import { HeaderError } from '../../shared/engine/header.ts';
-import type { Recording } from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { NO_CHANGE, whatIf } from '../../shared/recording/what-if.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { HeaderError } from '#shared/engine/header.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { NO_CHANGE, whatIf } from '#shared/recording/what-if.ts';
 import { headerFor, record, recordingOf, recordSome } from '../support/recordings.ts';
 import { sweepEvery } from '../support/sweep.ts';
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { resultHeadline, truthText } from '../../client/src/features/boards/plain/verdict-text.ts';
-import { freePlaySteps } from '../../client/src/features/story/run-steps.ts';
-import { chaptersOf } from '../../server/classrooms/views/story/class-story.ts';
-import { judgeScript } from '../../shared/analysis/analysed-run.ts';
-import { NOTHING_PROMISED } from '../../shared/analysis/targets.ts';
-import { tradeOffOf, unservedIn } from '../../shared/analysis/trade-off.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { reviewRun } from '../../shared/story/review-run.ts';
-import { drawRequest } from '../../shared/workloads/load.ts';
+import { resultHeadline, truthText } from '#client/src/features/boards/plain/verdict-text.ts';
+import { freePlaySteps } from '#client/src/features/story/run-steps.ts';
+import { chaptersOf } from '#server/classrooms/views/story/class-story.ts';
+import { judgeScript } from '#shared/analysis/analysed-run.ts';
+import { NOTHING_PROMISED } from '#shared/analysis/targets.ts';
+import { tradeOffOf, unservedIn } from '#shared/analysis/trade-off.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { reviewRun } from '#shared/story/review-run.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
 import { sweepEvery, sweepRow } from '../support/sweep.ts';
 import { ownViewOf, PlainClass } from './plain-class.ts';
 

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
-import { JobQueue } from '../../server/jobs/queue.ts';
-import { setupForm } from '../../shared/boards/setups.ts';
-import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { Snapshot } from '#server/classrooms/views/snapshot.ts';
+import { JobQueue } from '#server/jobs/queue.ts';
+import { setupForm } from '#shared/boards/setups.ts';
+import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { crash, cutBetween, FaultyClass } from './faulty-class.ts';
 

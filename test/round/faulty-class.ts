@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { groupBy } from '../../shared/checker/history.ts';
-import { chaptersOf } from '../../server/classrooms/views/story/class-story.ts';
-import { OwnStories } from '../../server/classrooms/views/story/own-story.ts';
-import { reviewRun } from '../../shared/story/review-run.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import { chaptersOf } from '#server/classrooms/views/story/class-story.ts';
+import { OwnStories } from '#server/classrooms/views/story/own-story.ts';
+import { reviewRun } from '#shared/story/review-run.ts';
 import { HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { setupForm, setupOf } from '../../shared/boards/setups.ts';
-import { hubGroups } from '../../shared/systems/common/hubs/layout.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
+import { hubGroups } from '#shared/systems/common/hubs/layout.ts';
 import { CUT } from '../support/guided-run.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { assess } from '../../shared/analysis/situation.ts';
-import { catchUpState } from '../../shared/boards/plain/catch-up.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { catchUpState } from '#shared/boards/plain/catch-up.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 

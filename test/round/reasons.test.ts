@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { headlineText } from '../../client/src/features/boards/canvas/headline-text.ts';
-import { verdictHeadline } from '../../client/src/features/boards/plain/verdict-text.ts';
-import { whyParts } from '../../client/src/features/boards/review/reason-text.ts';
-import { blameText } from '../../client/src/features/boards/shop/receipt-text.ts';
-import { revealText } from '../../client/src/features/boards/shop/reveal-text.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { canvasHeadline } from '../../shared/boards/canvas/headline.ts';
-import { setupForm } from '../../shared/boards/setups.ts';
-import { byFeature } from '../../shared/boards/shop/design.ts';
-import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
-import { decideCanvas } from '../../shared/teaching/guidance/decide-canvas.ts';
+import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
+import { verdictHeadline } from '#client/src/features/boards/plain/verdict-text.ts';
+import { whyParts } from '#client/src/features/boards/review/reason-text.ts';
+import { blameText } from '#client/src/features/boards/shop/receipt-text.ts';
+import { revealText } from '#client/src/features/boards/shop/reveal-text.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { setupForm } from '#shared/boards/setups.ts';
+import { byFeature } from '#shared/boards/shop/design.ts';
+import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
+import { decideCanvas } from '#shared/teaching/guidance/decide-canvas.ts';
 import { crash, cutBetween, FaultyClass, textOf } from './faulty-class.ts';
 
 const FAILOVER = { mode: 'asynchronous', failover: 'automatic', majority: false, failoverAfter: 3000 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setupForm, setupOf } from '../../shared/boards/setups.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass } from '../teaching/virtual-class.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ScriptStep } from '../../shared/simulate/script.ts';
+import type { ScriptStep } from '#shared/simulate/script.ts';
 import { nodeIn, nodesIn, run, texts } from '../support/scenes.ts';
 
 const decide = (at: number, node: string, option: string): ScriptStep => ({ at, do: 'decide', node, option });

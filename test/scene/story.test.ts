@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Scene } from '../../shared/scene/scene.ts';
+import type { Scene } from '#shared/scene/scene.ts';
 import { nodesIn, run } from '../support/scenes.ts';
 
 const messagesIn = ({ story }: Scene) =>

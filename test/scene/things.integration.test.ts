@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { describeNode } from '../../client/src/diagrams/stage/parts/describe-node.ts';
-import { loadEngine } from '../../server/platform/load-engine.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import type { Scene } from '../../shared/scene/model.ts';
-import type { ScriptStep } from '../../shared/simulate/script.ts';
+import { describeNode } from '#client/src/diagrams/stage/parts/describe-node.ts';
+import { loadEngine } from '#server/platform/load-engine.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { Scene } from '#shared/scene/model.ts';
+import type { ScriptStep } from '#shared/simulate/script.ts';
 import { nodeIn, nodesIn, run } from '../support/scenes.ts';
 
 const write = (at: number, node: string, value: string, options = {}): ScriptStep => ({

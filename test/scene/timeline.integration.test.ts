@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { layOut, textKey, type Box } from '../../client/src/diagrams/timeline/layout.ts';
-import { describeTimeline } from '../../client/src/diagrams/timeline/words.ts';
-import { judgeableOf } from '../../shared/histories/judgeable.ts';
-import { checkParts } from '../../shared/checker/check.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import type { SceneOptions } from '../../shared/scene/model.ts';
-import type { Timeline } from '../../shared/scene/timeline/model.ts';
-import { timelineOf } from '../../shared/scene/timeline/timeline.ts';
-import type { View } from '../../shared/scene/view.ts';
-import type { OperationRecord } from '../../shared/sim/operation.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import type { Script, ScriptStep } from '../../shared/simulate/script.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import { stepsOf } from '../../shared/teaching/planning/steps.ts';
+import { layOut, textKey, type Box } from '#client/src/diagrams/timeline/layout.ts';
+import { describeTimeline } from '#client/src/diagrams/timeline/words.ts';
+import { judgeableOf } from '#shared/histories/judgeable.ts';
+import { checkParts } from '#shared/checker/check.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import type { SceneOptions } from '#shared/scene/model.ts';
+import type { Timeline } from '#shared/scene/timeline/model.ts';
+import { timelineOf } from '#shared/scene/timeline/timeline.ts';
+import type { View } from '#shared/scene/view.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import type { Script, ScriptStep } from '#shared/simulate/script.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { rehearse } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { stepsOf } from '#shared/teaching/planning/steps.ts';
 import { run } from '../support/scenes.ts';
 
 const write = (at: number, node: string, value: string): ScriptStep => ({

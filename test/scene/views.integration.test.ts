@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ScriptStep } from '../../shared/simulate/script.ts';
+import type { ScriptStep } from '#shared/simulate/script.ts';
 import { held, nodeIn, nodesIn, run, texts } from '../support/scenes.ts';
 
 const write = (

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { banner } from '../../server/network/startup-banner.ts';
-import { realClock } from '../../server/base/clock.ts';
-import { readConfig } from '../../server/config.ts';
-import { ROUTES } from '../../server/http/routes/index.ts';
-import { HANDLERS } from '../../server/sockets/handlers.ts';
-import { SignIn } from '../../server/access/sign-in.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { banner } from '#server/network/startup-banner.ts';
+import { realClock } from '#server/base/clock.ts';
+import { readConfig } from '#server/config.ts';
+import { ROUTES } from '#server/http/routes/index.ts';
+import { HANDLERS } from '#server/sockets/handlers.ts';
+import { SignIn } from '#server/access/sign-in.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { openSignedIn, PASSWORD, request } from '../support/api.ts';
 import { startApp, until } from '../support/app.ts';
 import {

@@ -1,9 +1,9 @@
 import { copyFile, cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { unpackSimulation } from '../../shared/wire/whole.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { Replay } from '../../shared/recording/replay.ts';
+import { unpackSimulation } from '#shared/wire/whole.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay } from '#shared/recording/replay.ts';
 import { openClass, startApp, temporaryFolder, until, type OpenedClass } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';

@@ -1,9 +1,9 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { describe, expect, test } from 'vitest';
-import { joinAddresses, serverAddresses } from '../../server/network/addresses.ts';
-import { isLoopback } from '../../server/network/urls.ts';
-import type { Surroundings } from '../../server/network/cards.ts';
-import { bsdRoutes, linuxRoutes, windowsRoutes } from '../../server/network/routes.ts';
+import { joinAddresses, serverAddresses } from '#server/network/addresses.ts';
+import { isLoopback } from '#server/network/urls.ts';
+import type { Surroundings } from '#server/network/cards.ts';
+import { bsdRoutes, linuxRoutes, windowsRoutes } from '#server/network/routes.ts';
 
 /** A card with its addresses, those of IPv6 with their number behind `%`. */
 function card(addresses: string, mac = 'a4:b1:c1:01:02:03'): NetworkInterfaceInfo[] {

@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, test, vi } from 'vitest';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { realClock, type Clock } from '../../server/base/clock.ts';
-import { LAST_WORD_MS } from '../../server/sockets/connection.ts';
-import { HandshakeQueue } from '../../server/sockets/handshake-queue.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { realClock, type Clock } from '#server/base/clock.ts';
+import { LAST_WORD_MS } from '#server/sockets/connection.ts';
+import { HandshakeQueue } from '#server/sockets/handshake-queue.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {
   BrowserLine,

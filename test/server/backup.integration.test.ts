@@ -4,12 +4,12 @@ import { appendFile, readdir, readFile, rm, stat, writeFile } from 'node:fs/prom
 import { connect, createServer } from 'node:net';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { parseLocation, PEOPLE, withPlace } from '../../server/cli/support/location.ts';
-import { BackupFolder } from '../../server/stores/transfer/backup-folder.ts';
-import { backUp } from '../../server/stores/transfer/backup.ts';
-import { moveAll } from '../../server/stores/transfer/move.ts';
-import { classesInBackup } from '../../server/stores/transfer/restore-backup.ts';
-import { classesSetAside, restoreAll } from '../../server/stores/transfer/restore.ts';
+import { parseLocation, PEOPLE, withPlace } from '#server/cli/support/location.ts';
+import { BackupFolder } from '#server/stores/transfer/backup-folder.ts';
+import { backUp } from '#server/stores/transfer/backup.ts';
+import { moveAll } from '#server/stores/transfer/move.ts';
+import { classesInBackup } from '#server/stores/transfer/restore-backup.ts';
+import { classesSetAside, restoreAll } from '#server/stores/transfer/restore.ts';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { programArguments } from '../support/program.ts';

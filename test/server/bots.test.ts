@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { Bots } from '../../server/clusters/seats/bots.ts';
-import type { Sequencer } from '../../server/clusters/recording/sequencer.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
-import { WORKLOADS } from '../../shared/workloads/index.ts';
+import { Bots } from '#server/clusters/seats/bots.ts';
+import type { Sequencer } from '#server/clusters/recording/sequencer.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { FORMAT_VERSION } from '#shared/recording/codec.ts';
+import { WORKLOADS } from '#shared/workloads/index.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { Checkpoints } from '../../server/clusters/recording/checkpoints.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { Segment } from '../../shared/engine/sharing/segment.ts';
-import { SharedSimulation } from '../../shared/engine/sharing/shared-simulation.ts';
-import { CHECKPOINT_EVERY, Checkpointer } from '../../shared/recording/recording.ts';
+import { Checkpoints } from '#server/clusters/recording/checkpoints.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { Segment } from '#shared/engine/sharing/segment.ts';
+import { SharedSimulation } from '#shared/engine/sharing/shared-simulation.ts';
+import { CHECKPOINT_EVERY, Checkpointer } from '#shared/recording/recording.ts';
 import { headerFor } from '../support/recordings.ts';
 
 test('a checkpoint that a restart would need does not wait for the rest that a slow machine takes after the last one', async () => {

@@ -1,14 +1,14 @@
 import { describe, expect, test, vi } from 'vitest';
-import { clone } from '../../shared/base/json.ts';
-import { Mirror } from '../../shared/sim/mirror.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { unpackSimulation } from '../../shared/wire/whole.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { setupOf } from '../../shared/engine/setup.ts';
-import { unflatten } from '../../shared/wire/frame.ts';
-import { unpackMirror, type SeatMirror } from '../../shared/sim/seat.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { SERVER_EVENTS, type ServerEventName } from '../../shared/wire/events.ts';
+import { clone } from '#shared/base/json.ts';
+import { Mirror } from '#shared/sim/mirror.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { unpackSimulation } from '#shared/wire/whole.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { setupOf } from '#shared/engine/setup.ts';
+import { unflatten } from '#shared/wire/frame.ts';
+import { unpackMirror, type SeatMirror } from '#shared/sim/seat.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { SERVER_EVENTS, type ServerEventName } from '#shared/wire/events.ts';
 import * as v from 'valibot';
 import { openClass, startApp, until } from '../support/app.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { StoredClassroom } from '../../server/classrooms/state/stored-classroom.ts';
+import { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import { Medium, openMemoryStore } from '../teaching/memory-store.ts';
 
 const ID = 'a-class';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ReconnectingSocket } from '../../client/src/net/socket.ts';
-import type { ConnectionStatus } from '../../client/src/net/status.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { ReconnectingSocket } from '#client/src/net/socket.ts';
+import type { ConnectionStatus } from '#client/src/net/status.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { openClass, startApp, temporaryFolder, type TestApp } from '../support/app.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { readConfig } from '../../server/config.ts';
+import { readConfig } from '#server/config.ts';
 
 const compose = readFileSync(path.join(import.meta.dirname, '../../docker-compose.yml'), 'utf8');
 

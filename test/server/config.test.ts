@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConfigError, readConfig } from '../../server/config.ts';
+import { ConfigError, readConfig } from '#server/config.ts';
 
 test('without any setting the defaults hold', () => {
   expect(readConfig({})).toMatchObject({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { deal, dealRoles, type Guest, type Table } from '../../server/classrooms/seating/dealing.ts';
+import { deal, dealRoles, type Guest, type Table } from '#server/classrooms/seating/dealing.ts';
 import { createChance } from '../support/runs.ts';
 
 function table(size: number, groups: number): Table {

@@ -1,9 +1,9 @@
 import http from 'node:http';
 import os from 'node:os';
 import { describe, expect, test, vi } from 'vitest';
-import { WIRE_VERSION, type Role } from '../../shared/wire/event.ts';
-import { CLIENT_EVENTS, type ClientEventName } from '../../shared/wire/events.ts';
-import { HANDLERS } from '../../server/sockets/handlers.ts';
+import { WIRE_VERSION, type Role } from '#shared/wire/event.ts';
+import { CLIENT_EVENTS, type ClientEventName } from '#shared/wire/events.ts';
+import { HANDLERS } from '#server/sockets/handlers.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {
   BrowserLine,

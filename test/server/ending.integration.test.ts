@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { startServer } from '../../scripts/support/storyboard/server.ts';
-import { SimulatedClass } from '../../scripts/support/storyboard/simulated-class.ts';
-import { english } from '../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../shared/lessons/index.ts';
+import { startServer } from '#scripts/support/storyboard/server.ts';
+import { SimulatedClass } from '#scripts/support/storyboard/simulated-class.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
 import { temporaryFolder } from '../support/app.ts';
 import { connectInstructor, connectScreen, newRef } from '../support/browser-line.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Feed } from '../../server/clusters/seats/feed.ts';
-import type { Connection } from '../../server/clusters/seats/connection.ts';
-import type { NodeInput } from '../../shared/sim/node.ts';
+import { Feed } from '#server/clusters/seats/feed.ts';
+import type { Connection } from '#server/clusters/seats/connection.ts';
+import type { NodeInput } from '#shared/sim/node.ts';
 
 function open() {
   const frames: { report: boolean }[] = [];

@@ -1,8 +1,8 @@
 import { readFile, stat, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { openFileStore } from '../../server/stores/file.ts';
-import { StoreError, type RecordingLog, type Store } from '../../server/stores/store.ts';
+import { openFileStore } from '#server/stores/file.ts';
+import { StoreError, type RecordingLog, type Store } from '#server/stores/store.ts';
 import { temporaryFolder } from '../support/app.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
 import { linesOf } from '../support/recordings.ts';

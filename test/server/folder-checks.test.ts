@@ -1,8 +1,8 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { openFileStore } from '../../server/stores/file.ts';
-import { lockFolder } from '../../server/stores/folder-lock.ts';
+import { openFileStore } from '#server/stores/file.ts';
+import { lockFolder } from '#server/stores/folder-lock.ts';
 import { temporaryFolder } from '../support/app.ts';
 import { FakeClock } from '../support/clock.ts';
 

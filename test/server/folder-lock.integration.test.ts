@@ -1,9 +1,9 @@
 import { open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { beatLine, describeThis, entryFile, machineMs, placeOfThis } from '../../server/stores/lock-entry.ts';
-import { lockFolder, acquireLockFile } from '../../server/stores/folder-lock.ts';
-import { newSecret } from '../../server/base/secrets.ts';
+import { beatLine, describeThis, entryFile, machineMs, placeOfThis } from '#server/stores/lock-entry.ts';
+import { lockFolder, acquireLockFile } from '#server/stores/folder-lock.ts';
+import { newSecret } from '#server/base/secrets.ts';
 import { openClass, temporaryFolder, until } from '../support/app.ts';
 import { connectInstructor, newRef } from '../support/browser-line.ts';
 import { startServerProcess } from '../support/server-process.ts';

@@ -1,10 +1,10 @@
 import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { LESSONS } from '../../shared/lessons/index.ts';
-import type { SeatMirror } from '../../shared/sim/seat.ts';
-import type { Store } from '../../server/stores/store.ts';
-import { openFileStore } from '../../server/stores/file.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import type { SeatMirror } from '#shared/sim/seat.ts';
+import type { Store } from '#server/stores/store.ts';
+import { openFileStore } from '#server/stores/file.ts';
 import {
   openClass,
   startApp,

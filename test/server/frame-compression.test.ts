@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { FrameCompressor } from '../../server/sockets/frame-compressor.ts';
-import { freeze } from '../../shared/base/json.ts';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
-import { frameDecompressor } from '../../shared/wire/compressed-frames.ts';
+import { FrameCompressor } from '#server/sockets/frame-compressor.ts';
+import { freeze } from '#shared/base/json.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
+import { frameDecompressor } from '#shared/wire/compressed-frames.ts';
 
 const frameOf = (inputs: unknown[]) => ({ run: 'run', now: 5, before: 2, inputs, report: false });
 /** As the string arrives after its journey as UTF-8. */

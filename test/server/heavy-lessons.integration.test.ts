@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { realClock } from '../../server/base/clock.ts';
-import { nodeThreads } from '../../server/jobs/node-thread.ts';
-import { JobPool } from '../../server/jobs/pool.ts';
-import type { StartThread } from '../../server/jobs/thread.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
+import { realClock } from '#server/base/clock.ts';
+import { nodeThreads } from '#server/jobs/node-thread.ts';
+import { JobPool } from '#server/jobs/pool.ts';
+import type { StartThread } from '#server/jobs/thread.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { request } from '../support/api.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';

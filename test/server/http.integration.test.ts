@@ -1,9 +1,9 @@
 import { readdir, readFile, utimes } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { realClock } from '../../server/base/clock.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { findSystem } from '../../shared/systems/index.ts';
+import { realClock } from '#server/base/clock.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { findSystem } from '#shared/systems/index.ts';
 import { openClass, startApp, temporaryFolder, until } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LessonLibrary } from '../../server/classrooms/teaching/lesson-library.ts';
-import { Cancelled, QueueFull } from '../../server/jobs/errors.ts';
-import { JobPool } from '../../server/jobs/pool.ts';
-import { JOB_LIMITS } from '../../server/jobs/queue.ts';
+import { LessonLibrary } from '#server/classrooms/teaching/lesson-library.ts';
+import { Cancelled, QueueFull } from '#server/jobs/errors.ts';
+import { JobPool } from '#server/jobs/pool.ts';
+import { JOB_LIMITS } from '#server/jobs/queue.ts';
 import { FakeClock } from '../support/clock.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 

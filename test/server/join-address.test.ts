@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Look } from '../../server/network/machine.ts';
+import type { Look } from '#server/network/machine.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { FakeClock } from '../support/clock.ts';
 import { connectInstructor, connectScreen } from '../support/browser-line.ts';

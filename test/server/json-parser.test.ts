@@ -1,6 +1,6 @@
 import { Encoder, PacketType } from 'socket.io-parser';
 import { expect, test } from 'vitest';
-import { jsonParser } from '../../server/sockets/json-parser.ts';
+import { jsonParser } from '#server/sockets/json-parser.ts';
 
 test.each([
   { type: PacketType.CONNECT, nsp: '/', data: { sid: 'abc' } },

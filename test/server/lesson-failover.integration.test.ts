@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { readRecording } from '../../shared/recording/read.ts';
-import { isLessonRef } from '../../shared/teaching/progress/cluster-progress.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { Fleet } from '../support/several/fleet.ts';
 import { STAGED } from '../teaching/example.ts';

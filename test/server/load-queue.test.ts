@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { LoadQueue } from '../../server/registry/load-queue.ts';
-import type { Pause } from '../../server/stores/store.ts';
-import { realClock, type Clock } from '../../server/base/clock.ts';
+import { LoadQueue } from '#server/registry/load-queue.ts';
+import type { Pause } from '#server/stores/store.ts';
+import { realClock, type Clock } from '#server/base/clock.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectStudent, join } from '../support/browser-line.ts';
 import { boundStore } from '../support/bound-store.ts';

@@ -1,9 +1,9 @@
 import { copyFile, mkdir, readdir, readFile, rename, rm, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { readRecording } from '../../shared/recording/read.ts';
-import { acquireLockFile } from '../../server/stores/folder-lock.ts';
-import { placeOfThis } from '../../server/stores/lock-entry.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { acquireLockFile } from '#server/stores/folder-lock.ts';
+import { placeOfThis } from '#server/stores/lock-entry.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { isReserved, skeletonOf } from '../../shared/classroom/lookalikes.ts';
-import { cleanName, uniqueName } from '../../server/classrooms/state/names.ts';
-import { offerName } from '../../shared/classroom/names-offered.ts';
-import { drawRoomCode, formatRoomCode, parseRoomCode } from '../../shared/classroom/room-code.ts';
+import { isReserved, skeletonOf } from '#shared/classroom/lookalikes.ts';
+import { cleanName, uniqueName } from '#server/classrooms/state/names.ts';
+import { offerName } from '#shared/classroom/names-offered.ts';
+import { drawRoomCode, formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
 
 vi.setConfig({ testTimeout: 30_000 });
 

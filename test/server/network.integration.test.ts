@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { unflatten } from '../../shared/wire/frame.ts';
+import { unflatten } from '#shared/wire/frame.ts';
 import { openClass, startApp, until, type TestApp } from '../support/app.ts';
 import { BrowserLine, connectInstructor, join, newRef, studentHello } from '../support/browser-line.ts';
 import { flakyNetwork, type FlakyNetwork } from '../support/flaky-network.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { connectRedis } from '../../server/stores/redis.ts';
+import { connectRedis } from '#server/stores/redis.ts';
 import { openClass, until } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { startRedis } from '../support/redis-server.ts';

@@ -1,11 +1,11 @@
 import { readdir } from 'node:fs/promises';
 import { expect, test, vi } from 'vitest';
-import { parseRoomCode } from '../../shared/classroom/room-code.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { BrowserLine, connectStudent, join, newRef, studentHello } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
-import type { SeatMirror } from '../../shared/sim/seat.ts';
+import type { SeatMirror } from '#shared/sim/seat.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 30_000 });
 

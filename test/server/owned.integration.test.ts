@@ -1,12 +1,8 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import {
-  RedisFencedWriter,
-  type ClassroomLease,
-  type WriteCommand,
-} from '../../server/stores/fenced-writer.ts';
-import { keysOf } from '../../server/stores/redis-keys.ts';
-import { connectRedis, RedisRefusal, RedisNoReply } from '../../server/stores/redis.ts';
+import { RedisFencedWriter, type ClassroomLease, type WriteCommand } from '#server/stores/fenced-writer.ts';
+import { keysOf } from '#server/stores/redis-keys.ts';
+import { connectRedis, RedisRefusal, RedisNoReply } from '#server/stores/redis.ts';
 import { startRedis } from '../support/redis-server.ts';
 
 const LOG = '2026-01-02-abcdefgh';

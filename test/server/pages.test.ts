@@ -5,7 +5,7 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import express from 'express';
 import { expect, onTestFinished, test } from 'vitest';
-import { builtPages } from '../../server/http/pages.ts';
+import { builtPages } from '#server/http/pages.ts';
 import { temporaryFolder } from '../support/app.ts';
 
 const SCRIPT = 'export const greeting = "hello";';

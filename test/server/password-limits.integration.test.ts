@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { SignIn } from '../../server/access/sign-in.ts';
-import { readConfig } from '../../server/config.ts';
-import { createApi } from '../../server/http/api.ts';
-import { newSecret } from '../../server/base/secrets.ts';
+import { SignIn } from '#server/access/sign-in.ts';
+import { readConfig } from '#server/config.ts';
+import { createApi } from '#server/http/api.ts';
+import { newSecret } from '#server/base/secrets.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { join } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { PastQuestion } from '../../shared/wire/past-question.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { StoredClassroom } from '../../server/classrooms/state/stored-classroom.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { StoredClassroom } from '#server/classrooms/state/stored-classroom.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { BrowserLine, connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';

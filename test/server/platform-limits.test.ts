@@ -1,8 +1,8 @@
 import fs from 'node:fs/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { realClock } from '../../server/base/clock.ts';
-import { platform } from '../../server/platform/node.ts';
-import { openFileStore } from '../../server/stores/file.ts';
+import { realClock } from '#server/base/clock.ts';
+import { platform } from '#server/platform/node.ts';
+import { openFileStore } from '#server/stores/file.ts';
 import { temporaryFolder } from '../support/app.ts';
 import { linesOf } from '../support/recordings.ts';
 

@@ -1,13 +1,13 @@
 import { mkdir, readFile, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { readRecording } from '../../shared/recording/read.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { endOf } from '../../shared/recording/recording.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { endOf } from '#shared/recording/recording.ts';
 import { openClass, temporaryFolder, until } from '../support/app.ts';
 import { BrowserLine, connectInstructor, join, newRef, studentHello } from '../support/browser-line.ts';
 import { runServer, startServerProcess } from '../support/server-process.ts';
-import type { SeatMirror } from '../../shared/sim/seat.ts';
+import type { SeatMirror } from '#shared/sim/seat.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

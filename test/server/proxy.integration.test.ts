@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { builtPages } from '../../server/http/pages.ts';
+import { builtPages } from '#server/http/pages.ts';
 import express from 'express';
 import { openClass, startApp, temporaryFolder } from '../support/app.ts';
 import { connectInstructor } from '../support/browser-line.ts';

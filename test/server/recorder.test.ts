@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { Recorder } from '../../server/clusters/recording/recorder.ts';
-import { CHAIN_START } from '../../shared/recording/codec.ts';
+import { Recorder } from '#server/clusters/recording/recorder.ts';
+import { CHAIN_START } from '#shared/recording/codec.ts';
 import { FakeClock } from '../support/clock.ts';
 
 const LINE = ['{"line":"entry"}'];

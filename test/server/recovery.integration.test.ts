@@ -1,12 +1,12 @@
 import { cp, readFile, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { InvariantError } from '../../shared/base/assert.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { unpackSimulation } from '../../shared/wire/whole.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import type { Store } from '../../server/stores/store.ts';
+import { InvariantError } from '#shared/base/assert.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { unpackSimulation } from '#shared/wire/whole.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import type { Store } from '#server/stores/store.ts';
 import { openClass, startApp, temporaryFolder, until } from '../support/app.ts';
 import {
   BrowserLine,
@@ -18,8 +18,8 @@ import {
 } from '../support/browser-line.ts';
 import { boundStore } from '../support/bound-store.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
-import type { SeatMirror } from '../../shared/sim/seat.ts';
-import type { World } from '../../shared/sim/world.ts';
+import type { SeatMirror } from '#shared/sim/seat.ts';
+import type { World } from '#shared/sim/world.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 30_000 });
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { connectRedis, type Redis } from '../../server/stores/redis.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { connectRedis, type Redis } from '#server/stores/redis.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import { openClass, until, type OpenedClass } from '../support/app.ts';
 import { BrowserLine, connectInstructor, join, newRef, studentHello } from '../support/browser-line.ts';
 import { startAppOnRedis } from '../support/redis-app.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { RedisNoReply } from '../../server/stores/redis.ts';
-import { readText } from '../../server/stores/read-text.ts';
-import { RedisStore } from '../../server/stores/redis-store.ts';
-import type { WriteCommand } from '../../server/stores/fenced-writer.ts';
+import { RedisNoReply } from '#server/stores/redis.ts';
+import { readText } from '#server/stores/read-text.ts';
+import { RedisStore } from '#server/stores/redis-store.ts';
+import type { WriteCommand } from '#server/stores/fenced-writer.ts';
 import { FakeClock } from '../support/clock.ts';
 import { linesOf } from '../support/recordings.ts';
 import { RedisModel } from '../support/redis-model.ts';

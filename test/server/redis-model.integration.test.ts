@@ -1,14 +1,10 @@
 import fc from 'fast-check';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { realClock } from '../../server/base/clock.ts';
-import { RedisRecordingReader } from '../../server/stores/redis-reader.ts';
-import {
-  RedisFencedWriter,
-  type ClassroomLease,
-  type WriteCommand,
-} from '../../server/stores/fenced-writer.ts';
-import { connectRedis } from '../../server/stores/redis.ts';
+import { realClock } from '#server/base/clock.ts';
+import { RedisRecordingReader } from '#server/stores/redis-reader.ts';
+import { RedisFencedWriter, type ClassroomLease, type WriteCommand } from '#server/stores/fenced-writer.ts';
+import { connectRedis } from '#server/stores/redis.ts';
 import { RedisModel } from '../support/redis-model.ts';
 import { startRedis } from '../support/redis-server.ts';
 

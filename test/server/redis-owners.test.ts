@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { isLocalAddress } from '../../server/owners/peer-address.ts';
-import { RedisOwners } from '../../server/owners/redis-owners.ts';
-import type { FencedWriter } from '../../server/stores/fenced-writer.ts';
-import { RedisNoReply } from '../../server/stores/redis.ts';
+import { isLocalAddress } from '#server/owners/peer-address.ts';
+import { RedisOwners } from '#server/owners/redis-owners.ts';
+import type { FencedWriter } from '#server/stores/fenced-writer.ts';
+import { RedisNoReply } from '#server/stores/redis.ts';
 import { FakeClock } from '../support/clock.ts';
 import { RedisModel } from '../support/redis-model.ts';
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { ConfigError } from '../../server/config.ts';
-import { checkSettings } from '../../server/stores/redis-settings.ts';
-import { connectRedis, type Redis } from '../../server/stores/redis.ts';
+import { ConfigError } from '#server/config.ts';
+import { checkSettings } from '#server/stores/redis-settings.ts';
+import { connectRedis, type Redis } from '#server/stores/redis.ts';
 import { SAFE, startRedis } from '../support/redis-server.ts';
 
 async function started(...more: string[]): Promise<Redis> {

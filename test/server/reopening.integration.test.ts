@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { readRecording } from '../../shared/recording/read.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { WORKLOADS } from '../../shared/workloads/index.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { WORKLOADS } from '#shared/workloads/index.ts';
 import { headerFor } from '../support/recordings.ts';
 import { ReopenedClass } from '../support/reopening.ts';
 import { sweepEvery, sweepRow } from '../support/sweep.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RequestPacer } from '../../server/http/request-pacer.ts';
+import { RequestPacer } from '#server/http/request-pacer.ts';
 
 /** A pacer whose turns of the event loop are taken by hand. Each takes 50 ms. */
 function openPacer() {

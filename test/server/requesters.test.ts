@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { requesterNames } from '../../client/src/features/report/requester-names.ts';
-import { instructorRef } from '../../shared/classroom/requesters.ts';
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { requesterNames } from '#client/src/features/report/requester-names.ts';
+import { instructorRef } from '#shared/classroom/requesters.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';
 

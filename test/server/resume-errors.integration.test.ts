@@ -1,7 +1,7 @@
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import {
   openClass,
   startApp,

@@ -1,7 +1,7 @@
 import { readdir, readFile, rename, utimes } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { realClock } from '../../server/base/clock.ts';
+import { realClock } from '#server/base/clock.ts';
 import { openClass, startApp, temporaryFolder, until, type OpenedClass } from '../support/app.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { FakeClock } from '../support/clock.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import { unpackSimulation } from '../../shared/wire/whole.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { setupOf } from '../../shared/engine/setup.ts';
-import { unpackMirror, type SeatMirror } from '../../shared/sim/seat.ts';
+import { unpackSimulation } from '#shared/wire/whole.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { setupOf } from '#shared/engine/setup.ts';
+import { unpackMirror, type SeatMirror } from '#shared/sim/seat.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';
 

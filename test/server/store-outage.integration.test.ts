@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { StoreUnavailable } from '../../server/stores/store.ts';
+import { StoreUnavailable } from '#server/stores/store.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { boundStore } from '../support/bound-store.ts';
 import { BrowserLine, connectStudent, join, studentHello } from '../support/browser-line.ts';

@@ -1,17 +1,13 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { realClock, type Clock } from '../../server/base/clock.ts';
-import { openFileStore } from '../../server/stores/file.ts';
-import { withTemporaryLease, retryWrite } from '../../server/stores/redis-retry.ts';
-import { RedisRecordingReader, type RecordingReader } from '../../server/stores/redis-reader.ts';
-import {
-  RedisFencedWriter,
-  type ClassroomLease,
-  type FencedWriter,
-} from '../../server/stores/fenced-writer.ts';
-import { readText } from '../../server/stores/read-text.ts';
-import { RedisStore } from '../../server/stores/redis-store.ts';
-import { connectRedis, RedisRefusal } from '../../server/stores/redis.ts';
-import type { Store } from '../../server/stores/store.ts';
+import { realClock, type Clock } from '#server/base/clock.ts';
+import { openFileStore } from '#server/stores/file.ts';
+import { withTemporaryLease, retryWrite } from '#server/stores/redis-retry.ts';
+import { RedisRecordingReader, type RecordingReader } from '#server/stores/redis-reader.ts';
+import { RedisFencedWriter, type ClassroomLease, type FencedWriter } from '#server/stores/fenced-writer.ts';
+import { readText } from '#server/stores/read-text.ts';
+import { RedisStore } from '#server/stores/redis-store.ts';
+import { connectRedis, RedisRefusal } from '#server/stores/redis.ts';
+import type { Store } from '#server/stores/store.ts';
 import { temporaryFolder } from '../support/app.ts';
 import { FaultyDisk } from '../support/faulty-disk.ts';
 import { linesOf } from '../support/recordings.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import type { Gradebook } from '../../shared/wire/gradebook.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 import { request } from '../support/api.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor, connectScreen, connectStudent, join, newRef } from '../support/browser-line.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TickScheduler } from '../../server/clusters/tick-scheduler.ts';
+import { TickScheduler } from '#server/clusters/tick-scheduler.ts';
 
 /** An event loop as Node has it: each turn runs the timers that are due, and then accepts one connection. */
 class EventLoop {

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { expandEvents } from '../../client/src/net/expand-events.ts';
+import { expandEvents } from '#client/src/net/expand-events.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {
   connectInstructor,

@@ -2,8 +2,8 @@ import { createServer as createHttpServer } from 'node:http';
 import { existsSync } from 'node:fs';
 import http from 'node:http';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { sourceOf } from '../../server/access/request-source.ts';
-import { cloudflared } from '../../server/tunnel/cloudflared.ts';
+import { sourceOf } from '#server/access/request-source.ts';
+import { cloudflared } from '#server/tunnel/cloudflared.ts';
 import { PASSWORD, request } from '../support/api.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import {

@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { loadEngine } from '../../server/platform/load-engine.ts';
-import { encodeLine } from '../../shared/recording/codec.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { entryLine, type Recording } from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
+import { loadEngine } from '#server/platform/load-engine.ts';
+import { encodeLine } from '#shared/recording/codec.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { entryLine, type Recording } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { headerFor } from '../support/recordings.ts';
 import { ReopenedClass } from '../support/reopening.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { setupForm } from '../../shared/boards/setups.ts';
-import { SHOP_SETUP } from '../../shared/boards/shop/model.ts';
+import { setupForm } from '#shared/boards/setups.ts';
+import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../support/browser-line.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { Fleet } from '../support/several/fleet.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { byFeature } from '../../shared/boards/shop/design.ts';
-import { shoppingHeadline } from '../../shared/boards/shop/headline.ts';
+import { byFeature } from '#shared/boards/shop/design.ts';
+import { shoppingHeadline } from '#shared/boards/shop/headline.ts';
 
 const DESIGN = { ...byFeature(() => 'ap' as const), stock: 'cp' } as const;
 const side = (name: string, hasMajority: boolean, isServed: boolean) => ({

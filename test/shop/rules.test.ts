@@ -7,12 +7,12 @@ import {
   scoresOf,
   suggestedChangeOf,
   type ShopComparison,
-} from '../../shared/boards/shop/costs.ts';
-import { byFeature, DESIGNS, indexOfDesign, tallyDesigns } from '../../shared/boards/shop/design.ts';
-import { ownErrandOf, withLocalAnswer } from '../../shared/boards/shop/errands.ts';
-import { revealHeadline } from '../../shared/boards/shop/headline.ts';
-import { replayErrands, shopStepsOf } from '../../shared/boards/shop/replay.ts';
-import { cardsOf, tripFor } from '../../shared/boards/shop/trip.ts';
+} from '#shared/boards/shop/costs.ts';
+import { byFeature, DESIGNS, indexOfDesign, tallyDesigns } from '#shared/boards/shop/design.ts';
+import { ownErrandOf, withLocalAnswer } from '#shared/boards/shop/errands.ts';
+import { revealHeadline } from '#shared/boards/shop/headline.ts';
+import { replayErrands, shopStepsOf } from '#shared/boards/shop/replay.ts';
+import { cardsOf, tripFor } from '#shared/boards/shop/trip.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { all, ScriptedTrip } from './scripted-trip.ts';
 

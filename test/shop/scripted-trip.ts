@@ -1,12 +1,12 @@
-import { headerOf } from '../../server/classrooms/setup/class-setup.ts';
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import { byFeature, type Choice, type Design } from '../../shared/boards/shop/design.ts';
-import { ErrandLog, refOf } from '../../shared/boards/shop/errands.ts';
-import { nextPriceDrop } from '../../shared/boards/shop/price-drop.ts';
-import { judgeErrands } from '../../shared/boards/shop/receipts.ts';
-import { cardsOf, requestFor, tripFor, type Order } from '../../shared/boards/shop/trip.ts';
-import { operationId } from '../../shared/sim/operation.ts';
+import { headerOf } from '#server/classrooms/setup/class-setup.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { byFeature, type Choice, type Design } from '#shared/boards/shop/design.ts';
+import { ErrandLog, refOf } from '#shared/boards/shop/errands.ts';
+import { nextPriceDrop } from '#shared/boards/shop/price-drop.ts';
+import { judgeErrands } from '#shared/boards/shop/receipts.ts';
+import { cardsOf, requestFor, tripFor, type Order } from '#shared/boards/shop/trip.ts';
+import { operationId } from '#shared/sim/operation.ts';
 
 export const all = (choice: Choice): Design => byFeature(() => choice);
 

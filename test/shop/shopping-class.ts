@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { randomAt, randomBelow } from '../../shared/base/random.ts';
-import { setupForm } from '../../shared/boards/setups.ts';
-import { shopCatchUpOf } from '../../shared/boards/shop/copies.ts';
-import { FEATURES, type Design } from '../../shared/boards/shop/design.ts';
-import { SHOP_SETUP, type OwnShopView, type ShopView } from '../../shared/boards/shop/model.ts';
-import { shopSidesOf } from '../../shared/boards/shop/sides.ts';
-import { PRODUCTS } from '../../shared/boards/shop/trip.ts';
+import { randomAt, randomBelow } from '#shared/base/random.ts';
+import { setupForm } from '#shared/boards/setups.ts';
+import { shopCatchUpOf } from '#shared/boards/shop/copies.ts';
+import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
+import { SHOP_SETUP, type OwnShopView, type ShopView } from '#shared/boards/shop/model.ts';
+import { shopSidesOf } from '#shared/boards/shop/sides.ts';
+import { PRODUCTS } from '#shared/boards/shop/trip.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 

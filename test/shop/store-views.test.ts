@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { networkViewOf } from '../../client/src/diagrams/status/network-view.ts';
-import { accountOf } from '../../shared/analysis/network/account.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { shopSidesOf } from '../../shared/boards/shop/sides.ts';
+import { networkViewOf } from '#client/src/diagrams/status/network-view.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { shopSidesOf } from '#shared/boards/shop/sides.ts';
 import { CUT } from '../support/guided-run.ts';
 import { ScriptedTrip } from './scripted-trip.ts';
 

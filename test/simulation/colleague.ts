@@ -1,5 +1,5 @@
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import type { Hello } from '../../shared/wire/events.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { Hello } from '#shared/wire/events.ts';
 import type { Query } from './line.ts';
 import type { World } from './person.ts';
 import type { Room } from './room.ts';

@@ -1,4 +1,4 @@
-import type { Disk } from '../../server/stores/disk.ts';
+import type { Disk } from '#server/stores/disk.ts';
 import { DiskTroubles, type DiskHabits } from './disk-troubles.ts';
 import { SimulatedFile } from './file.ts';
 import type { Life } from './life.ts';

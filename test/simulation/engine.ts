@@ -1,7 +1,7 @@
-import type { Simulation, Mirror } from '../../shared/engine/api.ts';
-import { currentEngine, createSimulation } from '../../shared/engine/engines.ts';
-import type { ServerPayload } from '../../shared/wire/events.ts';
-import { unpackSimulation } from '../../shared/wire/whole.ts';
+import type { Simulation, Mirror } from '#shared/engine/api.ts';
+import { currentEngine, createSimulation } from '#shared/engine/engines.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import { unpackSimulation } from '#shared/wire/whole.ts';
 
 /** A student's own node, as a page makes it from the seat that it is sent. */
 export function nodeOf(seat: ServerPayload<'seat'>): Mirror {

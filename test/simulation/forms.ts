@@ -1,7 +1,7 @@
-import { setupFrom, setupWithLesson, type ClassSetup } from '../../server/classrooms/setup/class-setup.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { WORKLOADS } from '../../shared/workloads/index.ts';
+import { setupFrom, setupWithLesson, type ClassSetup } from '#server/classrooms/setup/class-setup.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { WORKLOADS } from '#shared/workloads/index.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { pick, type Chance } from './machine.ts';
 

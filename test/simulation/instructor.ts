@@ -1,13 +1,13 @@
-import type { CanvasCue, CanvasView } from '../../shared/wire/canvas.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import type { ClientPayload, Hello, ServerPayload } from '../../shared/wire/events.ts';
-import type { InstructorCommand, PeopleAction } from '../../shared/wire/watch.ts';
+import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ClientPayload, Hello, ServerPayload } from '#shared/wire/events.ts';
+import type { InstructorCommand, PeopleAction } from '#shared/wire/watch.ts';
 import { commandsAmong } from '../support/runs.ts';
 import { pick } from './machine.ts';
 import type { Answer, World } from './person.ts';
 import type { Room } from './room.ts';
 import { Screen } from './screen.ts';
-import { findSystem } from '../../shared/systems/index.ts';
+import { findSystem } from '#shared/systems/index.ts';
 
 const QUESTION = { text: 'What will n1 say?', choices: [{ text: 'Red' }, { text: 'Nothing' }] };
 

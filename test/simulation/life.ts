@@ -1,4 +1,4 @@
-import type { Clock } from '../../server/base/clock.ts';
+import type { Clock } from '#server/base/clock.ts';
 import type { Chance, Machine } from './machine.ts';
 
 /** Where a process is going to be killed: at the `left`-th effect of a kind, or of any kind. */

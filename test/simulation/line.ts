@@ -1,5 +1,5 @@
 import type { Socket } from 'socket.io';
-import type { Hello } from '../../shared/wire/events.ts';
+import type { Hello } from '#shared/wire/events.ts';
 import type { Life } from './life.ts';
 import type { Chance, Machine } from './machine.ts';
 

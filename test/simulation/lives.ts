@@ -1,4 +1,4 @@
-import type { Config } from '../../server/config.ts';
+import type { Config } from '#server/config.ts';
 import { DateCheck } from './calendar.ts';
 import type { SimulatedDisk } from './disk.ts';
 import { Life, type Aim } from './life.ts';

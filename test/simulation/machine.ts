@@ -1,5 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
-import { randomAt, streamSeed } from '../../shared/base/random.ts';
+import { randomAt, streamSeed } from '#shared/base/random.ts';
 
 /** A whole number from 0 to `bound - 1`. */
 export type Chance = (bound: number) => number;

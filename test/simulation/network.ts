@@ -1,6 +1,6 @@
 import type { Server, ServerOptions, Socket } from 'socket.io';
-import type { Listen } from '../../server/sockets/sockets.ts';
-import type { Hello } from '../../shared/wire/events.ts';
+import type { Listen } from '#server/sockets/sockets.ts';
+import type { Hello } from '#shared/wire/events.ts';
 import type { Life } from './life.ts';
 import { Emitter, Line, type BrowserEnd, type Query } from './line.ts';
 import type { Chance, Machine } from './machine.ts';

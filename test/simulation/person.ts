@@ -6,7 +6,7 @@ import {
   type Hello,
   type ServerEventName,
   type ServerPayload,
-} from '../../shared/wire/events.ts';
+} from '#shared/wire/events.ts';
 import type { BrowserEnd, Line, Query } from './line.ts';
 import type { Chance, Machine } from './machine.ts';
 import type { Network } from './network.ts';

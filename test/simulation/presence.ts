@@ -1,4 +1,4 @@
-import type { Cluster } from '../../server/clusters/cluster.ts';
+import type { Cluster } from '#server/clusters/cluster.ts';
 import type { Machine } from './machine.ts';
 import type { Promises } from './promises.ts';
 

@@ -1,7 +1,7 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import type { Entry } from '../../shared/engine/command.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { Replay } from '../../shared/recording/replay.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay } from '#shared/recording/replay.ts';
 import type { SimulatedDisk } from './disk.ts';
 import type { Machine } from './machine.ts';
 import type { End, Recorded } from './recorded.ts';

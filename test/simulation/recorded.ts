@@ -1,5 +1,5 @@
-import { canonical } from '../../shared/base/json.ts';
-import type { Entry } from '../../shared/engine/command.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { Entry } from '#shared/engine/command.ts';
 
 /** How a process of the server ended: as asked, killed, or with its machine's power. */
 export type End = 'stop' | 'kill' | 'power';

@@ -1,4 +1,4 @@
-import type { Header } from '../../shared/engine/header.ts';
+import type { Header } from '#shared/engine/header.ts';
 import { Recorded, type End } from './recorded.ts';
 
 type Acknowledged = { readonly ref: string; readonly seq: number | null; readonly isDurable: boolean };

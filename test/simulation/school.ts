@@ -1,7 +1,7 @@
-import { TooManyClassrooms } from '../../server/registry/not-now.ts';
-import type { Registry } from '../../server/registry/registry.ts';
-import { setupFrom } from '../../server/classrooms/setup/class-setup.ts';
-import { formatRoomCode } from '../../shared/classroom/room-code.ts';
+import { TooManyClassrooms } from '#server/registry/not-now.ts';
+import type { Registry } from '#server/registry/registry.ts';
+import { setupFrom } from '#server/classrooms/setup/class-setup.ts';
+import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { Colleague } from './colleague.ts';
 import { drawSetup } from './forms.ts';
 import { Instructor } from './instructor.ts';

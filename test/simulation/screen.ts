@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { patch } from '../../shared/base/delta.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { SERVER_EVENTS, type Hello, type ServerPayload } from '../../shared/wire/events.ts';
+import { patch } from '#shared/base/delta.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { SERVER_EVENTS, type Hello, type ServerPayload } from '#shared/wire/events.ts';
 import { classOf } from './engine.ts';
 import type { Query } from './line.ts';
 import { Person } from './person.ts';

@@ -1,4 +1,4 @@
-import { readConfig } from '../../server/config.ts';
+import { readConfig } from '#server/config.ts';
 import type { DiskHabits } from './disk-troubles.ts';
 import { SimulatedDisk } from './disk.ts';
 import { Lives } from './lives.ts';

@@ -1,6 +1,6 @@
-import type { ConnectionRefusal } from '../../shared/wire/refusals.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import type { Hello } from '../../shared/wire/events.ts';
+import type { ConnectionRefusal } from '#shared/wire/refusals.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { Hello } from '#shared/wire/events.ts';
 import type { Line } from './line.ts';
 import { pick } from './machine.ts';
 import type { Answer, World } from './person.ts';

@@ -1,8 +1,8 @@
-import type { Hello, ServerPayload } from '../../shared/wire/events.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
-import { unflatten } from '../../shared/wire/frame.ts';
-import { drawRequest } from '../../shared/workloads/load.ts';
-import { findWorkload } from '../../shared/workloads/index.ts';
+import type { Hello, ServerPayload } from '#shared/wire/events.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { unflatten } from '#shared/wire/frame.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
+import { findWorkload } from '#shared/workloads/index.ts';
 import { nodeOf } from './engine.ts';
 import { Person, type Answer } from './person.ts';
 

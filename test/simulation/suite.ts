@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { CLIENT_EVENTS, SERVER_EVENTS } from '../../shared/wire/events.ts';
-import { GONE } from '../../shared/wire/event.ts';
-import { CONNECTION_REFUSALS, RefusalCode } from '../../shared/wire/refusals.ts';
+import { CLIENT_EVENTS, SERVER_EVENTS } from '#shared/wire/events.ts';
+import { GONE } from '#shared/wire/event.ts';
+import { CONNECTION_REFUSALS, RefusalCode } from '#shared/wire/refusals.ts';
 import { simulate, type Outcome } from './simulate.ts';
 
 /**

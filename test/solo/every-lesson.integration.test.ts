@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { UNITS } from '../../shared/lessons/courses.ts';
+import { UNITS } from '#shared/lessons/courses.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { SoloTab } from './solo-tab.ts';

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { homeworkLink } from '../../client/src/features/lesson-picker/links.ts';
-import { parseAddress } from '../../client/src/pages/solo/address.ts';
-import { exportScorm } from '../../server/cli/support/scorm-export.ts';
+import { homeworkLink } from '#client/src/features/lesson-picker/links.ts';
+import { parseAddress } from '#client/src/pages/solo/address.ts';
+import { exportScorm } from '#server/cli/support/scorm-export.ts';
 import { SHORT_LESSON } from '../support/short-lesson.ts';
 
 let [root, built] = ['', ''];

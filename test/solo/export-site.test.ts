@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { exportSite } from '../../server/cli/support/static-site.ts';
+import { exportSite } from '#server/cli/support/static-site.ts';
 
 let [root, built, site] = ['', '', ''];
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { LessonLibrary } from '../../server/classrooms/teaching/lesson-library.ts';
-import { JobPool } from '../../server/jobs/pool.ts';
-import { startNestedThread } from '../../server/solo/job-thread.ts';
+import { LessonLibrary } from '#server/classrooms/teaching/lesson-library.ts';
+import { JobPool } from '#server/jobs/pool.ts';
+import { startNestedThread } from '#server/solo/job-thread.ts';
 import { FakeClock } from '../support/clock.ts';
 import { EXAMPLE } from '../teaching/example.ts';
 

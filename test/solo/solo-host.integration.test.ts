@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { platform } from '../../server/platform/browser.ts';
-import { platform as native } from '../../server/platform/node.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { CARD_TIMEOUT_MS } from '../../shared/teaching/progress/next-action.ts';
+import { platform } from '#server/platform/browser.ts';
+import { platform as native } from '#server/platform/node.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { CARD_TIMEOUT_MS } from '#shared/teaching/progress/next-action.ts';
 import { SoloTab } from './solo-tab.ts';
 
 const LESSON = { lesson: '01-who-may-write' };

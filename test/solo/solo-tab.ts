@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createLog } from '../../server/monitoring/create-log.ts';
-import { SoloHost } from '../../server/solo/solo-host.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { createLog } from '#server/monitoring/create-log.ts';
+import { SoloHost } from '#server/solo/solo-host.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { FakeClock } from '../support/clock.ts';
 import { startTestThread } from '../support/threads.ts';
 

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { english } from '../../shared/lessons/english/index.ts';
+import { english } from '#shared/lessons/english/index.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { clockSetTo } from '../support/set-date.ts';

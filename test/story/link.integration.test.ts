@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { questionsOf } from '../../client/src/features/story/questions.ts';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { questionsOf } from '#client/src/features/story/questions.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { request } from '../support/api.ts';
 import { openClass, startApp, until } from '../support/app.ts';
 import { BrowserLine, connectInstructor, join, newRef, studentHello } from '../support/browser-line.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseClassroomFile, serializeClassroomFile } from '../../server/classrooms/state/file-format.ts';
-import { stencilCells, stencilOf } from '../../shared/boards/canvas/stencils.ts';
+import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
 import { groupOf, PaintingClass } from '../canvas/painting-class.ts';
 import { CUT } from '../support/guided-run.ts';
 import { ServedClass, textOf } from './served-class.ts';

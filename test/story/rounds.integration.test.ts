@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { sideMarksOf } from '../../client/src/diagrams/canvas/side-marks.ts';
-import { verdictOn } from '../../client/src/features/boards/canvas/own-result/result-text.ts';
-import { totalsOf } from '../../client/src/features/story/round-pictures.ts';
-import { sectionsOf } from '../../client/src/features/story/sections.ts';
-import { parseClassroomFile, serializeClassroomFile } from '../../server/classrooms/state/file-format.ts';
-import { panelsOf } from '../../shared/boards/canvas/panels.ts';
-import { promisedTwice } from '../../shared/boards/canvas/strokes.ts';
+import { sideMarksOf } from '#client/src/diagrams/canvas/side-marks.ts';
+import { verdictOn } from '#client/src/features/boards/canvas/own-result/result-text.ts';
+import { totalsOf } from '#client/src/features/story/round-pictures.ts';
+import { sectionsOf } from '#client/src/features/story/sections.ts';
+import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
+import { panelsOf } from '#shared/boards/canvas/panels.ts';
+import { promisedTwice } from '#shared/boards/canvas/strokes.ts';
 import { PaintingClass, viewOf } from '../canvas/painting-class.ts';
 import { CUT } from '../support/guided-run.ts';
 import { startTestThread } from '../support/threads.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { RedisStore } from '../../server/stores/redis-store.ts';
+import { RedisStore } from '#server/stores/redis-store.ts';
 import { openClass, startApp, until, type OpenedClass } from '../support/app.ts';
 import { boundStore } from '../support/bound-store.ts';
 import { connectInstructor, join, newRef } from '../support/browser-line.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { sectionsOf } from '../../client/src/features/story/sections.ts';
+import { sectionsOf } from '#client/src/features/story/sections.ts';
 import { startApp, temporaryFolder, type TestAppOptions } from '../support/app.ts';
 import type { VirtualClass } from '../teaching/virtual-class.ts';
 

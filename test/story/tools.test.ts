@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { recordedPicture } from '../../client/src/diagrams/stage/picture/recorded-picture.ts';
-import { canvasNamer } from '../../client/src/text/canvas-names.ts';
-import { operationText, outcomeText } from '../../client/src/text/operations.ts';
-import { judgeScript } from '../../shared/analysis/analysed-run.ts';
-import { NOTHING_PROMISED } from '../../shared/analysis/targets.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { endOf } from '../../shared/recording/recording.ts';
-import { Replay } from '../../shared/recording/replay.ts';
+import { recordedPicture } from '#client/src/diagrams/stage/picture/recorded-picture.ts';
+import { canvasNamer } from '#client/src/text/canvas-names.ts';
+import { operationText, outcomeText } from '#client/src/text/operations.ts';
+import { judgeScript } from '#shared/analysis/analysed-run.ts';
+import { NOTHING_PROMISED } from '#shared/analysis/targets.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { endOf } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
 import { PaintingClass } from '../canvas/painting-class.ts';
 import { CUT } from '../support/guided-run.ts';
 

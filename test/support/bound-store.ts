@@ -1,4 +1,4 @@
-import type { Store } from '../../server/stores/store.ts';
+import type { Store } from '#server/stores/store.ts';
 
 /** A store's methods as own members, so that one of them can be replaced. */
 export function boundStore(store: Store): Store {

@@ -1,7 +1,7 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { STEP_MS, SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
-import { realClock } from '../../server/base/clock.ts';
+import { STEP_MS, SteppedClock } from '#scripts/support/storyboard/stepped-clock.ts';
+import { realClock } from '#server/base/clock.ts';
 
 /** Server time that follows each request. Every view that the request changes is published within it. */
 const SETTLE_MS = 1000;

@@ -1,6 +1,6 @@
 import { io, type Socket } from 'socket.io-client';
 import { onTestFinished } from 'vitest';
-import { WIRE_VERSION } from '../../shared/wire/event.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import type {
   ClientEventName,
   ClientPayload,
@@ -8,7 +8,7 @@ import type {
   Hello,
   ServerEventName,
   ServerPayload,
-} from '../../shared/wire/events.ts';
+} from '#shared/wire/events.ts';
 
 type Heard = { readonly event: string; readonly payload: unknown };
 

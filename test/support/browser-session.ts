@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { TAP_GUARD_MS } from '../../client/src/ui/tap-guard.ts';
+import { TAP_GUARD_MS } from '#client/src/ui/tap-guard.ts';
 import { launchBrowser, limitFrameRate, SHORT_LIVED_PAGES } from './chromium.ts';
 
 /** How long a test waits for a page, in real time. Only a failing test reaches it. */

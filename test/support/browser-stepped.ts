@@ -1,10 +1,10 @@
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { vi } from 'vitest';
-import { startServer, type Server } from '../../scripts/support/storyboard/server.ts';
-import { LessonDriver } from '../../server/classrooms/teaching/lesson-driver.ts';
-import { platform } from '../../server/platform/node.ts';
-import { Gateway } from '../../server/sockets/gateway.ts';
+import { startServer, type Server } from '#scripts/support/storyboard/server.ts';
+import { LessonDriver } from '#server/classrooms/teaching/lesson-driver.ts';
+import { platform } from '#server/platform/node.ts';
+import { Gateway } from '#server/sockets/gateway.ts';
 import { BaseStage, SEED, type TestServer } from './browser.ts';
 import { StageClock } from './browser-clock.ts';
 import './shared-rehearsals.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../server/base/clock.ts';
+import type { Clock } from '#server/base/clock.ts';
 
 /** A clock that a test turns by hand: everything due happens in order, at once. */
 export class FakeClock implements Clock {

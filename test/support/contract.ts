@@ -1,7 +1,7 @@
-import { digest } from '../../shared/base/digest.ts';
-import { canonical } from '../../shared/base/json.ts';
-import type { Driver } from '../../shared/sim/driver.ts';
-import type { Protocol } from '../../shared/sim/protocol.ts';
+import { digest } from '#shared/base/digest.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { Driver } from '#shared/sim/driver.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** How often each part of the contract was put to the test: a claim that never came up proves nothing. */
 export type ContractCounts = { steps: number; durableChanges: number; driverSteps: number };

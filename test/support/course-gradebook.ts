@@ -1,10 +1,10 @@
-import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
+import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
 import {
   filledFile,
   planFill,
   type FillOptions,
-} from '../../client/src/features/results/course-gradebook/fill.ts';
-import type { Gradebook } from '../../shared/wire/gradebook.ts';
+} from '#client/src/features/results/course-gradebook/fill.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 
 /** `answers` has a character for each of four questions: 1 for right, 0 for wrong, and a dot for none. */
 export function student(

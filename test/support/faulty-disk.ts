@@ -1,5 +1,5 @@
 import fs from 'node:fs/promises';
-import type { Disk } from '../../server/stores/disk.ts';
+import type { Disk } from '#server/stores/disk.ts';
 
 /** What the next call of a kind does instead of its work. */
 export type DiskFault = 'ENOSPC' | 'EIO' | 'EMFILE' | 'EPERM' | 'EROFS' | 'EACCES' | 'short';

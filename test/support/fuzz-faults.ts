@@ -1,7 +1,7 @@
-import { unreachable } from '../../shared/base/assert.ts';
-import { LEADER, type ClusterCommand } from '../../shared/sim/command.ts';
-import type { NodeId } from '../../shared/sim/operation.ts';
-import type { World } from '../../shared/sim/world.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import { LEADER, type ClusterCommand } from '#shared/sim/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 
 /** What a fuzz may do to a cluster. `heal` also brings back nodes, so that faults come and go. */
 export type FaultKind =

@@ -1,17 +1,17 @@
-import { InvariantError } from '../../shared/base/assert.ts';
-import { randomAt, streamSeed } from '../../shared/base/random.ts';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { Driver } from '../../shared/sim/driver.ts';
+import { InvariantError } from '#shared/base/assert.ts';
+import { randomAt, streamSeed } from '#shared/base/random.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { Driver } from '#shared/sim/driver.ts';
 import {
   isAboutNode,
   isAdministration,
   type NodeId,
   type OperationRecord,
   type OperationRequest,
-} from '../../shared/sim/operation.ts';
-import type { Mark, Protocol } from '../../shared/sim/protocol.ts';
-import { LOSS_CAUSES } from '../../shared/sim/timeline.ts';
-import { World } from '../../shared/sim/world.ts';
+} from '#shared/sim/operation.ts';
+import type { Mark, Protocol } from '#shared/sim/protocol.ts';
+import { LOSS_CAUSES } from '#shared/sim/timeline.ts';
+import { World } from '#shared/sim/world.ts';
 import { nextFault, repairs, type FaultKind } from './fuzz-faults.ts';
 
 /** A claim about every run did not hold in one. */

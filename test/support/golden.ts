@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { readRecording } from '../../shared/recording/read.ts';
-import type { Recording } from '../../shared/recording/recording.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import type { Recording } from '#shared/recording/recording.ts';
 
 /** Recordings made by former versions, kept as they were written. They are never made anew to please a test. */
 const folder = path.join(import.meta.dirname, '../fixtures/golden');

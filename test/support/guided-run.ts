@@ -1,13 +1,13 @@
-import { narrate } from '../../shared/analysis/narrative/narrate.ts';
-import { NO_NARRATIVE, type Line, type Narrative } from '../../shared/analysis/narrative/model.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import type { Simulation } from '../../shared/engine/api.ts';
-import type { Command, Entry } from '../../shared/engine/command.ts';
-import { createSimulation } from '../../shared/engine/engines.ts';
-import type { OperationKind } from '../../shared/sim/operation.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { nextMove, type NextMove } from '../../shared/teaching/guidance/next-move.ts';
-import { factText } from '../../client/src/text/narrative/fact-text.ts';
+import { narrate } from '#shared/analysis/narrative/narrate.ts';
+import { NO_NARRATIVE, type Line, type Narrative } from '#shared/analysis/narrative/model.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import type { OperationKind } from '#shared/sim/operation.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { nextMove, type NextMove } from '#shared/teaching/guidance/next-move.ts';
+import { factText } from '#client/src/text/narrative/fact-text.ts';
 
 const LOOK_MS = 250;
 

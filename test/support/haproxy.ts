@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { find, HAPROXY } from '../../scripts/test-tools.mjs';
+import { find, HAPROXY } from '#scripts/test-tools.mjs';
 import { temporaryFolder, until } from './app.ts';
 import { freePort } from './redis-process.ts';
 

@@ -1,9 +1,9 @@
-import { narrate } from '../../shared/analysis/narrative/narrate.ts';
-import { NO_NARRATIVE } from '../../shared/analysis/narrative/model.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
-import { nextMove } from '../../shared/teaching/guidance/next-move.ts';
-import { suggestQuestion } from '../../shared/teaching/guidance/questions.ts';
+import { narrate } from '#shared/analysis/narrative/narrate.ts';
+import { NO_NARRATIVE } from '#shared/analysis/narrative/model.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
+import { nextMove } from '#shared/teaching/guidance/next-move.ts';
+import { suggestQuestion } from '#shared/teaching/guidance/questions.ts';
 import { newRef, VirtualClass, type Screen } from '../teaching/virtual-class.ts';
 import { CUT, HEAL } from './guided-run.ts';
 import type { ObservedPartition } from './noisy-oracle.ts';

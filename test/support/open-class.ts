@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import { LiveSimulation } from '../../client/src/live/live-simulation.ts';
-import { readEngine } from '../../server/platform/load-engine.ts';
-import type { Mirror } from '../../shared/engine/api.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { verifyRecording } from '../../shared/recording/verify.ts';
-import type { ServerPayload } from '../../shared/wire/events.ts';
-import { unflatten } from '../../shared/wire/frame.ts';
+import { LiveSimulation } from '#client/src/live/live-simulation.ts';
+import { readEngine } from '#server/platform/load-engine.ts';
+import type { Mirror } from '#shared/engine/api.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import { unflatten } from '#shared/wire/frame.ts';
 import { startApp, temporaryFolder, until } from './app.ts';
 import { leaveOpen } from './left-open.ts';
 import {

@@ -3,8 +3,8 @@ import { createServer, request as forward } from 'node:http';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { setupForm, setupOf } from '../../shared/boards/setups.ts';
-import { LIVE_ROUNDS } from '../../shared/lessons/courses.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
+import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
 
 type Room = { code: string; consoleUrl: string; screenUrl: string };
 type Visit = { address(room: Room): string; ready(page: Page, room: Room): Promise<unknown> };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { Json } from '../../shared/base/json.ts';
-import { randomAt } from '../../shared/base/random.ts';
+import type { Json } from '#shared/base/json.ts';
+import { randomAt } from '#shared/base/random.ts';
 
 const names = fc.constantFrom('a', 'b', 'n1', 'n2', 'log', 'über', '10', '9');
 

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { builtProgram } from '../../scripts/prepare.mjs';
+import { builtProgram } from '#scripts/prepare.mjs';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const known = new Map<string, readonly string[]>();

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { PSEUDO_LANGUAGE } from '../../scripts/support/messages/pseudo-language.ts';
+import { PSEUDO_LANGUAGE } from '#scripts/support/messages/pseudo-language.ts';
 
 export type PseudoLanguageReport = {
   /** Visible text, accessible names and the title, where they contain a word that came from no catalogue. */

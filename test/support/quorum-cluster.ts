@@ -1,10 +1,10 @@
-import { placement } from '../../shared/systems/common/ring.ts';
-import type { Durable, QuorumState } from '../../shared/systems/dynamo/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../shared/sim/operation.ts';
-import type { Protocol } from '../../shared/sim/protocol.ts';
-import { World } from '../../shared/sim/world.ts';
-import { dynamo } from '../../shared/systems/dynamo/dynamo.ts';
-import { resolveKnobs } from '../../shared/systems/system.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import type { Durable, QuorumState } from '#shared/systems/dynamo/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
+import { dynamo } from '#shared/systems/dynamo/dynamo.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 
 /** A Dynamo cluster n1 … in a world, driven step by step by a test. */
 export class QuorumCluster {

@@ -1,19 +1,19 @@
-import { CHAIN_START, encodeLine, type Line } from '../../shared/recording/codec.ts';
-import type { Command } from '../../shared/engine/command.ts';
-import { Simulation } from '../../shared/engine/simulation.ts';
-import { DEFAULT_NETWORK, type Header } from '../../shared/engine/header.ts';
-import { ENGINE_NUMBER } from '../../shared/engine/number.ts';
-import { FORMAT_VERSION } from '../../shared/recording/codec.ts';
-import { readRecording } from '../../shared/recording/read.ts';
+import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { DEFAULT_NETWORK, type Header } from '#shared/engine/header.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { FORMAT_VERSION } from '#shared/recording/codec.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import {
   Checkpointer,
   checkpointLine,
   entryLine,
   headerLine,
   type Recording,
-} from '../../shared/recording/recording.ts';
+} from '#shared/recording/recording.ts';
 import { someCommands } from './runs.ts';
-import { setupOf } from '../../shared/engine/setup.ts';
+import { setupOf } from '#shared/engine/setup.ts';
 
 export function headerFor(system: string, nodes: number, seed = 1): Header {
   return {

@@ -1,6 +1,6 @@
-import { realClock } from '../../server/base/clock.ts';
-import { createLog } from '../../server/monitoring/create-log.ts';
-import { openShared } from '../../server/owners/open-shared.ts';
+import { realClock } from '#server/base/clock.ts';
+import { createLog } from '#server/monitoring/create-log.ts';
+import { openShared } from '#server/owners/open-shared.ts';
 import { startApp, type TestApp, type TestAppOptions } from './app.ts';
 
 /** A real server in this process that keeps its classes in a Redis. */

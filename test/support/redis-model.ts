@@ -1,14 +1,14 @@
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import type { Clock } from '../../server/base/clock.ts';
-import type { RecordingReader, RecordingBytes } from '../../server/stores/redis-reader.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import type { Clock } from '#server/base/clock.ts';
+import type { RecordingReader, RecordingBytes } from '#server/stores/redis-reader.ts';
 import type {
   ClassroomLease,
   WriteCommand,
   FencedWriteOutcome,
   FencedWriter,
-} from '../../server/stores/fenced-writer.ts';
-import { RedisNoReply } from '../../server/stores/redis.ts';
-import type { StoredRecording } from '../../server/stores/store.ts';
+} from '#server/stores/fenced-writer.ts';
+import { RedisNoReply } from '#server/stores/redis.ts';
+import type { StoredRecording } from '#server/stores/store.ts';
 
 type Recording = { packedSize: number; packed: Buffer; text: Buffer };
 type Put = { token: string; number: number; text: Buffer };

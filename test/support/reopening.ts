@@ -1,14 +1,14 @@
-import { randomAt } from '../../shared/base/random.ts';
-import type { Header } from '../../shared/engine/header.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { planOf } from '../../shared/engine/engines.ts';
-import { drawRequest } from '../../shared/workloads/load.ts';
-import { headerLine } from '../../shared/recording/recording.ts';
-import { SnapshotWriter } from '../../server/clusters/recording/snapshot-writer.ts';
-import { continueRecording, type ResumedRecording } from '../../server/clusters/opening.ts';
-import { Recorder } from '../../server/clusters/recording/recorder.ts';
-import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
-import type { Store } from '../../server/stores/store.ts';
+import { randomAt } from '#shared/base/random.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { planOf } from '#shared/engine/engines.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
+import { headerLine } from '#shared/recording/recording.ts';
+import { SnapshotWriter } from '#server/clusters/recording/snapshot-writer.ts';
+import { continueRecording, type ResumedRecording } from '#server/clusters/opening.ts';
+import { Recorder } from '#server/clusters/recording/recorder.ts';
+import { RecordingWriter } from '#server/clusters/recording/recording-writer.ts';
+import type { Store } from '#server/stores/store.ts';
 import { FakeClock } from './clock.ts';
 import { textOf } from './recordings.ts';
 

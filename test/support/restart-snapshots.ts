@@ -1,15 +1,15 @@
-import type { Command } from '../../shared/engine/command.ts';
-import type { Header } from '../../shared/engine/header.ts';
-import type { Disk } from '../../server/stores/file.ts';
-import { SnapshotWriter } from '../../server/clusters/recording/snapshot-writer.ts';
-import { loadSnapshot } from '../../server/clusters/recording/restart-snapshot.ts';
-import { noteHeard } from '../../server/clusters/seats/feeds.ts';
-import { continueRecording, createRecording, type ResumedRecording } from '../../server/clusters/opening.ts';
-import { Recorder } from '../../server/clusters/recording/recorder.ts';
-import { RecordingWriter } from '../../server/clusters/recording/recording-writer.ts';
-import { realClock, type Clock } from '../../server/base/clock.ts';
-import { openFileStore } from '../../server/stores/file.ts';
-import type { Store } from '../../server/stores/store.ts';
+import type { Command } from '#shared/engine/command.ts';
+import type { Header } from '#shared/engine/header.ts';
+import type { Disk } from '#server/stores/file.ts';
+import { SnapshotWriter } from '#server/clusters/recording/snapshot-writer.ts';
+import { loadSnapshot } from '#server/clusters/recording/restart-snapshot.ts';
+import { noteHeard } from '#server/clusters/seats/feeds.ts';
+import { continueRecording, createRecording, type ResumedRecording } from '#server/clusters/opening.ts';
+import { Recorder } from '#server/clusters/recording/recorder.ts';
+import { RecordingWriter } from '#server/clusters/recording/recording-writer.ts';
+import { realClock, type Clock } from '#server/base/clock.ts';
+import { openFileStore } from '#server/stores/file.ts';
+import type { Store } from '#server/stores/store.ts';
 
 /** No time passes by computing: how busy the machine is decides nothing. */
 const noTime: Clock = { ...realClock, now: () => 0 };

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { afterAll } from 'vitest';
-import type { StartThread } from '../../server/jobs/thread.ts';
+import type { StartThread } from '#server/jobs/thread.ts';
 
 /**
  * Real threads that one server leaves to the next, until the test file ends. They are for servers on Redis: a long

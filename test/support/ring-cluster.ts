@@ -1,8 +1,8 @@
-import { placement } from '../../shared/systems/common/ring.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../shared/sim/operation.ts';
-import type { Protocol } from '../../shared/sim/protocol.ts';
-import { World } from '../../shared/sim/world.ts';
-import { resolveKnobs, type RunnableSystem } from '../../shared/systems/system.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
+import { resolveKnobs, type RunnableSystem } from '#shared/systems/system.ts';
 
 /** What an operation carries besides its key. */
 type Rest = Omit<OperationRequest, 'kind' | 'key'>;

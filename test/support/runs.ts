@@ -1,9 +1,9 @@
-import { randomAt, streamSeed } from '../../shared/base/random.ts';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { NodeId, OperationRequest } from '../../shared/sim/operation.ts';
-import type { Setup } from '../../shared/sim/setup.ts';
-import { World } from '../../shared/sim/world.ts';
-import { resolveKnobs, type RunnableSystem } from '../../shared/systems/system.ts';
+import { randomAt, streamSeed } from '#shared/base/random.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import type { Setup } from '#shared/sim/setup.ts';
+import { World } from '#shared/sim/world.ts';
+import { resolveKnobs, type RunnableSystem } from '#shared/systems/system.ts';
 import { COMMON_FAULTS, nextFault } from './fuzz-faults.ts';
 
 export type Chance = (bound: number) => number;

@@ -1,4 +1,4 @@
-import { realClock, type Clock } from '../../server/base/clock.ts';
+import { realClock, type Clock } from '#server/base/clock.ts';
 
 /** A real clock whose wall time runs on from `date`. */
 export function clockSetTo(date: number): Clock {

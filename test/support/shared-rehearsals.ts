@@ -2,9 +2,9 @@ import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { TASKS } from '../../server/jobs/tasks/index.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { summarizeRehearsal } from '../../shared/teaching/rehearsal/rehearsal-summary.ts';
+import { TASKS } from '#server/jobs/tasks/index.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { summarizeRehearsal } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 
 /*
  * Importing this makes the servers inside a test run rehearse and cast each lesson once between them. Both jobs are

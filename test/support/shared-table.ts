@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import type { Codes, Known } from '../../server/owners/codes.ts';
-import type { Owner, Sharing } from '../../server/owners/owners.ts';
-import { drawRoomCode, type RoomCode } from '../../shared/classroom/room-code.ts';
-import { drawBelow } from '../../server/base/secrets.ts';
+import type { Codes, Known } from '#server/owners/codes.ts';
+import type { Owner, Sharing } from '#server/owners/owners.ts';
+import { drawRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
+import { drawBelow } from '#server/base/secrets.ts';
 
 /** What processes share, in the memory of a test: who has which class, and what the codes stand for. */
 export class SharedTable {

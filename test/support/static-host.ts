@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { exportSite } from '../../server/cli/support/static-site.ts';
+import { exportSite } from '#server/cli/support/static-site.ts';
 
 const BELOW = '/courses/distributed%20systems/';
 const TYPES: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
-import { startInlineThread } from '../../server/jobs/inline-thread.ts';
-import type { StartThread } from '../../server/jobs/thread.ts';
+import { startInlineThread } from '#server/jobs/inline-thread.ts';
+import type { StartThread } from '#server/jobs/thread.ts';
 import './shared-rehearsals.ts';
 
 /**

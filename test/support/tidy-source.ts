@@ -120,13 +120,15 @@ function withoutLiterals(file: HouseFile): string {
 
 /** One thing a file takes from elsewhere. */
 export type Import = {
-  /** As written: a package, `node:fs`, or a path beginning with a dot, perhaps with a `?query`. */
+  /** As written: a package, `node:fs`, or a path beginning with a dot or `#`, perhaps with a `?query`. */
   readonly from: string;
-  /** The path from the root that a relative import means; undefined for packages. */
+  /** The path from the root that the import means; undefined for packages. */
   readonly target: string | undefined;
   readonly line: number;
   /** `import type`, which leaves nothing in the build. */
   readonly isTypeOnly?: boolean;
+  /** Named in `new URL`, which takes only relative paths. */
+  readonly isUrl?: boolean;
 };
 
 const SPECIFIER_LENGTH_MAX = 300;
@@ -153,6 +155,7 @@ function findImports(file: HouseFile): Import[] {
       target: resolve(file.path, from.replace(/\?.*$/, '')),
       line: lineOf(node),
       isTypeOnly,
+      isUrl: isModuleUrl(node),
     });
   });
   return found;
@@ -199,6 +202,7 @@ function styleImports(file: HouseFile): Import[] {
 }
 
 function resolve(path: string, from: string): string | undefined {
+  if (/^#\w+\//.test(from)) return from.slice(1);
   if (!from.startsWith('.')) return undefined;
   const parts = path.split('/').slice(0, -1);
   for (const step of from.split('/')) {

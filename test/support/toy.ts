@@ -1,7 +1,7 @@
-import { randomBelow } from '../../shared/base/random.ts';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import type { Driver, DriverOutput, DriverTypes } from '../../shared/sim/driver.ts';
-import type { OperationRequest } from '../../shared/sim/operation.ts';
+import { randomBelow } from '#shared/base/random.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { Driver, DriverOutput, DriverTypes } from '#shared/sim/driver.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
 import type {
   StepEnvironment,
   Input,
@@ -9,8 +9,8 @@ import type {
   Protocol,
   ProtocolTypes,
   StreamsOf,
-} from '../../shared/sim/protocol.ts';
-import type { Setup } from '../../shared/sim/setup.ts';
+} from '#shared/sim/protocol.ts';
+import type { Setup } from '#shared/sim/setup.ts';
 
 /**
  * A system small enough to be known by heart, for tests of the kernel alone. A write is stored on disk and

@@ -1,8 +1,8 @@
-import { canonical } from '../../shared/base/json.ts';
-import { randomAt } from '../../shared/base/random.ts';
-import type { Driver, DriverInput, DriverOutput, DriverTypes } from '../../shared/sim/driver.ts';
-import type { NodeId, Operation, Outcome } from '../../shared/sim/operation.ts';
-import type { Input, Output, Protocol, ProtocolTypes } from '../../shared/sim/protocol.ts';
+import { canonical } from '#shared/base/json.ts';
+import { randomAt } from '#shared/base/random.ts';
+import type { Driver, DriverInput, DriverOutput, DriverTypes } from '#shared/sim/driver.ts';
+import type { NodeId, Operation, Outcome } from '#shared/sim/operation.ts';
+import type { Input, Output, Protocol, ProtocolTypes } from '#shared/sim/protocol.ts';
 
 /** What a folder of traces is about. */
 export type TraceSubject = {

@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { createServer, type Socket } from 'node:net';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { SteppedClock } from '../../scripts/support/storyboard/stepped-clock.ts';
-import { tunnelNotice } from '../../server/network/startup-banner.ts';
-import { cloudflared } from '../../server/tunnel/cloudflared.ts';
+import { SteppedClock } from '#scripts/support/storyboard/stepped-clock.ts';
+import { tunnelNotice } from '#server/network/startup-banner.ts';
+import { cloudflared } from '#server/tunnel/cloudflared.ts';
 import { startApp, temporaryFolder, until, type TestAppOptions } from './app.ts';
 import { runHaproxy } from './haproxy.ts';
 

@@ -1,6 +1,6 @@
-import type { Json } from '../../shared/base/json.ts';
-import { contains } from '../../shared/data/version-vector.ts';
-import type { Version } from '../../shared/data/versions.ts';
+import type { Json } from '#shared/base/json.ts';
+import { contains } from '#shared/data/version-vector.ts';
+import type { Version } from '#shared/data/versions.ts';
 
 export type Order = 'same' | 'before' | 'after' | 'concurrent';
 

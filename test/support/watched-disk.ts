@@ -1,5 +1,5 @@
 import fs from 'node:fs/promises';
-import type { Disk } from '../../server/stores/disk.ts';
+import type { Disk } from '#server/stores/disk.ts';
 
 /**
  * The real disk. `before` is called with each call that changes something, before it does. Those calls take

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { strokeRuleOf } from '../../shared/boards/canvas/stroke-rule.ts';
-import { answerTo } from '../../shared/boards/canvas/strokes.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { strokeRuleOf } from '#shared/boards/canvas/stroke-rule.ts';
+import { answerTo } from '#shared/boards/canvas/strokes.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 
 const run = (script: object) =>
   runScript(parseScript(JSON.stringify({ seed: 7, nodes: 6, workload: 'seats', until: 40_000, ...script })));

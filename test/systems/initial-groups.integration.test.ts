@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { observe } from '../../shared/analysis/observation.ts';
-import { engine } from '../../shared/engine/engine.ts';
-import { compileScript } from '../../shared/simulate/compile.ts';
-import { initialGroups } from '../../shared/workloads/initial-groups.ts';
-import { findSystem } from '../../shared/systems/index.ts';
-import { resolveKnobs, type System } from '../../shared/systems/system.ts';
-import { findWorkload } from '../../shared/workloads/index.ts';
-import type { Workload } from '../../shared/workloads/workload.ts';
+import { observe } from '#shared/analysis/observation.ts';
+import { engine } from '#shared/engine/engine.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { initialGroups } from '#shared/workloads/initial-groups.ts';
+import { findSystem } from '#shared/systems/index.ts';
+import { resolveKnobs, type System } from '#shared/systems/system.ts';
+import { findWorkload } from '#shared/workloads/index.ts';
+import type { Workload } from '#shared/workloads/workload.ts';
 import { sweepRow } from '../support/sweep.ts';
 
 /** Rejections by the application, which still count as served. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterCommand } from '../../shared/sim/command.ts';
-import { World } from '../../shared/sim/world.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import { World } from '#shared/sim/world.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { EtcdCluster } from './etcd/etcd-cluster.ts';
 import { setupOfSystem } from '../support/runs.ts';
 import { ZooKeeperCluster } from './zookeeper/zookeeper-cluster.ts';

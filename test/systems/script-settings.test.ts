@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 
 const write = { at: 5100, do: 'write', node: 'n1', key: 'x', value: 'red' };
 const alone = { at: 5000, do: 'cut', between: [['n1'], ['n2', 'n3', 'n4', 'n5']] };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript } from '../../shared/simulate/script.ts';
-import type { OperationRecord, Options } from '../../shared/sim/operation.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import type { OperationRecord, Options } from '#shared/sim/operation.ts';
 import { MongoCluster } from './mongodb/mongodb-cluster.ts';
 
 /** Runs a partial script on five nodes. */

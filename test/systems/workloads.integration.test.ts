@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { randomAt } from '../../shared/base/random.ts';
-import { runScript } from '../../shared/simulate/run.ts';
-import { parseScript, type Script } from '../../shared/simulate/script.ts';
-import type { OperationKind, OperationRecord } from '../../shared/sim/operation.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { WORKLOADS } from '../../shared/workloads/index.ts';
-import { drawRequest } from '../../shared/workloads/load.ts';
+import { randomAt } from '#shared/base/random.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript, type Script } from '#shared/simulate/script.ts';
+import type { OperationKind, OperationRecord } from '#shared/sim/operation.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { WORKLOADS } from '#shared/workloads/index.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
 import { sweepEvery } from '../support/sweep.ts';
 
 /** Runs a partial script on five nodes. */

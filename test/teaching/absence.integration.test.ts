@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
-import { gradeFor } from '../../shared/teaching/questions/question-results.ts';
+import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
+import { gradeFor } from '#shared/teaching/questions/question-results.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 
 const HOUR = 3600_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { nodeMinutes } from '../../scripts/support/storyboard/check-phones.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { nodeMinutes } from '#scripts/support/storyboard/check-phones.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
 import { releasedLesson } from '../lessons/support.ts';
 import { STAGED } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';

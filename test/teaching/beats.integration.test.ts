@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rehearse } from '../../shared/teaching/rehearsal/rehearsal.ts';
+import { rehearse } from '#shared/teaching/rehearsal/rehearsal.ts';
 import { check } from '../lessons/support.ts';
 import { STAGED } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CARD_TIMEOUT_MS } from '../../shared/teaching/progress/next-action.ts';
+import { CARD_TIMEOUT_MS } from '#shared/teaching/progress/next-action.ts';
 import { sweepCases } from '../support/sweep.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { initialProgress, trackEntry } from '../../shared/teaching/progress/cluster-progress.ts';
+import { initialProgress, trackEntry } from '#shared/teaching/progress/cluster-progress.ts';
 import { EXAMPLE } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';
 

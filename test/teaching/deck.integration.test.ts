@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { slideId } from '../../shared/teaching/slide-spec.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { dryRun } from '#client/src/features/lesson-picker/dry-run.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { EXAMPLE } from './example.ts';
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { PhoneCheck } from '../../scripts/support/storyboard/check-phones.ts';
-import { isRight } from '../../shared/teaching/questions/answers.ts';
-import { ballotOfStep, withOption } from '../../shared/teaching/questions/ballots.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { predictionOf } from '../../shared/teaching/questions/lesson-questions.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
+import { PhoneCheck } from '#scripts/support/storyboard/check-phones.ts';
+import { isRight } from '#shared/teaching/questions/answers.ts';
+import { ballotOfStep, withOption } from '#shared/teaching/questions/ballots.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
 import { LISTED, UNLISTED } from '../lessons/support.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';

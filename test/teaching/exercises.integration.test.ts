@@ -1,16 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { countAnswers, decodeAnswer, encodeAnswer } from '../../shared/teaching/exercises/answer.ts';
-import { attackScript } from '../../shared/teaching/exercises/quorum-script.ts';
-import {
-  attackAnswer,
-  designAnswer,
-  designOf,
-  overlapOf,
-} from '../../shared/teaching/exercises/quorum-sets.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
+import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { countAnswers, decodeAnswer, encodeAnswer } from '#shared/teaching/exercises/answer.ts';
+import { attackScript } from '#shared/teaching/exercises/quorum-script.ts';
+import { attackAnswer, designAnswer, designOf, overlapOf } from '#shared/teaching/exercises/quorum-sets.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { playRun } from '#shared/teaching/rehearsal/rehearsal.ts';
 import { check, releasedLesson } from '../lessons/support.ts';
 import { POLL } from './example.ts';
 import { VirtualClass, type Screen } from './virtual-class.ts';

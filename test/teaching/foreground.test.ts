@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { foregroundOf, type ActivityViews, type Viewpoint } from '../../shared/teaching/foreground.ts';
+import { foregroundOf, type ActivityViews, type Viewpoint } from '#shared/teaching/foreground.ts';
 
 const NOTHING: ActivityViews = { question: null, lesson: null, merge: null, hasChallenge: false };
 const QUESTION_PHASES = ['open', 'closed', 'revealed', 'graded'] as const;

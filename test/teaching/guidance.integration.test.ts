@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { assess } from '../../shared/analysis/situation.ts';
-import { SYSTEMS } from '../../shared/systems/index.ts';
-import { evidenceOf } from '../../shared/teaching/grading/grading.ts';
-import { decide } from '../../shared/teaching/guidance/decide.ts';
-import { suggestQuestion } from '../../shared/teaching/guidance/questions.ts';
-import { isSuggested } from '../../shared/teaching/guidance/topic.ts';
-import { Question } from '../../shared/teaching/questions/question.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import { evidenceOf } from '#shared/teaching/grading/grading.ts';
+import { decide } from '#shared/teaching/guidance/decide.ts';
+import { suggestQuestion } from '#shared/teaching/guidance/questions.ts';
+import { isSuggested } from '#shared/teaching/guidance/topic.ts';
+import { Question } from '#shared/teaching/questions/question.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
-import { moveHint } from '../../client/src/pages/console/guidance/move-text.ts';
+import { moveHint } from '#client/src/pages/console/guidance/move-text.ts';
 
 const ON_A = request('n1', 'write', 'colour', 'red');
 const ON_B = request('n3', 'write', 'colour', 'green');

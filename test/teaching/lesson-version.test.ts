@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { EXAMPLE } from './example.ts';
 import { VirtualClass } from './virtual-class.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { scoreOf, type Scoring } from '../../client/src/features/results/course-gradebook/score.ts';
-import { endingView } from '../../server/classrooms/views/ending-view.ts';
-import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
+import { scoreOf, type Scoring } from '#client/src/features/results/course-gradebook/score.ts';
+import { endingView } from '#server/classrooms/views/ending-view.ts';
+import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
 import { releasedLesson } from '../lessons/support.ts';
 import { sweepRow } from '../support/sweep.ts';
 import { EXAMPLE, POLL, STAGED, write } from './example.ts';

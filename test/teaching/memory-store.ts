@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
-import { classroomOf } from '../../shared/classroom/recording-id.ts';
-import { AT_ONCE, readStored } from '../../server/stores/read-stored.ts';
-import { StoreError, type RecordingLog, type Store } from '../../server/stores/store.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { AT_ONCE, readStored } from '#server/stores/read-stored.ts';
+import { StoreError, type RecordingLog, type Store } from '#server/stores/store.ts';
 
 /** What survives the server. */
 export class Medium {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { valuesAt } from '../../shared/analysis/narrative/data.ts';
-import { fatesOf } from '../../shared/analysis/fates/fates.ts';
-import { idsWith } from '../../shared/analysis/fates/model.ts';
-import { conflictOf, lossOf, nodesByVersions } from '../../shared/teaching/merge/conflict.ts';
-import { mergeRequest } from '../../shared/teaching/merge/request.ts';
-import type { MergeRound } from '../../shared/teaching/merge/round.ts';
-import { optionsOf } from '../../shared/teaching/merge/tally.ts';
+import { valuesAt } from '#shared/analysis/narrative/data.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { idsWith } from '#shared/analysis/fates/model.ts';
+import { conflictOf, lossOf, nodesByVersions } from '#shared/teaching/merge/conflict.ts';
+import { mergeRequest } from '#shared/teaching/merge/request.ts';
+import type { MergeRound } from '#shared/teaching/merge/round.ts';
+import { optionsOf } from '#shared/teaching/merge/tally.ts';
 import { CUT, GuidedRun, HEAL, request } from '../support/guided-run.ts';
 import { sweepEvery } from '../support/sweep.ts';
 

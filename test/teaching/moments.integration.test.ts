@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { randomAt } from '../../shared/base/random.ts';
-import { moments } from '../../shared/teaching/exercises/moments.ts';
+import { randomAt } from '#shared/base/random.ts';
+import { moments } from '#shared/teaching/exercises/moments.ts';
 import {
   answerOf,
   IMPOSSIBLE,
@@ -8,7 +8,7 @@ import {
   moveMoment,
   onGrid,
   POSSIBLE,
-} from '../../shared/teaching/exercises/placement.ts';
+} from '#shared/teaching/exercises/placement.ts';
 import { BUILT_IN, check } from '../lessons/support.ts';
 
 const file = BUILT_IN.find(({ id }) => id === '36-could-one-copy');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { NO_NARRATIVE } from '../../shared/analysis/narrative/model.ts';
-import { assess } from '../../shared/analysis/situation.ts';
-import { nextMove } from '../../shared/teaching/guidance/next-move.ts';
+import { NO_NARRATIVE } from '#shared/analysis/narrative/model.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { nextMove } from '#shared/teaching/guidance/next-move.ts';
 import { CUT, GuidedRun, HEAL } from '../support/guided-run.ts';
 
 test('a console whose narrative has not reached the cut does not suggest cutting', () => {

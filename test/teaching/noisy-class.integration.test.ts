@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { MEASURES } from '../../client/src/pages/console/poll/presets.ts';
-import { pastQuestions } from '../../server/classrooms/views/past-questions.ts';
-import { evidenceOf } from '../../shared/teaching/grading/grading.ts';
+import { MEASURES } from '#client/src/pages/console/poll/presets.ts';
+import { pastQuestions } from '#server/classrooms/views/past-questions.ts';
+import { evidenceOf } from '#shared/teaching/grading/grading.ts';
 import { request } from '../support/guided-run.ts';
 import { NoisyClass, SETUPS } from '../support/noisy-class.ts';
 import * as oracle from '../support/noisy-oracle.ts';
 import { sweepCases, sweepSeeds } from '../support/sweep.ts';
 import type { Screen } from './virtual-class.ts';
-import { factText } from '../../client/src/text/narrative/fact-text.ts';
+import { factText } from '#client/src/text/narrative/fact-text.ts';
 
 const CLASSES = SETUPS.flatMap(({ id }) => [
   ...sweepSeeds(40, 1).map((seed) => [id, 4, seed] as const),

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { playRun } from '../../shared/teaching/rehearsal/rehearsal.ts';
-import { runNames, scriptOf } from '../../shared/teaching/planning/scripts.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { playRun } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { runNames, scriptOf } from '#shared/teaching/planning/scripts.ts';
 import { BUILT_IN } from '../lessons/support.ts';
 import { sweepRow } from '../support/sweep.ts';
 import { giveUnrulyLesson } from './unruly-class.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Snapshot } from '../../server/classrooms/views/snapshot.ts';
-import { StoreError } from '../../server/stores/store.ts';
+import { Snapshot } from '#server/classrooms/views/snapshot.ts';
+import { StoreError } from '#server/stores/store.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
 

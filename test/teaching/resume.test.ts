@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from 'vitest';
-import { parseClassroomFile } from '../../server/classrooms/state/file-format.ts';
+import { parseClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { EXAMPLE, STAGED, write } from './example.ts';
 import { INTERRUPTIONS, playInterrupted } from './interruptions.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { endingView } from '../../server/classrooms/views/ending-view.ts';
-import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
-import { byFeature } from '../../shared/boards/shop/design.ts';
-import { READS_SETUP } from '../../shared/boards/reads/model.ts';
-import { setupForm } from '../../shared/boards/setups.ts';
+import { endingView } from '#server/classrooms/views/ending-view.ts';
+import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
+import { byFeature } from '#shared/boards/shop/design.ts';
+import { READS_SETUP } from '#shared/boards/reads/model.ts';
+import { setupForm } from '#shared/boards/setups.ts';
 import { ShoppingClass, viewOf } from '../shop/shopping-class.ts';
 import { CUT } from '../support/guided-run.ts';
 import { POLL, STAGED } from './example.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { FrameCompressor } from '../../server/sockets/frame-compressor.ts';
-import { asShared } from '../../shared/engine/sharing/shared-simulation.ts';
-import { readRecording } from '../../shared/recording/read.ts';
-import { Replay } from '../../shared/recording/replay.ts';
-import { frameDecompressor } from '../../shared/wire/compressed-frames.ts';
+import { FrameCompressor } from '#server/sockets/frame-compressor.ts';
+import { asShared } from '#shared/engine/sharing/shared-simulation.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { frameDecompressor } from '#shared/wire/compressed-frames.ts';
 import { newRef, VirtualClass } from './virtual-class.ts';
 
 const LESSON = '01-who-may-write';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { gradebookCsv } from '../../client/src/features/report/gradebook.ts';
-import { daysOf } from '../../client/src/features/report/scope/scopes.ts';
-import { readCourseGradebook } from '../../client/src/features/results/course-gradebook/course-gradebook.ts';
-import { planFill } from '../../client/src/features/results/course-gradebook/fill.ts';
-import { gradebookOf } from '../../server/classrooms/views/gradebook.ts';
-import { randomAt, randomBelow } from '../../shared/base/random.ts';
-import { OUTCOMES } from '../../shared/boards/canvas/prediction.ts';
+import { gradebookCsv } from '#client/src/features/report/gradebook.ts';
+import { daysOf } from '#client/src/features/report/scope/scopes.ts';
+import { readCourseGradebook } from '#client/src/features/results/course-gradebook/course-gradebook.ts';
+import { planFill } from '#client/src/features/results/course-gradebook/fill.ts';
+import { gradebookOf } from '#server/classrooms/views/gradebook.ts';
+import { randomAt, randomBelow } from '#shared/base/random.ts';
+import { OUTCOMES } from '#shared/boards/canvas/prediction.ts';
 import { PaintingClass } from '../canvas/painting-class.ts';
 import { CUT } from '../support/guided-run.ts';
 import { sweepSeeds } from '../support/sweep.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { randomBelow, randomAt } from '../../shared/base/random.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
 import { nodesFor } from '../support/noisy-class.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { sweepSeeds, sweepSize } from '../support/sweep.ts';

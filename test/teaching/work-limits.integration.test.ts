@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { dryRun } from '../../client/src/features/lesson-picker/dry-run.ts';
-import { LESSON_LIMITS } from '../../shared/teaching/checks/limits.ts';
+import { dryRun } from '#client/src/features/lesson-picker/dry-run.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { SoloTab } from '../solo/solo-tab.ts';
 import { request } from '../support/api.ts';
 import { startApp } from '../support/app.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { currentEngine } from '../../shared/engine/engines.ts';
-import { nodesOf } from '../../shared/scene/contents.ts';
-import { playWorld, REPLIES, type Reply } from '../../shared/teaching/exercises/world-run.ts';
-import { judgeWorld, worlds } from '../../shared/teaching/exercises/worlds.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { nodesOf } from '#shared/scene/contents.ts';
+import { playWorld, REPLIES, type Reply } from '#shared/teaching/exercises/world-run.ts';
+import { judgeWorld, worlds } from '#shared/teaching/exercises/worlds.ts';
 
 const engine = currentEngine.number;
 const prepared = worlds.prepare({}, { engine });

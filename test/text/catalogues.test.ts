@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from '@messageformat/parser';
 import { describe, expect, test } from 'vitest';
-import { findCatalogues, readCatalogue } from '../../scripts/support/messages/catalogue-files.ts';
-import { pseudoTranslate } from '../../scripts/support/messages/pseudo-language.ts';
+import { findCatalogues, readCatalogue } from '#scripts/support/messages/catalogue-files.ts';
+import { pseudoTranslate } from '#scripts/support/messages/pseudo-language.ts';
 import {
   entriesOf,
   readTranslation,
@@ -11,8 +11,8 @@ import {
   translatedMessages,
   translationPath,
   updateTranslation,
-} from '../../scripts/support/messages/translation-files.ts';
-import { REFUSAL_REASONS } from '../../shared/wire/refusal-reasons.ts';
+} from '#scripts/support/messages/translation-files.ts';
+import { REFUSAL_REASONS } from '#shared/wire/refusal-reasons.ts';
 
 const client = path.join(import.meta.dirname, '../../client');
 const root = path.join(client, 'src');

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { messages } from '../../scripts/support/messages/plugin.ts';
+import { messages } from '#scripts/support/messages/plugin.ts';
 
 const text = path.join(import.meta.dirname, '../../client/src/text');
 const runtime = path.dirname(path.dirname(createRequire(import.meta.url).resolve('@messageformat/runtime')));

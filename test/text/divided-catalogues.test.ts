@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { divideCatalogues } from '../../scripts/support/messages/divide-catalogues.ts';
+import { divideCatalogues } from '#scripts/support/messages/divide-catalogues.ts';
 
 const uses = (...folders: string[]) =>
   folders.map((name) => `import { t } from './${name}/messages.ts';`).join('\n');

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { instructorFailureText } from '../../client/src/text/refusals/instructor/refusal-text.ts';
-import { failureText } from '../../client/src/text/refusals/refusal-text.ts';
+import { instructorFailureText } from '#client/src/text/refusals/instructor/refusal-text.ts';
+import { failureText } from '#client/src/text/refusals/refusal-text.ts';
 import { openClass, startApp } from '../support/app.ts';
 import { connectInstructor } from '../support/browser-line.ts';
 

@@ -8,7 +8,7 @@ import {
   readTranslation,
   translatedMessages,
   updateTranslation,
-} from '../../scripts/support/messages/translation-files.ts';
+} from '#scripts/support/messages/translation-files.ts';
 
 const GERMAN = `
 # A reviewer's note

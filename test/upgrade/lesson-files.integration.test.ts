@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodesIn } from '../support/scenes.ts';
 import { BUILT_IN, check } from '../lessons/support.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
 import { startApp } from '../support/app.ts';
 import { sweepEvery } from '../support/sweep.ts';
 import { get, Instructor, openRoom } from './client.ts';

@@ -1,6 +1,6 @@
 import { describe } from 'vitest';
-import { createLog } from '../../server/monitoring/create-log.ts';
-import { openShared } from '../../server/owners/open-shared.ts';
+import { createLog } from '#server/monitoring/create-log.ts';
+import { openShared } from '#server/owners/open-shared.ts';
 import { startApp } from '../support/app.ts';
 import { startRedis } from '../support/redis-server.ts';
 import { reusedThreads } from '../support/reused-threads.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { CATALOGUE } from '../../client/src/features/lesson-picker/catalogue.ts';
-import { parseAddress } from '../../client/src/pages/solo/address.ts';
-import { parseLesson } from '../../shared/teaching/checks/check-lesson.ts';
-import { planOf } from '../../shared/teaching/planning/plan.ts';
-import { deckOf } from '../../shared/teaching/rehearsal/deck.ts';
+import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
+import { parseAddress } from '#client/src/pages/solo/address.ts';
+import { parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { deckOf } from '#shared/teaching/rehearsal/deck.ts';
 import { sharedRehearsal } from '../support/shared-rehearsals.ts';
 import { fixturesOf, readJson } from './fixtures.ts';
 

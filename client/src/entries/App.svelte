@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import { unreachable } from '../../../shared/base/assert.ts';
+  import { unreachable } from '#shared/base/assert.ts';
   import { browserStudent } from '../features/browser-data/browser-student.svelte.ts';
   import SignIn from '../features/sign-in/SignIn.svelte';
   import { t as common } from '../text/messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
+  import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
   import { provideReader } from '../features/analysis/reader.ts';
   import { judgeWords as words } from '../features/analysis/words.ts';
   import Player from '../pages/replay/Player.svelte';

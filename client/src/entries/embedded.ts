@@ -1,9 +1,9 @@
-import '../../../shared/base/array-copies.ts';
+import '#shared/base/array-copies.ts';
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';
 import { mount, unmount } from 'svelte';
 import * as v from 'valibot';
-import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
+import { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import { openText } from '../pages/replay/open.ts';
 import { theme } from '../ui/theme.svelte.ts';
 import { supportTranslation } from '../ui/translation.ts';

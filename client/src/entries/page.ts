@@ -1,4 +1,4 @@
-import '../../../shared/base/array-copies.ts';
+import '#shared/base/array-copies.ts';
 import '../ui/styles/fonts.css';
 import '../ui/styles/tokens.css';
 import '../ui/styles/base.css';

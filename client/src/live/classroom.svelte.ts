@@ -1,22 +1,17 @@
-import type { BoardId, RoundBoardId, SetupId } from '../../../shared/boards/boards.ts';
-import { canvasSetupOf } from '../../../shared/boards/canvas/setups.ts';
-import type { Plot } from '../../../shared/challenges/class/round.ts';
-import type { Phase } from '../../../shared/round/phases.ts';
-import {
-  foregroundOf,
-  pollOf,
-  type ActivityViews,
-  type Foreground,
-} from '../../../shared/teaching/foreground.ts';
-import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
-import type { CanvasView } from '../../../shared/wire/canvas.ts';
-import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
-import type { RoundView } from '../../../shared/wire/round.ts';
+import type { BoardId, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
+import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+import type { Plot } from '#shared/challenges/class/round.ts';
+import type { Phase } from '#shared/round/phases.ts';
+import { foregroundOf, pollOf, type ActivityViews, type Foreground } from '#shared/teaching/foreground.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
+import type { ActClusterSummary } from '#shared/wire/classroom.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import type { RoundView } from '#shared/wire/round.ts';
 import type { Connection } from '../net/connection.ts';
 import { onQuestion } from '../net/on-question.ts';
 import type { QuestionView } from '../text/questions.ts';
-import type { MergeView } from '../../../shared/wire/merge.ts';
+import type { MergeView } from '#shared/wire/merge.ts';
 import type { LiveCluster } from './live-cluster.svelte.ts';
 
 /** The server that owns the class, and the previous owner if it changed while this page was open. */

@@ -1,4 +1,4 @@
-import { unreachable } from '../../../shared/base/assert.ts';
+import { unreachable } from '#shared/base/assert.ts';
 import type { Connection } from '../net/connection.ts';
 import type { ConnectionStatus } from '../net/status.ts';
 import { t as common } from '../text/messages.ts';

@@ -1,7 +1,7 @@
-import { NO_NARRATIVE, type Narrative } from '../../../shared/analysis/narrative/model.ts';
-import { narrate } from '../../../shared/analysis/narrative/narrate.ts';
-import type { ClusterStatus } from '../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
+import { NO_NARRATIVE, type Narrative } from '#shared/analysis/narrative/model.ts';
+import { narrate } from '#shared/analysis/narrative/narrate.ts';
+import type { ClusterStatus } from '#shared/analysis/situation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 
 /** A shorter interruption loses nothing of the story. Virtual milliseconds. */
 const GAP_MS = 1000;

@@ -1,8 +1,8 @@
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import { createSimulation } from '../../../shared/engine/engines.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
-import { unpackSimulation } from '../../../shared/wire/whole.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import { unpackSimulation } from '#shared/wire/whole.ts';
 import { lagOf, type PlaybackState } from './playback.ts';
 
 /** The expected digest at virtual time `now`, with all entries up to `seq` applied. */

@@ -1,12 +1,12 @@
-import { unreachable } from '../../../shared/base/assert.ts';
-import { equal } from '../../../shared/base/json.ts';
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { Flap, Traffic } from '../../../shared/sim/command.ts';
-import type { Fault, Links, Quality } from '../../../shared/sim/faults.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { ShapeName } from '../../../shared/sim/shapes.ts';
-import type { InstructorCommand } from '../../../shared/wire/watch.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import { equal } from '#shared/base/json.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Flap, Traffic } from '#shared/sim/command.ts';
+import type { Fault, Links, Quality } from '#shared/sim/faults.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ShapeName } from '#shared/sim/shapes.ts';
+import type { InstructorCommand } from '#shared/wire/watch.ts';
 
 /** A fault as data; its words are in `fault-words.ts`. */
 export type FaultKind =

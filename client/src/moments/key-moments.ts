@@ -1,15 +1,15 @@
-import type { Line } from '../../../shared/analysis/narrative/model.ts';
-import { unreachable } from '../../../shared/base/assert.ts';
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { Leadership } from '../../../shared/sim/ledger.ts';
-import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
-import type { Mark } from '../../../shared/sim/protocol.ts';
-import { isLessonRef } from '../../../shared/teaching/progress/cluster-progress.ts';
+import type { Line } from '#shared/analysis/narrative/model.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Leadership } from '#shared/sim/ledger.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import type { Mark } from '#shared/sim/protocol.ts';
+import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
 import { t } from '../text/moments/messages.ts';
 import { describeCommand } from '../text/commands.ts';
 import { operationText } from '../text/operations.ts';
 import { factText } from '../text/narrative/fact-text.ts';
-import { verdictOf } from '../../../shared/analysis/narrative/verdict.ts';
+import { verdictOf } from '#shared/analysis/narrative/verdict.ts';
 
 /** How a key moment is marked on the scrubber. Null: listed, but not marked. */
 export type KeyMomentSign =

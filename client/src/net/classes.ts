@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
-import { ClassSummary, ListedRecording } from '../../../shared/wire/class-list.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import { fetchJson } from './http.ts';
 import { fetchClassResource } from './membership.ts';
 import { expectOk, readReply, withJson } from './reply.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { failInvariant } from '../../../shared/base/assert.ts';
-import { lookUp } from '../../../shared/base/table.ts';
-import { ENGINE_NUMBER } from '../../../shared/engine/number.ts';
-import type { Contract } from '../../../shared/wire/event.ts';
+import { failInvariant } from '#shared/base/assert.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { Contract } from '#shared/wire/event.ts';
 import type {
   ClientEventName,
   ClientPayload,
@@ -10,7 +10,7 @@ import type {
   Hello,
   ServerEventName,
   ServerPayload,
-} from '../../../shared/wire/events.ts';
+} from '#shared/wire/events.ts';
 import type { ConnectionStatus } from './status.ts';
 import { ReconnectingSocket } from './socket.ts';
 import { localTransport, type ClassSocket, type LocalTransport } from './transport.ts';

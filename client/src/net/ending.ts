@@ -1,4 +1,4 @@
-import { Ending } from '../../../shared/wire/ending.ts';
+import { Ending } from '#shared/wire/ending.ts';
 import { fetchJson } from './http.ts';
 
 /** The summary of what a class learned, without the podium. Null if the request fails. */

@@ -1,5 +1,5 @@
-import type { Engine } from '../../../shared/engine/api.ts';
-import { adopt, type Released } from '../../../shared/engine/released.ts';
+import type { Engine } from '#shared/engine/api.ts';
+import { adopt, type Released } from '#shared/engine/released.ts';
 import { serverPath } from '../ui/server-path.ts';
 
 /** The file of a released engine registers itself in this global. */

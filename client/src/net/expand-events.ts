@@ -1,6 +1,6 @@
-import { patch } from '../../../shared/base/delta.ts';
-import { frameDecompressor } from '../../../shared/wire/compressed-frames.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import { patch } from '#shared/base/delta.ts';
+import { frameDecompressor } from '#shared/wire/compressed-frames.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 
 type EventHandler = (event: string, payload: unknown) => void;
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
-import type { Overflow } from '../../../shared/wire/classroom.ts';
-import { ResumeError } from '../../../shared/wire/resume-error.ts';
+import type { ClusterSetup } from '#shared/recording/cluster-setup.ts';
+import type { Overflow } from '#shared/wire/classroom.ts';
+import { ResumeError } from '#shared/wire/resume-error.ts';
 import type { ClosedClass } from './status.ts';
 import { readReply } from './reply.ts';
 import { apiFetch } from './transport.ts';

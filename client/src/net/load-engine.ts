@@ -1,5 +1,5 @@
-import { addEngine, missingEngine } from '../../../shared/engine/engines.ts';
-import type { Header } from '../../../shared/engine/header.ts';
+import { addEngine, missingEngine } from '#shared/engine/engines.ts';
+import type { Header } from '#shared/engine/header.ts';
 import { importEngine } from './engines.ts';
 
 /** Loads the engine that a recording needs, unless this page already has it. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
-import { Membership, PROOFS_MAX } from '../../../shared/wire/class-list.ts';
-import { Token } from '../../../shared/wire/event.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { Membership, PROOFS_MAX } from '#shared/wire/class-list.ts';
+import { Token } from '#shared/wire/event.ts';
 import { fetchJson } from './http.ts';
 import { knownSecrets } from './instructor-key.ts';
 import { withJson } from './reply.ts';

@@ -1,4 +1,4 @@
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { QuestionView } from '../text/questions.ts';
 import type { Connection } from './connection.ts';
 

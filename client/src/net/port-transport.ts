@@ -1,6 +1,6 @@
-import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
-import { CONNECTION_REFUSALS } from '../../../shared/wire/refusals.ts';
-import type { FetchReply, PageMessage, ServiceMessage, WorkerRequest } from '../../../shared/wire/solo.ts';
+import type { Hello, ServerPayload } from '#shared/wire/events.ts';
+import { CONNECTION_REFUSALS } from '#shared/wire/refusals.ts';
+import type { FetchReply, PageMessage, ServiceMessage, WorkerRequest } from '#shared/wire/solo.ts';
 import { describeClosed } from './http.ts';
 import type { ConnectionStatus } from './status.ts';
 import type { ClassSocket, LocalTransport } from './transport.ts';

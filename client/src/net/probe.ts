@@ -1,5 +1,5 @@
 import { io } from 'socket.io-client';
-import { WIRE_VERSION } from '../../../shared/wire/event.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { serverPath } from '../ui/server-path.ts';
 
 const TIMEOUT_MS = 8000;

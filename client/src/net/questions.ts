@@ -1,5 +1,5 @@
-import { Gradebook, type GradebookScope } from '../../../shared/wire/gradebook.ts';
-import { PastQuestions, type PastQuestion } from '../../../shared/wire/past-question.ts';
+import { Gradebook, type GradebookScope } from '#shared/wire/gradebook.ts';
+import { PastQuestions, type PastQuestion } from '#shared/wire/past-question.ts';
 import { fetchJson } from './http.ts';
 
 /**

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { readRecording } from '../../../shared/recording/read.ts';
-import type { Recording } from '../../../shared/recording/recording.ts';
-import { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import { expectOk, readReply } from './reply.ts';
 import { fetchClassResource, findMembership } from './membership.ts';
 import { fetchWith } from './sign-in.ts';

@@ -1,4 +1,4 @@
-import type { ClientEventName } from '../../../shared/wire/events.ts';
+import type { ClientEventName } from '#shared/wire/events.ts';
 import type { RequestResult } from './connection.ts';
 import type { SyncState } from './sync-state.svelte.ts';
 

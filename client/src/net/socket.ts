@@ -1,6 +1,6 @@
 import { io, type Socket } from 'socket.io-client';
-import { CONNECTION_REFUSALS, type ConnectionRefusal } from '../../../shared/wire/refusals.ts';
-import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
+import { CONNECTION_REFUSALS, type ConnectionRefusal } from '#shared/wire/refusals.ts';
+import type { Hello, ServerPayload } from '#shared/wire/events.ts';
 import { expandEvents } from './expand-events.ts';
 import type { ConnectionStatus } from './status.ts';
 import { onPageResume } from './page-resume.ts';

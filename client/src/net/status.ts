@@ -1,6 +1,6 @@
-import type { ConnectionRefusal } from '../../../shared/wire/refusals.ts';
-import type { ResumeError } from '../../../shared/wire/resume-error.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { ConnectionRefusal } from '#shared/wire/refusals.ts';
+import type { ResumeError } from '#shared/wire/resume-error.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 
 export type GoneReason = ServerPayload<'gone'>['reason'];
 

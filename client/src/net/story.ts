@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { OwnStory, Story } from '../../../shared/story/model.ts';
-import { OwnClass } from '../../../shared/wire/class-list.ts';
-import { Token } from '../../../shared/wire/event.ts';
+import type { OwnStory, Story } from '#shared/story/model.ts';
+import { OwnClass } from '#shared/wire/class-list.ts';
+import { Token } from '#shared/wire/event.ts';
 import { fetchClassResource } from './membership.ts';
 import type { StoredSeat } from './seat-tokens.ts';
 import { fetchWith } from './sign-in.ts';

@@ -1,4 +1,4 @@
-import { StudentRecords, type StudentRecord } from '../../../shared/wire/gradebook.ts';
+import { StudentRecords, type StudentRecord } from '#shared/wire/gradebook.ts';
 import { expectOk, readReply } from './reply.ts';
 import { fetchWith } from './sign-in.ts';
 

@@ -1,4 +1,4 @@
-import type { ServerEventName } from '../../../shared/wire/events.ts';
+import type { ServerEventName } from '#shared/wire/events.ts';
 import type { Connection } from './connection.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Hello, ServerPayload } from '../../../shared/wire/events.ts';
+import type { Hello, ServerPayload } from '#shared/wire/events.ts';
 import { serverPath } from '../ui/server-path.ts';
 import type { ConnectionStatus } from './status.ts';
 

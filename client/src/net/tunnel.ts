@@ -1,4 +1,4 @@
-import { TunnelReply } from '../../../shared/wire/tunnel.ts';
+import { TunnelReply } from '#shared/wire/tunnel.ts';
 import { readReply } from './reply.ts';
 import { fetchWith } from './sign-in.ts';
 

@@ -1,5 +1,5 @@
-import { authorOf, KEY_IN_TEXT, parseKey, positionOf } from '../../../shared/boards/canvas/picture.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import { authorOf, KEY_IN_TEXT, parseKey, positionOf } from '#shared/boards/canvas/picture.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { t } from './operations/messages.ts';
 
 /** Replaces the canvas's keys and values in a sentence by what the class called them. */

@@ -1,4 +1,4 @@
-import type { Command, Promised } from '../../../shared/engine/command.ts';
+import type { Command, Promised } from '#shared/engine/command.ts';
 import { paceText } from './format.ts';
 import { howText, linksName, shapeText, withDrift } from './faults.ts';
 import { operationText } from './operations.ts';

@@ -1,4 +1,4 @@
-import { asciiDigits } from '../../../shared/base/digits.ts';
+import { asciiDigits } from '#shared/base/digits.ts';
 
 /**
  * Reads a typed number with a decimal point or a decimal comma. Null if it is not a number, or if it has the form

@@ -1,6 +1,6 @@
-import { failInvariant } from '../../../shared/base/assert.ts';
-import { lookUp } from '../../../shared/base/table.ts';
-import type { NodeId, StoredValue } from '../../../shared/sim/operation.ts';
+import { failInvariant } from '#shared/base/assert.ts';
+import { lookUp } from '#shared/base/table.ts';
+import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
 import type {
   AccountFacts,
   DecisionKind,
@@ -8,8 +8,8 @@ import type {
   FactsOf,
   OptionOf,
   SaleRule,
-} from '../../../shared/systems/decisions.ts';
-import type { SeenDecision } from '../../../shared/teaching/decisions/decision-view.ts';
+} from '#shared/systems/decisions.ts';
+import type { SeenDecision } from '#shared/teaching/decisions/decision-view.ts';
 import { counted } from './format.ts';
 import { formatList } from './lists.ts';
 

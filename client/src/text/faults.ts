@@ -1,8 +1,8 @@
-import { unreachable } from '../../../shared/base/assert.ts';
-import type { SideReport } from '../../../shared/analysis/situation.ts';
-import type { Flap, Side, Traffic } from '../../../shared/sim/command.ts';
-import type { Links, Quality } from '../../../shared/sim/faults.ts';
-import type { ShapeName } from '../../../shared/sim/shapes.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import type { SideReport } from '#shared/analysis/situation.ts';
+import type { Flap, Side, Traffic } from '#shared/sim/command.ts';
+import type { Links, Quality } from '#shared/sim/faults.ts';
+import type { ShapeName } from '#shared/sim/shapes.ts';
 import type { FaultKind } from '../moments/faults.ts';
 import { t } from './faults/messages.ts';
 

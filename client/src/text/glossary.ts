@@ -1,7 +1,7 @@
-import { findErrorEntry } from '../../../shared/describe/error-entry.ts';
-import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { systemFor, type System } from '../../../shared/systems/system.ts';
+import { findErrorEntry } from '#shared/describe/error-entry.ts';
+import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { systemFor, type System } from '#shared/systems/system.ts';
 
 /** What can be tapped: a word of the field, the version beside a value, or the literal error of a real client. */
 export type Tapped = {

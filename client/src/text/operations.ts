@@ -1,15 +1,15 @@
-import { authorOf, parseKey } from '../../../shared/boards/canvas/picture.ts';
-import { answerTo } from '../../../shared/boards/canvas/strokes.ts';
-import { outcomeOf } from '../../../shared/describe/outcome.ts';
-import { outcomeWords } from '../../../shared/describe/outcome-words.ts';
-import { valueText, valuesOf, valuesText } from '../../../shared/describe/values.ts';
+import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
+import { answerTo } from '#shared/boards/canvas/strokes.ts';
+import { outcomeOf } from '#shared/describe/outcome.ts';
+import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { valueText, valuesOf, valuesText } from '#shared/describe/values.ts';
 import type {
   OperationRecord,
   OperationRequest,
   Options,
   OptionValue,
   Result,
-} from '../../../shared/sim/operation.ts';
+} from '#shared/sim/operation.ts';
 import { keyName } from './canvas-names.ts';
 import { formatList } from './lists.ts';
 import { t } from './operations/messages.ts';

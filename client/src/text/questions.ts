@@ -1,10 +1,7 @@
-import type { Prediction } from '../../../shared/boards/canvas/prediction.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
-import type { PastQuestion } from '../../../shared/wire/past-question.ts';
-import {
-  storedOutcomeKind,
-  type DecidingRequest,
-} from '../../../shared/teaching/questions/deciding-request.ts';
+import type { Prediction } from '#shared/boards/canvas/prediction.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
+import { storedOutcomeKind, type DecidingRequest } from '#shared/teaching/questions/deciding-request.ts';
 import { operationText, optionsText } from './operations.ts';
 import { t } from './questions/messages.ts';
 

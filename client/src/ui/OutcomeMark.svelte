@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OutcomeClass } from '../../../shared/describe/outcome.ts';
+  import type { OutcomeClass } from '#shared/describe/outcome.ts';
 
   /**
    * How an operation stands, as a shape of its own for each class: circle, octagon, diamond, broken ring; and an empty

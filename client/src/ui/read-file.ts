@@ -4,7 +4,7 @@ import {
   FileTextError,
   textOfFile,
   type FileText,
-} from '../../../shared/base/file-text.ts';
+} from '#shared/base/file-text.ts';
 
 /** The text of a file that somebody dropped or chose. Throws FileTextError, also for a folder. */
 export async function readFile(file: File): Promise<string> {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
-import { PACKAGE_LIST, type PackageList } from '../../../shared/site/scorm-package.ts';
+import { PACKAGE_LIST, type PackageList } from '#shared/site/scorm-package.ts';
 import { filesOf } from './chunk-files.ts';
 
 /** A package holds homework, which never opens these pages, or what only they refer to. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { engine } from '../../../shared/engine/engine.ts';
+import { engine } from '#shared/engine/engine.ts';
 import { buildEngine } from './build.ts';
 import { apiTypes } from './api-types.ts';
 import { recordSystems } from './record-systems.ts';

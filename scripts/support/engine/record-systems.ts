@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Engine } from '../../../shared/engine/api.ts';
-import { endOf } from '../../../shared/recording/recording.ts';
-import { Replay } from '../../../shared/recording/replay.ts';
+import type { Engine } from '#shared/engine/api.ts';
+import { endOf } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
 import { headerFor, recordingOf, recordSome, textOf } from '../../../test/support/recordings.ts';
 
 /** Long enough for two checkpoints and what comes after them, virtual milliseconds. */

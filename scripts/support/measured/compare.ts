@@ -1,4 +1,4 @@
-import { canonical } from '../../../shared/base/json.ts';
+import { canonical } from '#shared/base/json.ts';
 import { clientOf, isRequestStep, type Answer, type MeasuredStep, type Measurement } from './measurement.ts';
 import { simulate } from './simulated.ts';
 

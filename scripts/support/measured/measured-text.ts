@@ -1,4 +1,4 @@
-import { SYSTEMS } from '../../../shared/systems/index.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
 import { markdownTable } from '../markdown.ts';
 import {
   compare,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { formatIssues } from '../../../shared/base/format-issues.ts';
-import { parseScript, ScriptError, type Script, type ScriptStep } from '../../../shared/simulate/script.ts';
-import { isAboutNode, OPERATION_KINDS, Value } from '../../../shared/sim/operation.ts';
+import { formatIssues } from '#shared/base/format-issues.ts';
+import { parseScript, ScriptError, type Script, type ScriptStep } from '#shared/simulate/script.ts';
+import { isAboutNode, OPERATION_KINDS, Value } from '#shared/sim/operation.ts';
 
 /** A file of measured answers that cannot be read; the message says what is wrong with it. */
 export class MeasurementError extends Error {

@@ -1,6 +1,6 @@
-import { isAboutNode, type OperationRecord } from '../../../shared/sim/operation.ts';
-import { runScript } from '../../../shared/simulate/run.ts';
-import type { Script } from '../../../shared/simulate/script.ts';
+import { isAboutNode, type OperationRecord } from '#shared/sim/operation.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import type { Script } from '#shared/simulate/script.ts';
 import { clientOf, type Answer, type RequestStep } from './measurement.ts';
 
 /** The answers that the simulator's clients got to a script. */

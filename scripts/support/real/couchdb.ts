@@ -1,5 +1,5 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import { copiesOfShard, neighboursOf } from '../../../shared/systems/couchdb/shards.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { copiesOfShard, neighboursOf } from '#shared/systems/couchdb/shards.ts';
 import { addressOf, erlangName, findRelease, serverCommand } from './couchdb-server.ts';
 import { HttpAtNode } from './http-at-node.ts';
 import type { Answered } from './http-client.ts';

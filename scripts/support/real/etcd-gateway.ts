@@ -1,4 +1,4 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
 import { pause, run, type CommandPrefix } from './processes.ts';
 import type { Reply } from './real-system.ts';
 

@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
 import { compareAndSetWithLeader, DEADLINE_EXCEEDED } from './etcd-gateway.ts';
 import { ended, mustRun, run, start, until } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem, Reply, Site } from './real-system.ts';

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { planOf } from '../../../shared/engine/engines.ts';
-import { keysOf } from '../../../shared/base/table.ts';
-import { compileScript } from '../../../shared/simulate/compile.ts';
-import type { Script, ScriptStep } from '../../../shared/simulate/script.ts';
+import { planOf } from '#shared/engine/engines.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import type { Script, ScriptStep } from '#shared/simulate/script.ts';
 import { isRequestStep, MeasurementError, type Answer, type Measurement } from '../measured/measurement.ts';
 import { simulate } from '../measured/simulated.ts';
 import { couchdb } from './couchdb.ts';

@@ -7,7 +7,7 @@ import {
   type ReadPreferenceMode,
   type UpdateFilter,
 } from 'mongodb';
-import type { Options, Value } from '../../../shared/sim/operation.ts';
+import type { Options, Value } from '#shared/sim/operation.ts';
 import { answerRequests } from './client-program.ts';
 
 /** A request to the client at one node: an operation on data, or a command of an administrator. */

@@ -1,9 +1,9 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { canonical } from '../../../shared/base/json.ts';
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import { createReplicaSet, priorityOf } from '../../../shared/systems/mongodb/config.ts';
-import type { MongoKnobs } from '../../../shared/systems/mongodb/knobs.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { createReplicaSet, priorityOf } from '#shared/systems/mongodb/config.ts';
+import type { MongoKnobs } from '#shared/systems/mongodb/knobs.ts';
 import { ClientProgram, clientIn } from './client-program.ts';
 import type { ClientReply, ClientRequest } from './mongodb-client.ts';
 import { mustRun, until, type CommandPrefix } from './processes.ts';

@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { compileScript } from '../../../shared/simulate/compile.ts';
-import { planOf } from '../../../shared/engine/engines.ts';
-import { membersOf } from '../../../shared/sim/members.ts';
-import type { Script, ScriptStep } from '../../../shared/simulate/script.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { planOf } from '#shared/engine/engines.ts';
+import { membersOf } from '#shared/sim/members.ts';
+import type { Script, ScriptStep } from '#shared/simulate/script.ts';
 import { MeasurementError, type Answer } from '../measured/measurement.ts';
 import { Hosts } from './hosts.ts';
 import { killAll, pause, within } from './processes.ts';

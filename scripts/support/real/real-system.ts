@@ -1,5 +1,5 @@
-import type { OperationKind, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Knobs } from '../../../shared/systems/system.ts';
+import type { OperationKind, OperationRequest } from '#shared/sim/operation.ts';
+import type { Knobs } from '#shared/systems/system.ts';
 import type { Host } from './hosts.ts';
 
 /** A program that must be on this machine: with the Debian package that has it, or with who else has it. */

@@ -1,5 +1,5 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import { layoutOf, rangesOf } from '../../../shared/systems/redis-cluster/slots.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { layoutOf, rangesOf } from '#shared/systems/redis-cluster/slots.ts';
 import { ClientProgram, clientIn } from './client-program.ts';
 import { mustRun, run, until } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem, Reply, Site } from './real-system.ts';

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { slotOf, SLOTS } from '../../../shared/systems/redis-cluster/slots.ts';
+import { slotOf, SLOTS } from '#shared/systems/redis-cluster/slots.ts';
 import type { Reply } from './real-system.ts';
 import { ConnectionError, RedisConnection, type RedisValue } from './redis-connection.ts';
 

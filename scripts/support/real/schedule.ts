@@ -1,8 +1,8 @@
-import { createSimulation } from '../../../shared/engine/engines.ts';
-import type { World } from '../../../shared/engine/api.ts';
-import type { ClusterCommand } from '../../../shared/sim/command.ts';
-import { compileScript } from '../../../shared/simulate/compile.ts';
-import type { Script, ScriptStep } from '../../../shared/simulate/script.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import type { World } from '#shared/engine/api.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import type { Script, ScriptStep } from '#shared/simulate/script.ts';
 import { MeasurementError } from '../measured/measurement.ts';
 import type { Link } from './hosts.ts';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { OperationRequest, Value } from '../../../shared/sim/operation.ts';
+import type { OperationRequest, Value } from '#shared/sim/operation.ts';
 import { ClientProgram } from './client-program.ts';
 import { mustRun, run, until } from './processes.ts';
 import type { RealCluster, RealNode, RealSystem, Reply, Site } from './real-system.ts';

@@ -1,5 +1,5 @@
-import { valuesOf } from '../../../shared/describe/values.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import { valuesOf } from '#shared/describe/values.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { Probe, Played, When, Witness, Written } from './play.ts';
 
 /** The outcome of a write, as all clients see it after the heal. docs/reference/scenarios.md explains the words. */

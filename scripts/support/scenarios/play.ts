@@ -1,7 +1,7 @@
-import { valuesOf } from '../../../shared/describe/values.ts';
-import type { Simulation } from '../../../shared/engine/simulation.ts';
-import type { ClusterCommand } from '../../../shared/sim/command.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
+import { valuesOf } from '#shared/describe/values.ts';
+import type { Simulation } from '#shared/engine/simulation.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
 import type { Cast, Client, Scenario } from './scenarios.ts';
 import { openStage } from './stage.ts';
 import type { Subject } from './subjects.ts';

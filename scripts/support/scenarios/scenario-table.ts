@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { markdownTable } from '../markdown.ts';
 import { outcomeAlone, outcomeShared, isOld, type WriteOutcome } from './judge.ts';
 import type { Probe, Played, When, Witness } from './play.ts';

@@ -1,5 +1,5 @@
-import type { ClusterCommand, Side } from '../../../shared/sim/command.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { ClusterCommand, Side } from '#shared/sim/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /**
  * The nodes of a run by the part they play. First comes the decider: the leader, the master of the keys, the first node

@@ -1,8 +1,8 @@
-import { Simulation } from '../../../shared/engine/simulation.ts';
-import { compileScript } from '../../../shared/simulate/compile.ts';
-import { parseScript } from '../../../shared/simulate/script.ts';
-import { resolveKnobs, type Knobs } from '../../../shared/systems/system.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import { Simulation } from '#shared/engine/simulation.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { resolveKnobs, type Knobs } from '#shared/systems/system.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Cast, Scenario } from './scenarios.ts';
 import type { Subject } from './subjects.ts';
 

@@ -1,6 +1,6 @@
-import type { Options } from '../../../shared/sim/operation.ts';
-import { SYSTEMS } from '../../../shared/systems/index.ts';
-import type { Knobs, System } from '../../../shared/systems/system.ts';
+import type { Options } from '#shared/sim/operation.ts';
+import { SYSTEMS } from '#shared/systems/index.ts';
+import type { Knobs, System } from '#shared/systems/system.ts';
 
 /** A system as the scenarios are played with it: with its defaults, or asked for something else. */
 export type Subject = {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { chromium, type Browser, type CDPSession, type Page } from 'playwright-core';
-import type { Slide } from '../../../shared/teaching/slide.ts';
+import type { Slide } from '#shared/teaching/slide.ts';
 import type { Inspection } from './report.ts';
 
 const WALL = { width: 1280, height: 720, sheetColumns: 2, sheetScale: 0.5 };

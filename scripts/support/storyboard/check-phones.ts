@@ -1,18 +1,18 @@
-import { equal } from '../../../shared/base/json.ts';
-import { isInStep, outcomeOf } from '../../../shared/describe/outcome.ts';
-import { ownCopy, unconfirmedValue } from '../../../shared/describe/own-copy.ts';
-import { nodeName } from '../../../shared/describe/story-names.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { SceneNode } from '../../../shared/scene/model.ts';
-import type { Scene } from '../../../shared/scene/scene.ts';
-import { SceneContext } from '../../../shared/scene/subject.ts';
-import { shownValues } from '../../../shared/scene/values.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { LessonPlan, PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
-import { slideMinutes } from '../../../shared/teaching/planning/minutes.ts';
-import { runsNodes } from '../../../shared/teaching/planning/node-slides.ts';
-import type { PhoneStep, Slide, StudentLessonView } from '../../../shared/teaching/slide.ts';
-import { defaultWords } from '../../../shared/teaching/words.ts';
+import { equal } from '#shared/base/json.ts';
+import { isInStep, outcomeOf } from '#shared/describe/outcome.ts';
+import { ownCopy, unconfirmedValue } from '#shared/describe/own-copy.ts';
+import { nodeName } from '#shared/describe/story-names.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { SceneNode } from '#shared/scene/model.ts';
+import type { Scene } from '#shared/scene/scene.ts';
+import { SceneContext } from '#shared/scene/subject.ts';
+import { shownValues } from '#shared/scene/values.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { LessonPlan, PlannedSlide } from '#shared/teaching/planning/plan.ts';
+import { slideMinutes } from '#shared/teaching/planning/minutes.ts';
+import { runsNodes } from '#shared/teaching/planning/node-slides.ts';
+import type { PhoneStep, Slide, StudentLessonView } from '#shared/teaching/slide.ts';
+import { defaultWords } from '#shared/teaching/words.ts';
 
 /** What a phone draws from: the view that it was sent, and its node in `simulation`. */
 export type Phone = {

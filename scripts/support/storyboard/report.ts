@@ -3,7 +3,7 @@ import {
   SLIDE_TEXT_MIN_PX,
   SLIDE_WORDS_MAX,
   STRONG_ARROWS_MAX,
-} from '../../../shared/teaching/checks/legibility.ts';
+} from '#shared/teaching/checks/legibility.ts';
 
 const PHONE_TEXT_MIN_PX = 12;
 /** Clipped or overlapping elements that one row names. */

@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
-import { Lesson } from '../../../shared/teaching/lesson.ts';
-import { planOf } from '../../../shared/teaching/planning/plan.ts';
+import { Lesson } from '#shared/teaching/lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
 import { FRAMES_PER_SHEET, type Camera, type CameraOptions, type Frame } from './camera.ts';
 import { nodeMinutes } from './check-phones.ts';
 import { giveLesson } from './give-lesson.ts';

@@ -2,12 +2,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import type { Server as HttpServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createApp } from '../../../server/app.ts';
-import { readConfig } from '../../../server/config.ts';
-import { createLog } from '../../../server/monitoring/create-log.ts';
-import { startInlineThread } from '../../../server/jobs/inline-thread.ts';
-import type { Registry } from '../../../server/registry/registry.ts';
-import { openFileStore } from '../../../server/stores/file.ts';
+import { createApp } from '#server/app.ts';
+import { readConfig } from '#server/config.ts';
+import { createLog } from '#server/monitoring/create-log.ts';
+import { startInlineThread } from '#server/jobs/inline-thread.ts';
+import type { Registry } from '#server/registry/registry.ts';
+import { openFileStore } from '#server/stores/file.ts';
 import { SteppedClock } from './stepped-clock.ts';
 
 export type Server = {

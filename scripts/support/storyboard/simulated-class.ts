@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { io, type Socket } from 'socket.io-client';
-import { randomAt } from '../../../shared/base/random.ts';
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
-import { parseRoomCode } from '../../../shared/classroom/room-code.ts';
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
-import { WIRE_VERSION } from '../../../shared/wire/event.ts';
-import type { ClientEventName, ClientPayload, ServerPayload } from '../../../shared/wire/events.ts';
-import type { SlideCue } from '../../../shared/wire/slides.ts';
+import { randomAt } from '#shared/base/random.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ClientEventName, ClientPayload, ServerPayload } from '#shared/wire/events.ts';
+import type { SlideCue } from '#shared/wire/slides.ts';
 import type { Phone } from './check-phones.ts';
 import type { Server } from './server.ts';
 

@@ -1,5 +1,5 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import type { Clock } from '../../../server/base/clock.ts';
+import type { Clock } from '#server/base/clock.ts';
 
 export const STEP_MS = 50;
 /** How long a wait may take in real time. Only a lesson that is stuck meets it. */

@@ -1,7 +1,7 @@
-import { isNamedSetup, setupForm, setupOf } from '../../../shared/boards/setups.ts';
-import { groupCountOf, type GroupCount } from '../../../shared/round/groups.ts';
-import type { NodeLimits } from '../../../shared/round/ready-form.ts';
-import type { Cue } from '../../../shared/wire/classroom.ts';
+import { isNamedSetup, setupForm, setupOf } from '#shared/boards/setups.ts';
+import { groupCountOf, type GroupCount } from '#shared/round/groups.ts';
+import type { NodeLimits } from '#shared/round/ready-form.ts';
+import type { Cue } from '#shared/wire/classroom.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { Cancelled, QueueFull } from '../../jobs/errors.ts';
 import type { Activities } from '../activities/activities.ts';

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import type { BotLoad, InstructorCommand, PeopleAction } from '../../../shared/wire/watch.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import type { BotLoad, InstructorCommand, PeopleAction } from '#shared/wire/watch.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';

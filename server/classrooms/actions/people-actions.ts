@@ -1,5 +1,5 @@
-import { unreachable } from '../../../shared/base/assert.ts';
-import type { PeopleAction } from '../../../shared/wire/watch.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import type { PeopleAction } from '#shared/wire/watch.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Roster } from '../state/roster.ts';

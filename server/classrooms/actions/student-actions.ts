@@ -1,6 +1,6 @@
-import type { OperationRequest, Value } from '../../../shared/sim/operation.ts';
-import { isLessonRef } from '../../../shared/teaching/progress/cluster-progress.ts';
-import type { ClientPayload } from '../../../shared/wire/events.ts';
+import type { OperationRequest, Value } from '#shared/sim/operation.ts';
+import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
+import type { ClientPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Participation } from '../acts/participation.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
 import type { AddressWatch } from '../acts/address-watch.ts';

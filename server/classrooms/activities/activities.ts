@@ -1,5 +1,5 @@
-import { failInvariant } from '../../../shared/base/assert.ts';
-import type { Entry } from '../../../shared/engine/command.ts';
+import { failInvariant } from '#shared/base/assert.ts';
+import type { Entry } from '#shared/engine/command.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import { describeError, type Log } from '../../monitoring/log.ts';

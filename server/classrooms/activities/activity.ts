@@ -1,5 +1,5 @@
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { Cue } from '../../../shared/wire/classroom.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Cue } from '#shared/wire/classroom.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../acts/current-act.ts';

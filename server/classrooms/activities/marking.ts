@@ -1,12 +1,8 @@
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
-import { outlastsAct } from '../../../shared/teaching/questions/question-events.ts';
-import {
-  allAnswers,
-  allGrades,
-  describeQuestion,
-} from '../../../shared/teaching/questions/question-results.ts';
-import type { UnmarkedQuestion } from '../../../shared/wire/marking.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { topicOf } from '#shared/teaching/guidance/topic.ts';
+import { outlastsAct } from '#shared/teaching/questions/question-events.ts';
+import { allAnswers, allGrades, describeQuestion } from '#shared/teaching/questions/question-results.ts';
+import type { UnmarkedQuestion } from '#shared/wire/marking.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import { message } from '../views/publisher.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';

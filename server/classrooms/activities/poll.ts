@@ -1,4 +1,4 @@
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { message, type Message } from '../views/publisher.ts';
 import { predictionView, studentQuestion, watcherQuestion } from '../views/question-view.ts';

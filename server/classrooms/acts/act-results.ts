@@ -1,6 +1,6 @@
-import type { ClusterSummary } from '../../../shared/analysis/summary.ts';
-import type { Header } from '../../../shared/engine/header.ts';
-import { readHeader } from '../../../shared/recording/read.ts';
+import type { ClusterSummary } from '#shared/analysis/summary.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { readHeader } from '#shared/recording/read.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import { readText } from '../../stores/read-text.ts';
 import type { Store } from '../../stores/store.ts';

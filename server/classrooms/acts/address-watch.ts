@@ -1,4 +1,4 @@
-import type { AddressChange } from '../../../shared/wire/address-change.ts';
+import type { AddressChange } from '#shared/wire/address-change.ts';
 import type { WallSettings } from '../state/wall-settings.ts';
 
 /** Browsers keep a token for one origin, so after a change of address every student joins as a new one. */

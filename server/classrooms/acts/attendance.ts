@@ -1,4 +1,4 @@
-import { withoutNumber } from '../../../shared/classroom/person-name.ts';
+import { withoutNumber } from '#shared/classroom/person-name.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { describeError, type Log } from '../../monitoring/log.ts';

@@ -1,7 +1,7 @@
-import { summarize } from '../../../shared/analysis/summary.ts';
-import { failInvariant } from '../../../shared/base/assert.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import { isIdleRun } from '../../../shared/teaching/grading/grading.ts';
+import { summarize } from '#shared/analysis/summary.ts';
+import { failInvariant } from '#shared/base/assert.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { isIdleRun } from '#shared/teaching/grading/grading.ts';
 import { sleep } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ResumedRecording } from '../../clusters/opening.ts';

@@ -1,10 +1,10 @@
-import { isClassSized, studentNodesOf } from '../../../shared/round/class-size.ts';
-import { groupBy } from '../../../shared/checker/history.ts';
-import { isReserved } from '../../../shared/classroom/lookalikes.ts';
+import { isClassSized, studentNodesOf } from '#shared/round/class-size.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import { isReserved } from '#shared/classroom/lookalikes.ts';
 import { cleanName, cleanStudentId } from '../state/names.ts';
-import { offerName } from '../../../shared/classroom/names-offered.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import { offerName } from '#shared/classroom/names-offered.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { drawBelow } from '../../base/secrets.ts';

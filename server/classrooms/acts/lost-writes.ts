@@ -1,5 +1,5 @@
-import { countLost } from '../../../shared/analysis/summary.ts';
-import { isClassSized } from '../../../shared/round/class-size.ts';
+import { countLost } from '#shared/analysis/summary.ts';
+import { isClassSized } from '#shared/round/class-size.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { Jobs } from '../../jobs/pool.ts';

@@ -1,7 +1,7 @@
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import { EXTRA_TIME_FACTOR } from '../../../shared/wire/deciding.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { EXTRA_TIME_FACTOR } from '#shared/wire/deciding.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { ClusterDeps } from '../../clusters/cluster-deps.ts';
 import { Cluster } from '../../clusters/cluster.ts';
 import type { ResumedRecording } from '../../clusters/opening.ts';

@@ -1,5 +1,5 @@
-import { countLost, summarize } from '../../../shared/analysis/summary.ts';
-import type { ActClusterSummary } from '../../../shared/wire/classroom.ts';
+import { countLost, summarize } from '#shared/analysis/summary.ts';
+import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { Clock } from '../../base/clock.ts';
 import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';
 import { countLostWrites, hasShortHistory, type LostWritesDeps } from './lost-writes.ts';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { ServerEventName } from '../../../shared/wire/events.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ServerEventName } from '#shared/wire/events.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';

@@ -1,7 +1,7 @@
-import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
-import type { Point } from '../../../shared/teaching/planning/points.ts';
-import type { LessonStep } from '../../../shared/teaching/planning/steps.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
+import type { Point } from '#shared/teaching/planning/points.ts';
+import type { LessonStep } from '#shared/teaching/planning/steps.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { pendingCards } from '../views/presenter-view.ts';

@@ -1,5 +1,5 @@
-import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
-import { pointAt, pointsOf, type Point } from '../../../shared/teaching/planning/points.ts';
+import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
+import { pointAt, pointsOf, type Point } from '#shared/teaching/planning/points.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 
 /** A class's position in its lesson, in points instead of slides. */

@@ -1,7 +1,7 @@
-import { isReserved } from '../../../shared/classroom/lookalikes.ts';
+import { isReserved } from '#shared/classroom/lookalikes.ts';
 import { cleanName } from '../state/names.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Person } from '../../../shared/wire/watch.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { Person } from '#shared/wire/watch.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';

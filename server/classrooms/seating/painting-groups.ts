@@ -1,5 +1,5 @@
-import type { PaintingGroup } from '../../../shared/boards/canvas/sizing.ts';
-import { studentNodesOf } from '../../../shared/round/class-size.ts';
+import type { PaintingGroup } from '#shared/boards/canvas/sizing.ts';
+import { studentNodesOf } from '#shared/round/class-size.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { groupsOf } from '../../clusters/seats/seating.ts';
 import type { Roster } from '../state/roster.ts';

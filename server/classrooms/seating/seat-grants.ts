@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Reconciler } from '../../clusters/reconciler.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';

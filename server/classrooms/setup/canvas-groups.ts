@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /** How many students are already in A and in B. */
 export type GroupSizes = readonly [a: number, b: number];

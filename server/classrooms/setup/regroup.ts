@@ -1,7 +1,7 @@
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { Header } from '../../../shared/engine/header.ts';
-import { hubsFor, type GroupCount } from '../../../shared/round/groups.ts';
-import { membersOf } from '../../../shared/sim/members.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { hubsFor, type GroupCount } from '#shared/round/groups.ts';
+import { membersOf } from '#shared/sim/members.ts';
 import type { ActForm } from './class-setup.ts';
 
 /** The form of a cluster like this one, in `count` groups. It grows only if a group would have no node. */

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { Command } from '../../../shared/engine/command.ts';
-import { ClusterSetup } from '../../../shared/recording/cluster-setup.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { compileRun, MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
-import { distancesOf } from '../../../shared/teaching/planning/steps.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { ClusterSetup } from '#shared/recording/cluster-setup.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { compileRun, MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
+import { distancesOf } from '#shared/teaching/planning/steps.ts';
 
 /**
  * What each cluster of a lesson is opened with. It has the script's size and seed, so that its run equals the rehearsal.

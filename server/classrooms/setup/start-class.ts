@@ -1,8 +1,8 @@
-import type { SetupId } from '../../../shared/boards/boards.ts';
-import type { Header } from '../../../shared/engine/header.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import type { Command } from '../../../shared/engine/command.ts';
-import type { Overflow } from '../../../shared/wire/classroom.ts';
+import type { SetupId } from '#shared/boards/boards.ts';
+import type { Header } from '#shared/engine/header.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import type { Command } from '#shared/engine/command.ts';
+import type { Overflow } from '#shared/wire/classroom.ts';
 import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
 import type { Store } from '../../stores/store.ts';
 import { StoredClassroom } from '../state/stored-classroom.ts';

@@ -1,19 +1,19 @@
-import type { SetupId } from '../../../shared/boards/boards.ts';
-import type { Round as BoardRound } from '../../../shared/boards/stored-round.ts';
-import type { Comparison, StrokeOutcomes } from '../../../shared/boards/canvas/comparison.ts';
-import type { CellMerge } from '../../../shared/boards/canvas/merge/model.ts';
-import type { TaskRecord } from '../../../shared/boards/canvas/regions/model.ts';
-import type { DropOutRecord, RoundRecord } from '../../../shared/boards/canvas/round-record.ts';
-import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
-import type { Round } from '../../../shared/challenges/class/round.ts';
-import type { ClusterKind } from '../../../shared/round/ready-form.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Questions } from '../../../shared/teaching/questions/asked-question.ts';
-import type { Captions } from '../../../shared/teaching/planning/captions.ts';
-import type { LessonPosition } from '../../../shared/teaching/progress/lesson-progress.ts';
-import type { Overflow } from '../../../shared/wire/classroom.ts';
+import type { SetupId } from '#shared/boards/boards.ts';
+import type { Round as BoardRound } from '#shared/boards/stored-round.ts';
+import type { Comparison, StrokeOutcomes } from '#shared/boards/canvas/comparison.ts';
+import type { CellMerge } from '#shared/boards/canvas/merge/model.ts';
+import type { TaskRecord } from '#shared/boards/canvas/regions/model.ts';
+import type { DropOutRecord, RoundRecord } from '#shared/boards/canvas/round-record.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import type { Round } from '#shared/challenges/class/round.ts';
+import type { ClusterKind } from '#shared/round/ready-form.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { Questions } from '#shared/teaching/questions/asked-question.ts';
+import type { Captions } from '#shared/teaching/planning/captions.ts';
+import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
+import type { Overflow } from '#shared/wire/classroom.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { MergeRound } from '../../../shared/teaching/merge/round.ts';
+import type { MergeRound } from '#shared/teaching/merge/round.ts';
 import type { StoredResult } from './stored-result.ts';
 
 /** A node of one of the classroom's clusters, which is named by its recording ID. */

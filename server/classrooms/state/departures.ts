@@ -1,4 +1,4 @@
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ClassroomState, Student } from './classroom-state.ts';
 import { participantsOf } from './participants.ts';

@@ -1,5 +1,5 @@
-import type { LessonPosition, Teaching } from '../../../shared/teaching/progress/lesson-progress.ts';
-import type { IsPresent } from '../../../shared/teaching/questions/question-events.ts';
+import type { LessonPosition, Teaching } from '#shared/teaching/progress/lesson-progress.ts';
+import type { IsPresent } from '#shared/teaching/questions/question-events.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import { presenceIn } from './presence.ts';
 

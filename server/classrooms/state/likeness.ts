@@ -1,7 +1,7 @@
-import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
-import { isOfferedName } from '../../../shared/classroom/names-offered.ts';
-import { withoutNumber } from '../../../shared/classroom/person-name.ts';
-import { idKey, isPlaceholderId } from '../../../shared/classroom/student-id.ts';
+import { skeletonOf } from '#shared/classroom/lookalikes.ts';
+import { isOfferedName } from '#shared/classroom/names-offered.ts';
+import { withoutNumber } from '#shared/classroom/person-name.ts';
+import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import type { Student } from './classroom-state.ts';
 
 /** What a student says about themselves when they join. */

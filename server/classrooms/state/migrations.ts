@@ -1,7 +1,7 @@
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import type { LessonPosition } from '../../../shared/teaching/progress/lesson-progress.ts';
-import { planOf, rolesOf } from '../../../shared/teaching/planning/plan.ts';
-import { pointsOf } from '../../../shared/teaching/planning/points.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import type { LessonPosition } from '#shared/teaching/progress/lesson-progress.ts';
+import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
+import { pointsOf } from '#shared/teaching/planning/points.ts';
 import type { Version1, Version2, Version3 } from './file-versions.ts';
 
 /** `id`: the classroom's, which is that of its first recording. */

@@ -1,4 +1,4 @@
-import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
+import { skeletonOf } from '#shared/classroom/lookalikes.ts';
 
 /** A name has at most this many user-perceived characters, and this many bytes of UTF-8. */
 const MAX_GRAPHEMES = 24;

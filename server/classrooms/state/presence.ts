@@ -1,4 +1,4 @@
-import type { IsPresent } from '../../../shared/teaching/questions/question-events.ts';
+import type { IsPresent } from '#shared/teaching/questions/question-events.ts';
 import type { ClassroomState } from './classroom-state.ts';
 
 /** Who counts in an open vote: the students who have a seat, even if their phone is asleep. */

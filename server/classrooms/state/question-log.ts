@@ -1,4 +1,4 @@
-import type { AskedQuestion, Questions } from '../../../shared/teaching/questions/asked-question.ts';
+import type { AskedQuestion, Questions } from '#shared/teaching/questions/asked-question.ts';
 import {
   applyQuestionEvent,
   checkVote,
@@ -6,7 +6,7 @@ import {
   type QuestionEvent,
   type Refused,
   type Vote,
-} from '../../../shared/teaching/questions/question-events.ts';
+} from '#shared/teaching/questions/question-events.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Change, ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState } from './classroom-state.ts';

@@ -1,8 +1,8 @@
-import type { Table } from '../../../shared/base/table.ts';
-import { skeletonOf } from '../../../shared/classroom/lookalikes.ts';
+import type { Table } from '#shared/base/table.ts';
+import { skeletonOf } from '#shared/classroom/lookalikes.ts';
 import { uniqueName } from './names.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import { votesOfPresent } from '../../../shared/teaching/questions/question-events.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { votesOfPresent } from '#shared/teaching/questions/question-events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import type { Overflow } from '../../../shared/wire/classroom.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import type { Overflow } from '#shared/wire/classroom.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { Store } from '../../stores/store.ts';
 import { ActHistory, lessonState } from './act-history.ts';

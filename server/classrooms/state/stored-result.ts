@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { ActResult } from '../../../shared/wire/act-result.ts';
+import { ActResult } from '#shared/wire/act-result.ts';
 
 export const StoredResult = v.strictObject({
   ...ActResult.entries,

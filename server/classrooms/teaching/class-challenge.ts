@@ -1,5 +1,5 @@
-import { streamSeed } from '../../../shared/base/random.ts';
-import type { OwnResult, Plot, Point, Round, RoundSetup } from '../../../shared/challenges/class/round.ts';
+import { streamSeed } from '#shared/base/random.ts';
+import type { OwnResult, Plot, Point, Round, RoundSetup } from '#shared/challenges/class/round.ts';
 import type { Clock } from '../../base/clock.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';

@@ -1,8 +1,8 @@
-import type { Scene } from '../../../shared/scene/scene.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import { roundsOf, scoreLabelsOf, type Debrief } from '../../../shared/teaching/decisions/debrief.ts';
-import type { OwnRound } from '../../../shared/teaching/decisions/decision-view.ts';
-import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+import type { Scene } from '#shared/scene/scene.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { roundsOf, scoreLabelsOf, type Debrief } from '#shared/teaching/decisions/debrief.ts';
+import type { OwnRound } from '#shared/teaching/decisions/decision-view.ts';
+import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
 import type { Clock } from '../../base/clock.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';

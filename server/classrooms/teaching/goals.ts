@@ -1,4 +1,4 @@
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';

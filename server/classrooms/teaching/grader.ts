@@ -1,14 +1,14 @@
-import type { Table } from '../../../shared/base/table.ts';
+import type { Table } from '#shared/base/table.ts';
 import {
   RUN_START,
   type AskedQuestion,
   type ClusterGrade,
   type ClusterMoment,
-} from '../../../shared/teaching/questions/asked-question.ts';
-import { hasActiveFault } from '../../../shared/teaching/grading/grading.ts';
-import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
-import { whyWords } from '../../../shared/teaching/guidance/words.ts';
-import type { Question, Topic } from '../../../shared/teaching/questions/question.ts';
+} from '#shared/teaching/questions/asked-question.ts';
+import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
+import type { Ruling, Undecided } from '#shared/teaching/guidance/ruling.ts';
+import { whyWords } from '#shared/teaching/guidance/words.ts';
+import type { Question, Topic } from '#shared/teaching/questions/question.ts';
 import { engineOf, recordedRunOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { JobAborted } from '../../jobs/errors.ts';

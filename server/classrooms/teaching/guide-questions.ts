@@ -1,9 +1,9 @@
-import { canonical } from '../../../shared/base/json.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import { decideCanvas } from '../../../shared/teaching/guidance/decide-canvas.ts';
-import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
-import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
-import type { Topic } from '../../../shared/teaching/questions/question.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { decideCanvas } from '#shared/teaching/guidance/decide-canvas.ts';
+import type { Ruling, Undecided } from '#shared/teaching/guidance/ruling.ts';
+import { topicOf } from '#shared/teaching/guidance/topic.ts';
+import type { Topic } from '#shared/teaching/questions/question.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { isJobError, isTransient } from '../../jobs/errors.ts';

@@ -1,8 +1,8 @@
-import { unreachable } from '../../../shared/base/assert.ts';
-import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
-import { cardRef, isLessonRef } from '../../../shared/teaching/progress/cluster-progress.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import type { SlideCue, WhatIfCue } from '../../../shared/wire/slides.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import { cardRef, isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import type { SlideCue, WhatIfCue } from '#shared/wire/slides.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import { newSecret } from '../../base/secrets.ts';

@@ -1,20 +1,16 @@
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { Entry } from '../../../shared/engine/command.ts';
-import { Trace } from '../../../shared/scene/story/trace.ts';
-import type { ClusterCommand } from '../../../shared/sim/command.ts';
-import type { AskedQuestion, QuestionRole } from '../../../shared/teaching/questions/asked-question.ts';
-import {
-  askedExercise,
-  revealExercise,
-  type AskedExercise,
-} from '../../../shared/teaching/exercises/exercise.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { Trace } from '#shared/scene/story/trace.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { AskedQuestion, QuestionRole } from '#shared/teaching/questions/asked-question.ts';
+import { askedExercise, revealExercise, type AskedExercise } from '#shared/teaching/exercises/exercise.ts';
 import {
   forkAround,
   forkQuestionIndex,
   pathOf,
   type Fork,
   type GivenLesson,
-} from '../../../shared/teaching/planning/forks.ts';
+} from '#shared/teaching/planning/forks.ts';
 import {
   advance,
   canVoteAgain,
@@ -22,14 +18,14 @@ import {
   review,
   voteAgain,
   type LessonPosition,
-} from '../../../shared/teaching/progress/lesson-progress.ts';
-import { planOf, type LessonPlan } from '../../../shared/teaching/planning/plan.ts';
-import { indexOfRole } from '../../../shared/teaching/questions/question-events.ts';
-import type { RehearsalSummary } from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
-import { applyGrades } from '../../../shared/teaching/slides/apply.ts';
-import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
-import type { Graded } from '../../../shared/teaching/slides/kind.ts';
-import { isVotingSlide } from '../../../shared/teaching/slides/outline.ts';
+} from '#shared/teaching/progress/lesson-progress.ts';
+import { planOf, type LessonPlan } from '#shared/teaching/planning/plan.ts';
+import { indexOfRole } from '#shared/teaching/questions/question-events.ts';
+import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
+import { applyGrades } from '#shared/teaching/slides/apply.ts';
+import { isOwnScene } from '#shared/teaching/slides/builder.ts';
+import type { Graded } from '#shared/teaching/slides/kind.ts';
+import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
 import type { Clock } from '../../base/clock.ts';
 import { engineOf, entriesOf } from '../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../clusters/cluster.ts';

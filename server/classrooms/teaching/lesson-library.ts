@@ -1,12 +1,12 @@
-import { currentEngine } from '../../../shared/engine/engines.ts';
-import { afterLiveRound } from '../../../shared/lessons/after-live-round.ts';
-import { english } from '../../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../../shared/lessons/index.ts';
-import { parseLesson, validateLesson } from '../../../shared/teaching/checks/check-lesson.ts';
-import { LessonError } from '../../../shared/teaching/checks/lesson-error.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { limitError } from '../../../shared/teaching/checks/limit-error.ts';
-import type { RehearsalSummary } from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { parseLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { limitError } from '#shared/teaching/checks/limit-error.ts';
+import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
 import { JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 

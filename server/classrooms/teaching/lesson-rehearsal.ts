@@ -1,6 +1,6 @@
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import type { RehearsalSummary } from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
-import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import type { RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { Cancelled, isTransient, JobAborted } from '../../jobs/errors.ts';
 import type { Jobs } from '../../jobs/pool.ts';
 import type { Retries } from '../../jobs/retries.ts';

@@ -1,9 +1,9 @@
-import type { NodeId, Value } from '../../../shared/sim/operation.ts';
-import { conflictOf, lossOf, nodesByVersions } from '../../../shared/teaching/merge/conflict.ts';
-import { areSets, candidatesOf, mergeRequest } from '../../../shared/teaching/merge/request.ts';
-import type { MergeRound } from '../../../shared/teaching/merge/round.ts';
-import { classChoice, distinctProposals, OWN_WRITES_MAX } from '../../../shared/teaching/merge/tally.ts';
-import type { MergeCue } from '../../../shared/wire/merge.ts';
+import type { NodeId, Value } from '#shared/sim/operation.ts';
+import { conflictOf, lossOf, nodesByVersions } from '#shared/teaching/merge/conflict.ts';
+import { areSets, candidatesOf, mergeRequest } from '#shared/teaching/merge/request.ts';
+import type { MergeRound } from '#shared/teaching/merge/round.ts';
+import { classChoice, distinctProposals, OWN_WRITES_MAX } from '#shared/teaching/merge/tally.ts';
+import type { MergeCue } from '#shared/wire/merge.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';

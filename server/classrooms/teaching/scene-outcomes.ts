@@ -1,6 +1,6 @@
-import type { RunPredicate } from '../../../shared/teaching/grading/fact.ts';
-import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
-import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
+import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
+import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
+import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { Cancelled, isTransient } from '../../jobs/errors.ts';
 import type { Retries } from '../../jobs/retries.ts';

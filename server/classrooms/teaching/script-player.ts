@@ -1,7 +1,7 @@
-import { canonical } from '../../../shared/base/json.ts';
-import type { Command, Entry } from '../../../shared/engine/command.ts';
-import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
-import { isFault, isRepair } from '../../../shared/teaching/grading/fault-commands.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import { isFault, isRepair } from '#shared/teaching/grading/fault-commands.ts';
 import {
   completeStep,
   dueSteps,
@@ -11,10 +11,10 @@ import {
   trackEntry,
   type ClusterProgress,
   type Track,
-} from '../../../shared/teaching/progress/cluster-progress.ts';
-import type { LessonPosition, Timeline } from '../../../shared/teaching/progress/lesson-progress.ts';
-import { CARD_TIMEOUT_MS, nextAction, type Action } from '../../../shared/teaching/progress/next-action.ts';
-import type { Card, LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+} from '#shared/teaching/progress/cluster-progress.ts';
+import type { LessonPosition, Timeline } from '#shared/teaching/progress/lesson-progress.ts';
+import { CARD_TIMEOUT_MS, nextAction, type Action } from '#shared/teaching/progress/next-action.ts';
+import type { Card, LessonPlan } from '#shared/teaching/planning/plan.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 

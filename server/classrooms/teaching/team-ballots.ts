@@ -1,5 +1,5 @@
-import type { Command } from '../../../shared/engine/command.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import type { Command } from '#shared/engine/command.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import {
   ballotAt,
   ballotOfStep,
@@ -7,8 +7,8 @@ import {
   teamChoice,
   withOption,
   type Ballot,
-} from '../../../shared/teaching/questions/ballots.ts';
-import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
+} from '#shared/teaching/questions/ballots.ts';
+import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { QuestionLog } from '../state/question-log.ts';
 import type { Roster } from '../state/roster.ts';

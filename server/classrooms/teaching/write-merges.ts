@@ -1,5 +1,5 @@
-import { instructorRef } from '../../../shared/classroom/requesters.ts';
-import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
+import { instructorRef } from '#shared/classroom/requesters.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 

@@ -1,23 +1,23 @@
-import { openingValue } from '../../../shared/analysis/empty-copy.ts';
-import { lookUp } from '../../../shared/base/table.ts';
-import { keyName } from '../../../shared/describe/story-names.ts';
-import type { SceneNode } from '../../../shared/scene/model.ts';
-import { sceneWords } from '../../../shared/scene/words.ts';
-import { isAdministration, type NodeId } from '../../../shared/sim/operation.ts';
-import { cardRef } from '../../../shared/teaching/progress/cluster-progress.ts';
-import { isGoalOpen } from '../../../shared/teaching/planning/node-slides.ts';
-import type { LessonPlan } from '../../../shared/teaching/planning/plan.ts';
-import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
+import { openingValue } from '#shared/analysis/empty-copy.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { keyName } from '#shared/describe/story-names.ts';
+import type { SceneNode } from '#shared/scene/model.ts';
+import { sceneWords } from '#shared/scene/words.ts';
+import { isAdministration, type NodeId } from '#shared/sim/operation.ts';
+import { cardRef } from '#shared/teaching/progress/cluster-progress.ts';
+import { isGoalOpen } from '#shared/teaching/planning/node-slides.ts';
+import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import {
   answerOf,
   answerText,
   gradeFor,
   isAnswerRight,
-} from '../../../shared/teaching/questions/question-results.ts';
-import { headlineOf, labelOf, storyName, termAt } from '../../../shared/teaching/slide-text.ts';
-import type { OwnGoal, PhoneStep, StudentLessonView, StudentResult } from '../../../shared/teaching/slide.ts';
-import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
-import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
+} from '#shared/teaching/questions/question-results.ts';
+import { headlineOf, labelOf, storyName, termAt } from '#shared/teaching/slide-text.ts';
+import type { OwnGoal, PhoneStep, StudentLessonView, StudentResult } from '#shared/teaching/slide.ts';
+import { isOwnScene } from '#shared/teaching/slides/builder.ts';
+import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';

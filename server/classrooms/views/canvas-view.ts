@@ -1,11 +1,11 @@
-import { reasonsFor } from '../../../shared/analysis/review/model.ts';
-import type { PictureResult } from '../../../shared/boards/canvas/results.ts';
-import { isRevealed } from '../../../shared/round/phases.ts';
-import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
-import { isDelayed } from '../../../shared/boards/canvas/strokes.ts';
-import { groupBy } from '../../../shared/checker/history.ts';
-import type { CanvasView } from '../../../shared/wire/canvas.ts';
-import type { OwnStroke, PaintingView } from '../../../shared/wire/painting.ts';
+import { reasonsFor } from '#shared/analysis/review/model.ts';
+import type { PictureResult } from '#shared/boards/canvas/results.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import { isDelayed } from '#shared/boards/canvas/strokes.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
+import type { OwnStroke, PaintingView } from '#shared/wire/painting.ts';
 import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
 import type { StudentViewer } from './viewer.ts';
 

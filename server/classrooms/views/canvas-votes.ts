@@ -1,5 +1,5 @@
-import type { CanvasVote } from '../../../shared/boards/canvas/votes.ts';
-import { answerOf, countsOf } from '../../../shared/teaching/questions/question-results.ts';
+import type { CanvasVote } from '#shared/boards/canvas/votes.ts';
+import { answerOf, countsOf } from '#shared/teaching/questions/question-results.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { once } from './once.ts';
 import { turnout } from './question-view.ts';

@@ -1,18 +1,13 @@
-import { isPartitioned } from '../../../shared/analysis/network/cuts.ts';
-import {
-  agreementOf,
-  hasAnyChoice,
-  isDeciding,
-  pairOf,
-} from '../../../shared/boards/canvas/merge/choices.ts';
-import { isBot, painterOf, rivalOf } from '../../../shared/boards/canvas/merge/disputes.ts';
-import type { Dispute, MergeStep } from '../../../shared/boards/canvas/merge/model.ts';
-import { costOf, ruledCells } from '../../../shared/boards/canvas/merge/rules.ts';
-import { authorOf } from '../../../shared/boards/canvas/picture.ts';
-import { isRepeatConflict, lostStrokes } from '../../../shared/boards/canvas/results.ts';
-import { isMerging, type CanvasRound } from '../../../shared/boards/canvas/round.ts';
-import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '../../../shared/wire/cell-merge.ts';
-import type { PaintingView } from '../../../shared/wire/painting.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { agreementOf, hasAnyChoice, isDeciding, pairOf } from '#shared/boards/canvas/merge/choices.ts';
+import { isBot, painterOf, rivalOf } from '#shared/boards/canvas/merge/disputes.ts';
+import type { Dispute, MergeStep } from '#shared/boards/canvas/merge/model.ts';
+import { costOf, ruledCells } from '#shared/boards/canvas/merge/rules.ts';
+import { authorOf } from '#shared/boards/canvas/picture.ts';
+import { isRepeatConflict, lostStrokes } from '#shared/boards/canvas/results.ts';
+import { isMerging, type CanvasRound } from '#shared/boards/canvas/round.ts';
+import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '#shared/wire/cell-merge.ts';
+import type { PaintingView } from '#shared/wire/painting.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';

@@ -1,8 +1,8 @@
-import { findRegionsSetup } from '../../../shared/boards/canvas/regions/setups.ts';
-import { canvasSetupOf } from '../../../shared/boards/canvas/setups.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import { topicOf } from '../../../shared/teaching/guidance/topic.ts';
-import type { ClassPart } from '../../../shared/wire/gradebook.ts';
+import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
+import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { topicOf } from '#shared/teaching/guidance/topic.ts';
+import type { ClassPart } from '#shared/wire/gradebook.ts';
 import type { Act, ActLesson } from '../state/classroom-state.ts';
 
 /** A lesson or a round, however often it was given, or the teacher's own questions. */

@@ -1,8 +1,8 @@
-import { groupBy } from '../../../shared/checker/history.ts';
-import { isOfferedName } from '../../../shared/classroom/names-offered.ts';
-import { PersonName, withoutNumber } from '../../../shared/classroom/person-name.ts';
-import { idKey, isPlaceholderId } from '../../../shared/classroom/student-id.ts';
-import type { Gradebook, Mark } from '../../../shared/wire/gradebook.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import { isOfferedName } from '#shared/classroom/names-offered.ts';
+import { PersonName, withoutNumber } from '#shared/classroom/person-name.ts';
+import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
+import type { Gradebook, Mark } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Identity } from '../state/roster.ts';
 import type { Attempt } from './marks.ts';

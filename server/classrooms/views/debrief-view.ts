@@ -1,14 +1,9 @@
-import {
-  isCareless,
-  roundsOf,
-  scoreLabelsOf,
-  type Debrief,
-} from '../../../shared/teaching/decisions/debrief.ts';
-import type { ScoreLabels } from '../../../shared/teaching/decisions/decision-view.ts';
-import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
-import type { SlideSpec } from '../../../shared/teaching/slide-spec.ts';
-import { runLabel } from '../../../shared/teaching/slide-text.ts';
-import type { PlotPanel, ShownCluster, SlideContent } from '../../../shared/teaching/slide.ts';
+import { isCareless, roundsOf, scoreLabelsOf, type Debrief } from '#shared/teaching/decisions/debrief.ts';
+import type { ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
+import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
+import type { SlideSpec } from '#shared/teaching/slide-spec.ts';
+import { runLabel } from '#shared/teaching/slide-text.ts';
+import type { PlotPanel, ShownCluster, SlideContent } from '#shared/teaching/slide.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
 

@@ -1,5 +1,5 @@
-import type { RunSource } from '../../../shared/story/run-chapters.ts';
-import type { Ending, LearnedLesson, PodiumPlace } from '../../../shared/wire/ending.ts';
+import type { RunSource } from '#shared/story/run-chapters.ts';
+import type { Ending, LearnedLesson, PodiumPlace } from '#shared/wire/ending.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { lessonKey } from './class-parts.ts';
 import { combineRows, rankedMark } from './combine-rows.ts';

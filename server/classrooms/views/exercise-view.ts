@@ -1,14 +1,10 @@
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import { decodeAnswer } from '../../../shared/teaching/exercises/answer.ts';
-import type { AskedExercise } from '../../../shared/teaching/exercises/exercise.ts';
-import type { Entry, Round } from '../../../shared/teaching/exercises/kind.ts';
-import { kindOf, type PhoneDisplay, type WallDisplay } from '../../../shared/teaching/exercises/kinds.ts';
-import {
-  answerOf,
-  describeQuestion,
-  isAnswerRight,
-} from '../../../shared/teaching/questions/question-results.ts';
-import type { ExerciseActivity, ExerciseView } from '../../../shared/teaching/slide.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { decodeAnswer } from '#shared/teaching/exercises/answer.ts';
+import type { AskedExercise } from '#shared/teaching/exercises/exercise.ts';
+import type { Entry, Round } from '#shared/teaching/exercises/kind.ts';
+import { kindOf, type PhoneDisplay, type WallDisplay } from '#shared/teaching/exercises/kinds.ts';
+import { answerOf, describeQuestion, isAnswerRight } from '#shared/teaching/questions/question-results.ts';
+import type { ExerciseActivity, ExerciseView } from '#shared/teaching/slide.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';

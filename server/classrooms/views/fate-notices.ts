@@ -1,9 +1,9 @@
-import { fatesOf } from '../../../shared/analysis/fates/fates.ts';
-import { fateText } from '../../../shared/analysis/fates/words.ts';
-import { equal } from '../../../shared/base/json.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { FateNotice } from '../../../shared/wire/fates.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { fateText } from '#shared/analysis/fates/words.ts';
+import { equal } from '#shared/base/json.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { FateNotice } from '#shared/wire/fates.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { CpuBudget } from '../../clusters/recording/cpu-budget.ts';

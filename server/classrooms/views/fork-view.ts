@@ -1,6 +1,6 @@
-import { optionsOf } from '../../../shared/teaching/questions/answers.ts';
-import { forkCounts, leadingOption, optionOf } from '../../../shared/teaching/planning/forks.ts';
-import type { ForkView } from '../../../shared/teaching/slide.ts';
+import { optionsOf } from '#shared/teaching/questions/answers.ts';
+import { forkCounts, leadingOption, optionOf } from '#shared/teaching/planning/forks.ts';
+import type { ForkView } from '#shared/teaching/slide.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from './question-view.ts';

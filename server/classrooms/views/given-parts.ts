@@ -1,5 +1,5 @@
-import { liveRoundOf } from '../../../shared/lessons/courses.ts';
-import { isRevealed } from '../../../shared/round/phases.ts';
+import { liveRoundOf } from '#shared/lessons/courses.ts';
+import { isRevealed } from '#shared/round/phases.ts';
 import type { Act } from '../state/classroom-state.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { boardStoryOf } from './story/sources.ts';

@@ -1,13 +1,13 @@
-import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
-import { SceneContext } from '../../../shared/scene/subject.ts';
-import { faultBands } from '../../../shared/scene/timeline/faults.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { witnessScene, witnessText } from '../../../shared/teaching/goal-evidence.ts';
-import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
-import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
-import { allGrades } from '../../../shared/teaching/questions/question-results.ts';
-import type { GoalProgress } from '../../../shared/teaching/slide.ts';
-import { defaultWords } from '../../../shared/teaching/words.ts';
+import { sceneOf, type Scene } from '#shared/scene/scene.ts';
+import { SceneContext } from '#shared/scene/subject.ts';
+import { faultBands } from '#shared/scene/timeline/faults.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { witnessScene, witnessText } from '#shared/teaching/goal-evidence.ts';
+import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
+import { allGrades } from '#shared/teaching/questions/question-results.ts';
+import type { GoalProgress } from '#shared/teaching/slide.ts';
+import { defaultWords } from '#shared/teaching/words.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';
 

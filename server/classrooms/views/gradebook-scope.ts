@@ -1,7 +1,7 @@
-import { findSetup, isNamedSetup } from '../../../shared/boards/setups.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import { answerOf } from '../../../shared/teaching/questions/question-results.ts';
-import type { ClassPart, GradebookScope } from '../../../shared/wire/gradebook.ts';
+import { findSetup, isNamedSetup } from '#shared/boards/setups.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { answerOf } from '#shared/teaching/questions/question-results.ts';
+import type { ClassPart, GradebookScope } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Act } from '../state/classroom-state.ts';
 import { participantsOf } from '../state/participants.ts';

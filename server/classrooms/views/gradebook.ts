@@ -1,5 +1,5 @@
-import { answerOf } from '../../../shared/teaching/questions/question-results.ts';
-import type { Gradebook, GradebookScope, StudentRecord } from '../../../shared/wire/gradebook.ts';
+import { answerOf } from '#shared/teaching/questions/question-results.ts';
+import type { Gradebook, GradebookScope, StudentRecord } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';

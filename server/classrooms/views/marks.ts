@@ -1,5 +1,5 @@
-import { canonical } from '../../../shared/base/json.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import {
   allAnswers,
   allGrades,
@@ -7,9 +7,9 @@ import {
   answersOf,
   gradeFor,
   isAnswerRight,
-} from '../../../shared/teaching/questions/question-results.ts';
-import type { Question } from '../../../shared/teaching/questions/question.ts';
-import type { Mark } from '../../../shared/wire/gradebook.ts';
+} from '#shared/teaching/questions/question-results.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
+import type { Mark } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';

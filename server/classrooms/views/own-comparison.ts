@@ -3,8 +3,8 @@ import {
   type Comparison,
   type OwnComparison,
   type StrokeOutcomes,
-} from '../../../shared/boards/canvas/comparison.ts';
-import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
+} from '#shared/boards/canvas/comparison.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Act } from '../state/classroom-state.ts';
 import type { Message } from './publisher.ts';

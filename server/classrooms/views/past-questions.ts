@@ -1,6 +1,6 @@
-import { locationOf } from '../../../shared/classroom/recording-id.ts';
-import { optionAt, optionsOf } from '../../../shared/teaching/questions/answers.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import { optionAt, optionsOf } from '#shared/teaching/questions/answers.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import {
   allGrades,
   answerOf,
@@ -13,8 +13,8 @@ import {
   mistakeIn,
   predictionFacts,
   voteResults,
-} from '../../../shared/teaching/questions/question-results.ts';
-import type { PastQuestion } from '../../../shared/wire/past-question.ts';
+} from '#shared/teaching/questions/question-results.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';

@@ -1,10 +1,10 @@
-import { optionsOf } from '../../../shared/teaching/questions/answers.ts';
-import { kindOf } from '../../../shared/teaching/exercises/kinds.ts';
-import { applyQuestionOf, predictionOf } from '../../../shared/teaching/questions/lesson-questions.ts';
-import type { Card } from '../../../shared/teaching/planning/plan.ts';
-import { answerText, countsOf } from '../../../shared/teaching/questions/question-results.ts';
-import type { PresenterNotes } from '../../../shared/teaching/slide.ts';
-import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
+import { optionsOf } from '#shared/teaching/questions/answers.ts';
+import { kindOf } from '#shared/teaching/exercises/kinds.ts';
+import { applyQuestionOf, predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
+import type { Card } from '#shared/teaching/planning/plan.ts';
+import { answerText, countsOf } from '#shared/teaching/questions/question-results.ts';
+import type { PresenterNotes } from '#shared/teaching/slide.ts';
+import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import { turnout } from './question-view.ts';

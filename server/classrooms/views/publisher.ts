@@ -1,5 +1,5 @@
-import { difference } from '../../../shared/base/delta.ts';
-import type { ServerEventName, ServerPayload } from '../../../shared/wire/events.ts';
+import { difference } from '#shared/base/delta.ts';
+import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
 import type { Connection } from '../../clusters/seats/connection.ts';
 
 type Payload = ServerPayload<ServerEventName>;

@@ -1,5 +1,5 @@
-import type { AskedQuestion, ClusterGrade } from '../../../shared/teaching/questions/asked-question.ts';
-import { countedVotes } from '../../../shared/teaching/questions/question-events.ts';
+import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
+import { countedVotes } from '#shared/teaching/questions/question-events.ts';
 import {
   allGrades,
   answerOf,
@@ -9,8 +9,8 @@ import {
   gradeFor,
   isAnswerRight,
   predictionFacts,
-} from '../../../shared/teaching/questions/question-results.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+} from '#shared/teaching/questions/question-results.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';

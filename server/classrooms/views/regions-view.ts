@@ -1,10 +1,10 @@
-import { lookUp } from '../../../shared/base/table.ts';
-import type { OwnRegionsView, RegionsView } from '../../../shared/boards/canvas/regions/model.ts';
-import { playedPlanOf } from '../../../shared/boards/canvas/regions/plans.ts';
-import { findRegionsSetup } from '../../../shared/boards/canvas/regions/setups.ts';
-import { nextTaskOf, recordOf } from '../../../shared/boards/canvas/regions/task-records.ts';
-import type { CanvasRound } from '../../../shared/boards/canvas/round.ts';
-import { isRevealed } from '../../../shared/round/phases.ts';
+import { lookUp } from '#shared/base/table.ts';
+import type { OwnRegionsView, RegionsView } from '#shared/boards/canvas/regions/model.ts';
+import { playedPlanOf } from '#shared/boards/canvas/regions/plans.ts';
+import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
+import { nextTaskOf, recordOf } from '#shared/boards/canvas/regions/task-records.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import { isRevealed } from '#shared/round/phases.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';

@@ -1,5 +1,5 @@
-import { isClassSized } from '../../../shared/round/class-size.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import { isClassSized } from '#shared/round/class-size.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { sleep, type Clock } from '../../base/clock.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { SeatedStudent } from '../../clusters/seats/seats.ts';

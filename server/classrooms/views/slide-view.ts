@@ -1,17 +1,17 @@
-import { SLOW } from '../../../shared/scene/requests.ts';
-import { sceneOf, type Scene } from '../../../shared/scene/scene.ts';
-import { optionAt } from '../../../shared/teaching/questions/answers.ts';
-import type { AskedQuestion } from '../../../shared/teaching/questions/asked-question.ts';
-import { isGoalOpen } from '../../../shared/teaching/planning/node-slides.ts';
-import type { PlannedSlide } from '../../../shared/teaching/planning/plan.ts';
-import { describeQuestion, voteResults } from '../../../shared/teaching/questions/question-results.ts';
+import { SLOW } from '#shared/scene/requests.ts';
+import { sceneOf, type Scene } from '#shared/scene/scene.ts';
+import { optionAt } from '#shared/teaching/questions/answers.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { isGoalOpen } from '#shared/teaching/planning/node-slides.ts';
+import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
+import { describeQuestion, voteResults } from '#shared/teaching/questions/question-results.ts';
 import {
   compareContent,
   stillContent,
   type RehearsedSlide,
-} from '../../../shared/teaching/rehearsal/rehearsed-content.ts';
-import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
-import type { PlannedSpec, SlideOf } from '../../../shared/teaching/slide-spec.ts';
+} from '#shared/teaching/rehearsal/rehearsed-content.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
+import type { PlannedSpec, SlideOf } from '#shared/teaching/slide-spec.ts';
 import {
   evidenceLine,
   headlineOf,
@@ -19,14 +19,8 @@ import {
   rightAnswer,
   storyName,
   termAt,
-} from '../../../shared/teaching/slide-text.ts';
-import type {
-  EvidenceLine,
-  Slide,
-  SlideContent,
-  SlideQuestion,
-  VoteResult,
-} from '../../../shared/teaching/slide.ts';
+} from '#shared/teaching/slide-text.ts';
+import type { EvidenceLine, Slide, SlideContent, SlideQuestion, VoteResult } from '#shared/teaching/slide.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
 import type { ScriptPlayer } from '../teaching/script-player.ts';

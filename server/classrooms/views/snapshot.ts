@@ -1,6 +1,6 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { AddressChange } from '../../../shared/wire/address-change.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { AddressChange } from '#shared/wire/address-change.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';

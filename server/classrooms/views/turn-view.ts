@@ -1,10 +1,10 @@
-import { openDecisions } from '../../../shared/engine/open-decisions.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import { seenMove } from '../../../shared/teaching/decisions/debrief.ts';
-import type { SeenMove, Turn } from '../../../shared/teaching/decisions/decision-view.ts';
-import { isOwnScene } from '../../../shared/teaching/slides/builder.ts';
-import { slideKind } from '../../../shared/teaching/slides/kinds.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import { openDecisions } from '#shared/engine/open-decisions.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { seenMove } from '#shared/teaching/decisions/debrief.ts';
+import type { SeenMove, Turn } from '#shared/teaching/decisions/decision-view.ts';
+import { isOwnScene } from '#shared/teaching/slides/builder.ts';
+import { slideKind } from '#shared/teaching/slides/kinds.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { DecisionGate } from '../../clusters/decision-gate.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Message } from './publisher.ts';

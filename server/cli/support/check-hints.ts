@@ -1,8 +1,8 @@
-import type { Consistency } from '../../../shared/checker/consistencies.ts';
-import type { TimeDoubt } from '../../../shared/checker/formats/event-order.ts';
-import { isReadOnly, type Operation, type Unit } from '../../../shared/checker/history.ts';
-import type { Judgement } from '../../../shared/checker/judgement.ts';
-import type { HistoryPart } from '../../../shared/checker/parts.ts';
+import type { Consistency } from '#shared/checker/consistencies.ts';
+import type { TimeDoubt } from '#shared/checker/formats/event-order.ts';
+import { isReadOnly, type Operation, type Unit } from '#shared/checker/history.ts';
+import type { Judgement } from '#shared/checker/judgement.ts';
+import type { HistoryPart } from '#shared/checker/parts.ts';
 
 type Checked = {
   readonly parts: readonly HistoryPart[];

@@ -1,10 +1,10 @@
-import { toEdn } from '../../../shared/checker/formats/to-edn.ts';
-import { toPorcupine } from '../../../shared/checker/formats/to-porcupine.ts';
-import type { HistoryLine } from '../../../shared/checker/history.ts';
-import { historyText } from '../../../shared/histories/history.ts';
-import { historyOf } from '../../../shared/histories/judgeable.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import { ShivizLog } from '../../../shared/histories/shiviz.ts';
+import { toEdn } from '#shared/checker/formats/to-edn.ts';
+import { toPorcupine } from '#shared/checker/formats/to-porcupine.ts';
+import type { HistoryLine } from '#shared/checker/history.ts';
+import { historyText } from '#shared/histories/history.ts';
+import { historyOf } from '#shared/histories/judgeable.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { ShivizLog } from '#shared/histories/shiviz.ts';
 import { writeOutput } from './output.ts';
 import { ProgramError } from './program.ts';
 

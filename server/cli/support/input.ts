@@ -5,7 +5,7 @@ import {
   FileTextError,
   textOfFile,
   type FileText,
-} from '../../../shared/base/file-text.ts';
+} from '#shared/base/file-text.ts';
 import { ProgramError, reasonOf } from './program.ts';
 
 /** A file named on the command line, as text. `-` is standard input. Throws ProgramError for one that is no UTF-8. */

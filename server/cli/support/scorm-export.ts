@@ -2,19 +2,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
-import { COURSE_TITLES, LIVE_ROUND_TITLES } from '../../../shared/lessons/english/courses.ts';
-import { english } from '../../../shared/lessons/english/index.ts';
-import {
-  PACKAGE_LIST,
-  PackageList,
-  scormTexts,
-  type PackagedHomework,
-} from '../../../shared/site/scorm-package.ts';
-import { lookUp } from '../../../shared/base/table.ts';
-import { checkLesson, parseLesson } from '../../../shared/teaching/checks/check-lesson.ts';
-import { LessonError } from '../../../shared/teaching/checks/lesson-error.ts';
-import { withVersion } from '../../../shared/teaching/lesson-version.ts';
-import { withoutNotes } from '../../../shared/teaching/student-copy.ts';
+import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { PACKAGE_LIST, PackageList, scormTexts, type PackagedHomework } from '#shared/site/scorm-package.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { checkLesson, parseLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import { withVersion } from '#shared/teaching/lesson-version.ts';
+import { withoutNotes } from '#shared/teaching/student-copy.ts';
 import { readInput } from './input.ts';
 import { ProgramError, reasonOf } from './program.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { NOT_FOUND_PAGE } from '../../../shared/site/not-found-page.ts';
-import { staticPage, withFolderAsBase } from '../../../shared/site/static-page.ts';
+import { NOT_FOUND_PAGE } from '#shared/site/not-found-page.ts';
+import { staticPage, withFolderAsBase } from '#shared/site/static-page.ts';
 import { isHiddenOrSystemFile } from '../../stores/foreign-files.ts';
 import { ProgramError, reasonOf } from './program.ts';
 

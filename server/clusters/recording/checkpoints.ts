@@ -1,9 +1,9 @@
-import { stringifyIncrementally } from '../../../shared/base/incremental.ts';
-import type { Simulation, State } from '../../../shared/engine/api.ts';
-import { asShared } from '../../../shared/engine/sharing/shared-simulation.ts';
-import { checkpointContent, LATE_SINCE, type Checkpoint } from '../../../shared/recording/codec.ts';
-import type { RecordingPosition } from '../../../shared/recording/read.ts';
-import type { Checkpointer, CheckpointSource } from '../../../shared/recording/recording.ts';
+import { stringifyIncrementally } from '#shared/base/incremental.ts';
+import type { Simulation, State } from '#shared/engine/api.ts';
+import { asShared } from '#shared/engine/sharing/shared-simulation.ts';
+import { checkpointContent, LATE_SINCE, type Checkpoint } from '#shared/recording/codec.ts';
+import type { RecordingPosition } from '#shared/recording/read.ts';
+import type { Checkpointer, CheckpointSource } from '#shared/recording/recording.ts';
 import { sleep, type Clock } from '../../base/clock.ts';
 import { PeakLoadGate } from './peak-load.ts';
 import { Slices } from './slices.ts';

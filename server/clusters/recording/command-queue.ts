@@ -1,6 +1,6 @@
-import type { Command } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { Refusal } from '../../../shared/wire/refusals.ts';
+import type { Command } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Clock } from '../../base/clock.ts';
 import { TokenBucket } from '../../base/token-bucket.ts';
 import { refusal } from './request-result.ts';

@@ -1,4 +1,4 @@
-import { CHECKPOINT_EVERY } from '../../../shared/recording/recording.ts';
+import { CHECKPOINT_EVERY } from '#shared/recording/recording.ts';
 import { SnapshotWriter } from './snapshot-writer.ts';
 import { Recorder } from './recorder.ts';
 import { RecordingWriter } from './recording-writer.ts';

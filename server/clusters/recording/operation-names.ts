@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import { operationId, type NodeId } from '../../../shared/sim/operation.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { operationId, type NodeId } from '#shared/sim/operation.ts';
 
 /** How many recent request IDs can be looked up. */
 const REQUEST_IDS_MAX = 10_000;

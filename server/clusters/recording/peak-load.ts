@@ -1,5 +1,5 @@
-import type { Simulation } from '../../../shared/engine/api.ts';
-import { isClassSized } from '../../../shared/round/class-size.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { isClassSized } from '#shared/round/class-size.ts';
 
 const SMALL_CLUSTER_MAX = 100;
 /** How long a peak outlasts the last request or the heal, and the longest delay. Virtual milliseconds. */

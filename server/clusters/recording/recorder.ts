@@ -1,7 +1,7 @@
-import { chained } from '../../../shared/recording/codec.ts';
+import { chained } from '#shared/recording/codec.ts';
 import { StoreError, type RecordingLog } from '../../stores/store.ts';
 import type { Clock } from '../../base/clock.ts';
-import type { RecordingPosition } from '../../../shared/recording/read.ts';
+import type { RecordingPosition } from '#shared/recording/read.ts';
 
 /** How long a non-durable write waits to share an fsync with later writes. */
 const SYNC_AFTER_MS = { soon: 50, later: 1000 };

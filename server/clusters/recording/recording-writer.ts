@@ -1,9 +1,9 @@
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import { asShared } from '../../../shared/engine/sharing/shared-simulation.ts';
-import { contentOf } from '../../../shared/recording/codec.ts';
-import type { RecordingPosition } from '../../../shared/recording/read.ts';
-import { entryLine, type Checkpointer } from '../../../shared/recording/recording.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { asShared } from '#shared/engine/sharing/shared-simulation.ts';
+import { contentOf } from '#shared/recording/codec.ts';
+import type { RecordingPosition } from '#shared/recording/read.ts';
+import { entryLine, type Checkpointer } from '#shared/recording/recording.ts';
 import type { Clock } from '../../base/clock.ts';
 import { StoreError } from '../../stores/store.ts';
 import type { SnapshotWriter } from './snapshot-writer.ts';

@@ -1,5 +1,5 @@
-import type { ReasonValues, RefusalReason } from '../../../shared/wire/refusal-reasons.ts';
-import type { Refusal, RefusalCode } from '../../../shared/wire/refusals.ts';
+import type { ReasonValues, RefusalReason } from '#shared/wire/refusal-reasons.ts';
+import type { Refusal, RefusalCode } from '#shared/wire/refusals.ts';
 
 /** A request's result, or a refusal, which means that it had no effect. */
 export type RequestResult<T extends object> = ({ readonly ok: true } & T) | Refusal;

@@ -1,10 +1,10 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { platform } from '#platform';
-import { difference, isRecord, patch, type Delta } from '../../../shared/base/delta.ts';
-import type { State } from '../../../shared/engine/api.ts';
-import type { RecordingPosition } from '../../../shared/recording/read.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import { difference, isRecord, patch, type Delta } from '#shared/base/delta.ts';
+import type { State } from '#shared/engine/api.ts';
+import type { RecordingPosition } from '#shared/recording/read.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Pause, Store } from '../../stores/store.ts';
 import type { HeardTable } from '../seats/feeds.ts';
 

@@ -1,8 +1,8 @@
 import { platform } from '#platform';
-import type { Entry } from '../../../shared/engine/command.ts';
-import type { State } from '../../../shared/engine/api.ts';
-import type { RecordingPosition } from '../../../shared/recording/read.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { State } from '#shared/engine/api.ts';
+import type { RecordingPosition } from '#shared/recording/read.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Store } from '../../stores/store.ts';
 import { packSnapshot, type RestartSnapshot } from './restart-snapshot.ts';

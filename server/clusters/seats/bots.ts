@@ -1,8 +1,8 @@
-import { randomAt } from '../../../shared/base/random.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { BotLoad } from '../../../shared/wire/watch.ts';
-import { drawRequest } from '../../../shared/workloads/load.ts';
-import { isTakenByNodes } from '../../../shared/workloads/workload.ts';
+import { randomAt } from '#shared/base/random.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { BotLoad } from '#shared/wire/watch.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
+import { isTakenByNodes } from '#shared/workloads/workload.ts';
 import type { Clock } from '../../base/clock.ts';
 import { drawBelow } from '../../base/secrets.ts';
 import type { Sequencer } from '../recording/sequencer.ts';

@@ -1,4 +1,4 @@
-import type { ServerEventName, ServerPayload } from '../../../shared/wire/events.ts';
+import type { ServerEventName, ServerPayload } from '#shared/wire/events.ts';
 
 /** A student's ID, such as `p7`. It stays the same across the classroom's acts. */
 export type PersonId = string;

@@ -1,5 +1,5 @@
-import { flatten } from '../../../shared/wire/frame.ts';
-import type { SeatInput } from '../../../shared/sim/timeline.ts';
+import { flatten } from '#shared/wire/frame.ts';
+import type { SeatInput } from '#shared/sim/timeline.ts';
 import type { Connection } from './connection.ts';
 import { sharedFrameInputs } from './shared-frames.ts';
 

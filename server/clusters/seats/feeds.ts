@@ -1,10 +1,10 @@
-import { streamSeed } from '../../../shared/base/random.ts';
-import type { Simulation, PackedSeat } from '../../../shared/engine/api.ts';
-import { asShared } from '../../../shared/engine/sharing/shared-simulation.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { SeatInput } from '../../../shared/sim/timeline.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
-import { noteArrival } from '../../../shared/wire/last-heard.ts';
+import { streamSeed } from '#shared/base/random.ts';
+import type { Simulation, PackedSeat } from '#shared/engine/api.ts';
+import { asShared } from '#shared/engine/sharing/shared-simulation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { SeatInput } from '#shared/sim/timeline.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import { noteArrival } from '#shared/wire/last-heard.ts';
 import type { Clock } from '../../base/clock.ts';
 import { TICK_MS } from '../ticker.ts';
 import { cadenceFor, REPORT_EVERY_MIN_MS, retainedInputsFor } from './cadence.ts';

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { Command } from '../../../shared/engine/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { Command } from '#shared/engine/command.ts';
 import type { Clock } from '../../base/clock.ts';
 import { newSecret } from '../../base/secrets.ts';
 import { Reconciler } from '../reconciler.ts';

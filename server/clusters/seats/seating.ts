@@ -1,7 +1,7 @@
-import { keysOf, lookUp } from '../../../shared/base/table.ts';
-import { studentNodesOf } from '../../../shared/round/class-size.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
+import { studentNodesOf } from '#shared/round/class-size.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /** Assigns free nodes: preferred ones first, then those in the group with the fewest students, then in node order. */
 export class Seating {

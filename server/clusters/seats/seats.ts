@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Connection, GoneReason, PersonId } from './connection.ts';
 import type { Feeds } from './feeds.ts';

@@ -1,5 +1,5 @@
-import type { FlatInputs } from '../../../shared/wire/frame.ts';
-import type { SeatInput } from '../../../shared/sim/timeline.ts';
+import type { FlatInputs } from '#shared/wire/frame.ts';
+import type { SeatInput } from '#shared/sim/timeline.ts';
 
 /** By their last input and their length. An input of a shared run has only one history, so these identify them. */
 const known = new WeakMap<SeatInput, Map<number, FlatInputs>>();

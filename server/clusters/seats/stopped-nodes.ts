@@ -1,5 +1,5 @@
-import type { Command } from '../../../shared/engine/command.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
+import type { Command } from '#shared/engine/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /** Prefixes the request ID of a pause or crash caused by a lost browser, so it can be undone even after a restart. */
 export const LOSS_PREFIX = 'loss-';

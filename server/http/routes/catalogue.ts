@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { currentEngine } from '../../../shared/engine/engines.ts';
-import { english } from '../../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../../shared/lessons/index.ts';
-import { Script } from '../../../shared/simulate/script.ts';
-import { hasMembership, type System } from '../../../shared/systems/system.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { Script } from '#shared/simulate/script.ts';
+import { hasMembership, type System } from '#shared/systems/system.ts';
 import type { ApiRoute } from '../context.ts';
 import { ApiError, ok } from '../route.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { Round } from '../../../shared/challenges/class/round.ts';
-import { TRANSCRIPT_LIMITS } from '../../../shared/challenges/class/transcript.ts';
+import { Round } from '#shared/challenges/class/round.ts';
+import { TRANSCRIPT_LIMITS } from '#shared/challenges/class/transcript.ts';
 import type { Classroom } from '../../classrooms/classroom.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { guardedCode, unknownCode } from '../find-class.ts';

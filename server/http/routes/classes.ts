@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { formatRoomCode, parseRoomCode } from '../../../shared/classroom/room-code.ts';
-import { CLASS_NAME_MAX, PROOFS_MAX, type Membership } from '../../../shared/wire/class-list.ts';
-import { Token } from '../../../shared/wire/event.ts';
+import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
+import { CLASS_NAME_MAX, PROOFS_MAX, type Membership } from '#shared/wire/class-list.ts';
+import { Token } from '#shared/wire/event.ts';
 import { roleIn } from '../../access/class-access.ts';
 import { issueConsoleLink } from '../../access/console-link.ts';
 import { retentionOf, usageByClass, type ClassUsage } from '../../retention/expiry.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { formatRoomCode } from '../../../shared/classroom/room-code.ts';
-import { RequestId } from '../../../shared/engine/request-id.ts';
+import { formatRoomCode } from '#shared/classroom/room-code.ts';
+import { RequestId } from '#shared/engine/request-id.ts';
 import { linksOf } from '../../access/console-link.ts';
 import { SetupError } from '../../classrooms/setup/setup-error.ts';
 import { setupFrom, setupWithLesson } from '../../classrooms/setup/class-setup.ts';

@@ -1,5 +1,5 @@
-import { classroomOf, locationOf } from '../../../shared/classroom/recording-id.ts';
-import type { RecordedLesson } from '../../../shared/wire/recorded-lesson.ts';
+import { classroomOf, locationOf } from '#shared/classroom/recording-id.ts';
+import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { classById } from '../find-class.ts';
 import { describeRecordings } from '../listing.ts';

@@ -1,5 +1,5 @@
-import type { OwnStory } from '../../../shared/story/model.ts';
-import type { OwnClass } from '../../../shared/wire/class-list.ts';
+import type { OwnStory } from '#shared/story/model.ts';
+import type { OwnClass } from '#shared/wire/class-list.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { PersonId } from '../../../shared/wire/watch.ts';
+import { PersonId } from '#shared/wire/watch.ts';
 import { studentRecordsOf } from '../../classrooms/views/gradebook.ts';
 import type { ApiRoute } from '../context.ts';
 import { noSuchRoom } from '../errors.ts';

@@ -1,4 +1,4 @@
-import type { TunnelReply } from '../../../shared/wire/tunnel.ts';
+import type { TunnelReply } from '#shared/wire/tunnel.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { ok, type ApiResponse, type RouteRequest } from '../route.ts';
 

@@ -1,8 +1,8 @@
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
-import { stillsOf, type SeenSlides } from '../../../shared/story/lesson-stills.ts';
-import type { LessonStill } from '../../../shared/story/model.ts';
-import { UNREADABLE_RUN, type RunReview } from '../../../shared/story/review-run.ts';
-import type { Captions } from '../../../shared/teaching/planning/captions.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { stillsOf, type SeenSlides } from '#shared/story/lesson-stills.ts';
+import type { LessonStill } from '#shared/story/model.ts';
+import { UNREADABLE_RUN, type RunReview } from '#shared/story/review-run.ts';
+import type { Captions } from '#shared/teaching/planning/captions.ts';
 import type { Clock } from '../../base/clock.ts';
 import { RecentMap } from '../../base/recent-map.ts';
 import { Cancelled, JobAborted, QueueFull } from '../../jobs/errors.ts';

@@ -1,7 +1,7 @@
-import { countLost, summarize, type ClusterSummary } from '../../../shared/analysis/summary.ts';
-import { readRecording } from '../../../shared/recording/read.ts';
-import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
-import { isIdleRun } from '../../../shared/teaching/grading/grading.ts';
+import { countLost, summarize, type ClusterSummary } from '#shared/analysis/summary.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { Replay, ReplayError } from '#shared/recording/replay.ts';
+import { isIdleRun } from '#shared/teaching/grading/grading.ts';
 import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 /**

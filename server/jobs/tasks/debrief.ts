@@ -1,14 +1,9 @@
-import { currentEngine } from '../../../shared/engine/engines.ts';
-import type { Scene, SceneOptions } from '../../../shared/scene/scene.ts';
-import {
-  debriefOf,
-  pictureAt,
-  type Debrief,
-  type PlayedRun,
-} from '../../../shared/teaching/decisions/debrief.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { planOf } from '../../../shared/teaching/planning/plan.ts';
-import { compileRun } from '../../../shared/teaching/planning/scripts.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import type { Scene, SceneOptions } from '#shared/scene/scene.ts';
+import { debriefOf, pictureAt, type Debrief, type PlayedRun } from '#shared/teaching/decisions/debrief.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { compileRun } from '#shared/teaching/planning/scripts.ts';
 import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 /** The debrief at slide `index`. `run`: a cluster, or the name of a run that bots play. Throws StoreError. */

@@ -1,7 +1,7 @@
-import type { ClusterMoment } from '../../../shared/teaching/questions/asked-question.ts';
-import { decide } from '../../../shared/teaching/guidance/decide.ts';
-import type { Ruling, Undecided } from '../../../shared/teaching/guidance/ruling.ts';
-import type { Question, Topic } from '../../../shared/teaching/questions/question.ts';
+import type { ClusterMoment } from '#shared/teaching/questions/asked-question.ts';
+import { decide } from '#shared/teaching/guidance/decide.ts';
+import type { Ruling, Undecided } from '#shared/teaching/guidance/ruling.ts';
+import type { Question, Topic } from '#shared/teaching/questions/question.ts';
 import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 type Input = {

@@ -1,29 +1,25 @@
-import { observe } from '../../../shared/analysis/observation.ts';
-import { BudgetExceeded, withBudget } from '../../../shared/base/work-budget.ts';
-import type { StableInterval } from '../../../shared/checker/scorecard.ts';
-import type { Simulation } from '../../../shared/engine/api.ts';
-import type { Recording } from '../../../shared/recording/recording.ts';
-import { Replay } from '../../../shared/recording/replay.ts';
+import { observe } from '#shared/analysis/observation.ts';
+import { BudgetExceeded, withBudget } from '#shared/base/work-budget.ts';
+import type { StableInterval } from '#shared/checker/scorecard.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
 import {
   RUN_START,
   type ClusterGrade,
   type ClusterMoment,
-} from '../../../shared/teaching/questions/asked-question.ts';
-import { describeOperation } from '../../../shared/teaching/questions/deciding-request.ts';
-import { needsIntervals, type Evidence, type Runs } from '../../../shared/teaching/grading/facts.ts';
-import {
-  explainRequests,
-  faultPeriods,
-  type FaultPeriod,
-} from '../../../shared/teaching/grading/fault-period.ts';
-import { evidenceOf, faultsAfter, grade, since } from '../../../shared/teaching/grading/grading.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { LESSON_LIMITS } from '../../../shared/teaching/checks/limits.ts';
-import { planOf } from '../../../shared/teaching/planning/plan.ts';
-import { scopeOf } from '../../../shared/teaching/questions/question-scope.ts';
-import type { Question } from '../../../shared/teaching/questions/question.ts';
-import { playRun } from '../../../shared/teaching/rehearsal/rehearsal.ts';
-import { truncate } from '../../../shared/teaching/rehearsal/replay-to.ts';
+} from '#shared/teaching/questions/asked-question.ts';
+import { describeOperation } from '#shared/teaching/questions/deciding-request.ts';
+import { needsIntervals, type Evidence, type Runs } from '#shared/teaching/grading/facts.ts';
+import { explainRequests, faultPeriods, type FaultPeriod } from '#shared/teaching/grading/fault-period.ts';
+import { evidenceOf, faultsAfter, grade, since } from '#shared/teaching/grading/grading.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { scopeOf } from '#shared/teaching/questions/question-scope.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
+import { playRun } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { truncate } from '#shared/teaching/rehearsal/replay-to.ts';
 import { recordingOf, type RecordedRun } from './recorded-run.ts';
 
 /** Requests and replicas get this long to finish after a fault. Virtual milliseconds. */

@@ -1,7 +1,7 @@
-import { watchRound } from '../../../shared/analysis/control/watch-round.ts';
-import { BOARD_JOBS } from '../../../shared/boards/jobs.ts';
-import { replayStrokes, harmedStrokes } from '../../../shared/boards/canvas/replay-strokes.ts';
-import { reviewRun } from '../../../shared/story/review-run.ts';
+import { watchRound } from '#shared/analysis/control/watch-round.ts';
+import { BOARD_JOBS } from '#shared/boards/jobs.ts';
+import { replayStrokes, harmedStrokes } from '#shared/boards/canvas/replay-strokes.ts';
+import { reviewRun } from '#shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';
 import { debrief, picture } from './debrief.ts';

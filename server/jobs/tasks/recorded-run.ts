@@ -1,5 +1,5 @@
-import { readRecording } from '../../../shared/recording/read.ts';
-import type { Recording } from '../../../shared/recording/recording.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import type { Recording } from '#shared/recording/recording.ts';
 import { StoreError } from '../../stores/store.ts';
 
 /**

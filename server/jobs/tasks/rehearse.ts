@@ -1,14 +1,11 @@
-import { checkLesson } from '../../../shared/teaching/checks/check-lesson.ts';
-import { LessonError } from '../../../shared/teaching/checks/lesson-error.ts';
-import type { Lesson } from '../../../shared/teaching/lesson.ts';
-import { checkLimits } from '../../../shared/teaching/checks/limits.ts';
-import { planOf } from '../../../shared/teaching/planning/plan.ts';
-import {
-  summarizeRehearsal,
-  type RehearsalSummary,
-} from '../../../shared/teaching/rehearsal/rehearsal-summary.ts';
-import { rehearse } from '../../../shared/teaching/rehearsal/rehearsal.ts';
-import { MAIN_RUN } from '../../../shared/teaching/planning/scripts.ts';
+import { checkLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { checkLimits } from '#shared/teaching/checks/limits.ts';
+import { planOf } from '#shared/teaching/planning/plan.ts';
+import { summarizeRehearsal, type RehearsalSummary } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
+import { rehearse } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 
 /** Throws LessonError. */
 export function checkFile(lesson: Lesson): RehearsalSummary {

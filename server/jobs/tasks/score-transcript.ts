@@ -1,8 +1,8 @@
-import type { Round, Score } from '../../../shared/challenges/class/round.ts';
-import { scoreOf } from '../../../shared/challenges/class/score.ts';
-import { readTranscript, TranscriptError } from '../../../shared/challenges/class/transcript.ts';
-import { RULES } from '../../../shared/challenges/rules.ts';
-import { Replay, ReplayError } from '../../../shared/recording/replay.ts';
+import type { Round, Score } from '#shared/challenges/class/round.ts';
+import { scoreOf } from '#shared/challenges/class/score.ts';
+import { readTranscript, TranscriptError } from '#shared/challenges/class/transcript.ts';
+import { RULES } from '#shared/challenges/rules.ts';
+import { Replay, ReplayError } from '#shared/recording/replay.ts';
 
 type Input = { readonly round: Round; readonly transcript: string };
 

@@ -1,6 +1,6 @@
 import type { AnyNode } from 'acorn';
 import { full, simple } from 'acorn-walk';
-import type { Crash } from '../../../shared/challenges/sandbox.ts';
+import type { Crash } from '#shared/challenges/sandbox.ts';
 import { quoteCode } from './parse.ts';
 import type { PreparedSource } from './prepare.ts';
 

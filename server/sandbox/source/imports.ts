@@ -1,5 +1,5 @@
 import type { ImportDeclaration, Program } from 'acorn';
-import type { Crash } from '../../../shared/challenges/sandbox.ts';
+import type { Crash } from '#shared/challenges/sandbox.ts';
 import { HOOKS, ONE_FILE } from '../constants.ts';
 import type { Wrapper } from './rewrite.ts';
 

@@ -1,5 +1,5 @@
 import { parse, type Node, type Program } from 'acorn';
-import type { Crash } from '../../../shared/challenges/sandbox.ts';
+import type { Crash } from '#shared/challenges/sandbox.ts';
 import { codePointName, INVISIBLE } from './characters.ts';
 
 const QUOTE_MAX = 60;

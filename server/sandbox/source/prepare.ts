@@ -1,5 +1,5 @@
-import { SOURCE_LENGTH_MAX } from '../../../shared/challenges/rules.ts';
-import type { Crash } from '../../../shared/challenges/sandbox.ts';
+import { SOURCE_LENGTH_MAX } from '#shared/challenges/rules.ts';
+import type { Crash } from '#shared/challenges/sandbox.ts';
 import { HOOKS } from '../constants.ts';
 import { deferRequires, findUnknownImport } from './imports.ts';
 import { insertProbes } from './insert-probes.ts';

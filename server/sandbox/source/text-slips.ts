@@ -1,5 +1,5 @@
 import { tokenizer } from 'acorn';
-import type { Slip } from '../../../shared/challenges/sandbox.ts';
+import type { Slip } from '#shared/challenges/sandbox.ts';
 import { codePointName, INVISIBLE } from './characters.ts';
 import type { ParsedSource } from './parse.ts';
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as v from 'valibot';
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { isHiddenOrSystemFile } from '../foreign-files.ts';
 import { isId } from '../recording-name.ts';
 import { putFile } from '../replace-file.ts';

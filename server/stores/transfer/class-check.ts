@@ -1,5 +1,5 @@
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
-import type { Recording } from '../../../shared/recording/recording.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import type { Recording } from '#shared/recording/recording.ts';
 import { AT_ONCE, readStored } from '../read-stored.ts';
 import { recordingFault } from '../recording-fault.ts';
 import { peopleFile, recordingFile } from './backup-folder.ts';

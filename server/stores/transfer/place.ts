@@ -1,4 +1,4 @@
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { LINE_BREAK } from '../chain.ts';
 import { reasonOf, StoreError, type Store, type StoredRecording } from '../store.ts';
 

@@ -1,4 +1,4 @@
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { realClock } from '../../base/clock.ts';
 import { AT_ONCE, readStored } from '../read-stored.ts';
 import { StoreError, StoreUnavailable } from '../store.ts';

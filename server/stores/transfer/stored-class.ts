@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { classroomOf } from '../../../shared/classroom/recording-id.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
 import { realClock, sleep } from '../../base/clock.ts';
 import { isId } from '../recording-name.ts';
 import { StoreError } from '../store.ts';

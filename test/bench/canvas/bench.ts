@@ -1,4 +1,4 @@
-import { CANVAS_SETUPS } from '../../../shared/boards/canvas/setups.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { median, percentile, row } from '../measure.ts';
 import type { Bench, Row } from '../report.ts';
 import { measureBareRelay } from '../support/bare.ts';

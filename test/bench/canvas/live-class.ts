@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
-import type { SetupId } from '../../../shared/boards/boards.ts';
-import { OPENING_NODES } from '../../../shared/round/ready-form.ts';
-import { CANVAS_SETUPS, type CanvasSetup } from '../../../shared/boards/canvas/setups.ts';
-import type { CanvasCue, CanvasView } from '../../../shared/wire/canvas.ts';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { SetupId } from '#shared/boards/boards.ts';
+import { OPENING_NODES } from '#shared/round/ready-form.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from '#shared/boards/canvas/setups.ts';
+import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 import { monotonicMs } from '../measure.ts';
 import type { Groups, Stroke } from '../support/crowd-process.ts';

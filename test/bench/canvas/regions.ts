@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cutsOf, endsOf, isolationOf } from '../../../shared/boards/canvas/regions/plans.ts';
-import { leadingRegionOf } from '../../../shared/boards/canvas/regions/goals.ts';
-import { TASK_IDS, taskNumber, type TaskId } from '../../../shared/boards/canvas/regions/setups.ts';
+import { cutsOf, endsOf, isolationOf } from '#shared/boards/canvas/regions/plans.ts';
+import { leadingRegionOf } from '#shared/boards/canvas/regions/goals.ts';
+import { TASK_IDS, taskNumber, type TaskId } from '#shared/boards/canvas/regions/setups.ts';
 import { monotonicMs, row } from '../measure.ts';
 import type { Row } from '../report.ts';
 import { command } from '../support/server.ts';

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FEATURES, type Design } from '../../../shared/boards/shop/design.ts';
-import type { ShopView } from '../../../shared/boards/shop/model.ts';
-import type { PhaseMove } from '../../../shared/round/phases.ts';
-import type { Cue } from '../../../shared/wire/classroom.ts';
+import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
+import type { ShopView } from '#shared/boards/shop/model.ts';
+import type { PhaseMove } from '#shared/round/phases.ts';
+import type { Cue } from '#shared/wire/classroom.ts';
 import { monotonicMs, row } from '../measure.ts';
 import type { Row } from '../report.ts';
 import { cue } from '../support/server.ts';

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { Server } from 'socket.io';
-import { cadenceFor } from '../../../server/clusters/seats/cadence.ts';
-import { TICK_MS } from '../../../server/clusters/ticker.ts';
+import { cadenceFor } from '#server/clusters/seats/cadence.ts';
+import { TICK_MS } from '#server/clusters/ticker.ts';
 
 // A Socket.IO server with nothing on top. It broadcasts when its parent says so, and relays strokes.
 

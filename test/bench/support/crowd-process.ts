@@ -1,17 +1,17 @@
-import type { Link } from '../../../shared/boards/canvas/regions/plans.ts';
+import type { Link } from '#shared/boards/canvas/regions/plans.ts';
 import { randomInt, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import { patch } from '../../../shared/base/delta.ts';
-import { randomAt } from '../../../shared/base/random.ts';
-import { CHOICES, type ReadsRequest } from '../../../shared/boards/reads/model.ts';
-import { FEATURES, type Design } from '../../../shared/boards/shop/design.ts';
-import type { ShopRequest } from '../../../shared/boards/shop/model.ts';
-import { PRODUCTS, STARS_MAX, type Order } from '../../../shared/boards/shop/trip.ts';
-import { cellNumbers } from '../../../shared/boards/canvas/picture.ts';
-import type { StudentLessonView } from '../../../shared/teaching/slide.ts';
-import { WIRE_VERSION } from '../../../shared/wire/event.ts';
-import type { ClientToServer, ServerPayload, ServerToClient } from '../../../shared/wire/events.ts';
+import { patch } from '#shared/base/delta.ts';
+import { randomAt } from '#shared/base/random.ts';
+import { CHOICES, type ReadsRequest } from '#shared/boards/reads/model.ts';
+import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
+import type { ShopRequest } from '#shared/boards/shop/model.ts';
+import { PRODUCTS, STARS_MAX, type Order } from '#shared/boards/shop/trip.ts';
+import { cellNumbers } from '#shared/boards/canvas/picture.ts';
+import type { StudentLessonView } from '#shared/teaching/slide.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ClientToServer, ServerPayload, ServerToClient } from '#shared/wire/events.ts';
 import { monotonicMs } from '../measure.ts';
 import { comeAndGo } from './visits.ts';
 

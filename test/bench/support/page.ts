@@ -4,7 +4,7 @@ import path from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Page } from 'playwright-core';
 import { build, preview } from 'vite';
-import { messages } from '../../../scripts/support/messages/plugin.ts';
+import { messages } from '#scripts/support/messages/plugin.ts';
 import { launchBrowser } from '../../support/chromium.ts';
 
 const WARM_MS = 3000;

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PresenterNotes, Slide } from '../../../shared/teaching/slide.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
 import { monotonicMs } from '../measure.ts';
 import type { Crowd } from './crowd.ts';
 import { cue, type Instructor, type Server } from './server.ts';

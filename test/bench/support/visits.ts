@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { io, type Socket } from 'socket.io-client';
-import { WIRE_VERSION } from '../../../shared/wire/event.ts';
-import type { ClientToServer, ServerToClient } from '../../../shared/wire/events.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ClientToServer, ServerToClient } from '#shared/wire/events.ts';
 
 /** Visitors who connect with the room code alone, go, and come again without a rest. */
 export type Visits = {

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { cellKey } from '../../../shared/boards/canvas/picture.ts';
+import { cellKey } from '#shared/boards/canvas/picture.ts';
 import type { Screen } from '../../teaching/virtual-class.ts';
 import { PaintingClass, viewOf } from '../painting-class.ts';
 

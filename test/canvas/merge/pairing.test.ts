@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { randomBelow, randomAt } from '../../../shared/base/random.ts';
-import { painterOf } from '../../../shared/boards/canvas/merge/disputes.ts';
-import type { Dispute } from '../../../shared/boards/canvas/merge/model.ts';
-import { pairRivals } from '../../../shared/boards/canvas/merge/pairing.ts';
-import { rulingOf, winnerBy } from '../../../shared/boards/canvas/merge/rules.ts';
+import { randomBelow, randomAt } from '#shared/base/random.ts';
+import { painterOf } from '#shared/boards/canvas/merge/disputes.ts';
+import type { Dispute } from '#shared/boards/canvas/merge/model.ts';
+import { pairRivals } from '#shared/boards/canvas/merge/pairing.ts';
+import { rulingOf, winnerBy } from '#shared/boards/canvas/merge/rules.ts';
 
 /** Each cell lists its painters. A painter's first letter is their group, and `n` marks a bot. */
 function disputesOf(cells: string[][]): Dispute[] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { stencilCells, stencilOf } from '../../../shared/boards/canvas/stencils.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
 import { CUT, HEAL } from '../../support/guided-run.ts';
 import { sweepSize } from '../../support/sweep.ts';
 import { PaintingClass, viewOf } from '../painting-class.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MERGE_RULES } from '../../../shared/boards/canvas/merge/model.ts';
+import { MERGE_RULES } from '#shared/boards/canvas/merge/model.ts';
 import { CUT, HEAL } from '../../support/guided-run.ts';
 import { groupOf, PaintingClass, viewOf } from '../painting-class.ts';
 import { sweepCases } from '../../support/sweep.ts';

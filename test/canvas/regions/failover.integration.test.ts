@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { planOf } from '../../../shared/boards/canvas/regions/plans.ts';
-import { setupForm, setupOf } from '../../../shared/boards/setups.ts';
+import { planOf } from '#shared/boards/canvas/regions/plans.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { connectInstructor, connectStudent, join, newRef } from '../../support/browser-line.ts';
 import { HEAL } from '../../support/guided-run.ts';
 import { Fleet } from '../../support/several/fleet.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { cutsOf, endsOf, isolationOf, planOf } from '../../../shared/boards/canvas/regions/plans.ts';
-import { setupForm, setupOf } from '../../../shared/boards/setups.ts';
+import { cutsOf, endsOf, isolationOf, planOf } from '#shared/boards/canvas/regions/plans.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { VirtualClass, type Screen } from '../../teaching/virtual-class.ts';
 import { PaintingClass, viewOf } from '../painting-class.ts';
 

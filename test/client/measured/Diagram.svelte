@@ -1,14 +1,14 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { groupsOf } from '../../../client/src/diagrams/status/groups.ts';
-  import { Bars } from '../../../client/src/diagrams/spacetime/bars.ts';
-  import { CHUNK_MS, type Chunk } from '../../../client/src/diagrams/spacetime/chunk.ts';
-  import { Collector } from '../../../client/src/diagrams/spacetime/collector.ts';
-  import { readPalette } from '../../../client/src/diagrams/spacetime/palette.ts';
-  import { paint } from '../../../client/src/diagrams/spacetime/paint.ts';
-  import { rowsOf } from '../../../client/src/diagrams/spacetime/rows.ts';
-  import { sceneOf } from '../../../client/src/diagrams/spacetime/scene.ts';
-  import { World } from '../../../shared/sim/world.ts';
+  import { groupsOf } from '#client/src/diagrams/status/groups.ts';
+  import { Bars } from '#client/src/diagrams/spacetime/bars.ts';
+  import { CHUNK_MS, type Chunk } from '#client/src/diagrams/spacetime/chunk.ts';
+  import { Collector } from '#client/src/diagrams/spacetime/collector.ts';
+  import { readPalette } from '#client/src/diagrams/spacetime/palette.ts';
+  import { paint } from '#client/src/diagrams/spacetime/paint.ts';
+  import { rowsOf } from '#client/src/diagrams/spacetime/rows.ts';
+  import { sceneOf } from '#client/src/diagrams/spacetime/scene.ts';
+  import { World } from '#shared/sim/world.ts';
   import { gossip, silent } from './gossip.ts';
 
   /** A diagram of 100,000 events whose window moves on in every frame. `window.measure(ms)` counts. */

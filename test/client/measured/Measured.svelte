@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import LiveStage from '../../../client/src/diagrams/stage/live/LiveStage.svelte';
-  import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '../../../client/src/ui/frames.ts';
-  import type { Command } from '../../../shared/engine/command.ts';
-  import { createSimulation } from '../../../shared/engine/engines.ts';
-  import { Trace } from '../../../shared/scene/story/trace.ts';
-  import { compileScript } from '../../../shared/simulate/compile.ts';
+  import LiveStage from '#client/src/diagrams/stage/live/LiveStage.svelte';
+  import { everyFrame, UPDATE_EVERY_MS, WORK_MS } from '#client/src/ui/frames.ts';
+  import type { Command } from '#shared/engine/command.ts';
+  import { createSimulation } from '#shared/engine/engines.ts';
+  import { Trace } from '#shared/scene/story/trace.ts';
+  import { compileScript } from '#shared/simulate/compile.ts';
 
   /**
    * The wall's stage for a partitioned cluster, which is simulated on the same page and gets two writes a second.

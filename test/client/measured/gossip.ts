@@ -1,6 +1,6 @@
-import { randomAt } from '../../../shared/base/random.ts';
-import type { Driver } from '../../../shared/sim/driver.ts';
-import type { Input, Output, Protocol, ProtocolTypes } from '../../../shared/sim/protocol.ts';
+import { randomAt } from '#shared/base/random.ts';
+import type { Driver } from '#shared/sim/driver.ts';
+import type { Input, Output, Protocol, ProtocolTypes } from '#shared/sim/protocol.ts';
 
 /** How often each node speaks, in milliseconds. */
 const SPEAKS_EVERY = 750;

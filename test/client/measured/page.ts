@@ -1,5 +1,5 @@
-import '../../../client/src/ui/styles/tokens.css';
-import '../../../client/src/ui/styles/base.css';
+import '#client/src/ui/styles/tokens.css';
+import '#client/src/ui/styles/base.css';
 import { mount } from 'svelte';
 import Diagram from './Diagram.svelte';
 import Measured from './Measured.svelte';

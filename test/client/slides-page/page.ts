@@ -1,9 +1,9 @@
-import '../../../client/src/ui/styles/fonts.css';
-import '../../../client/src/ui/styles/tokens.css';
-import '../../../client/src/ui/styles/base.css';
+import '#client/src/ui/styles/fonts.css';
+import '#client/src/ui/styles/tokens.css';
+import '#client/src/ui/styles/base.css';
 import { flushSync, mount, unmount, type ComponentProps } from 'svelte';
-import SlideView from '../../../client/src/features/slides/SlideView.svelte';
-import Ending from '../../../client/src/features/wall/ending/Ending.svelte';
+import SlideView from '#client/src/features/slides/SlideView.svelte';
+import Ending from '#client/src/features/wall/ending/Ending.svelte';
 
 let shown: ReturnType<typeof mount> | undefined;
 

@@ -1,5 +1,5 @@
 import { flushSync, mount } from 'svelte';
-import { supportTranslation } from '../../../client/src/ui/translation.ts';
+import { supportTranslation } from '#client/src/ui/translation.ts';
 import { keepTranslating, type TranslatorStyle } from '../../support/translator.ts';
 import Sentences from './Sentences.svelte';
 

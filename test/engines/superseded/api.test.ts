@@ -1,16 +1,16 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { LiveSimulation } from '../../../client/src/live/live-simulation.ts';
-import { carryOut, type Order, type Report } from '../../../client/src/features/analysis/orders.ts';
-import { loadEngine } from '../../../server/platform/load-engine.ts';
-import { assess } from '../../../shared/analysis/situation.ts';
-import { engineOf, createSimulation } from '../../../shared/engine/engines.ts';
-import { HeaderError } from '../../../shared/engine/header.ts';
-import { RELEASED } from '../../../shared/engine/released.ts';
-import { endOf } from '../../../shared/recording/recording.ts';
-import { Replay } from '../../../shared/recording/replay.ts';
-import { NO_CHANGE, whatIf } from '../../../shared/recording/what-if.ts';
-import { outcomeOf } from '../../../shared/simulate/outcome.ts';
-import { packSimulation } from '../../../shared/wire/whole.ts';
+import { LiveSimulation } from '#client/src/live/live-simulation.ts';
+import { carryOut, type Order, type Report } from '#client/src/features/analysis/orders.ts';
+import { loadEngine } from '#server/platform/load-engine.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { engineOf, createSimulation } from '#shared/engine/engines.ts';
+import { HeaderError } from '#shared/engine/header.ts';
+import { RELEASED } from '#shared/engine/released.ts';
+import { endOf } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { NO_CHANGE, whatIf } from '#shared/recording/what-if.ts';
+import { outcomeOf } from '#shared/simulate/outcome.ts';
+import { packSimulation } from '#shared/wire/whole.ts';
 import { golden, GOLDEN } from '../../support/golden.ts';
 
 describe.each(RELEASED)('today’s code plays, shows and judges runs of engine %i', (number) => {

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { loadEngine } from '../../../server/platform/load-engine.ts';
-import { currentEngine, engineOf } from '../../../shared/engine/engines.ts';
-import { playedBy, RELEASED } from '../../../shared/engine/released.ts';
-import { endOf } from '../../../shared/recording/recording.ts';
-import { Replay } from '../../../shared/recording/replay.ts';
-import { verifyRecording } from '../../../shared/recording/verify.ts';
+import { loadEngine } from '#server/platform/load-engine.ts';
+import { currentEngine, engineOf } from '#shared/engine/engines.ts';
+import { playedBy, RELEASED } from '#shared/engine/released.ts';
+import { endOf } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { verifyRecording } from '#shared/recording/verify.ts';
 import { DIGESTS, REPLAYED_DIFFERENTLY, GOLDEN, golden } from '../../support/golden.ts';
 import { ENGINE_NUMBER } from '../../support/next-engine.ts';
 import { sweepEvery } from '../../support/sweep.ts';

@@ -1,8 +1,8 @@
-import { check } from '../../../shared/checker/check.ts';
-import { MODELS, type HistoryLine, type Model } from '../../../shared/checker/history.ts';
-import { checkLinearizable } from '../../../shared/checker/linearizable.ts';
-import { prepare } from '../../../shared/checker/prepare.ts';
-import type { WeakModel } from '../../../shared/checker/weak/contradiction.ts';
+import { check } from '#shared/checker/check.ts';
+import { MODELS, type HistoryLine, type Model } from '#shared/checker/history.ts';
+import { checkLinearizable } from '#shared/checker/linearizable.ts';
+import { prepare } from '#shared/checker/prepare.ts';
+import type { WeakModel } from '#shared/checker/weak/contradiction.ts';
 import { createChance } from '../runs.ts';
 import { isLinearizableByForce } from './brute-force.ts';
 import { collectionHistory, collectionSatisfies } from './collections-by-force.ts';

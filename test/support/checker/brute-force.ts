@@ -1,5 +1,5 @@
-import type { Json } from '../../../shared/base/json.ts';
-import type { HistoryLine, Model } from '../../../shared/checker/history.ts';
+import type { Json } from '#shared/base/json.ts';
+import type { HistoryLine, Model } from '#shared/checker/history.ts';
 
 /**
  * Whether a small history is linearizable, by trying every order: written from the definition alone, and sharing

@@ -1,4 +1,4 @@
-import type { HistoryLine } from '../../../shared/checker/history.ts';
+import type { HistoryLine } from '#shared/checker/history.ts';
 
 /** What can be reached by steps from one line to another. */
 export function closure(

@@ -1,5 +1,5 @@
-import type { Json } from '../../../shared/base/json.ts';
-import type { HistoryLine } from '../../../shared/checker/history.ts';
+import type { Json } from '#shared/base/json.ts';
+import type { HistoryLine } from '#shared/checker/history.ts';
 import { createChance, type Chance } from '../runs.ts';
 
 /** What kind of history to make. Everything follows from the seed. */

@@ -1,6 +1,6 @@
-import type { Consistency } from '../../../shared/checker/consistencies.ts';
-import type { HistoryLine, Model } from '../../../shared/checker/history.ts';
-import type { Json } from '../../../shared/base/json.ts';
+import type { Consistency } from '#shared/checker/consistencies.ts';
+import type { HistoryLine, Model } from '#shared/checker/history.ts';
+import type { Json } from '#shared/base/json.ts';
 import type { Chance } from '../runs.ts';
 import { after, isUnknown, startsOf } from './brute-force.ts';
 import { closure, orders } from './enumeration.ts';

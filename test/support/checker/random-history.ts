@@ -1,5 +1,5 @@
-import type { Json } from '../../../shared/base/json.ts';
-import type { HistoryLine, Model } from '../../../shared/checker/history.ts';
+import type { Json } from '#shared/base/json.ts';
+import type { HistoryLine, Model } from '#shared/checker/history.ts';
 import type { Chance } from '../runs.ts';
 import { after } from './brute-force.ts';
 

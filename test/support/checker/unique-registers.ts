@@ -1,4 +1,4 @@
-import type { HistoryLine } from '../../../shared/checker/history.ts';
+import type { HistoryLine } from '#shared/checker/history.ts';
 import { createChance } from '../runs.ts';
 
 /** A history of one register whose written values are unique, with or without compare-and-sets; reads are of anything. */

@@ -1,5 +1,5 @@
-import type { Consistency } from '../../../shared/checker/consistencies.ts';
-import type { HistoryLine } from '../../../shared/checker/history.ts';
+import type { Consistency } from '#shared/checker/consistencies.ts';
+import type { HistoryLine } from '#shared/checker/history.ts';
 import { closure, orders, subsets } from './enumeration.ts';
 import { isUnknown } from './brute-force.ts';
 

@@ -1,13 +1,13 @@
-import { contentOf } from '../../../shared/recording/codec.ts';
-import { entryLine } from '../../../shared/recording/recording.ts';
-import { KeyedMutex } from '../../../server/registry/keyed-mutex.ts';
-import type { Clock } from '../../../server/base/clock.ts';
-import { Recorder } from '../../../server/clusters/recording/recorder.ts';
-import { RedisOwners } from '../../../server/owners/redis-owners.ts';
-import type { RecordingReader } from '../../../server/stores/redis-reader.ts';
-import type { FencedWriter } from '../../../server/stores/fenced-writer.ts';
-import { RedisStore } from '../../../server/stores/redis-store.ts';
-import { RedisNoReply } from '../../../server/stores/redis.ts';
+import { contentOf } from '#shared/recording/codec.ts';
+import { entryLine } from '#shared/recording/recording.ts';
+import { KeyedMutex } from '#server/registry/keyed-mutex.ts';
+import type { Clock } from '#server/base/clock.ts';
+import { Recorder } from '#server/clusters/recording/recorder.ts';
+import { RedisOwners } from '#server/owners/redis-owners.ts';
+import type { RecordingReader } from '#server/stores/redis-reader.ts';
+import type { FencedWriter } from '#server/stores/fenced-writer.ts';
+import { RedisStore } from '#server/stores/redis-store.ts';
+import { RedisNoReply } from '#server/stores/redis.ts';
 import type { FakeClock } from '../clock.ts';
 import type { RedisModel } from '../redis-model.ts';
 

@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib';
 import { createChance } from '../runs.ts';
-import { readRecording } from '../../../shared/recording/read.ts';
+import { readRecording } from '#shared/recording/read.ts';
 import { FakeClock } from '../clock.ts';
 import { linesOf } from '../recordings.ts';
 import { RedisModel } from '../redis-model.ts';

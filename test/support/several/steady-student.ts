@@ -1,6 +1,6 @@
 import { io, type Socket } from 'socket.io-client';
 import { onTestFinished } from 'vitest';
-import type { ServerPayload } from '../../../shared/wire/events.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import { newRef, studentHello } from '../browser-line.ts';
 
 const ASK_EVERY_MS = 150;

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { readRecording } from '../../../shared/recording/read.ts';
-import { LEASE_MS } from '../../../server/owners/redis-owners.ts';
+import { readRecording } from '#shared/recording/read.ts';
+import { LEASE_MS } from '#server/owners/redis-owners.ts';
 import { openClass, type OpenedClass } from '../app.ts';
 import { connectScreen, type BrowserLine } from '../browser-line.ts';
 import type { Fleet, Member } from './fleet.ts';

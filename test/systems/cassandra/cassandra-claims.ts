@@ -1,9 +1,9 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf } from '../../../shared/base/table.ts';
-import type { Cells } from '../../../shared/data/cells.ts';
-import type { CassandraState, Durable } from '../../../shared/systems/cassandra/types.ts';
-import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf } from '#shared/base/table.ts';
+import type { Cells } from '#shared/data/cells.ts';
+import type { CassandraState, Durable } from '#shared/systems/cassandra/types.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation } from '../../support/fuzz.ts';
 
 /** A node's durable state, whether it is up or down. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
 import { cassandraFuzz } from './cassandra-fuzz.ts';
 import type { Anomalies } from './cassandra-invariants.ts';
 import { cassandraMembersFuzz, cassandraRemovalsFuzz } from './cassandra-members-fuzz.ts';

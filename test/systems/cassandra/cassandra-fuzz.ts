@@ -1,8 +1,8 @@
-import type { Consistency } from '../../../shared/systems/cassandra/consistency.ts';
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { Consistency } from '#shared/systems/cassandra/consistency.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { type Anomalies, CassandraInvariants } from './cassandra-invariants.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 

@@ -1,11 +1,11 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf } from '../../../shared/base/table.ts';
-import { mergeCells } from '../../../shared/data/cells.ts';
-import { blockFor, type Consistency } from '../../../shared/systems/cassandra/consistency.ts';
-import type { Durable } from '../../../shared/systems/cassandra/types.ts';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import type { NodeId, OperationRecord } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { mergeCells } from '#shared/data/cells.ts';
+import { blockFor, type Consistency } from '#shared/systems/cassandra/consistency.ts';
+import type { Durable } from '#shared/systems/cassandra/types.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import {
   checkAgreement,
   checkNoInventedValues,
@@ -17,7 +17,7 @@ import {
   timestampOf,
 } from './cassandra-claims.ts';
 import { type Invariants, Violation } from '../../support/fuzz.ts';
-import type { PaxosState } from '../../../shared/systems/cassandra/messages.ts';
+import type { PaxosState } from '#shared/systems/cassandra/messages.ts';
 
 /** Counts of Cassandra's known anomalies in the runs. */
 export type Anomalies = Map<

@@ -1,12 +1,12 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf } from '../../../shared/base/table.ts';
-import { statusOf } from '../../../shared/systems/cassandra/statuses.ts';
-import type { CassandraState, Durable } from '../../../shared/systems/cassandra/types.ts';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import { dataOperations, type NodeId, type OperationRecord } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { statusOf } from '#shared/systems/cassandra/statuses.ts';
+import type { CassandraState, Durable } from '#shared/systems/cassandra/types.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import { dataOperations, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
 import {
   checkAgreement,
   checkNoInventedValues,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { statusOf } from '../../../shared/systems/cassandra/statuses.ts';
-import type { CassandraState } from '../../../shared/systems/cassandra/types.ts';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
+import { statusOf } from '#shared/systems/cassandra/statuses.ts';
+import type { CassandraState } from '#shared/systems/cassandra/types.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
 const QUORUM = { options: { consistency: 'QUORUM' } };

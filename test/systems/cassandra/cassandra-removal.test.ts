@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
 const QUORUM = { options: { consistency: 'QUORUM' } };

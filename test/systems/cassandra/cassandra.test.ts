@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import type { InFlightMessage } from '../../../shared/sim/timeline.ts';
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import type { InFlightMessage } from '#shared/sim/timeline.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { RingCluster, summary } from '../../support/ring-cluster.ts';
 
 const left = ['n1', 'n2', 'n3'];

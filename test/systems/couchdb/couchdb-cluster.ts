@@ -1,16 +1,10 @@
-import { winnerOf } from '../../../shared/data/revision-tree.ts';
-import { documentAt } from '../../../shared/systems/couchdb/database.ts';
-import { copiesOf } from '../../../shared/systems/couchdb/shards.ts';
-import type { CouchKnobs, CouchState, Document } from '../../../shared/systems/couchdb/types.ts';
-import type {
-  NodeId,
-  OperationRecord,
-  OperationRequest,
-  Options,
-  Value,
-} from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
+import { winnerOf } from '#shared/data/revision-tree.ts';
+import { documentAt } from '#shared/systems/couchdb/database.ts';
+import { copiesOf } from '#shared/systems/couchdb/shards.ts';
+import type { CouchKnobs, CouchState, Document } from '#shared/systems/couchdb/types.ts';
+import type { NodeId, OperationRecord, OperationRequest, Options, Value } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { couchdb } from '#shared/systems/couchdb/couchdb.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
 /** Long enough for every node of a cluster to detect a partition, which takes up to 75 s. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { CouchKnobs } from '../../../shared/systems/couchdb/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import type { CouchKnobs } from '#shared/systems/couchdb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { couchFuzz, noAnomalies } from './couchdb-fuzz.ts';
 import { couchMembersFuzz } from './couchdb-members-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';

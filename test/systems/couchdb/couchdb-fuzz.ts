@@ -1,18 +1,18 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf } from '../../../shared/base/table.ts';
-import { conflictsOf, knows, merge, revisionOf } from '../../../shared/data/revision-tree.ts';
-import { copiesOf } from '../../../shared/systems/couchdb/shards.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { conflictsOf, knows, merge, revisionOf } from '#shared/data/revision-tree.ts';
+import { copiesOf } from '#shared/systems/couchdb/shards.ts';
 import type {
   CouchKnobs,
   CouchState,
   Document,
   DocumentLeaf,
   Durable,
-} from '../../../shared/systems/couchdb/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
+} from '#shared/systems/couchdb/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { couchdb } from '#shared/systems/couchdb/couchdb.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { keysOf } from '../../../shared/base/table.ts';
-import { mapOf } from '../../../shared/systems/couchdb/membership.ts';
-import { shardOf } from '../../../shared/systems/couchdb/shards.ts';
-import type { CouchKnobs, CouchState } from '../../../shared/systems/couchdb/types.ts';
-import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { mapOf } from '#shared/systems/couchdb/membership.ts';
+import { shardOf } from '#shared/systems/couchdb/shards.ts';
+import type { CouchKnobs, CouchState } from '#shared/systems/couchdb/types.ts';
+import { couchdb } from '#shared/systems/couchdb/couchdb.ts';
 import { checkedProtocol } from '../../support/contract.ts';
 import { CouchCluster, NOTICED, REPLICATED } from './couchdb-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { revisionOf } from '../../../shared/data/revision-tree.ts';
-import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { revisionOf } from '#shared/data/revision-tree.ts';
+import { couchdb } from '#shared/systems/couchdb/couchdb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { CouchCluster, NOTICED, REPLICATED } from './couchdb-cluster.ts';
 import { summary } from '../../support/ring-cluster.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { newestOf } from '../../../shared/data/last-write-wins.ts';
+import { newestOf } from '#shared/data/last-write-wins.ts';
 import {
   bucketOf,
   childrenOf,
@@ -10,7 +10,7 @@ import {
   merkleTree,
   type MerkleTree,
   rootOf,
-} from '../../../shared/data/merkle.ts';
+} from '#shared/data/merkle.ts';
 import {
   contains,
   describeVector,
@@ -19,7 +19,7 @@ import {
   truncate,
   type VersionVector,
   withDot,
-} from '../../../shared/data/version-vector.ts';
+} from '#shared/data/version-vector.ts';
 import {
   contextOf,
   describeVersions,
@@ -27,7 +27,7 @@ import {
   mergeVersions,
   type Version,
   type Versions,
-} from '../../../shared/data/versions.ts';
+} from '#shared/data/versions.ts';
 import { compareVersions } from '../../support/version-order.ts';
 
 const nodes = ['n1', 'n2', 'n3'];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { QuorumKnobs } from '../../../shared/systems/dynamo/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
+import type { QuorumKnobs } from '#shared/systems/dynamo/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { dynamo } from '#shared/systems/dynamo/dynamo.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { sweepEvery, sweepSize } from '../../support/sweep.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import { dynamo } from '#shared/systems/dynamo/dynamo.ts';
 import { QuorumCluster } from '../../support/quorum-cluster.ts';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];

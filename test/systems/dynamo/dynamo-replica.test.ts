@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { canonical, equal } from '../../../shared/base/json.ts';
-import { describeVector } from '../../../shared/data/version-vector.ts';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import { dynamoProtocol } from '../../../shared/systems/dynamo/replica.ts';
-import type { QuorumKnobs, QuorumShape, QuorumState } from '../../../shared/systems/dynamo/types.ts';
-import type { Input, Protocol } from '../../../shared/sim/protocol.ts';
+import { canonical, equal } from '#shared/base/json.ts';
+import { describeVector } from '#shared/data/version-vector.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import { dynamoProtocol } from '#shared/systems/dynamo/replica.ts';
+import type { QuorumKnobs, QuorumShape, QuorumState } from '#shared/systems/dynamo/types.ts';
+import type { Input, Protocol } from '#shared/sim/protocol.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { sweepSeeds } from '../../support/sweep.ts';
 import { DEFAULT_KNOBS, quorumFuzz } from './quorum-fuzz.ts';

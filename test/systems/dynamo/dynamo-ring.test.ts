@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { placement, rangesOf, walk } from '../../../shared/systems/common/ring.ts';
+import { placement, rangesOf, walk } from '#shared/systems/common/ring.ts';
 
 const names = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const keys = Array.from({ length: 1000 }, (_, i) => `key ${i}`);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { describeVersions } from '../../../shared/data/versions.ts';
-import type { KeyVersions } from '../../../shared/systems/dynamo/types.ts';
-import { rangesOf } from '../../../shared/systems/common/ring.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { describeVersions } from '#shared/data/versions.ts';
+import type { KeyVersions } from '#shared/systems/dynamo/types.ts';
+import { rangesOf } from '#shared/systems/common/ring.ts';
+import { World } from '#shared/sim/world.ts';
+import { dynamo } from '#shared/systems/dynamo/dynamo.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { QuorumCluster } from '../../support/quorum-cluster.ts';
 import { earlyAck } from './wrong/quorum-early-ack.ts';
 

@@ -1,19 +1,19 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf, type Table } from '../../../shared/base/table.ts';
-import { contains } from '../../../shared/data/version-vector.ts';
-import { ringOf } from '../../../shared/systems/dynamo/membership.ts';
-import { placement } from '../../../shared/systems/common/ring.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf, type Table } from '#shared/base/table.ts';
+import { contains } from '#shared/data/version-vector.ts';
+import { ringOf } from '#shared/systems/dynamo/membership.ts';
+import { placement } from '#shared/systems/common/ring.ts';
 import type {
   KeyVersions,
   KeyVersion,
   Durable,
   QuorumKnobs,
   QuorumState,
-} from '../../../shared/systems/dynamo/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { dynamo } from '../../../shared/systems/dynamo/dynamo.ts';
+} from '#shared/systems/dynamo/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { dynamo } from '#shared/systems/dynamo/dynamo.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject, Invariants } from '../../support/fuzz.ts';
 import { Violation } from '../../support/fuzz.ts';

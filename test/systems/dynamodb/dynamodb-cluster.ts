@@ -1,8 +1,8 @@
-import { groupOf, groupsOf, regionOf } from '../../../shared/systems/dynamodb/placement.ts';
-import type { DynamoDbKnobs, DynamoDbState } from '../../../shared/systems/dynamodb/types.ts';
-import type { NodeId, OperationRecord, Options, Value } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { dynamodb } from '../../../shared/systems/dynamodb/dynamodb.ts';
+import { groupOf, groupsOf, regionOf } from '#shared/systems/dynamodb/placement.ts';
+import type { DynamoDbKnobs, DynamoDbState } from '#shared/systems/dynamodb/types.ts';
+import type { NodeId, OperationRecord, Options, Value } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { dynamodb } from '#shared/systems/dynamodb/dynamodb.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
 /** Long enough for a lease to expire and a new leader to be elected. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { dynamoDbFuzz, noSurprises } from './dynamodb-fuzz.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';

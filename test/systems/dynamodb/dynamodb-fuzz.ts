@@ -1,11 +1,11 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf } from '../../../shared/base/table.ts';
-import { partitionOf } from '../../../shared/systems/dynamodb/placement.ts';
-import type { Durable, DynamoDbKnobs, DynamoDbState } from '../../../shared/systems/dynamodb/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { dynamodb } from '../../../shared/systems/dynamodb/dynamodb.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { partitionOf } from '#shared/systems/dynamodb/placement.ts';
+import type { Durable, DynamoDbKnobs, DynamoDbState } from '#shared/systems/dynamodb/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { dynamodb } from '#shared/systems/dynamodb/dynamodb.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { dynamodb } from '../../../shared/systems/dynamodb/dynamodb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { dynamodb } from '#shared/systems/dynamodb/dynamodb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { DynamoDbCluster, ELECTED } from './dynamodb-cluster.ts';
 import { summary } from '../../support/ring-cluster.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { EtcdDriver } from '../../../shared/systems/etcd/driver-types.ts';
-import { etcdDriver } from '../../../shared/systems/etcd/driver.ts';
-import { applyCommand, createStore, range } from '../../../shared/systems/etcd/store.ts';
-import type { DriverInput, DriverOutput } from '../../../shared/sim/driver.ts';
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Reply } from '../../../shared/systems/etcd/messages.ts';
+import type { EtcdDriver } from '#shared/systems/etcd/driver-types.ts';
+import { etcdDriver } from '#shared/systems/etcd/driver.ts';
+import { applyCommand, createStore, range } from '#shared/systems/etcd/store.ts';
+import type { DriverInput, DriverOutput } from '#shared/sim/driver.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import type { Reply } from '#shared/systems/etcd/messages.ts';
 
 describe('the store', () => {
   test('every change of any key gets the next revision, and the first is 2', () => {

@@ -1,10 +1,10 @@
-import { assert } from '../../../shared/base/assert.ts';
-import type { RaftState } from '../../../shared/systems/etcd/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { assert } from '#shared/base/assert.ts';
+import type { RaftState } from '#shared/systems/etcd/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 
 /** A simulated etcd cluster, with helpers for writing scenarios. */
 export class EtcdCluster {

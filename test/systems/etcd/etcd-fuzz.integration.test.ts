@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { raft } from '../../../shared/systems/etcd/replica.ts';
-import type { Raft } from '../../../shared/systems/etcd/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import { raft } from '#shared/systems/etcd/replica.ts';
+import type { Raft } from '#shared/systems/etcd/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { etcdDatagramFuzz, etcdFuzz, etcdMembersFuzz, etcdTransferFuzz } from './etcd-fuzz.ts';
 import { describeRun, fuzz, fuzzSeeds, type FuzzRun, type FuzzSubject } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';

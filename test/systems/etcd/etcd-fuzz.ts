@@ -1,6 +1,6 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { COMMON_FAULTS, MEMBER_FAULTS, type FaultKind } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { RaftInvariants } from './raft-invariants.ts';

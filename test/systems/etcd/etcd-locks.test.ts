@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 
 const TTL = 10_000;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { World } from '../../../shared/sim/world.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { World } from '#shared/sim/world.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 

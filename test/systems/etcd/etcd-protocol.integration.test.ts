@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { checkParts } from '../../../shared/checker/check.ts';
-import { judgeableOf } from '../../../shared/histories/judgeable.ts';
-import { runScript } from '../../../shared/simulate/run.ts';
-import { parseScript } from '../../../shared/simulate/script.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { raft } from '../../../shared/systems/etcd/replica.ts';
+import { checkParts } from '#shared/checker/check.ts';
+import { judgeableOf } from '#shared/histories/judgeable.ts';
+import { runScript } from '#shared/simulate/run.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { raft } from '#shared/systems/etcd/replica.ts';
 import { sweepSeeds, sweepSize } from '../../support/sweep.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 import { etcdFuzz } from './etcd-fuzz.ts';

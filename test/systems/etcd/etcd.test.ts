@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs, type SideStatus } from '../../../shared/systems/system.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs, type SideStatus } from '#shared/systems/system.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
 
 describe('settings', () => {

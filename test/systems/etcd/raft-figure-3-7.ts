@@ -1,10 +1,10 @@
-import type { Raft, RaftState } from '../../../shared/systems/etcd/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { World } from '../../../shared/sim/world.ts';
+import type { Raft, RaftState } from '#shared/systems/etcd/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
 import { etcdFuzz } from './etcd-fuzz.ts';
 import { Violation, watch } from '../../support/fuzz.ts';
 import { RaftInvariants } from './raft-invariants.ts';
-import type { Entry } from '../../../shared/systems/etcd/messages.ts';
+import type { Entry } from '#shared/systems/etcd/messages.ts';
 
 /**
  * Simulates Ongaro 2014, Figure 3.7. In term 4, n1 replicates 64 entries of term 2 to a majority, and crashes

@@ -1,17 +1,17 @@
-import { isMemberChange } from '../../../shared/systems/etcd/member-change.ts';
-import { applyCommand, createStore } from '../../../shared/systems/etcd/store.ts';
-import type { RaftDurable, RaftKnobs, RaftState } from '../../../shared/systems/etcd/types.ts';
-import { votersOf } from '../../../shared/systems/etcd/voters.ts';
-import { configOf } from '../../../shared/sim/node.ts';
+import { isMemberChange } from '#shared/systems/etcd/member-change.ts';
+import { applyCommand, createStore } from '#shared/systems/etcd/store.ts';
+import type { RaftDurable, RaftKnobs, RaftState } from '#shared/systems/etcd/types.ts';
+import { votersOf } from '#shared/systems/etcd/voters.ts';
+import { configOf } from '#shared/sim/node.ts';
 import {
   dataOperations,
   type NodeId,
   type OperationRecord,
   type StoredValue,
-} from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+} from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
-import type { Entry } from '../../../shared/systems/etcd/messages.ts';
+import type { Entry } from '#shared/systems/etcd/messages.ts';
 
 /**
  * Raft's safety properties (Ongaro 2014, Figure 3.2) and etcd's further guarantees, checked after every input of

@@ -1,10 +1,10 @@
-import { assert } from '../../../shared/base/assert.ts';
-import { REGIONS, regionOf } from '../../../shared/systems/hbase/regions.ts';
-import type { HBaseState } from '../../../shared/systems/hbase/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { assert } from '#shared/base/assert.ts';
+import { REGIONS, regionOf } from '#shared/systems/hbase/regions.ts';
+import type { HBaseState } from '#shared/systems/hbase/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import { World } from '#shared/sim/world.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 
 /** A simulated HBase cluster, with helpers for writing scenarios. */
 export class HBaseCluster {

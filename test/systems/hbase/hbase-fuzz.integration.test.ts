@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { sweepEvery } from '../../support/sweep.ts';

@@ -1,7 +1,7 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { COMMON_FAULTS, MEMBER_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { HBaseInvariants, isStopped } from './hbase-invariants.ts';

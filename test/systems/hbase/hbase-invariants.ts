@@ -1,9 +1,9 @@
-import type { Transaction, ZabDurable, ZabState } from '../../../shared/systems/zookeeper/types.ts';
-import { isServed } from '../../../shared/systems/hbase/region-moves.ts';
-import { regionOf, REGIONS } from '../../../shared/systems/hbase/regions.ts';
-import type { HBaseDurable, HBaseState, RegionServer } from '../../../shared/systems/hbase/types.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import type { Transaction, ZabDurable, ZabState } from '#shared/systems/zookeeper/types.ts';
+import { isServed } from '#shared/systems/hbase/region-moves.ts';
+import { regionOf, REGIONS } from '#shared/systems/hbase/regions.ts';
+import type { HBaseDurable, HBaseState, RegionServer } from '#shared/systems/hbase/types.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 import { ZabInvariants } from '../zookeeper/zab-invariants.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { regionOf, REGIONS } from '../../../shared/systems/hbase/regions.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
+import { regionOf, REGIONS } from '#shared/systems/hbase/regions.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 const KEYS = ['apple', 'date', 'grape', 'jar', 'motto', 'pear', 'salt', 'vine'];

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Master } from '../../../shared/systems/hbase/master-types.ts';
-import { REGIONS, regionOf } from '../../../shared/systems/hbase/regions.ts';
-import type { HBaseMessage, HBaseState } from '../../../shared/systems/hbase/types.ts';
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
+import type { Master } from '#shared/systems/hbase/master-types.ts';
+import { REGIONS, regionOf } from '#shared/systems/hbase/regions.ts';
+import type { HBaseMessage, HBaseState } from '#shared/systems/hbase/types.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 /** Seven nodes: ZooKeeper and the masters on n1 to n3, the log of n5 on n5 to n7. */

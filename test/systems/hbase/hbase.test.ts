@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { HBaseCluster } from './hbase-cluster.ts';
 
 /** Seven nodes; ZooKeeper on n1 to n3; `motto` is served by n5, `jar` by n4. */

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { fatesOf } from '../../../shared/analysis/fates/fates.ts';
-import { judge } from '../../../shared/analysis/judge.ts';
-import { chaptersOf } from '../../../shared/analysis/narrative/chapters.ts';
-import { NO_NARRATIVE } from '../../../shared/analysis/narrative/model.ts';
-import { narrate } from '../../../shared/analysis/narrative/narrate.ts';
-import { heldBy, observe } from '../../../shared/analysis/observation.ts';
-import { NO_CHANGE, whatIf } from '../../../shared/recording/what-if.ts';
-import { compileScript } from '../../../shared/simulate/compile.ts';
-import type { Script } from '../../../shared/simulate/script.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { judge } from '#shared/analysis/judge.ts';
+import { chaptersOf } from '#shared/analysis/narrative/chapters.ts';
+import { NO_NARRATIVE } from '#shared/analysis/narrative/model.ts';
+import { narrate } from '#shared/analysis/narrative/narrate.ts';
+import { heldBy, observe } from '#shared/analysis/observation.ts';
+import { NO_CHANGE, whatIf } from '#shared/recording/what-if.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import type { Script } from '#shared/simulate/script.ts';
 import { nodeIn, run, texts } from '../../support/scenes.ts';
 
 const UNTIL = 18_000;

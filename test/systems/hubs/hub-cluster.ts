@@ -1,15 +1,15 @@
-import { digest } from '../../../shared/base/digest.ts';
-import type { ClusterCommand } from '../../../shared/sim/command.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Setup } from '../../../shared/sim/setup.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs, type RunnableSystem } from '../../../shared/systems/system.ts';
-import { lastWriteWins } from '../../../shared/systems/textbook/last-write-wins.ts';
-import { vectorClock } from '../../../shared/systems/textbook/vector-clock.ts';
-import { canvas } from '../../../shared/workloads/canvas.ts';
-import { applicationOn } from '../../../shared/workloads/driver.ts';
-import { initialGroups } from '../../../shared/workloads/initial-groups.ts';
+import { digest } from '#shared/base/digest.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Setup } from '#shared/sim/setup.ts';
+import { World } from '#shared/sim/world.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs, type RunnableSystem } from '#shared/systems/system.ts';
+import { lastWriteWins } from '#shared/systems/textbook/last-write-wins.ts';
+import { vectorClock } from '#shared/systems/textbook/vector-clock.ts';
+import { canvas } from '#shared/workloads/canvas.ts';
+import { applicationOn } from '#shared/workloads/driver.ts';
+import { initialGroups } from '#shared/workloads/initial-groups.ts';
 
 export const RELAYED = [lastWriteWins, vectorClock].map((system) => [system.id, system] as const);
 export const WITH_HUBS = [['etcd', etcd] as const, ...RELAYED];

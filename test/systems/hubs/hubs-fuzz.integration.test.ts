@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { Mirror } from '../../../shared/sim/mirror.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { unpackMirror } from '../../../shared/sim/seat.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import type { RunnableSystem } from '../../../shared/systems/system.ts';
-import { vectorClock } from '../../../shared/systems/textbook/vector-clock.ts';
+import { Mirror } from '#shared/sim/mirror.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { unpackMirror } from '#shared/sim/seat.ts';
+import { World } from '#shared/sim/world.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import type { RunnableSystem } from '#shared/systems/system.ts';
+import { vectorClock } from '#shared/systems/textbook/vector-clock.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { Violation, type FuzzSubject } from '../../support/fuzz.ts';

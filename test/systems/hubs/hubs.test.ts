@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { labelMessage } from '../../../shared/describe/messages/index.ts';
-import { hubGroups } from '../../../shared/systems/common/hubs/layout.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { vectorClock } from '../../../shared/systems/textbook/vector-clock.ts';
+import { labelMessage } from '#shared/describe/messages/index.ts';
+import { hubGroups } from '#shared/systems/common/hubs/layout.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { vectorClock } from '#shared/systems/textbook/vector-clock.ts';
 import {
   ask,
   countCopies,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { cellKey } from '../../../shared/boards/canvas/picture.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
+import { cellKey } from '#shared/boards/canvas/picture.ts';
+import type { World } from '#shared/sim/world.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
 import { createChance } from '../../support/runs.ts';
 import { sweepSeeds } from '../../support/sweep.ts';
 import { countCopies, CUT, HEAL, hubWorld, stroke, wait, WITH_HUBS } from './hub-cluster.ts';

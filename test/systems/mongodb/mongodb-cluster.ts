@@ -1,9 +1,9 @@
-import { assert } from '../../../shared/base/assert.ts';
-import type { MemberState } from '../../../shared/systems/mongodb/types.ts';
-import type { NodeId, OperationRecord, OperationRequest, Options } from '../../../shared/sim/operation.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
-import { resolveKnobs, type SideStatus } from '../../../shared/systems/system.ts';
+import { assert } from '#shared/base/assert.ts';
+import type { MemberState } from '#shared/systems/mongodb/types.ts';
+import type { NodeId, OperationRecord, OperationRequest, Options } from '#shared/sim/operation.ts';
+import { World } from '#shared/sim/world.ts';
+import { mongodb } from '#shared/systems/mongodb/mongodb.ts';
+import { resolveKnobs, type SideStatus } from '#shared/systems/system.ts';
 
 /** A simulated replica set with the default timers, and helpers for writing scenarios. */
 export class MongoCluster {

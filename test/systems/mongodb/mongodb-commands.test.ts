@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
+import { mongodb } from '#shared/systems/mongodb/mongodb.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
 describe('many members', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextRetransmitDelay } from '../../../shared/systems/mongodb/driver-tcp.ts';
+import { nextRetransmitDelay } from '#shared/systems/mongodb/driver-tcp.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
 /** The retransmission times of an unanswered request, in seconds after it was first sent. */

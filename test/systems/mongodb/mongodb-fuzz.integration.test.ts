@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { MemberState, MongoDb } from '../../../shared/systems/mongodb/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import type { MemberState, MongoDb } from '#shared/systems/mongodb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { describeRun, fuzz, fuzzSeeds, type FuzzRun } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { sweepSize, sweepUntil } from '../../support/sweep.ts';

@@ -1,6 +1,6 @@
-import type { OperationRequest, Options } from '../../../shared/sim/operation.ts';
-import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { OperationRequest, Options } from '#shared/sim/operation.ts';
+import { mongodb } from '#shared/systems/mongodb/mongodb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { COMMON_FAULTS, MEMBER_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { MongoInvariants } from './mongodb-invariants.ts';

@@ -1,9 +1,9 @@
-import type { ReplicaSet } from '../../../shared/systems/mongodb/config.ts';
-import { hasEntry } from '../../../shared/systems/mongodb/oplog.ts';
-import type { MemberState, MongoDurable } from '../../../shared/systems/mongodb/types.ts';
-import type { OplogEntry } from '../../../shared/systems/mongodb/entries.ts';
-import { dataOperations, type NodeId, type OperationRecord } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import type { ReplicaSet } from '#shared/systems/mongodb/config.ts';
+import { hasEntry } from '#shared/systems/mongodb/oplog.ts';
+import type { MemberState, MongoDurable } from '#shared/systems/mongodb/types.ts';
+import type { OplogEntry } from '#shared/systems/mongodb/entries.ts';
+import { dataOperations, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { checkCausalSessions, checkLinearizableReads } from './mongodb-reads.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 

@@ -1,5 +1,5 @@
-import type { OplogEntry } from '../../../shared/systems/mongodb/entries.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import type { OplogEntry } from '#shared/systems/mongodb/entries.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { Violation } from '../../support/fuzz.ts';
 
 type Version = { readonly index: number; readonly value: string };

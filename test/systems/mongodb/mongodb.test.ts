@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { mongodb } from '#shared/systems/mongodb/mongodb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { MongoCluster } from './mongodb-cluster.ts';
 
 /** The driver's server selection error after a monitor has timed out. */

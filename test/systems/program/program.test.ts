@@ -1,16 +1,16 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { assess } from '../../../shared/analysis/situation.ts';
-import { countLost } from '../../../shared/analysis/summary.ts';
-import type { Command, Entry } from '../../../shared/engine/command.ts';
-import { createSimulation, currentEngine, planOf } from '../../../shared/engine/engines.ts';
-import type { Header } from '../../../shared/engine/header.ts';
-import { NO_CHANGE, whatIf } from '../../../shared/recording/what-if.ts';
-import type { ProgramOutput } from '../../../shared/sim/emit.ts';
-import { compileScript } from '../../../shared/simulate/compile.ts';
-import { parseScript } from '../../../shared/simulate/script.ts';
-import { routeOf } from '../../../shared/systems/program/messages.ts';
-import { InstructorCommand } from '../../../shared/wire/watch.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { countLost } from '#shared/analysis/summary.ts';
+import type { Command, Entry } from '#shared/engine/command.ts';
+import { createSimulation, currentEngine, planOf } from '#shared/engine/engines.ts';
+import type { Header } from '#shared/engine/header.ts';
+import { NO_CHANGE, whatIf } from '#shared/recording/what-if.ts';
+import type { ProgramOutput } from '#shared/sim/emit.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import { parseScript } from '#shared/simulate/script.ts';
+import { routeOf } from '#shared/systems/program/messages.ts';
+import { InstructorCommand } from '#shared/wire/watch.ts';
 import { headerFor } from '../../support/recordings.ts';
 
 const HEADER: Header = { ...headerFor('etcd', 3), system: 'program', knobs: {}, workload: 'key-value' };

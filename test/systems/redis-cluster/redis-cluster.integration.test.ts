@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { OperationRequest, Value } from '../../../shared/sim/operation.ts';
-import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluster.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { OperationRequest, Value } from '#shared/sim/operation.ts';
+import { redisCluster } from '#shared/systems/redis-cluster/redis-cluster.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { RedisCluster } from './redis-cluster.ts';
 
 const TIMEOUT = 15_000;

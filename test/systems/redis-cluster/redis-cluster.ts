@@ -1,10 +1,10 @@
-import { rangeOf } from '../../../shared/systems/redis-cluster/slots.ts';
-import type { RedisState } from '../../../shared/systems/redis-cluster/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Mark } from '../../../shared/sim/protocol.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluster.ts';
-import { resolveKnobs, type SideStatus } from '../../../shared/systems/system.ts';
+import { rangeOf } from '#shared/systems/redis-cluster/slots.ts';
+import type { RedisState } from '#shared/systems/redis-cluster/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Mark } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
+import { redisCluster } from '#shared/systems/redis-cluster/redis-cluster.ts';
+import { resolveKnobs, type SideStatus } from '#shared/systems/system.ts';
 
 /** A simulated Redis Cluster. By default n1 to n3 are masters and n4 to n6 their replicas. */
 export class RedisCluster {

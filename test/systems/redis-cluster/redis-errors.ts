@@ -1,5 +1,5 @@
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluster.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { redisCluster } from '#shared/systems/redis-cluster/redis-cluster.ts';
 
 const TABLE = redisCluster.errors.map(({ error, class: outcome }) => ({
   pattern: patternOf(error),

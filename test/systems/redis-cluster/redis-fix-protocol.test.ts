@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { FIX_ERRORS, planFix } from '../../../shared/systems/redis-cluster/redis-cli-fix.ts';
-import type { PlanInput } from '../../../shared/systems/redis-cluster/redis-cli-moves.ts';
-import type { ClusterNodes } from '../../../shared/systems/redis-cluster/requests.ts';
+import { FIX_ERRORS, planFix } from '#shared/systems/redis-cluster/redis-cli-fix.ts';
+import type { PlanInput } from '#shared/systems/redis-cluster/redis-cli-moves.ts';
+import type { ClusterNodes } from '#shared/systems/redis-cluster/requests.ts';
 
 type MasterReport = Partial<Pick<ClusterNodes, 'migrating' | 'importing'>> & {
   readonly has: readonly number[];

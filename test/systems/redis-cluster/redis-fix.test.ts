@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { BusHeader } from '../../../shared/systems/redis-cluster/types.ts';
-import { redisCluster } from '../../../shared/systems/redis-cluster/redis-cluster.ts';
+import type { BusHeader } from '#shared/systems/redis-cluster/types.ts';
+import { redisCluster } from '#shared/systems/redis-cluster/redis-cluster.ts';
 import { RedisCluster } from './redis-cluster.ts';
 
 describe('redis-cli --cluster fix', () => {

@@ -1,4 +1,4 @@
-import { keysOf, lookUp, type Table } from '../../../shared/base/table.ts';
+import { keysOf, lookUp, type Table } from '#shared/base/table.ts';
 import {
   splitSlotsOf,
   keysIn,
@@ -6,12 +6,12 @@ import {
   ownersIn,
   rangeAt,
   rangeOfSlot,
-} from '../../../shared/systems/redis-cluster/owners.ts';
-import { slotOf } from '../../../shared/systems/redis-cluster/slots.ts';
-import { rangesOwnedBy } from '../../../shared/systems/redis-cluster/step-context.ts';
-import type { RedisState } from '../../../shared/systems/redis-cluster/types.ts';
-import type { NodeId } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+} from '#shared/systems/redis-cluster/owners.ts';
+import { slotOf } from '#shared/systems/redis-cluster/slots.ts';
+import { rangesOwnedBy } from '#shared/systems/redis-cluster/step-context.ts';
+import type { RedisState } from '#shared/systems/redis-cluster/types.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**

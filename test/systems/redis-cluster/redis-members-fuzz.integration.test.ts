@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { sweepEvery } from '../../support/sweep.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { RedisCluster } from './redis-cluster.ts';
 
 const OPEN =

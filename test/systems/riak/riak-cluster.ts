@@ -1,15 +1,9 @@
-import type { Durable, RiakState } from '../../../shared/systems/riak/types.ts';
-import { foundingOwners, preferenceList } from '../../../shared/systems/riak/ring.ts';
-import type { Ring } from '../../../shared/systems/riak/ring-state.ts';
-import type {
-  NodeId,
-  OperationRecord,
-  OperationRequest,
-  Options,
-  Value,
-} from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { riak } from '../../../shared/systems/riak/riak.ts';
+import type { Durable, RiakState } from '#shared/systems/riak/types.ts';
+import { foundingOwners, preferenceList } from '#shared/systems/riak/ring.ts';
+import type { Ring } from '#shared/systems/riak/ring-state.ts';
+import type { NodeId, OperationRecord, OperationRequest, Options, Value } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
 /** Long enough for every node to detect a partition, which takes up to 75 s. */

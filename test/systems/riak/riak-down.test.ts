@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { keysOf } from '../../../shared/base/table.ts';
-import { changeCountOf } from '../../../shared/systems/riak/ring-state.ts';
-import type { RiakState } from '../../../shared/systems/riak/types.ts';
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import { riak } from '../../../shared/systems/riak/riak.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { changeCountOf } from '#shared/systems/riak/ring-state.ts';
+import type { RiakState } from '#shared/systems/riak/types.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
 import { NOTICED, RiakCluster } from './riak-cluster.ts';
 
 const FOUR = ['n1', 'n2', 'n3', 'n4'];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { RiakKnobs } from '../../../shared/systems/riak/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import type { RiakKnobs } from '#shared/systems/riak/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { fuzz, fuzzSeeds } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { sweepEvery, sweepSize } from '../../support/sweep.ts';

@@ -1,21 +1,16 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf, lookUp } from '../../../shared/base/table.ts';
-import { covers, type ClockDot, type VectorClock } from '../../../shared/data/vector-clock.ts';
-import { valueOf } from '../../../shared/systems/riak/data-types.ts';
-import type { RiakDriverState } from '../../../shared/systems/riak/driver.ts';
-import { EMPTY, type Entry } from '../../../shared/systems/riak/entry.ts';
-import { isSpare, ownersOf } from '../../../shared/systems/riak/membership.ts';
-import { primariesOf } from '../../../shared/systems/riak/ring.ts';
-import type { Durable, RiakKnobs, RiakState } from '../../../shared/systems/riak/types.ts';
-import type {
-  NodeId,
-  OperationRecord,
-  OperationRequest,
-  StoredValue,
-} from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { riak } from '../../../shared/systems/riak/riak.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
+import { covers, type ClockDot, type VectorClock } from '#shared/data/vector-clock.ts';
+import { valueOf } from '#shared/systems/riak/data-types.ts';
+import type { RiakDriverState } from '#shared/systems/riak/driver.ts';
+import { EMPTY, type Entry } from '#shared/systems/riak/entry.ts';
+import { isSpare, ownersOf } from '#shared/systems/riak/membership.ts';
+import { primariesOf } from '#shared/systems/riak/ring.ts';
+import type { Durable, RiakKnobs, RiakState } from '#shared/systems/riak/types.ts';
+import type { NodeId, OperationRecord, OperationRequest, StoredValue } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { keysOf } from '../../../shared/base/table.ts';
-import { primariesOf } from '../../../shared/systems/riak/ring.ts';
-import { isMembershipChange, type OperationRecord } from '../../../shared/sim/operation.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { riak } from '../../../shared/systems/riak/riak.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { primariesOf } from '#shared/systems/riak/ring.ts';
+import { isMembershipChange, type OperationRecord } from '#shared/sim/operation.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
 import { checkedProtocol } from '../../support/contract.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { NOTICED, RiakCluster } from './riak-cluster.ts';

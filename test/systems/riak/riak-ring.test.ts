@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { reassignPartitions, rebalancePartitions } from '../../../shared/systems/riak/claim.ts';
-import { advanceRing, plannedRing } from '../../../shared/systems/riak/claimant.ts';
-import { agreedStatus, reconcileRings } from '../../../shared/systems/riak/reconcile.ts';
-import { foundingOwners } from '../../../shared/systems/riak/ring.ts';
+import { reassignPartitions, rebalancePartitions } from '#shared/systems/riak/claim.ts';
+import { advanceRing, plannedRing } from '#shared/systems/riak/claimant.ts';
+import { agreedStatus, reconcileRings } from '#shared/systems/riak/reconcile.ts';
+import { foundingOwners } from '#shared/systems/riak/ring.ts';
 import {
   recordChange,
   initialRing,
@@ -13,9 +13,9 @@ import {
   markSeen,
   serversOf,
   withStatus,
-} from '../../../shared/systems/riak/ring-state.ts';
+} from '#shared/systems/riak/ring-state.ts';
 import { RiakCluster } from './riak-cluster.ts';
-import { riak } from '../../../shared/systems/riak/riak.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
 
 const FOUR = ['n1', 'n2', 'n3', 'n4'];
 const FIVE = [...FOUR, 'n5'];

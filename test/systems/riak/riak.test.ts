@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { riak } from '../../../shared/systems/riak/riak.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
 import { HANDED_OFF, NOTICED, RiakCluster } from './riak-cluster.ts';
 
 const left = ['n1', 'n2', 'n3'];

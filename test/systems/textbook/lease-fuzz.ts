@@ -1,8 +1,8 @@
-import type { LeaseState } from '../../../shared/systems/textbook/lease/types.ts';
-import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { lease } from '../../../shared/systems/textbook/lease/lease.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { LeaseState } from '#shared/systems/textbook/lease/types.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
+import { lease } from '#shared/systems/textbook/lease/lease.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject, type Invariants } from '../../support/fuzz.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { takeOnce, type Inbox } from '../../../shared/data/inbox.ts';
+import { takeOnce, type Inbox } from '#shared/data/inbox.ts';
 import { fuzz } from '../../support/fuzz.ts';
 import { fuzzSweep } from '../../support/fuzz-sweep.ts';
 import { outboxFuzz } from './outbox-fuzz.ts';

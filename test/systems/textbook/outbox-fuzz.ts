@@ -1,9 +1,9 @@
-import type { OutboxState } from '../../../shared/systems/textbook/outbox/replica.ts';
-import { valueOf } from '../../../shared/systems/common/store.ts';
-import type { NodeId, OperationRequest, StoredValue } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { outbox } from '../../../shared/systems/textbook/outbox/outbox.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { OutboxState } from '#shared/systems/textbook/outbox/replica.ts';
+import { valueOf } from '#shared/systems/common/store.ts';
+import type { NodeId, OperationRequest, StoredValue } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
+import { outbox } from '#shared/systems/textbook/outbox/outbox.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject } from '../../support/fuzz.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { PrimaryKnobs } from '../../../shared/systems/textbook/primary-replica/types.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
+import type { PrimaryKnobs } from '#shared/systems/textbook/primary-replica/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 import { describeRun, fuzz, type FuzzRun } from '../../support/fuzz.ts';
 import { sweepSize } from '../../support/sweep.ts';
 import { falseRefusals, lostWrites, primaryFuzz, SAFE } from './primary-fuzz.ts';

@@ -1,12 +1,12 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { lookUp } from '../../../shared/base/table.ts';
-import type { PrimaryKnobs, PrimaryState } from '../../../shared/systems/textbook/primary-replica/types.ts';
-import { valueOf } from '../../../shared/systems/common/store.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { primaryReplica } from '../../../shared/systems/textbook/primary-replica/primary-replica.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { canonical } from '#shared/base/json.ts';
+import { lookUp } from '#shared/base/table.ts';
+import type { PrimaryKnobs, PrimaryState } from '#shared/systems/textbook/primary-replica/types.ts';
+import { valueOf } from '#shared/systems/common/store.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { primaryReplica } from '#shared/systems/textbook/primary-replica/primary-replica.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject, type Invariants } from '../../support/fuzz.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { primaryReplica } from '../../../shared/systems/textbook/primary-replica/primary-replica.ts';
-import { singleCopy } from '../../../shared/systems/textbook/primary-replica/single-copy.ts';
-import { resolveKnobs, type RunnableSystem } from '../../../shared/systems/system.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import { World } from '#shared/sim/world.ts';
+import { primaryReplica } from '#shared/systems/textbook/primary-replica/primary-replica.ts';
+import { singleCopy } from '#shared/systems/textbook/primary-replica/single-copy.ts';
+import { resolveKnobs, type RunnableSystem } from '#shared/systems/system.ts';
 
 const UNAVAILABLE = 'Service temporarily unavailable. Please try again.';
 

@@ -1,9 +1,9 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import { lastWriteWins } from '../../../shared/systems/textbook/last-write-wins.ts';
-import { quorum } from '../../../shared/systems/textbook/quorum.ts';
-import { singleCopy } from '../../../shared/systems/textbook/primary-replica/single-copy.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { vectorClock } from '../../../shared/systems/textbook/vector-clock.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { lastWriteWins } from '#shared/systems/textbook/last-write-wins.ts';
+import { quorum } from '#shared/systems/textbook/quorum.ts';
+import { singleCopy } from '#shared/systems/textbook/primary-replica/single-copy.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { vectorClock } from '#shared/systems/textbook/vector-clock.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { LastWriteInvariants } from './textbook-last-write.ts';

@@ -1,7 +1,7 @@
-import { mergeLww, type LwwRegister } from '../../../shared/data/crdt/lww-register.ts';
-import type { AvailableState } from '../../../shared/systems/textbook/available-replica.ts';
-import type { NodeId, StoredValue } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import { mergeLww, type LwwRegister } from '#shared/data/crdt/lww-register.ts';
+import type { AvailableState } from '#shared/systems/textbook/available-replica.ts';
+import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 type Register = LwwRegister<StoredValue>;

@@ -1,5 +1,5 @@
-import type { OperationRecord } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**

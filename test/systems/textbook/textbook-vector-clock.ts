@@ -1,9 +1,9 @@
-import { canonical } from '../../../shared/base/json.ts';
-import type { MvRegister, MvVersion } from '../../../shared/data/crdt/mv-register.ts';
-import { compareClocks, descends } from '../../../shared/data/vector-clock.ts';
-import type { AvailableState } from '../../../shared/systems/textbook/available-replica.ts';
-import type { NodeId, StoredValue } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import { canonical } from '#shared/base/json.ts';
+import type { MvRegister, MvVersion } from '#shared/data/crdt/mv-register.ts';
+import { compareClocks, descends } from '#shared/data/vector-clock.ts';
+import type { AvailableState } from '#shared/systems/textbook/available-replica.ts';
+import type { NodeId, StoredValue } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 type Register = MvRegister<StoredValue>;

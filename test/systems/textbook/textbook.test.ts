@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { RunnableSystem } from '../../../shared/systems/system.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { lastWriteWins } from '../../../shared/systems/textbook/last-write-wins.ts';
-import { quorum } from '../../../shared/systems/textbook/quorum.ts';
-import { vectorClock } from '../../../shared/systems/textbook/vector-clock.ts';
+import type { RunnableSystem } from '#shared/systems/system.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { lastWriteWins } from '#shared/systems/textbook/last-write-wins.ts';
+import { quorum } from '#shared/systems/textbook/quorum.ts';
+import { vectorClock } from '#shared/systems/textbook/vector-clock.ts';
 import { RingCluster, summary } from '../../support/ring-cluster.ts';
 
 const left = ['n1', 'n2', 'n3'];

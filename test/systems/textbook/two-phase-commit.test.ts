@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { randomAt } from '../../../shared/base/random.ts';
-import { CRASH_POINTS, type CrashPoint } from '../../../shared/systems/textbook/two-phase-commit/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { twoPhaseCommitSystem } from '../../../shared/systems/textbook/two-phase-commit/two-phase-commit.ts';
-import { bank } from '../../../shared/workloads/bank.ts';
-import { drawRequest } from '../../../shared/workloads/load.ts';
-import { OPENING_BALANCE } from '../../../shared/workloads/programs.ts';
+import { randomAt } from '#shared/base/random.ts';
+import { CRASH_POINTS, type CrashPoint } from '#shared/systems/textbook/two-phase-commit/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import { World } from '#shared/sim/world.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { twoPhaseCommitSystem } from '#shared/systems/textbook/two-phase-commit/two-phase-commit.ts';
+import { bank } from '#shared/workloads/bank.ts';
+import { drawRequest } from '#shared/workloads/load.ts';
+import { OPENING_BALANCE } from '#shared/workloads/programs.ts';
 import { totalOf } from './two-phase-fuzz.ts';
 
 const LOST = 'Lost connection to MySQL server during query';

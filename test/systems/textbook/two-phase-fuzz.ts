@@ -1,17 +1,17 @@
-import { keysOf, lookUp, type Table } from '../../../shared/base/table.ts';
-import { integerOf } from '../../../shared/systems/common/store.ts';
+import { keysOf, lookUp, type Table } from '#shared/base/table.ts';
+import { integerOf } from '#shared/systems/common/store.ts';
 import {
   CRASH_POINTS,
   type Branch,
   type Durable,
   type TwoPhaseKnobs,
   type TwoPhaseState,
-} from '../../../shared/systems/textbook/two-phase-commit/types.ts';
-import type { NodeId, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { twoPhaseCommitSystem } from '../../../shared/systems/textbook/two-phase-commit/two-phase-commit.ts';
+} from '#shared/systems/textbook/two-phase-commit/types.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { twoPhaseCommitSystem } from '#shared/systems/textbook/two-phase-commit/two-phase-commit.ts';
 import { COMMON_FAULTS } from '../../support/fuzz-faults.ts';
 import { Violation, type FuzzSubject, type Invariants } from '../../support/fuzz.ts';
 

@@ -1,8 +1,8 @@
-import type { ClientState } from '../../../shared/systems/voldemort/client.ts';
-import { preferenceList } from '../../../shared/systems/voldemort/cluster.ts';
-import { clusterOf, foundersOf, isRebalancing } from '../../../shared/systems/voldemort/metadata.ts';
-import type { VoldemortState } from '../../../shared/systems/voldemort/types.ts';
-import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
+import type { ClientState } from '#shared/systems/voldemort/client.ts';
+import { preferenceList } from '#shared/systems/voldemort/cluster.ts';
+import { clusterOf, foundersOf, isRebalancing } from '#shared/systems/voldemort/metadata.ts';
+import type { VoldemortState } from '#shared/systems/voldemort/types.ts';
+import { voldemort } from '#shared/systems/voldemort/voldemort.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 
 export const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { voldemort } from '#shared/systems/voldemort/voldemort.ts';
 import { fuzz, fuzzSeeds, type FuzzSubject } from '../../support/fuzz.ts';
 import { sweepEvery, sweepSize } from '../../support/sweep.ts';
 import { type Losses, voldemortFuzz } from './voldemort-fuzz.ts';

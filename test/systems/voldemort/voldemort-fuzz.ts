@@ -1,19 +1,14 @@
-import { canonical } from '../../../shared/base/json.ts';
-import { keysOf, type Table } from '../../../shared/base/table.ts';
-import { compareClocks, descends, type VectorClock } from '../../../shared/data/vector-clock.ts';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import { itemsOf } from '../../../shared/systems/voldemort/versions.ts';
-import type { Durable, Versioned, VoldemortState } from '../../../shared/systems/voldemort/types.ts';
-import type {
-  NodeId,
-  OperationRecord,
-  OperationRequest,
-  StoredValue,
-} from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
+import { canonical } from '#shared/base/json.ts';
+import { keysOf, type Table } from '#shared/base/table.ts';
+import { compareClocks, descends, type VectorClock } from '#shared/data/vector-clock.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import { itemsOf } from '#shared/systems/voldemort/versions.ts';
+import type { Durable, Versioned, VoldemortState } from '#shared/systems/voldemort/types.ts';
+import type { NodeId, OperationRecord, OperationRequest, StoredValue } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { voldemort } from '#shared/systems/voldemort/voldemort.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 
 /** Counts of Voldemort's known anomalies. */

@@ -1,29 +1,24 @@
-import { keysOf } from '../../../shared/base/table.ts';
-import { descends } from '../../../shared/data/vector-clock.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { descends } from '#shared/data/vector-clock.ts';
 import {
   type Cluster,
   describeLayout,
   isSameLayout,
   preferenceList,
-} from '../../../shared/systems/voldemort/cluster.ts';
-import { type ClientState, ownersOf } from '../../../shared/systems/voldemort/client.ts';
-import {
-  clusterOf,
-  foundersOf,
-  isMember,
-  isRebalancing,
-} from '../../../shared/systems/voldemort/metadata.ts';
-import type { VoldemortState } from '../../../shared/systems/voldemort/types.ts';
+} from '#shared/systems/voldemort/cluster.ts';
+import { type ClientState, ownersOf } from '#shared/systems/voldemort/client.ts';
+import { clusterOf, foundersOf, isMember, isRebalancing } from '#shared/systems/voldemort/metadata.ts';
+import type { VoldemortState } from '#shared/systems/voldemort/types.ts';
 import {
   isAdministration,
   isMembershipChange,
   type NodeId,
   type OperationRecord,
   type OperationRequest,
-} from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import type { World } from '../../../shared/sim/world.ts';
-import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
+} from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import type { World } from '#shared/sim/world.ts';
+import { voldemort } from '#shared/systems/voldemort/voldemort.ts';
 import type { FaultKind } from '../../support/fuzz-faults.ts';
 import { type FuzzSubject, type Invariants, Violation } from '../../support/fuzz.ts';
 import { checkVersions, clockOf, diskOf, isAcknowledged, voldemortFuzz } from './voldemort-fuzz.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { voldemort } from '#shared/systems/voldemort/voldemort.ts';
 import { RingCluster } from '../../support/ring-cluster.ts';
 import { FIVE, KEYS, LIMIT, membersAt, MOVED, ownersAt, QUICK, SIX, started } from './voldemort-cluster.ts';
 

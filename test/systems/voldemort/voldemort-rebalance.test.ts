@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { initialCluster } from '../../../shared/systems/voldemort/cluster.ts';
-import { isRebalancing } from '../../../shared/systems/voldemort/metadata.ts';
+import { initialCluster } from '#shared/systems/voldemort/cluster.ts';
+import { isRebalancing } from '#shared/systems/voldemort/metadata.ts';
 import {
   clientAt,
   FIVE,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { placement } from '../../../shared/systems/common/ring.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { voldemort } from '../../../shared/systems/voldemort/voldemort.ts';
+import { placement } from '#shared/systems/common/ring.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { voldemort } from '#shared/systems/voldemort/voldemort.ts';
 import { RingCluster, summary } from '../../support/ring-cluster.ts';
 
 const left = ['n1', 'n2', 'n3'];

@@ -1,8 +1,8 @@
-import type { Transaction, ZabDurable, ZabState } from '../../../shared/systems/zookeeper/types.ts';
-import { epochOf } from '../../../shared/systems/zookeeper/zxid.ts';
-import { configOf } from '../../../shared/sim/node.ts';
-import { dataOperations, type NodeId, type OperationRecord } from '../../../shared/sim/operation.ts';
-import type { World } from '../../../shared/sim/world.ts';
+import type { Transaction, ZabDurable, ZabState } from '#shared/systems/zookeeper/types.ts';
+import { epochOf } from '#shared/systems/zookeeper/zxid.ts';
+import { configOf } from '#shared/sim/node.ts';
+import { dataOperations, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+import type { World } from '#shared/sim/world.ts';
 import { Violation, type Invariants } from '../../support/fuzz.ts';
 
 /**

@@ -1,10 +1,10 @@
-import { assert } from '../../../shared/base/assert.ts';
-import type { ZabState } from '../../../shared/systems/zookeeper/types.ts';
-import type { NodeId, OperationRecord, OperationRequest } from '../../../shared/sim/operation.ts';
-import type { Protocol } from '../../../shared/sim/protocol.ts';
-import { World } from '../../../shared/sim/world.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { zooKeeper } from '../../../shared/systems/zookeeper/zookeeper.ts';
+import { assert } from '#shared/base/assert.ts';
+import type { ZabState } from '#shared/systems/zookeeper/types.ts';
+import type { NodeId, OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
+import { World } from '#shared/sim/world.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { zooKeeper } from '#shared/systems/zookeeper/zookeeper.ts';
 
 /** A simulated ZooKeeper ensemble, with helpers for writing scenarios. */
 export class ZooKeeperCluster {

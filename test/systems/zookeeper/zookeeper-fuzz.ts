@@ -1,6 +1,6 @@
-import type { OperationRequest } from '../../../shared/sim/operation.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { zooKeeper } from '../../../shared/systems/zookeeper/zookeeper.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { zooKeeper } from '#shared/systems/zookeeper/zookeeper.ts';
 import { COMMON_FAULTS, MEMBER_FAULTS } from '../../support/fuzz-faults.ts';
 import type { FuzzSubject } from '../../support/fuzz.ts';
 import { ZabInvariants } from './zab-invariants.ts';

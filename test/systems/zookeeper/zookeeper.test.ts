@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { resolveKnobs, type SideStatus } from '../../../shared/systems/system.ts';
-import { zooKeeper } from '../../../shared/systems/zookeeper/zookeeper.ts';
+import { resolveKnobs, type SideStatus } from '#shared/systems/system.ts';
+import { zooKeeper } from '#shared/systems/zookeeper/zookeeper.ts';
 import { ZooKeeperCluster } from './zookeeper-cluster.ts';
 
 const LOST = 'KeeperErrorCode = ConnectionLoss for /colour';

@@ -1,5 +1,5 @@
-import { cassandra } from '../../../shared/systems/cassandra/cassandra.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { cassandra } from '#shared/systems/cassandra/cassandra.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /** Cassandra's traces. Four nodes; the key `order` belongs to n1, n2 and n3. */

@@ -1,5 +1,5 @@
-import { couchdb } from '../../../shared/systems/couchdb/couchdb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { couchdb } from '#shared/systems/couchdb/couchdb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /** CouchDB's traces: peers, unless they say `knob mode cluster`. */

@@ -1,5 +1,5 @@
-import { dynamodb } from '../../../shared/systems/dynamodb/dynamodb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { dynamodb } from '#shared/systems/dynamodb/dynamodb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /** DynamoDB's traces: one partition, which n1 leads in the beginning. */

@@ -1,8 +1,8 @@
-import type { RaftDurable } from '../../../shared/systems/etcd/types.ts';
-import { etcd } from '../../../shared/systems/etcd/etcd.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import type { RaftDurable } from '#shared/systems/etcd/types.ts';
+import { etcd } from '#shared/systems/etcd/etcd.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
-import type { Entry } from '../../../shared/systems/etcd/messages.ts';
+import type { Entry } from '#shared/systems/etcd/messages.ts';
 
 /** etcd's traces. `disk n1 term 6 commit 3 log 1 1 4x64` gives a replica a past: the terms of its entries. */
 export const subject: TraceSubject = {

@@ -1,5 +1,5 @@
-import { hbase } from '../../../shared/systems/hbase/hbase.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { hbase } from '#shared/systems/hbase/hbase.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /**

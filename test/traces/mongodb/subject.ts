@@ -1,5 +1,5 @@
-import { mongodb } from '../../../shared/systems/mongodb/mongodb.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { mongodb } from '#shared/systems/mongodb/mongodb.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /** MongoDB's traces, with three members unless they say otherwise. After `opened` n1 is primary, and the others pull from it. */

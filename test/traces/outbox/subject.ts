@@ -1,5 +1,5 @@
-import { outbox } from '../../../shared/systems/textbook/outbox/outbox.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { outbox } from '#shared/systems/textbook/outbox/outbox.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /** Traces of the outbox: every node has everything. */

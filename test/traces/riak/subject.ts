@@ -1,5 +1,5 @@
-import { riak } from '../../../shared/systems/riak/riak.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
+import { riak } from '#shared/systems/riak/riak.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /** Riak's traces. Four nodes; the partitions of the key `order` belong to n4, n1 and n2. */

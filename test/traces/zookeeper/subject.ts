@@ -1,7 +1,7 @@
-import type { Transaction, ZabDurable } from '../../../shared/systems/zookeeper/types.ts';
-import { makeZxid } from '../../../shared/systems/zookeeper/zxid.ts';
-import { resolveKnobs } from '../../../shared/systems/system.ts';
-import { zooKeeper } from '../../../shared/systems/zookeeper/zookeeper.ts';
+import type { Transaction, ZabDurable } from '#shared/systems/zookeeper/types.ts';
+import { makeZxid } from '#shared/systems/zookeeper/zxid.ts';
+import { resolveKnobs } from '#shared/systems/system.ts';
+import { zooKeeper } from '#shared/systems/zookeeper/zookeeper.ts';
 import type { TraceSubject } from '../../support/trace.ts';
 
 /**

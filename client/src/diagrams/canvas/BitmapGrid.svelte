@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Cells } from '../../../../shared/boards/canvas/picture.ts';
+  import type { Cells } from '#shared/boards/canvas/picture.ts';
   import { everyFrame } from '../../ui/frames.ts';
   import { DIMMED_OPACITY, gridLines } from './cell-art.ts';
   import { CellBitmap } from './cell-bitmap.ts';

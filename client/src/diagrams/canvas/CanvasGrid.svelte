@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { positionOf, type Cells } from '../../../../shared/boards/canvas/picture.ts';
-  import { viewportCells, type Viewport } from '../../../../shared/boards/canvas/stencils.ts';
+  import { positionOf, type Cells } from '#shared/boards/canvas/picture.ts';
+  import { viewportCells, type Viewport } from '#shared/boards/canvas/stencils.ts';
   import { DIMMED_OPACITY, gridLines, markArt, paintArt } from './cell-art.ts';
   import CellArt from './CellArt.svelte';
   import type { Mark } from './marks.ts';

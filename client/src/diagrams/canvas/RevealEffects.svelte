@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Harm } from '../../../../shared/boards/canvas/harm.ts';
-  import { positionOf } from '../../../../shared/boards/canvas/picture.ts';
+  import type { Harm } from '#shared/boards/canvas/harm.ts';
+  import { positionOf } from '#shared/boards/canvas/picture.ts';
   import { paintArt } from './cell-art.ts';
   import CellArt from './CellArt.svelte';
 

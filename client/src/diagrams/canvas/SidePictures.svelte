@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Panels } from '../../../../shared/boards/canvas/panels.ts';
-  import type { Picture } from '../../../../shared/boards/canvas/picture.ts';
-  import { promisedTwice } from '../../../../shared/boards/canvas/strokes.ts';
-  import type { World } from '../../../../shared/engine/api.ts';
+  import type { Panels } from '#shared/boards/canvas/panels.ts';
+  import type { Picture } from '#shared/boards/canvas/picture.ts';
+  import { promisedTwice } from '#shared/boards/canvas/strokes.ts';
+  import type { World } from '#shared/engine/api.ts';
   import BitmapGrid from './BitmapGrid.svelte';
   import CanvasGrid from './CanvasGrid.svelte';
   import { liveCells } from './live-cells.ts';

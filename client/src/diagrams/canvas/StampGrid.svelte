@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { positionOf, type Cells } from '../../../../shared/boards/canvas/picture.ts';
+  import { positionOf, type Cells } from '#shared/boards/canvas/picture.ts';
   import { gridLines, markArt, paintArt, type Art } from './cell-art.ts';
   import CellArt from './CellArt.svelte';
   import type { Mark } from './marks.ts';

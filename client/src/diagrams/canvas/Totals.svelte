@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Panel } from '../../../../shared/boards/canvas/panels.ts';
+  import type { Panel } from '#shared/boards/canvas/panels.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { markArt, paintArt, type Art } from './cell-art.ts';
   import CellArt from './CellArt.svelte';

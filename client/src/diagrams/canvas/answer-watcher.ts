@@ -1,6 +1,6 @@
-import { answerTo, type Answer } from '../../../../shared/boards/canvas/strokes.ts';
-import type { World } from '../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import { answerTo, type Answer } from '#shared/boards/canvas/strokes.ts';
+import type { World } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /** Notices strokes as they are answered, without reading the whole history. */
 export class AnswerWatcher {

@@ -1,4 +1,4 @@
-import { positionOf } from '../../../../shared/boards/canvas/picture.ts';
+import { positionOf } from '#shared/boards/canvas/picture.ts';
 import type { Art } from './cell-art.ts';
 
 /** Draws cells on a canvas element, and of them only those that have changed. */

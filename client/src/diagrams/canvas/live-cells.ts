@@ -1,7 +1,7 @@
-import { cellsIn, type Cells, type Picture } from '../../../../shared/boards/canvas/picture.ts';
-import type { Panel } from '../../../../shared/boards/canvas/panels.ts';
-import type { World } from '../../../../shared/engine/api.ts';
-import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
+import { cellsIn, type Cells, type Picture } from '#shared/boards/canvas/picture.ts';
+import type { Panel } from '#shared/boards/canvas/panels.ts';
+import type { World } from '#shared/engine/api.ts';
+import type { ReplicaView } from '#shared/sim/protocol.ts';
 
 /** Where more nodes share a picture among them, reading them all in every frame would cost too much. */
 const SAMPLE_MAX = 12;

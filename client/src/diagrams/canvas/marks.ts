@@ -1,6 +1,6 @@
-import type { Fate } from '../../../../shared/analysis/fates/model.ts';
-import { authorOf, type Cells } from '../../../../shared/boards/canvas/picture.ts';
-import { hasError, hasWaited, type Answer } from '../../../../shared/boards/canvas/strokes.ts';
+import type { Fate } from '#shared/analysis/fates/model.ts';
+import { authorOf, type Cells } from '#shared/boards/canvas/picture.ts';
+import { hasError, hasWaited, type Answer } from '#shared/boards/canvas/strokes.ts';
 
 /** How a stroke stands: what its painter was told or, after the reveal, what became of it. */
 export const STATUSES = [

@@ -1,4 +1,4 @@
-import { positionOf, type Cells } from '../../../../shared/boards/canvas/picture.ts';
+import { positionOf, type Cells } from '#shared/boards/canvas/picture.ts';
 import { paintArt, type Art, type Layer } from './cell-art.ts';
 
 /** A whole picture's paint as one path for each shape and colour. An element for each cell would stall a phone. */

@@ -1,4 +1,4 @@
-import { authorOf, type Cells } from '../../../../shared/boards/canvas/picture.ts';
+import { authorOf, type Cells } from '#shared/boards/canvas/picture.ts';
 import { markArt, paintArt, type Art } from './cell-art.ts';
 import type { Mark } from './marks.ts';
 

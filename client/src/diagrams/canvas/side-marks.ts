@@ -1,7 +1,7 @@
-import type { Fate } from '../../../../shared/analysis/fates/model.ts';
-import type { Harm } from '../../../../shared/boards/canvas/harm.ts';
-import type { Panel, Panels } from '../../../../shared/boards/canvas/panels.ts';
-import { hasError, hasWaited, isDelayed, type Stroke } from '../../../../shared/boards/canvas/strokes.ts';
+import type { Fate } from '#shared/analysis/fates/model.ts';
+import type { Harm } from '#shared/boards/canvas/harm.ts';
+import type { Panel, Panels } from '#shared/boards/canvas/panels.ts';
+import { hasError, hasWaited, isDelayed, type Stroke } from '#shared/boards/canvas/strokes.ts';
 import { byStatus, statusOf, type Mark, type Status } from './marks.ts';
 
 /** A figure beside the picture, which doubles as the legend of a mark. */

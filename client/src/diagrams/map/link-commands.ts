@@ -1,8 +1,8 @@
-import type { World } from '../../../../shared/engine/api.ts';
-import { disjointGroups } from '../../../../shared/analysis/sides.ts';
-import { equal } from '../../../../shared/base/json.ts';
-import { lookUp } from '../../../../shared/base/table.ts';
-import type { ClusterCommand, Side } from '../../../../shared/sim/command.ts';
+import type { World } from '#shared/engine/api.ts';
+import { disjointGroups } from '#shared/analysis/sides.ts';
+import { equal } from '#shared/base/json.ts';
+import { lookUp } from '#shared/base/table.ts';
+import type { ClusterCommand, Side } from '#shared/sim/command.ts';
 import { actionOf, type LinkTool } from './controls.ts';
 import type { MapLink } from './model.ts';
 

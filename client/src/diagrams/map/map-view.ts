@@ -1,9 +1,9 @@
-import type { NetworkAccount } from '../../../../shared/analysis/network/account.ts';
-import { OBSTACLES } from '../../../../shared/analysis/network/kinds.ts';
-import { isBroken, type GroupLink } from '../../../../shared/analysis/network/links.ts';
-import { isBrokenPromise, isServing, type Finding } from '../../../../shared/analysis/review/model.ts';
-import type { Trip } from '../../../../shared/boards/shop/trip.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
+import type { NetworkAccount } from '#shared/analysis/network/account.ts';
+import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
+import { isBroken, type GroupLink } from '#shared/analysis/network/links.ts';
+import { isBrokenPromise, isServing, type Finding } from '#shared/analysis/review/model.ts';
+import type { Trip } from '#shared/boards/shop/trip.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 import type { MapGroup, MapLink, MapView, Service, TrafficState } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;

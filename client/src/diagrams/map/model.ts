@@ -1,4 +1,4 @@
-import type { GroupAccount } from '../../../../shared/analysis/network/account.ts';
+import type { GroupAccount } from '#shared/analysis/network/account.ts';
 
 export type Service = 'yes' | 'partly' | 'no';
 

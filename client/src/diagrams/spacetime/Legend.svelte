@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
+  import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
   import { t } from '../status/messages.ts';
   import { spacetimeWords as words } from './words.ts';
   import { HOLLOW, SIGN_PATHS, SIGN_TOKENS, type SignStyle } from './sign-styles.ts';

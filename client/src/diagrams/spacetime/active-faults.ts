@@ -1,4 +1,4 @@
-import type { World } from '../../../../shared/engine/api.ts';
+import type { World } from '#shared/engine/api.ts';
 import { faultText } from '../../text/faults.ts';
 import { describeNetworkFault } from '../../moments/faults.ts';
 import type { TimelineSpan, SpanWhat } from './chunk.ts';

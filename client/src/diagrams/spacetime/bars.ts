@@ -1,4 +1,4 @@
-import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
 
 /** An operation as a bar at its node: in which lane, so that two under way at once do not hide each other. */
 export type Bar = {

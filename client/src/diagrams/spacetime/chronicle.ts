@@ -1,6 +1,6 @@
-import type { Recording } from '../../../../shared/recording/recording.ts';
-import { Replay, ReplayError } from '../../../../shared/recording/replay.ts';
-import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { Replay, ReplayError } from '#shared/recording/replay.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { Bars } from './bars.ts';
 import { CHUNK_MS, type Chunk } from './chunk.ts';
 import { Collector } from './collector.ts';

@@ -1,7 +1,7 @@
-import type { ClusterCommand } from '../../../../shared/sim/command.ts';
-import type { MessageBody } from '../../../../shared/sim/node.ts';
-import type { Mark } from '../../../../shared/sim/protocol.ts';
-import type { LossCause } from '../../../../shared/sim/timeline.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { MessageBody } from '#shared/sim/node.ts';
+import type { Mark } from '#shared/sim/protocol.ts';
+import type { LossCause } from '#shared/sim/timeline.ts';
 import type { MessageStyle } from './message-style.ts';
 
 /** The length of a timeline chunk, in virtual milliseconds. */

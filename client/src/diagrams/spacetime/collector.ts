@@ -1,8 +1,8 @@
-import { failInvariant, unreachable } from '../../../../shared/base/assert.ts';
-import type { NodeInput } from '../../../../shared/sim/node.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { InFlightMessage, TimelineEvent } from '../../../../shared/sim/timeline.ts';
-import type { World } from '../../../../shared/engine/api.ts';
+import { failInvariant, unreachable } from '#shared/base/assert.ts';
+import type { NodeInput } from '#shared/sim/node.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { InFlightMessage, TimelineEvent } from '#shared/sim/timeline.ts';
+import type { World } from '#shared/engine/api.ts';
 import { styleOf } from './message-style.ts';
 import { PLACES_PER_MS, type Chunk, type Message, type Sign } from './chunk.ts';
 import { Lineage } from './lineage.ts';

@@ -1,6 +1,6 @@
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { MessageBody } from '../../../../shared/sim/node.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { MessageBody } from '#shared/sim/node.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { describeCommand } from '../../text/commands.ts';
 import { nameCells } from '../../text/canvas-names.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';

@@ -1,5 +1,5 @@
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Bars } from './bars.ts';
 import { coneOf } from './causality.ts';
 import type { Chunk } from './chunk.ts';

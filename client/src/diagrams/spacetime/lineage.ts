@@ -1,6 +1,6 @@
-import type { NodeInput } from '../../../../shared/sim/node.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { InFlightMessage } from '../../../../shared/sim/timeline.ts';
+import type { NodeInput } from '#shared/sim/node.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { InFlightMessage } from '#shared/sim/timeline.ts';
 
 /** Requests remembered until their replies come; those never answered are forgotten, oldest first. */
 const REQUESTS_MAX = 5000;

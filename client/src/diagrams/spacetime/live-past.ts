@@ -1,7 +1,7 @@
-import type { NodeInput } from '../../../../shared/sim/node.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { TimelineEvent } from '../../../../shared/sim/timeline.ts';
-import type { World } from '../../../../shared/engine/api.ts';
+import type { NodeInput } from '#shared/sim/node.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { TimelineEvent } from '#shared/sim/timeline.ts';
+import type { World } from '#shared/engine/api.ts';
 import { Bars } from './bars.ts';
 import { CHUNK_MS, type Chunk } from './chunk.ts';
 import { Collector } from './collector.ts';

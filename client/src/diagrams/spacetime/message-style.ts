@@ -1,5 +1,5 @@
-import { unreachable } from '../../../../shared/base/assert.ts';
-import type { MessageBody } from '../../../../shared/sim/node.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import type { MessageBody } from '#shared/sim/node.ts';
 
 /**
  * How a message is drawn, by what it is for. Few kinds, so that the last row can tell them apart:

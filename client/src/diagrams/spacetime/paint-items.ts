@@ -1,4 +1,4 @@
-import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
+import { OUTCOME_MARKS, outcomeOf } from '#shared/describe/outcome.ts';
 import { strengthOf, type DiagramItem } from './emphasis.ts';
 import type { Palette, PaintOptions } from './palette.ts';
 import { AXIS } from './lanes.ts';

@@ -1,5 +1,5 @@
 import type { GroupView } from '../status/groups.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { GroupStyle } from '../../ui/groups.ts';
 
 /** A line of the diagram: a node, or a group whose nodes are drawn as one. Pixels from the top of the drawing. */

@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../../../shared/describe/outcome.ts';
+import { outcomeOf } from '#shared/describe/outcome.ts';
 import { endOf, type Bar, type Bars } from './bars.ts';
 import { isBetweenLines, type Arrow } from './arrows.ts';
 import type { Chunk, Message, Sign } from './chunk.ts';

@@ -1,5 +1,5 @@
-import { unreachable } from '../../../../shared/base/assert.ts';
-import type { Mark } from '../../../../shared/sim/protocol.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import type { Mark } from '#shared/sim/protocol.ts';
 import type { Sign } from './chunk.ts';
 
 /** How a sign is drawn. There are few styles, so that each can have its own shape. */

@@ -1,5 +1,5 @@
-import type { LossCause } from '../../../../shared/sim/timeline.ts';
-import type { MarkName } from '../../../../shared/sim/protocol.ts';
+import type { LossCause } from '#shared/sim/timeline.ts';
+import type { MarkName } from '#shared/sim/protocol.ts';
 import type { MessageBin } from './message-bins.ts';
 import { t } from '../status/messages.ts';
 import { counted, exactTime, LOCALE } from '../../text/format.ts';

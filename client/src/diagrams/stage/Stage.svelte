@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { nodesOf } from '../../../../shared/scene/contents.ts';
-  import type { Scene, VersionTable } from '../../../../shared/scene/model.ts';
+  import { nodesOf } from '#shared/scene/contents.ts';
+  import type { Scene, VersionTable } from '#shared/scene/model.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import type { MapLayout } from '../map/layout.ts';
   import { describeScene } from './describe.ts';

@@ -1,11 +1,5 @@
-import type {
-  Scene,
-  SceneGroup,
-  SceneNode,
-  SceneRequest,
-  VersionTable,
-} from '../../../../shared/scene/model.ts';
-import { nodesOf, unbundled } from '../../../../shared/scene/contents.ts';
+import type { Scene, SceneGroup, SceneNode, SceneRequest, VersionTable } from '#shared/scene/model.ts';
+import { nodesOf, unbundled } from '#shared/scene/contents.ts';
 import { describeNode, join } from './parts/describe-node.ts';
 import { stageWords as words } from './words.ts';
 

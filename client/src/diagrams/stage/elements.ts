@@ -1,5 +1,5 @@
-import { partName } from '../../../../shared/analysis/part-name.ts';
-import { canonical } from '../../../../shared/base/json.ts';
+import { partName } from '#shared/analysis/part-name.ts';
+import { canonical } from '#shared/base/json.ts';
 import type {
   Meter,
   Note,
@@ -8,10 +8,10 @@ import type {
   SceneNode,
   SceneRegion,
   SceneRequest,
-} from '../../../../shared/scene/model.ts';
-import type { Network, NodeSet, StoryMessage, StoryStep } from '../../../../shared/scene/story/model.ts';
-import { networkOf, nodesOf } from '../../../../shared/scene/contents.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+} from '#shared/scene/model.ts';
+import type { Network, NodeSet, StoryMessage, StoryStep } from '#shared/scene/story/model.ts';
+import { networkOf, nodesOf } from '#shared/scene/contents.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { MapLayout } from '../map/layout.ts';
 
 /** More labels for sides would cover the nodes. */

@@ -1,6 +1,6 @@
-import type { SceneNode } from '../../../../shared/scene/model.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import { STRONG_ARROWS_MAX } from '../../../../shared/teaching/checks/legibility.ts';
+import type { SceneNode } from '#shared/scene/model.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { STRONG_ARROWS_MAX } from '#shared/teaching/checks/legibility.ts';
 import { textOf, type Elements, type MessageStep, type Trail } from './elements.ts';
 import type { Schedule } from './motion/choreograph.ts';
 

@@ -1,5 +1,5 @@
-import type { Network } from '../../../../shared/scene/story/model.ts';
-import type { SceneLink } from '../../../../shared/scene/model.ts';
+import type { Network } from '#shared/scene/story/model.ts';
+import type { SceneLink } from '#shared/scene/model.ts';
 import type { MapLayout } from '../map/layout.ts';
 import type { Elements } from './elements.ts';
 

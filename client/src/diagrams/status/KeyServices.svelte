@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Table } from '../../../../shared/base/table.ts';
-  import type { KeyService } from '../../../../shared/systems/system.ts';
+  import type { Table } from '#shared/base/table.ts';
+  import type { KeyService } from '#shared/systems/system.ts';
   import { t } from './messages.ts';
   import { servedKeys } from './key-service.ts';
 

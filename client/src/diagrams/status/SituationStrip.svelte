@@ -7,8 +7,8 @@
   import PowerOff from '@lucide/svelte/icons/power-off';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import Split from '@lucide/svelte/icons/split';
-  import type { SideView, SituationView } from '../../../../shared/analysis/sides.ts';
-  import type { Headline } from '../../../../shared/analysis/situation.ts';
+  import type { SideView, SituationView } from '#shared/analysis/sides.ts';
+  import type { Headline } from '#shared/analysis/situation.ts';
   import KeyServices from './KeyServices.svelte';
   import { headlineTones as tones } from './tones.ts';
   import { sideStateText, situationText } from './situation-text.ts';

@@ -1,6 +1,6 @@
-import { disjointGroups } from '../../../../shared/analysis/sides.ts';
-import type { Table } from '../../../../shared/base/table.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import { disjointGroups } from '#shared/analysis/sides.ts';
+import type { Table } from '#shared/base/table.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { groupStyle, type GroupStyle } from '../../ui/groups.ts';
 
 /** A group as it is drawn. */

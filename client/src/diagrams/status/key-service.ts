@@ -1,5 +1,5 @@
-import { keysOf, lookUp, type Table } from '../../../../shared/base/table.ts';
-import type { KeyService } from '../../../../shared/systems/system.ts';
+import { keysOf, lookUp, type Table } from '#shared/base/table.ts';
+import type { KeyService } from '#shared/systems/system.ts';
 
 /** Keys with which a side can do the same. */
 type ServedKeys = { readonly service: KeyService; readonly keys: readonly string[] };

@@ -1,8 +1,8 @@
-import { keysOf, type Table } from '../../../../shared/base/table.ts';
-import type { Simulation, World } from '../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
-import { storeViews } from '../../../../shared/systems/stores/parts.ts';
+import { keysOf, type Table } from '#shared/base/table.ts';
+import type { Simulation, World } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ReplicaView } from '#shared/sim/protocol.ts';
+import { storeViews } from '#shared/systems/stores/parts.ts';
 import { groupsOf, type GroupView } from './groups.ts';
 
 /** One node as it is drawn. */

@@ -1,4 +1,4 @@
-import type { SideView, SituationView } from '../../../../shared/analysis/sides.ts';
+import type { SideView, SituationView } from '#shared/analysis/sides.ts';
 import { t } from './messages.ts';
 
 /** A shorter wait is over before anybody has read of it. Virtual milliseconds. */

@@ -1,4 +1,4 @@
-import type { Headline } from '../../../../shared/analysis/situation.ts';
+import type { Headline } from '#shared/analysis/situation.ts';
 
 /** The colour of each headline, by the outcome that it is akin to. */
 export const headlineTones: Readonly<Record<Headline, 'ok' | 'info' | 'fail'>> = {

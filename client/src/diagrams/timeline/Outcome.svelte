@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Bar } from '../../../../shared/scene/timeline/model.ts';
+  import type { Bar } from '#shared/scene/timeline/model.ts';
   import NoteLine from '../stage/parts/NoteLine.svelte';
   import SceneIcon from '../stage/parts/SceneIcon.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';

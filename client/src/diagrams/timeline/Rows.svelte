@@ -1,10 +1,5 @@
 <script lang="ts">
-  import {
-    isNetworkBand,
-    type Band,
-    type Bar,
-    type Timeline,
-  } from '../../../../shared/scene/timeline/model.ts';
+  import { isNetworkBand, type Band, type Bar, type Timeline } from '#shared/scene/timeline/model.ts';
   import NoteLine from '../stage/parts/NoteLine.svelte';
   import ValueChip from '../stage/parts/ValueChip.svelte';
   import { Moments, sidesOf } from './moments.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
+  import type { Timeline } from '#shared/scene/timeline/model.ts';
   import Lanes from './Lanes.svelte';
   import Rows from './Rows.svelte';
   import Chart from './sequence/Chart.svelte';

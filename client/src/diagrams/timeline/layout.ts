@@ -1,9 +1,4 @@
-import {
-  isNetworkBand,
-  type Band,
-  type Bar,
-  type Timeline,
-} from '../../../../shared/scene/timeline/model.ts';
+import { isNetworkBand, type Band, type Bar, type Timeline } from '#shared/scene/timeline/model.ts';
 import { Moments, sidesOf, tracksOf } from './moments.ts';
 import { timeLabel, timelineWords } from './words.ts';
 

@@ -1,4 +1,4 @@
-import type { Band, Bar, CopyStep, Timeline } from '../../../../shared/scene/timeline/model.ts';
+import type { Band, Bar, CopyStep, Timeline } from '#shared/scene/timeline/model.ts';
 
 /**
  * The order of what happens in the same millisecond. A request that starts when another ends overlaps it, as it does

@@ -1,5 +1,5 @@
-import type { Arrow, Band, Bar, NodeState, Timeline } from '../../../../shared/scene/timeline/model.ts';
-import { duration, timeOfDay } from '../../../../shared/scene/words.ts';
+import type { Arrow, Band, Bar, NodeState, Timeline } from '#shared/scene/timeline/model.ts';
+import { duration, timeOfDay } from '#shared/scene/words.ts';
 
 export const timelineWords = {
   time: 'time →',

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
-  import type { RunAnomaly } from '../../../../shared/analysis/judge.ts';
+  import type { CoverageGap } from '#shared/analysis/coverage.ts';
+  import type { RunAnomaly } from '#shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Analysis } from './analysis.svelte.ts';
-  import type { Script } from '../../../../shared/analysis/analysed-run.ts';
+  import type { Script } from '#shared/analysis/analysed-run.ts';
   import { judgeWords as words } from './words.ts';
   import Button from '../../ui/Button.svelte';
   import SystemTable from './SystemTable.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { AttributedDamage } from '../../../../shared/analysis/trace-damage.ts';
-  import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
-  import { describeDamage } from '../../../../shared/analysis/damage.ts';
+  import type { AttributedDamage } from '#shared/analysis/trace-damage.ts';
+  import type { AppliedDecision } from '#shared/sim/decision.ts';
+  import { describeDamage } from '#shared/analysis/damage.ts';
   import Button from '../../ui/Button.svelte';
   import { judgeWords as words } from './words.ts';
 

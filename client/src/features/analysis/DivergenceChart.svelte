@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { totalDuration, type Interval, type Scorecard } from '../../../../shared/checker/scorecard.ts';
+  import { totalDuration, type Interval, type Scorecard } from '#shared/checker/scorecard.ts';
   import { clockTime } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
 

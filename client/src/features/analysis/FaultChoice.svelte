@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
-  import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
-  import type { Entry } from '../../../../shared/engine/command.ts';
-  import type { Change } from '../../../../shared/recording/what-if.ts';
+  import { moveOf } from '#shared/analysis/trace-damage.ts';
+  import type { AppliedDecision } from '#shared/sim/decision.ts';
+  import type { Entry } from '#shared/engine/command.ts';
+  import type { Change } from '#shared/recording/what-if.ts';
   import { judgeWords as words } from './words.ts';
   import { describeCommand } from '../../text/commands.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { countOf, type ServiceTargets } from '../../../../shared/checker/scorecard.ts';
+  import { countOf, type ServiceTargets } from '#shared/checker/scorecard.ts';
   import { canvasNamer } from '../../text/canvas-names.ts';
   import type { Analysis } from './analysis.svelte.ts';
   import { judgeWords as words } from './words.ts';

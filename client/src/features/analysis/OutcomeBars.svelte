@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { countOf, type Tally } from '../../../../shared/checker/scorecard.ts';
+  import { countOf, type Tally } from '#shared/checker/scorecard.ts';
   import { judgeWords as words } from './words.ts';
 
   /** How operations ended, a bar for each side: as long as many there were. The score table says the same in numbers. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
-  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
+  import { OUTCOME_MARKS } from '#shared/describe/outcome.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
   import type { RevealedOperation } from './reveal.ts';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
-  import type { Tally } from '../../../../shared/checker/scorecard.ts';
+  import type { CoverageGap } from '#shared/analysis/coverage.ts';
+  import type { Tally } from '#shared/checker/scorecard.ts';
   import { duration } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';
 

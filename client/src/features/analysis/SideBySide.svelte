@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { totalDuration } from '../../../../shared/checker/scorecard.ts';
-  import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
-  import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
+  import { totalDuration } from '#shared/checker/scorecard.ts';
+  import type { RunJudgement } from '#shared/analysis/judge.ts';
+  import type { AnalysisResult } from '#shared/analysis/analysed-run.ts';
   import type { OtherRun } from './other-runs.ts';
   import { clockTime, duration } from '../../text/format.ts';
   import { judgeWords as words } from './words.ts';

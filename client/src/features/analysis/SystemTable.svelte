@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { totalDuration } from '../../../../shared/checker/scorecard.ts';
+  import { totalDuration } from '#shared/checker/scorecard.ts';
   import type { SystemRow } from './other-runs.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TargetResult, ServiceTargets } from '../../../../shared/checker/scorecard.ts';
+  import type { TargetResult, ServiceTargets } from '#shared/checker/scorecard.ts';
   import type { Analysis } from './analysis.svelte.ts';
   import { judgeWords as words } from './words.ts';
   import VerdictMark from './VerdictMark.svelte';

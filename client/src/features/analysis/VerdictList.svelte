@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
+  import type { ConsistencyVerdict } from '#shared/analysis/judge.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { clockTime } from '../../text/format.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
+  import type { ConsistencyVerdict } from '#shared/analysis/judge.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
 
   /** A verdict as a shape: circle, octagon, diamond; an empty ring where nothing was tested. */

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { moveOf } from '../../../../shared/analysis/trace-damage.ts';
-  import type { Entry } from '../../../../shared/engine/command.ts';
-  import type { Simulation } from '../../../../shared/engine/api.ts';
-  import { NO_CHANGE, type Change } from '../../../../shared/recording/what-if.ts';
-  import { engineOf } from '../../../../shared/engine/engines.ts';
+  import { moveOf } from '#shared/analysis/trace-damage.ts';
+  import type { Entry } from '#shared/engine/command.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
+  import { NO_CHANGE, type Change } from '#shared/recording/what-if.ts';
+  import { engineOf } from '#shared/engine/engines.ts';
   import { FaultList } from '../../moments/faults.ts';
   import type { Analysis } from './analysis.svelte.ts';
-  import type { Script } from '../../../../shared/analysis/analysed-run.ts';
+  import type { Script } from '#shared/analysis/analysed-run.ts';
   import { judgeWords as words } from './words.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import type { Settings } from '../../net/http.ts';

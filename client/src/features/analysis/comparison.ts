@@ -1,8 +1,8 @@
-import { contrastOf } from '../../../../shared/analysis/narrative/contrast.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import { whatIf, type Change } from '../../../../shared/recording/what-if.ts';
-import { sceneOf, type Scene } from '../../../../shared/scene/scene.ts';
-import type { Script } from '../../../../shared/analysis/analysed-run.ts';
+import { contrastOf } from '#shared/analysis/narrative/contrast.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { whatIf, type Change } from '#shared/recording/what-if.ts';
+import { sceneOf, type Scene } from '#shared/scene/scene.ts';
+import type { Script } from '#shared/analysis/analysed-run.ts';
 import { judgeWords as words } from './words.ts';
 
 /** What a change would have meant for the class's own requests: one sentence, and both runs at one virtual time. */

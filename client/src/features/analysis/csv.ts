@@ -1,8 +1,8 @@
-import { outcomeClassOf, servedClassOf } from '../../../../shared/describe/outcome.ts';
-import { isAdministration, type OperationRecord } from '../../../../shared/sim/operation.ts';
+import { outcomeClassOf, servedClassOf } from '#shared/describe/outcome.ts';
+import { isAdministration, type OperationRecord } from '#shared/sim/operation.ts';
 import { judgeWords as words } from './words.ts';
 import { answerText, operationText } from '../../text/operations.ts';
-import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
+import type { RunJudgement } from '#shared/analysis/judge.ts';
 
 /** The name of the student who sent each operation, by operation id. */
 export type Names = Readonly<Record<string, string>>;

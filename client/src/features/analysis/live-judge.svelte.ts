@@ -1,13 +1,13 @@
-import { fatesOf } from '../../../../shared/analysis/fates/fates.ts';
-import { damageByHand } from '../../../../shared/analysis/find-damage.ts';
-import { heldBy, Observation } from '../../../../shared/analysis/observation.ts';
-import type { ClusterStatus } from '../../../../shared/analysis/situation.ts';
-import type { StableInterval } from '../../../../shared/checker/scorecard.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import { damageByHand } from '#shared/analysis/find-damage.ts';
+import { heldBy, Observation } from '#shared/analysis/observation.ts';
+import type { ClusterStatus } from '#shared/analysis/situation.ts';
+import type { StableInterval } from '#shared/checker/scorecard.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 import { Analysis, type Bench } from './analysis.svelte.ts';
 import type { LiveUpdate } from './live-run.ts';
-import { groupsIn } from '../../../../shared/analysis/analysed-run.ts';
-import { targetsOf } from '../../../../shared/analysis/targets.ts';
+import { groupsIn } from '#shared/analysis/analysed-run.ts';
+import { targetsOf } from '#shared/analysis/targets.ts';
 import { joinIntervals, Backfill } from './backfill.svelte.ts';
 
 /** Finding the damage of decisions by hand runs a copy of the cluster, on the thread that draws. */

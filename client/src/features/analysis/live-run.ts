@@ -1,11 +1,11 @@
-import { partitionsIn } from '../../../../shared/analysis/network/partitions.ts';
-import { idsWith } from '../../../../shared/analysis/fates/model.ts';
-import { equal } from '../../../../shared/base/json.ts';
-import type { ServiceTargets, StableInterval } from '../../../../shared/checker/scorecard.ts';
-import { describeWitness } from '../../../../shared/checker/describe-witness.ts';
-import { planOf } from '../../../../shared/engine/engines.ts';
-import { LiveHistory } from '../../../../shared/histories/live-history.ts';
-import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+import { partitionsIn } from '#shared/analysis/network/partitions.ts';
+import { idsWith } from '#shared/analysis/fates/model.ts';
+import { equal } from '#shared/base/json.ts';
+import type { ServiceTargets, StableInterval } from '#shared/checker/scorecard.ts';
+import { describeWitness } from '#shared/checker/describe-witness.ts';
+import { planOf } from '#shared/engine/engines.ts';
+import { LiveHistory } from '#shared/histories/live-history.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import {
   count,
   examine,
@@ -15,7 +15,7 @@ import {
   type AnalysedRun,
   type RunJudgement,
   type ConsistencyVerdict,
-} from '../../../../shared/analysis/judge.ts';
+} from '#shared/analysis/judge.ts';
 import { verdictReasons } from './verdict-words.ts';
 
 /** What changed in a class since the last update. `at`: an operation's index among all of the class's operations. */

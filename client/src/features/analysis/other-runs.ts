@@ -1,21 +1,16 @@
-import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
-import type { ServiceTargets, Scorecard, StableInterval } from '../../../../shared/checker/scorecard.ts';
-import { firstFault, withBots } from '../../../../shared/analysis/asking-bots.ts';
-import { judge, type RunJudgement, type ConsistencyVerdict } from '../../../../shared/analysis/judge.ts';
-import { Observation, observe } from '../../../../shared/analysis/observation.ts';
-import { assess } from '../../../../shared/analysis/situation.ts';
-import type { Entry } from '../../../../shared/engine/command.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { Skipped } from '../../../../shared/recording/changed-run.ts';
-import type { Difference } from '../../../../shared/recording/first-difference.ts';
-import { NO_CHANGE, whatIf, type Change } from '../../../../shared/recording/what-if.ts';
-import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-import {
-  judgeScript,
-  runOf,
-  type AnalysisResult,
-  type Script,
-} from '../../../../shared/analysis/analysed-run.ts';
+import type { CoverageGap } from '#shared/analysis/coverage.ts';
+import type { ServiceTargets, Scorecard, StableInterval } from '#shared/checker/scorecard.ts';
+import { firstFault, withBots } from '#shared/analysis/asking-bots.ts';
+import { judge, type RunJudgement, type ConsistencyVerdict } from '#shared/analysis/judge.ts';
+import { Observation, observe } from '#shared/analysis/observation.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Skipped } from '#shared/recording/changed-run.ts';
+import type { Difference } from '#shared/recording/first-difference.ts';
+import { NO_CHANGE, whatIf, type Change } from '#shared/recording/what-if.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { judgeScript, runOf, type AnalysisResult, type Script } from '#shared/analysis/analysed-run.ts';
 import { compareRuns, type Comparison } from './comparison.ts';
 import { verdictReasons } from './verdict-words.ts';
 

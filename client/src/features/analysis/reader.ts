@@ -1,5 +1,5 @@
 import { getContext, setContext } from 'svelte';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /** Who is looking at a run, and what their class has hidden. `painter` and `node` are null for anyone but a student. */
 export type Reader = {

@@ -1,9 +1,9 @@
-import { endOf, type Recording } from '../../../../shared/recording/recording.ts';
-import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
-import type { RunReview } from '../../../../shared/story/review-run.ts';
+import { endOf, type Recording } from '#shared/recording/recording.ts';
+import type { AnalysisResult, Script } from '#shared/analysis/analysed-run.ts';
+import type { RunReview } from '#shared/story/review-run.ts';
 import { openWorker } from './analysis.svelte.ts';
 import type { Order, Report } from './orders.ts';
-import { promisedIn } from '../../../../shared/analysis/targets.ts';
+import { promisedIn } from '#shared/analysis/targets.ts';
 
 /** Replays a recording for its story, in a worker. Null if that fails. */
 export async function reviewRecording(text: string): Promise<RunReview | null> {

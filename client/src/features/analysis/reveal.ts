@@ -1,12 +1,12 @@
-import { fateText } from '../../../../shared/analysis/fates/words.ts';
-import { findErrorEntry } from '../../../../shared/describe/error-entry.ts';
-import { outcomeOf, type OutcomeKind } from '../../../../shared/describe/outcome.ts';
-import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-import type { NodeId, OperationRecord } from '../../../../shared/sim/operation.ts';
-import type { System } from '../../../../shared/systems/system.ts';
-import { systemFor } from '../../../../shared/systems/system.ts';
+import { fateText } from '#shared/analysis/fates/words.ts';
+import { findErrorEntry } from '#shared/describe/error-entry.ts';
+import { outcomeOf, type OutcomeKind } from '#shared/describe/outcome.ts';
+import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import type { System } from '#shared/systems/system.ts';
+import { systemFor } from '#shared/systems/system.ts';
 import { judgeWords as words } from './words.ts';
-import type { RunJudgement } from '../../../../shared/analysis/judge.ts';
+import type { RunJudgement } from '#shared/analysis/judge.ts';
 
 /** A request's outcome, unless the analysis found that its answer was wrong. */
 type Truth = OutcomeKind | 'lost' | 'stale';

@@ -1,8 +1,8 @@
-import { partitionsIn } from '../../../../shared/analysis/network/partitions.ts';
-import type { Timeline } from '../../../../shared/scene/timeline/model.ts';
-import type { OperationRecord } from '../../../../shared/sim/operation.ts';
-import { timelineOf } from '../../../../shared/scene/timeline/timeline.ts';
-import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
+import { partitionsIn } from '#shared/analysis/network/partitions.ts';
+import type { Timeline } from '#shared/scene/timeline/model.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { timelineOf } from '#shared/scene/timeline/timeline.ts';
+import type { AnalysisResult } from '#shared/analysis/analysed-run.ts';
 import { withNames, type CanvasNamer } from '../../text/canvas-names.ts';
 
 /** Draws the operations that the judge names as evidence. A single copy only explains a breach of linearizability. */

@@ -1,4 +1,4 @@
-import '../../../../shared/base/array-copies.ts';
+import '#shared/base/array-copies.ts';
 import { loadEngine } from '../../net/load-engine.ts';
 import { LiveRun } from './live-run.ts';
 import { carryOut, headerIn, type Order, type Report } from './orders.ts';

@@ -1,4 +1,4 @@
-import type { Chunk, FileChange } from '../../../../shared/wire/solo.ts';
+import type { Chunk, FileChange } from '#shared/wire/solo.ts';
 import { serverPath } from '../../ui/server-path.ts';
 
 /** Sites below different paths of one host keep their classes apart. */

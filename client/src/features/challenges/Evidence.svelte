@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Example, Report } from '../../../../shared/challenges/report.ts';
-  import { RULES } from '../../../../shared/challenges/rules.ts';
-  import { notesOf } from '../../../../shared/challenges/notes.ts';
-  import { describeStep } from '../../../../shared/challenges/schedule.ts';
-  import { recordingText } from '../../../../shared/recording/recording-text.ts';
+  import type { Example, Report } from '#shared/challenges/report.ts';
+  import { RULES } from '#shared/challenges/rules.ts';
+  import { notesOf } from '#shared/challenges/notes.ts';
+  import { describeStep } from '#shared/challenges/schedule.ts';
+  import { recordingText } from '#shared/recording/recording-text.ts';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import Button from '../../ui/Button.svelte';
   import { saveText } from '../../ui/download.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { TASKS } from '../../../../shared/challenges/tasks.ts';
+  import { TASKS } from '#shared/challenges/tasks.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { saveText } from '../../ui/download.ts';

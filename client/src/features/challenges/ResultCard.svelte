@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Report } from '../../../../shared/challenges/report.ts';
-  import { RULES } from '../../../../shared/challenges/rules.ts';
+  import type { Report } from '#shared/challenges/report.ts';
+  import { RULES } from '#shared/challenges/rules.ts';
   import Evidence from './Evidence.svelte';
   import { challengeWords as words } from './words.ts';
 

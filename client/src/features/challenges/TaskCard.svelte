@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Task } from '../../../../shared/challenges/tasks.ts';
+  import type { Task } from '#shared/challenges/tasks.ts';
   import Button from '../../ui/Button.svelte';
   import { serverPath } from '../../ui/server-path.ts';
   import { challengeWords as words } from './words.ts';

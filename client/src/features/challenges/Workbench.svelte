@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack, type Snippet } from 'svelte';
-  import { RULES } from '../../../../shared/challenges/rules.ts';
-  import { TASKS } from '../../../../shared/challenges/tasks.ts';
+  import { RULES } from '#shared/challenges/rules.ts';
+  import { TASKS } from '#shared/challenges/tasks.ts';
   import { announce } from '../../ui/announce.svelte.ts';
   import ProgramPanel from './ProgramPanel.svelte';
   import ResultCard from './ResultCard.svelte';

@@ -1,10 +1,6 @@
-import {
-  superviseTest,
-  type StartWorker,
-  type TestOptions,
-} from '../../../../server/sandbox/supervise-test.ts';
-import type { WorkerMessage } from '../../../../server/sandbox/worker-protocol.ts';
-import type { Report, TestRequest } from '../../../../shared/challenges/report.ts';
+import { superviseTest, type StartWorker, type TestOptions } from '#server/sandbox/supervise-test.ts';
+import type { WorkerMessage } from '#server/sandbox/worker-protocol.ts';
+import type { Report, TestRequest } from '#shared/challenges/report.ts';
 
 const startWorker: StartWorker = (listener) => {
   const worker = new Worker(new URL('../../../../server/sandbox/browser-worker.ts', import.meta.url), {

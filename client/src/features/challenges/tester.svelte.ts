@@ -1,6 +1,6 @@
-import type { Progress, Report } from '../../../../shared/challenges/report.ts';
-import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
-import type { Schedule } from '../../../../shared/challenges/schedule.ts';
+import type { Progress, Report } from '#shared/challenges/report.ts';
+import type { ChallengeId } from '#shared/challenges/rules.ts';
+import type { Schedule } from '#shared/challenges/schedule.ts';
 import { testInWorker } from './test-in-worker.ts';
 
 export type TestResult = { readonly source: string; readonly report: Report };

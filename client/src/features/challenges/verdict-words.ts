@@ -1,4 +1,4 @@
-import type { ChallengeVerdict } from '../../../../shared/challenges/report.ts';
+import type { ChallengeVerdict } from '#shared/challenges/report.ts';
 
 export const verdictWords: Readonly<Record<ChallengeVerdict, string>> = {
   passes: 'Passes',

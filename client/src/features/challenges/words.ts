@@ -1,4 +1,4 @@
-import type { Progress } from '../../../../shared/challenges/report.ts';
+import type { Progress } from '#shared/challenges/report.ts';
 import { verdictWords } from './verdict-words.ts';
 
 export const challengeWords = {

@@ -1,4 +1,4 @@
-import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
+import type { ChallengeId } from '#shared/challenges/rules.ts';
 import { browserStudent } from '../browser-data/browser-student.svelte.ts';
 import { Draft } from './draft.svelte.ts';
 import type { EditorSnapshot } from './editor/code-view.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { Point, Round } from '../../../../shared/challenges/class/round.ts';
-  import { roundSchedule } from '../../../../shared/challenges/class/round-schedule.ts';
-  import { readTranscript } from '../../../../shared/challenges/class/transcript.ts';
+  import type { Point, Round } from '#shared/challenges/class/round.ts';
+  import { roundSchedule } from '#shared/challenges/class/round-schedule.ts';
+  import { readTranscript } from '#shared/challenges/class/transcript.ts';
   import { fetchTranscript } from '../../net/challenge-runs.ts';
   import { retryLoad } from '../../net/retry-load.ts';
   import { playRun, type Seek } from '../challenges/run/chapters.ts';

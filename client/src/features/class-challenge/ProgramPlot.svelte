@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Plot, Point } from '../../../../shared/challenges/class/round.ts';
-  import { requestCount } from '../../../../shared/challenges/class/round-schedule.ts';
+  import type { Plot, Point } from '#shared/challenges/class/round.ts';
+  import { requestCount } from '#shared/challenges/class/round-schedule.ts';
   import Headline from '../slides/Headline.svelte';
   import PlotAxes from '../slides/PlotAxes.svelte';
   import { spotsOf } from './spots.ts';

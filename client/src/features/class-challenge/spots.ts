@@ -1,4 +1,4 @@
-import type { Point, Score } from '../../../../shared/challenges/class/round.ts';
+import type { Point, Score } from '#shared/challenges/class/round.ts';
 
 /** The points that have one score, and so share a marker. */
 export type Spot = { readonly key: string; readonly points: readonly [Point, ...Point[]] };

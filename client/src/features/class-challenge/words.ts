@@ -1,5 +1,5 @@
-import { CLASS_NODES, type Round, type Score } from '../../../../shared/challenges/class/round.ts';
-import { requestCount } from '../../../../shared/challenges/class/round-schedule.ts';
+import { CLASS_NODES, type Round, type Score } from '#shared/challenges/class/round.ts';
+import { requestCount } from '#shared/challenges/class/round-schedule.ts';
 import { counted } from '../../text/format.ts';
 
 export const plotWords = {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { FULL_MEMBERS_MAX } from '../../../../shared/round/class-size.ts';
-  import { GROUP_COUNTS } from '../../../../shared/round/groups.ts';
-  import { isCanvas } from '../../../../shared/workloads/canvas.ts';
+  import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
+  import { GROUP_COUNTS } from '#shared/round/groups.ts';
+  import { isCanvas } from '#shared/workloads/canvas.ts';
   import ByHandChoice from './ByHandChoice.svelte';
   import { onCanvas, strokeRuleSentences } from './canvas-systems.ts';
   import type { Chosen, SetupDraft } from './draft.svelte.ts';

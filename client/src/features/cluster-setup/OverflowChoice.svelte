@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Overflow } from '../../../../shared/wire/classroom.ts';
+  import type { Overflow } from '#shared/wire/classroom.ts';
   import Segmented from '../../ui/Segmented.svelte';
   import { t } from './messages.ts';
 

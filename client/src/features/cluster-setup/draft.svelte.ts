@@ -1,9 +1,9 @@
-import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX } from '../../../../shared/round/class-size.ts';
-import { GROUP_COUNTS, hubsFor } from '../../../../shared/round/groups.ts';
-import type { ClusterSetup } from '../../../../shared/recording/cluster-setup.ts';
-import { DEFAULT_MAX_NODES } from '../../../../shared/teaching/checks/limits.ts';
-import type { Overflow } from '../../../../shared/wire/classroom.ts';
-import { isCanvas } from '../../../../shared/workloads/canvas.ts';
+import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX } from '#shared/round/class-size.ts';
+import { GROUP_COUNTS, hubsFor } from '#shared/round/groups.ts';
+import type { ClusterSetup } from '#shared/recording/cluster-setup.ts';
+import { DEFAULT_MAX_NODES } from '#shared/teaching/checks/limits.ts';
+import type { Overflow } from '#shared/wire/classroom.ts';
+import { isCanvas } from '#shared/workloads/canvas.ts';
 import type { Offer, Settings } from '../../net/http.ts';
 import { partsOf } from './parts.ts';
 

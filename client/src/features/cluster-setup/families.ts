@@ -1,4 +1,4 @@
-import type { Family } from '../../../../shared/systems/system.ts';
+import type { Family } from '#shared/systems/system.ts';
 
 const FAMILIES: readonly Family[] = ['majority', 'any', 'owner', 'textbook'];
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RoundScore, ScoreLabels } from '../../../../shared/teaching/decisions/decision-view.ts';
+  import type { RoundScore, ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
   import { teamWords as t } from './words.ts';
 
   /** A team's numbers for one round. It takes its size from the surrounding text. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MappedSeat } from '../../../../shared/teaching/decisions/decision-view.ts';
+  import type { MappedSeat } from '#shared/teaching/decisions/decision-view.ts';
   import { teamWords as t } from './words.ts';
 
   /** The hall when the doors open. It takes its size from the surrounding text. */

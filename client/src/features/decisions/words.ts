@@ -1,5 +1,5 @@
-import { teamName } from '../../../../shared/classroom/teams.ts';
-import type { MappedSeat } from '../../../../shared/teaching/decisions/decision-view.ts';
+import { teamName } from '#shared/classroom/teams.ts';
+import type { MappedSeat } from '#shared/teaching/decisions/decision-view.ts';
 import { formatList } from '../../text/lists.ts';
 
 /** Text about a team's result, on the wall and on phones. */

@@ -1,8 +1,8 @@
-import { compileScript } from '../../../../shared/simulate/compile.ts';
-import type { Script } from '../../../../shared/simulate/script.ts';
-import type { OperationFilter } from '../../../../shared/teaching/grading/fact.ts';
-import { faultsAfter } from '../../../../shared/teaching/grading/grading.ts';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
+import type { Script } from '#shared/simulate/script.ts';
+import type { OperationFilter } from '#shared/teaching/grading/fact.ts';
+import { faultsAfter } from '#shared/teaching/grading/grading.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import { firstSentence } from '../cluster-setup/families.ts';
 import { systemOf } from './system-of.ts';
 import { fromRunWords } from './words.ts';

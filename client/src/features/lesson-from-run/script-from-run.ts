@@ -1,9 +1,9 @@
-import type { Entry } from '../../../../shared/engine/command.ts';
-import { DEFAULT_NETWORK, type Header } from '../../../../shared/engine/header.ts';
-import { LEADER, type Side } from '../../../../shared/sim/command.ts';
-import { isAboutNode } from '../../../../shared/sim/operation.ts';
-import type { Script, Selector, ScriptStep } from '../../../../shared/simulate/script.ts';
-import { isFault } from '../../../../shared/teaching/grading/fault-commands.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { DEFAULT_NETWORK, type Header } from '#shared/engine/header.ts';
+import { LEADER, type Side } from '#shared/sim/command.ts';
+import { isAboutNode } from '#shared/sim/operation.ts';
+import type { Script, Selector, ScriptStep } from '#shared/simulate/script.ts';
+import { isFault } from '#shared/teaching/grading/fault-commands.ts';
 import { systemOf } from './system-of.ts';
 
 export type Run = { readonly header: Header; readonly entries: readonly Entry[] };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isTunnelUrl } from '../../../../shared/wire/tunnel.ts';
+  import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import { hasLocalAddress } from './own-address.ts';
   import { lessonsWords } from './words.ts';
 

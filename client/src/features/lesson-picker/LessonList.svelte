@@ -7,7 +7,7 @@
     REGIONS_ROUND,
     SEMESTER,
     type LiveRound,
-  } from '../../../../shared/lessons/courses.ts';
+  } from '#shared/lessons/courses.ts';
   import { t as common } from '../../text/messages.ts';
   import Button from '../../ui/Button.svelte';
   import Segmented from '../../ui/Segmented.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LiveRound } from '../../../../shared/lessons/courses.ts';
+  import type { LiveRound } from '#shared/lessons/courses.ts';
   import { HttpError } from '../../net/http.ts';
   import LessonList from './LessonList.svelte';
   import PickStatus from './PickStatus.svelte';

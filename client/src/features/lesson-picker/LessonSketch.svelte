@@ -16,7 +16,7 @@
   import Timer from '@lucide/svelte/icons/timer';
   import ToggleLeft from '@lucide/svelte/icons/toggle-left';
   import Vote from '@lucide/svelte/icons/vote';
-  import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+  import type { Lesson } from '#shared/teaching/lesson.ts';
   import { namedColour } from '../../diagrams/stage/parts/value-colours.ts';
   import { groupStyle } from '../../ui/groups.ts';
   import { sketchOf } from './sketch.ts';

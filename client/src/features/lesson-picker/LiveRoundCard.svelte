@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { LiveRound } from '../../../../shared/lessons/courses.ts';
-  import { LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
+  import type { LiveRound } from '#shared/lessons/courses.ts';
+  import { LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
   import Button from '../../ui/Button.svelte';
   import { serverPath } from '../../ui/server-path.ts';
   import CourseCard from './CourseCard.svelte';

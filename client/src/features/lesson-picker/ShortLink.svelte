@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { contentVersion } from '../../../../shared/teaching/student-copy.ts';
+  import { contentVersion } from '#shared/teaching/student-copy.ts';
   import Button from '../../ui/Button.svelte';
   import CopyText from '../../ui/CopyText.svelte';
   import { saveText } from '../../ui/download.ts';

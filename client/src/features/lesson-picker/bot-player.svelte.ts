@@ -1,4 +1,4 @@
-import { CHECK_SECONDS_MAX, limitError } from '../../../../shared/teaching/checks/limit-error.ts';
+import { CHECK_SECONDS_MAX, limitError } from '#shared/teaching/checks/limit-error.ts';
 import type { DryRun, DryRunEvent, Problem } from './dry-run.ts';
 import { lessonsWords } from './words.ts';
 

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { currentEngine } from '../../../../shared/engine/engines.ts';
-import { afterLiveRound } from '../../../../shared/lessons/after-live-round.ts';
-import { COURSES, positionOf, roundBefore } from '../../../../shared/lessons/courses.ts';
-import { english } from '../../../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../../../shared/lessons/index.ts';
-import { Lesson } from '../../../../shared/teaching/lesson.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { afterLiveRound } from '#shared/lessons/after-live-round.ts';
+import { COURSES, positionOf, roundBefore } from '#shared/lessons/courses.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
+import { Lesson } from '#shared/teaching/lesson.ts';
 import { GUIDES, type Guide } from './guides.ts';
 import { lessonsWords } from './words.ts';
 

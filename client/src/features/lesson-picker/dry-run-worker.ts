@@ -1,5 +1,5 @@
-import '../../../../shared/base/array-copies.ts';
-import { withBudget } from '../../../../shared/base/work-budget.ts';
+import '#shared/base/array-copies.ts';
+import { withBudget } from '#shared/base/work-budget.ts';
 import { dryRun, type DryRunEvent } from './dry-run.ts';
 
 const report = (event: DryRunEvent): void => self.postMessage(event);

@@ -1,17 +1,17 @@
-import { operationId, type OperationRecord } from '../../../../shared/sim/operation.ts';
-import type { Scene } from '../../../../shared/scene/model.ts';
-import type { ProblemCode } from '../../../../shared/simulate/problem-code.ts';
-import { checkLesson, validateLesson } from '../../../../shared/teaching/checks/check-lesson.ts';
-import { deckOf, type Deck } from '../../../../shared/teaching/rehearsal/deck.ts';
-import { find, type Truth } from '../../../../shared/teaching/grading/facts.ts';
-import { forkAround, optionOf } from '../../../../shared/teaching/planning/forks.ts';
-import { LessonError } from '../../../../shared/teaching/checks/lesson-error.ts';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import { DEFAULT_MAX_NODES, LESSON_LIMITS } from '../../../../shared/teaching/checks/limits.ts';
-import { planOf, type LessonPlan, type PlannedSlide } from '../../../../shared/teaching/planning/plan.ts';
-import { summarizeRehearsal } from '../../../../shared/teaching/rehearsal/rehearsal-summary.ts';
-import type { Rehearsal } from '../../../../shared/teaching/rehearsal/rehearsal.ts';
-import { compileRun, MAIN_RUN } from '../../../../shared/teaching/planning/scripts.ts';
+import { operationId, type OperationRecord } from '#shared/sim/operation.ts';
+import type { Scene } from '#shared/scene/model.ts';
+import type { ProblemCode } from '#shared/simulate/problem-code.ts';
+import { checkLesson, validateLesson } from '#shared/teaching/checks/check-lesson.ts';
+import { deckOf, type Deck } from '#shared/teaching/rehearsal/deck.ts';
+import { find, type Truth } from '#shared/teaching/grading/facts.ts';
+import { forkAround, optionOf } from '#shared/teaching/planning/forks.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { DEFAULT_MAX_NODES, LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
+import { planOf, type LessonPlan, type PlannedSlide } from '#shared/teaching/planning/plan.ts';
+import { summarizeRehearsal } from '#shared/teaching/rehearsal/rehearsal-summary.ts';
+import type { Rehearsal } from '#shared/teaching/rehearsal/rehearsal.ts';
+import { compileRun, MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 
 /** Why a server would refuse a lesson. `place`: a path in the file such as `script.steps[2].node`; empty for the whole. */
 export type Problem = { readonly place: string; readonly text: string; readonly detail?: ProblemCode };

@@ -1,5 +1,5 @@
 import { InstructorKey } from '../../net/instructor-key.ts';
-import { parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
 import { router } from '../../ui/router.svelte.ts';
 import { serverPath } from '../../ui/server-path.ts';
 

@@ -1,6 +1,6 @@
-import { FileTextError } from '../../../../shared/base/file-text.ts';
-import { withVersion } from '../../../../shared/teaching/lesson-version.ts';
-import { LESSON_LIMITS } from '../../../../shared/teaching/checks/limits.ts';
+import { FileTextError } from '#shared/base/file-text.ts';
+import { withVersion } from '#shared/teaching/lesson-version.ts';
+import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { readFile } from '../../ui/read-file.ts';
 import { lessonsWords } from './words.ts';
 

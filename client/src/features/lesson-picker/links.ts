@@ -1,9 +1,9 @@
-import type { ChallengeId } from '../../../../shared/challenges/rules.ts';
-import { LIVE_ROUNDS, type CourseId, type LiveRound } from '../../../../shared/lessons/courses.ts';
-import { LESSON_BYTES_MAX } from '../../../../shared/teaching/checks/lesson-bytes.ts';
-import { isNewerLesson, LESSON_VERSION, withVersion } from '../../../../shared/teaching/lesson-version.ts';
-import { withoutNotes } from '../../../../shared/teaching/student-copy.ts';
-import { packJson, unpackJson } from '../../../../shared/packing/packed-json.ts';
+import type { ChallengeId } from '#shared/challenges/rules.ts';
+import { LIVE_ROUNDS, type CourseId, type LiveRound } from '#shared/lessons/courses.ts';
+import { LESSON_BYTES_MAX } from '#shared/teaching/checks/lesson-bytes.ts';
+import { isNewerLesson, LESSON_VERSION, withVersion } from '#shared/teaching/lesson-version.ts';
+import { withoutNotes } from '#shared/teaching/student-copy.ts';
+import { packJson, unpackJson } from '#shared/packing/packed-json.ts';
 import { serverPath } from '../../ui/server-path.ts';
 import { isStaticSite } from '../../ui/site.ts';
 import { linkParameters } from './link-parameters.ts';

@@ -1,4 +1,4 @@
-import { isTunnelUrl } from '../../../../shared/wire/tunnel.ts';
+import { isTunnelUrl } from '#shared/wire/tunnel.ts';
 
 /** Whether this page's address works only on this computer. */
 export function hasLocalAddress(): boolean {

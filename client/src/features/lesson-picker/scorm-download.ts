@@ -1,8 +1,8 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import * as v from 'valibot';
-import { lookUp } from '../../../../shared/base/table.ts';
-import { COURSE_TITLES, LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
-import { PACKAGE_LIST, PackageList, scormTexts } from '../../../../shared/site/scorm-package.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { PACKAGE_LIST, PackageList, scormTexts } from '#shared/site/scorm-package.ts';
 import { saveBlob } from '../../ui/download.ts';
 import { serverPath } from '../../ui/server-path.ts';
 import { CATALOGUE } from './catalogue.ts';

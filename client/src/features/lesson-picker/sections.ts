@@ -6,9 +6,9 @@ import {
   UNIT_IDS,
   UNITS,
   type LiveRound,
-} from '../../../../shared/lessons/courses.ts';
-import { CORE_CLASS_TITLES, UNIT_TITLES } from '../../../../shared/lessons/english/courses.ts';
-import { homework } from '../../../../shared/lessons/english/homework.ts';
+} from '#shared/lessons/courses.ts';
+import { CORE_CLASS_TITLES, UNIT_TITLES } from '#shared/lessons/english/courses.ts';
+import { homework } from '#shared/lessons/english/homework.ts';
 import { lessonsWords as t } from './words.ts';
 
 export type Order = keyof typeof t.orders;

@@ -1,4 +1,4 @@
-import type { RequestStep, Script, Selector, ScriptStep } from '../../../../shared/simulate/script.ts';
+import type { RequestStep, Script, Selector, ScriptStep } from '#shared/simulate/script.ts';
 
 /** The set-up of a lesson in outline, from its script alone. It shows what is asked, never how it turns out. */
 export type Sketch = {

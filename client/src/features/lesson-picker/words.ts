@@ -1,4 +1,4 @@
-import { COURSE_TITLES } from '../../../../shared/lessons/english/courses.ts';
+import { COURSE_TITLES } from '#shared/lessons/english/courses.ts';
 import { counted } from '../../text/format.ts';
 
 const MINUTES = { one: 'minute', other: 'minutes' };

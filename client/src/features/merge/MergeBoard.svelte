@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { MergeView } from '../../../../shared/wire/merge.ts';
-  import { valuesText } from '../../../../shared/describe/values.ts';
-  import { shorten } from '../../../../shared/scene/values.ts';
+  import type { MergeView } from '#shared/wire/merge.ts';
+  import { valuesText } from '#shared/describe/values.ts';
+  import { shorten } from '#shared/scene/values.ts';
   import Fitted from '../slides/Fitted.svelte';
   import Frame from '../slides/Frame.svelte';
   import Headline from '../slides/Headline.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { valueText } from '../../../../shared/describe/values.ts';
-  import { shorten } from '../../../../shared/scene/values.ts';
-  import type { MergeView } from '../../../../shared/wire/merge.ts';
+  import { valueText } from '#shared/describe/values.ts';
+  import { shorten } from '#shared/scene/values.ts';
+  import type { MergeView } from '#shared/wire/merge.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import { t } from './messages.ts';
   import { itemsLabel, lossesLabel } from './merge-text.ts';

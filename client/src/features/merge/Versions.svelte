@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { valueText } from '../../../../shared/describe/values.ts';
-  import { shorten } from '../../../../shared/scene/values.ts';
-  import type { StoredValue } from '../../../../shared/sim/operation.ts';
-  import { areSets, candidatesOf } from '../../../../shared/teaching/merge/request.ts';
+  import { valueText } from '#shared/describe/values.ts';
+  import { shorten } from '#shared/scene/values.ts';
+  import type { StoredValue } from '#shared/sim/operation.ts';
+  import { areSets, candidatesOf } from '#shared/teaching/merge/request.ts';
   import { fillOf } from './fill.ts';
   import { t } from './messages.ts';
 

@@ -1,5 +1,5 @@
-import { valueText } from '../../../../shared/describe/values.ts';
-import type { Value } from '../../../../shared/sim/operation.ts';
+import { valueText } from '#shared/describe/values.ts';
+import type { Value } from '#shared/sim/operation.ts';
 import { coloursOf, itemColour, namedColour } from '../../diagrams/stage/parts/value-colours.ts';
 
 /** Above this relative luminance, black text has more contrast than white. */

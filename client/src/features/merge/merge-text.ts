@@ -1,8 +1,8 @@
-import { valueText } from '../../../../shared/describe/values.ts';
-import { shorten } from '../../../../shared/scene/values.ts';
-import type { Value } from '../../../../shared/sim/operation.ts';
-import type { Stake } from '../../../../shared/teaching/merge/round.ts';
-import type { MergeView } from '../../../../shared/wire/merge.ts';
+import { valueText } from '#shared/describe/values.ts';
+import { shorten } from '#shared/scene/values.ts';
+import type { Value } from '#shared/sim/operation.ts';
+import type { Stake } from '#shared/teaching/merge/round.ts';
+import type { MergeView } from '#shared/wire/merge.ts';
 import { listAtMost, listWithRest } from '../../text/narrative/list-with-rest.ts';
 import { t } from './messages.ts';
 

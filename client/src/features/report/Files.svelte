@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
-  import type { Recording } from '../../../../shared/recording/recording.ts';
+  import type { PastQuestion } from '#shared/wire/past-question.ts';
+  import type { Recording } from '#shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
-  import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
+  import type { AnalysisResult, Script } from '#shared/analysis/analysed-run.ts';
   import { saveText } from '../../ui/download.ts';
   import { judgeWords as words } from '../analysis/words.ts';
   import type { QuestionView } from '../../text/questions.ts';

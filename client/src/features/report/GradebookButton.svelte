@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Gradebook } from '../../../../shared/wire/gradebook.ts';
+  import type { Gradebook } from '#shared/wire/gradebook.ts';
   import { saveText } from '../../ui/download.ts';
   import { fetchGradebook } from '../../net/questions.ts';
   import { t as common } from '../../text/messages.ts';

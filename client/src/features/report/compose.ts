@@ -1,10 +1,10 @@
-import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
-import { playedBy } from '../../../../shared/engine/released.ts';
-import type { Recording } from '../../../../shared/recording/recording.ts';
-import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
-import type { Story } from '../../../../shared/story/model.ts';
-import { storyOfRun } from '../../../../shared/story/run-chapters.ts';
-import { recordingText } from '../../../../shared/recording/recording-text.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { playedBy } from '#shared/engine/released.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import type { Story } from '#shared/story/model.ts';
+import { storyOfRun } from '#shared/story/run-chapters.ts';
+import { recordingText } from '#shared/recording/recording-text.ts';
 import { listActsAround } from '../../net/classes.ts';
 import { loadEngine } from '../../net/load-engine.ts';
 import { fetchRecordedLesson, fetchRecording } from '../../net/recordings.ts';

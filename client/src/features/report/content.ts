@@ -1,8 +1,8 @@
-import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
-import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
+import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import type { Names } from '../analysis/csv.ts';
-import type { AnalysisResult, Script } from '../../../../shared/analysis/analysed-run.ts';
-import type { Story } from '../../../../shared/story/model.ts';
+import type { AnalysisResult, Script } from '#shared/analysis/analysed-run.ts';
+import type { Story } from '#shared/story/model.ts';
 import type { StaticStory } from '../story/saving/static-html.ts';
 import type { Section } from '../story/step.ts';
 import type { Packed } from './packed.ts';

@@ -1,4 +1,4 @@
-import type { Gradebook } from '../../../../shared/wire/gradebook.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 import { toCsv } from '../analysis/csv.ts';
 import { partTitle } from './scope/scopes.ts';
 import { reportWords } from './words.ts';

@@ -1,4 +1,4 @@
-import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { t as questionText } from '../../text/questions/messages.ts';
 import { toCsv } from '../analysis/csv.ts';
 import { answerText, happenedIn, decidingRequestText } from '../../text/questions.ts';

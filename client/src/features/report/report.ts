@@ -1,6 +1,6 @@
-import { capEvidenceOf } from '../../../../shared/analysis/trade-off.ts';
-import { locationOf } from '../../../../shared/classroom/recording-id.ts';
-import { planOf } from '../../../../shared/engine/engines.ts';
+import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import { planOf } from '#shared/engine/engines.ts';
 import { LOCALE } from '../../text/format.ts';
 import { judgeWords as words } from '../analysis/words.ts';
 import { capConclusion } from '../story/conclusion/trade-off-text.ts';

@@ -1,7 +1,7 @@
-import { lookUp } from '../../../../shared/base/table.ts';
-import { isInstructorRef } from '../../../../shared/classroom/requesters.ts';
-import type { Entry } from '../../../../shared/engine/command.ts';
-import { operationId, type NodeId } from '../../../../shared/sim/operation.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { isInstructorRef } from '#shared/classroom/requesters.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { operationId, type NodeId } from '#shared/sim/operation.ts';
 
 /**
  * The name of the student who sent each operation, by operation id, where that is certain. A recording holds no names,

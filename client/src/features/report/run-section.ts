@@ -1,6 +1,6 @@
-import { describeDamage } from '../../../../shared/analysis/damage.ts';
-import { isCanvas } from '../../../../shared/workloads/canvas.ts';
-import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import { describeDamage } from '#shared/analysis/damage.ts';
+import { isCanvas } from '#shared/workloads/canvas.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { momentsOf } from '../../moments/key-moments.ts';
 import { canvasNamer, type CanvasNamer } from '../../text/canvas-names.ts';
 import { clockTime } from '../../text/format.ts';

@@ -1,17 +1,17 @@
-import type { CoverageGap } from '../../../../shared/analysis/coverage.ts';
+import type { CoverageGap } from '#shared/analysis/coverage.ts';
 import {
   countOf,
   totalDuration,
   type GroupTally,
   type Scorecard,
   type Tally,
-} from '../../../../shared/checker/scorecard.ts';
+} from '#shared/checker/scorecard.ts';
 import type { CanvasNamer } from '../../text/canvas-names.ts';
 import { duration } from '../../text/format.ts';
 import { outcomeText } from '../../text/operations.ts';
 import { operationRows, type Names } from '../analysis/csv.ts';
 import { judgeWords as words } from '../analysis/words.ts';
-import type { AnalysisResult } from '../../../../shared/analysis/analysed-run.ts';
+import type { AnalysisResult } from '#shared/analysis/analysed-run.ts';
 import { escape } from '../../text/escape.ts';
 import { reportWords } from './words.ts';
 

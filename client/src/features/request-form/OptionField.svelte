@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { lookUp } from '../../../../shared/base/table.ts';
-  import type { OptionValue, Value } from '../../../../shared/sim/operation.ts';
-  import type { OptionDomain } from '../../../../shared/systems/options.ts';
+  import { lookUp } from '#shared/base/table.ts';
+  import type { OptionValue, Value } from '#shared/sim/operation.ts';
+  import type { OptionDomain } from '#shared/systems/options.ts';
   import { firstOf } from './request-draft.ts';
   import SingleOption from './SingleOption.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OptionValue, Value } from '../../../../shared/sim/operation.ts';
-  import type { OptionDomain } from '../../../../shared/systems/options.ts';
+  import type { OptionValue, Value } from '#shared/sim/operation.ts';
+  import type { OptionDomain } from '#shared/systems/options.ts';
   import { optionText, optionWords as t } from '../../text/operations.ts';
   import { valueFrom } from './request-draft.ts';
   import Segmented from '../../ui/Segmented.svelte';

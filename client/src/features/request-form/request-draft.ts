@@ -1,4 +1,4 @@
-import { keysOf, lookUp } from '../../../../shared/base/table.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
 import {
   OPERATION_FIELDS,
   type NodeId,
@@ -7,9 +7,9 @@ import {
   type Options,
   type OptionValue,
   type Value,
-} from '../../../../shared/sim/operation.ts';
-import type { OperationOption, OptionDomain } from '../../../../shared/systems/options.ts';
-import { isTakenByNodes, type Offer, type Workload } from '../../../../shared/workloads/workload.ts';
+} from '#shared/sim/operation.ts';
+import type { OperationOption, OptionDomain } from '#shared/systems/options.ts';
+import { isTakenByNodes, type Offer, type Workload } from '#shared/workloads/workload.ts';
 
 /** An operation as it is filled in: texts as they were typed. */
 export type Draft = {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { READY_SETUPS, type ReadySetup } from '../../../../shared/boards/boards.ts';
+  import { READY_SETUPS, type ReadySetup } from '#shared/boards/boards.ts';
   import { t } from '../cluster-setup/messages.ts';
   import { roundName } from './round-title.ts';
 

@@ -1,5 +1,5 @@
-import { accountOf } from '../../../../shared/analysis/network/account.ts';
-import type { Trip } from '../../../../shared/boards/shop/trip.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import type { Trip } from '#shared/boards/shop/trip.ts';
 import { leastServiceOf, mapViewOf, shopServiceOf } from '../../diagrams/map/map-view.ts';
 import type { MapView } from '../../diagrams/map/model.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';

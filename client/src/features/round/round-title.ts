@@ -1,5 +1,5 @@
-import type { SetupId } from '../../../../shared/boards/boards.ts';
-import { CANVAS_SETUPS } from '../../../../shared/boards/canvas/setups.ts';
+import type { SetupId } from '#shared/boards/boards.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { t } from './messages.ts';
 
 /** A round's name, wherever it is shown. Those of the live class are numbered: “Round 1: Losing the quorum”. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { formatRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import type { OwnClass } from '../../../../shared/wire/class-list.ts';
+  import { formatRoomCode } from '#shared/classroom/room-code.ts';
+  import type { OwnClass } from '#shared/wire/class-list.ts';
   import type { StoredSeat } from '../../net/seat-tokens.ts';
   import { currentLanguage } from '../../text/catalogue.ts';
   import Sentence from '../../ui/Sentence.svelte';

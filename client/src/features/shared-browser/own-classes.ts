@@ -1,4 +1,4 @@
-import type { OwnClass } from '../../../../shared/wire/class-list.ts';
+import type { OwnClass } from '#shared/wire/class-list.ts';
 import { storedSeats, type StoredSeat } from '../../net/seat-tokens.ts';
 import { fetchOwnClass } from '../../net/story.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import * as v from 'valibot';
-  import { parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { parseRoomCode } from '#shared/classroom/room-code.ts';
   import { recoverLink } from '../../net/classes.ts';
   import { fetchJson } from '../../net/http.ts';
   import { InstructorKey } from '../../net/instructor-key.ts';

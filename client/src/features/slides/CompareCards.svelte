@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComparedRun } from '../../../../shared/teaching/slide.ts';
+  import type { ComparedRun } from '#shared/teaching/slide.ts';
   import { cellsOf } from './comparison.ts';
   import Picture from './Picture.svelte';
   import Verdict from './Verdict.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComparedRun } from '../../../../shared/teaching/slide.ts';
+  import type { ComparedRun } from '#shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { legendOf, rowsOf } from './comparison.ts';
   import Verdict from './Verdict.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { OUTCOME_MARKS } from '../../../../shared/describe/outcome.ts';
-  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-  import { storedOutcomeKind } from '../../../../shared/teaching/questions/deciding-request.ts';
-  import type { EvidenceLine } from '../../../../shared/teaching/slide.ts';
+  import { OUTCOME_MARKS } from '#shared/describe/outcome.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { storedOutcomeKind } from '#shared/teaching/questions/deciding-request.ts';
+  import type { EvidenceLine } from '#shared/teaching/slide.ts';
   import OutcomeMark from '../../ui/OutcomeMark.svelte';
   import { t } from './messages.ts';
 

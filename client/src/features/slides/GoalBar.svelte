@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GoalProgress } from '../../../../shared/teaching/slide.ts';
+  import type { GoalProgress } from '#shared/teaching/slide.ts';
   import Fitted from './Fitted.svelte';
   import { t } from './messages.ts';
 

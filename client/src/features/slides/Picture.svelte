@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scene } from '../../../../shared/scene/scene.ts';
+  import type { Scene } from '#shared/scene/scene.ts';
   import Stage from '../../diagrams/stage/Stage.svelte';
   import Timeline from '../../diagrams/timeline/Timeline.svelte';
   import { t } from '../../text/figures/messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ResultPicture } from '../../../../shared/teaching/slide.ts';
+  import type { ResultPicture } from '#shared/teaching/slide.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import Caption from './Caption.svelte';
   import type { ContentOf } from './content.ts';

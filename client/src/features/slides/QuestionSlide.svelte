@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ExerciseView, ForkView } from '../../../../shared/teaching/slide.ts';
+  import type { ExerciseView, ForkView } from '#shared/teaching/slide.ts';
   import type { ContentOf } from './content.ts';
   import ExerciseWall from './exercises/ExerciseWall.svelte';
   import Fitted from './Fitted.svelte';

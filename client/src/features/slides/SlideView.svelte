@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { unreachable } from '../../../../shared/base/assert.ts';
-  import type { Slide } from '../../../../shared/teaching/slide.ts';
+  import { unreachable } from '#shared/base/assert.ts';
+  import type { Slide } from '#shared/teaching/slide.ts';
   import { provideMotionStep } from '../../diagrams/stage/motion/stepper.svelte.ts';
   import type { QuestionView } from '../../text/questions.ts';
   import CompareSlide from './CompareSlide.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Term } from '../../../../shared/teaching/slide.ts';
+  import type { Term } from '#shared/teaching/slide.ts';
   import Fitted from './Fitted.svelte';
 
   const { term, isNameOnly = false }: { readonly term: Term; readonly isNameOnly?: boolean } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Term } from '../../../../shared/teaching/slide.ts';
+  import type { Term } from '#shared/teaching/slide.ts';
   import Fitted from './Fitted.svelte';
 
   /** The last beat of a result: why it came out that way, and what that is called. */

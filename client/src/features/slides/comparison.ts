@@ -1,5 +1,5 @@
-import { outcomeClassWords } from '../../../../shared/describe/outcome-words.ts';
-import type { ComparedRun } from '../../../../shared/teaching/slide.ts';
+import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+import type { ComparedRun } from '#shared/teaching/slide.ts';
 import { capitalize } from '../../text/format.ts';
 import { t } from '../../text/figures/messages.ts';
 

@@ -1,4 +1,4 @@
-import type { Slide, SlideContent } from '../../../../shared/teaching/slide.ts';
+import type { Slide, SlideContent } from '#shared/teaching/slide.ts';
 
 export type ContentOf<Kind extends SlideContent['kind']> = Extract<SlideContent, { kind: Kind }>;
 

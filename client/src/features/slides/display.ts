@@ -1,10 +1,4 @@
-import type {
-  ExerciseView,
-  ResultPicture,
-  Slide,
-  SlideContent,
-  Term,
-} from '../../../../shared/teaching/slide.ts';
+import type { ExerciseView, ResultPicture, Slide, SlideContent, Term } from '#shared/teaching/slide.ts';
 import type { ContentOf } from './content.ts';
 
 type Shown<Kind, Content extends SlideContent['kind']> = {

@@ -1,5 +1,5 @@
-import type { Boards, RoundBoardId } from '../../../../shared/boards/boards.ts';
-import type { BoardChapter, OwnPart } from '../../../../shared/story/model.ts';
+import type { Boards, RoundBoardId } from '#shared/boards/boards.ts';
+import type { BoardChapter, OwnPart } from '#shared/story/model.ts';
 import type { Question, Section } from './step.ts';
 
 /** Words a board's chapter. `own` is null for a reader who had no seat in it. */

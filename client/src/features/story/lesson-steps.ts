@@ -1,4 +1,4 @@
-import type { LessonChapter, LessonStill, OwnPart } from '../../../../shared/story/model.ts';
+import type { LessonChapter, LessonStill, OwnPart } from '#shared/story/model.ts';
 import { t } from './messages.ts';
 import { momentSteps } from './run-steps.ts';
 import type { Note, Question, Section, StoryStep } from './step.ts';

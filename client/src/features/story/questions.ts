@@ -1,5 +1,5 @@
-import type { Chapter, OwnStory } from '../../../../shared/story/model.ts';
-import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import type { Chapter, OwnStory } from '#shared/story/model.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '../../text/questions.ts';
 import { predictionTexts } from '../boards/canvas/prediction/texts.ts';
 import { voteTexts } from '../boards/canvas/vote-texts.ts';

@@ -1,7 +1,7 @@
-import type { Fate } from '../../../../shared/analysis/fates/model.ts';
-import type { Cells } from '../../../../shared/boards/canvas/picture.ts';
-import { hasError, hasWaited, type Answer } from '../../../../shared/boards/canvas/strokes.ts';
-import type { OwnPart, Round } from '../../../../shared/story/model.ts';
+import type { Fate } from '#shared/analysis/fates/model.ts';
+import type { Cells } from '#shared/boards/canvas/picture.ts';
+import { hasError, hasWaited, type Answer } from '#shared/boards/canvas/strokes.ts';
+import type { OwnPart, Round } from '#shared/story/model.ts';
 import { byStatus, statusOf, type Mark, type Status } from '../../diagrams/canvas/marks.ts';
 import { HARM_MARKS } from '../../diagrams/canvas/side-marks.ts';
 

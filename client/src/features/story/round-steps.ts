@@ -1,5 +1,5 @@
-import { hasError } from '../../../../shared/boards/canvas/strokes.ts';
-import type { OwnPart, Round, RoundChapter } from '../../../../shared/story/model.ts';
+import { hasError } from '#shared/boards/canvas/strokes.ts';
+import type { OwnPart, Round, RoundChapter } from '#shared/story/model.ts';
 import { byStatus } from '../../diagrams/canvas/marks.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { shortTitle } from '../../text/format.ts';

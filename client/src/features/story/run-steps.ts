@@ -1,5 +1,5 @@
 import { reasonNotes } from './node-notes.ts';
-import type { FreePlayChapter, Moment, OwnPart } from '../../../../shared/story/model.ts';
+import type { FreePlayChapter, Moment, OwnPart } from '#shared/story/model.ts';
 import { findingMapOf } from '../../diagrams/map/map-view.ts';
 import { factText, phaseTitle } from '../../text/narrative/fact-text.ts';
 import { operationText, outcomeText } from '../../text/operations.ts';

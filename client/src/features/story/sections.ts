@@ -1,6 +1,6 @@
-import { sacrificeOf } from '../../../../shared/boards/canvas/comparison.ts';
-import { taskNumber } from '../../../../shared/boards/canvas/regions/setups.ts';
-import type { Chapter, ComparisonChapter, OwnPart } from '../../../../shared/story/model.ts';
+import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+import { taskNumber } from '#shared/boards/canvas/regions/setups.ts';
+import type { Chapter, ComparisonChapter, OwnPart } from '#shared/story/model.ts';
 import { shortTitle } from '../../text/format.ts';
 import { conclusionOf, isOfRegions } from '../boards/canvas/comparison/comparison-text.ts';
 import { t as comparisonText } from '../boards/canvas/comparison/messages.ts';

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
-import type { Chapter, ComparisonChapter, Moment, OwnPart, Round } from '../../../../shared/story/model.ts';
-import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+import type { Chapter, ComparisonChapter, Moment, OwnPart, Round } from '#shared/story/model.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { MarkKind } from '../../diagrams/canvas/marks.ts';
 import type { MapView } from '../../diagrams/map/model.ts';
 import type { MessagePart } from '../../text/message-types.ts';

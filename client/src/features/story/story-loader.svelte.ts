@@ -1,5 +1,5 @@
-import { parseRoomCode } from '../../../../shared/classroom/room-code.ts';
-import type { OwnStory, Story } from '../../../../shared/story/model.ts';
+import { parseRoomCode } from '#shared/classroom/room-code.ts';
+import type { OwnStory, Story } from '#shared/story/model.ts';
 import { findMembership } from '../../net/membership.ts';
 import { storedSeats, type StoredSeat } from '../../net/seat-tokens.ts';
 import { fetchOwnStory, fetchStory, type StoryFailure } from '../../net/story.ts';

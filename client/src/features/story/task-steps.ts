@@ -1,8 +1,8 @@
-import type { OwnPart, RoundChapter } from '../../../../shared/story/model.ts';
+import type { OwnPart, RoundChapter } from '#shared/story/model.ts';
 import { t as regionsText } from '../boards/canvas/regions/messages.ts';
 import { judgedMapOf } from '../boards/canvas/regions/plan-map.ts';
 import { lessonOf, taskText, verdictOnPlan } from '../boards/canvas/regions/plan-text.ts';
-import { solutionsOf } from '../../../../shared/boards/canvas/regions/goals.ts';
+import { solutionsOf } from '#shared/boards/canvas/regions/goals.ts';
 import { t } from './messages.ts';
 import { plain, type Note, type StoryStep } from './step.ts';
 

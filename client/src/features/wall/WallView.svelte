@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
-  import { formatRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import type { Ending } from '../../../../shared/wire/ending.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
+  import { formatRoomCode } from '#shared/classroom/room-code.ts';
+  import type { Ending } from '#shared/wire/ending.ts';
   import { fetchEnding } from '../../net/ending.ts';
   import { retryLoad } from '../../net/retry-load.ts';
   import { t as common } from '../../text/messages.ts';

@@ -1,5 +1,5 @@
-import { currentEngine } from '../../../../shared/engine/engines.ts';
-import type { ActClusterSummary } from '../../../../shared/wire/classroom.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import { capitalize } from '../../text/format.ts';
 import { t } from './messages.ts';
 import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';

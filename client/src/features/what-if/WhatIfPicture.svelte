@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { accountOf } from '../../../../shared/analysis/network/account.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
   import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
   import LiveStage from '../../diagrams/stage/live/LiveStage.svelte';
   import SituationStrip from '../../diagrams/status/SituationStrip.svelte';

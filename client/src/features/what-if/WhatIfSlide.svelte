@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { ClusterCommand } from '../../../../shared/sim/command.ts';
+  import type { ClusterCommand } from '#shared/sim/command.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
   import Frame from '../slides/Frame.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';

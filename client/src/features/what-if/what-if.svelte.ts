@@ -1,8 +1,8 @@
 import { untrack } from 'svelte';
-import { assess } from '../../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { ClusterCommand } from '../../../../shared/sim/command.ts';
-import { copyOf, playWhatIf } from '../../../../shared/teaching/rehearsal/what-if.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import { copyOf, playWhatIf } from '#shared/teaching/rehearsal/what-if.ts';
 import { networkViewOf } from '../../diagrams/status/network-view.ts';
 import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
 

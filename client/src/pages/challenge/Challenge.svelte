@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { CHALLENGE_IDS } from '../../../../shared/challenges/rules.ts';
-  import { TASKS } from '../../../../shared/challenges/tasks.ts';
+  import { CHALLENGE_IDS } from '#shared/challenges/rules.ts';
+  import { TASKS } from '#shared/challenges/tasks.ts';
   import { challengeWords as words } from '../../features/challenges/words.ts';
   import Workbench from '../../features/challenges/Workbench.svelte';
   import { workspaceOf } from '../../features/challenges/workspace.svelte.ts';

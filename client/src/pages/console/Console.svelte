@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
   import { t } from './messages.ts';
   import { InstructorKey } from '../../net/instructor-key.ts';
   import AccessError from './shell/AccessError.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { LessonError } from '../../../../shared/teaching/checks/lesson-error.ts';
+  import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
   import { CATALOGUE, LISTED } from '../../features/lesson-picker/catalogue.ts';
   import { readLessonFile } from '../../features/lesson-picker/lesson-file.ts';
   import { freePlayLink, lessonInFragment } from '../../features/lesson-picker/links.ts';

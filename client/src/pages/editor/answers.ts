@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import { requestCondition } from './conditions.ts';
 import { defaults } from './words.ts';
 

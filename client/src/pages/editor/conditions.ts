@@ -1,13 +1,13 @@
-import { equal } from '../../../../shared/base/json.ts';
-import { lookUp } from '../../../../shared/base/table.ts';
-import { valueText } from '../../../../shared/describe/values.ts';
+import { equal } from '#shared/base/json.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { valueText } from '#shared/describe/values.ts';
 import type {
   OutcomeFilter,
   RunPredicate,
   NumberRange,
   OperationFilter,
-} from '../../../../shared/teaching/grading/fact.ts';
-import { MAIN_RUN } from '../../../../shared/teaching/planning/scripts.ts';
+} from '#shared/teaching/grading/fact.ts';
+import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { judgeWords } from '../../features/analysis/words.ts';
 import { conditionWords as t } from './words.ts';
 

@@ -1,7 +1,7 @@
-import { runsOf } from '../../../../shared/teaching/rehearsal/compared-runs.ts';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import { runNames } from '../../../../shared/teaching/planning/scripts.ts';
-import type { SlideSpec } from '../../../../shared/teaching/slide-spec.ts';
+import { runsOf } from '#shared/teaching/rehearsal/compared-runs.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { runNames } from '#shared/teaching/planning/scripts.ts';
+import type { SlideSpec } from '#shared/teaching/slide-spec.ts';
 
 /** The exercises and reveals that cannot stay once `removed` are gone, or whose runs are gone already. */
 export function orphanedExercises(lesson: Lesson, removed: readonly SlideSpec[]): SlideSpec[] {

@@ -1,7 +1,7 @@
-import { lookUp } from '../../../../shared/base/table.ts';
-import { branchOf } from '../../../../shared/teaching/planning/forks.ts';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import type { SlideSpec } from '../../../../shared/teaching/slide-spec.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { branchOf } from '#shared/teaching/planning/forks.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import type { SlideSpec } from '#shared/teaching/slide-spec.ts';
 import { sideEffectWords } from './words.ts';
 
 /** The text of the option that leads to a slide; undefined outside a branch. */

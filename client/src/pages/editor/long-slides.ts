@@ -1,9 +1,9 @@
-import { lookUp } from '../../../../shared/base/table.ts';
-import { countWords } from '../../../../shared/teaching/checks/legibility.ts';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
-import { slideId } from '../../../../shared/teaching/slide-spec.ts';
-import { slideKind } from '../../../../shared/teaching/slides/kinds.ts';
-import { allSlides } from '../../../../shared/teaching/slides/outline.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { countWords } from '#shared/teaching/checks/legibility.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
+import { slideId } from '#shared/teaching/slide-spec.ts';
+import { slideKind } from '#shared/teaching/slides/kinds.ts';
+import { allSlides } from '#shared/teaching/slides/outline.ts';
 import { formWords, problemWords } from './words.ts';
 
 export type SlideLength = { readonly name: string; readonly words: number; readonly max: number };

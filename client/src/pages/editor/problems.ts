@@ -1,6 +1,6 @@
-import { unreachable } from '../../../../shared/base/assert.ts';
-import { findLookalikeKey, visibleForm } from '../../../../shared/simulate/lookalike-keys.ts';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+import { unreachable } from '#shared/base/assert.ts';
+import { findLookalikeKey, visibleForm } from '#shared/simulate/lookalike-keys.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { DryRun, Problem } from '../../features/lesson-picker/dry-run.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { UNMARKED } from './answers.ts';

@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import type { Lesson } from '../../../../shared/teaching/lesson.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import { BotPlayer } from '../../features/lesson-picker/bot-player.svelte.ts';
 import type { DryRunResult } from '../../features/lesson-picker/dry-run.ts';
 import { withAnswersMarked } from './answers.ts';

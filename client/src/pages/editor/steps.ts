@@ -1,8 +1,8 @@
-import { requestWords } from '../../../../shared/describe/request-words.ts';
-import { currentEngine } from '../../../../shared/engine/engines.ts';
-import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '../../../../shared/sim/operation.ts';
-import type { Script, ScriptStep } from '../../../../shared/simulate/script.ts';
-import { kindsOf, offerOf, type Workload } from '../../../../shared/workloads/workload.ts';
+import { requestWords } from '#shared/describe/request-words.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '#shared/sim/operation.ts';
+import type { Script, ScriptStep } from '#shared/simulate/script.ts';
+import { kindsOf, offerOf, type Workload } from '#shared/workloads/workload.ts';
 import { systemOf } from '../../features/lesson-from-run/system-of.ts';
 import { nodesOf } from './edits.ts';
 import type { Option } from './values.ts';

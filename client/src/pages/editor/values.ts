@@ -1,4 +1,4 @@
-import type { Value } from '../../../../shared/sim/operation.ts';
+import type { Value } from '#shared/sim/operation.ts';
 
 /** Typed text as a stored value: a whole number if it is exactly how that number is written. */
 export function parseValue(text: string): Value {

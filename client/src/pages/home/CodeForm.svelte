@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
   import { t } from '../../text/join/messages.ts';
   import { pathOf } from '../../ui/router.ts';
   import { router } from '../../ui/router.svelte.ts';

@@ -6,8 +6,8 @@
     OPENING_ROUNDS,
     REGIONS_ROUND,
     type LiveRound,
-  } from '../../../../shared/lessons/courses.ts';
-  import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '../../../../shared/lessons/english/courses.ts';
+  } from '#shared/lessons/courses.ts';
+  import { CORE_CLASS_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
   import HomeworkLink from '../../features/lesson-picker/HomeworkLink.svelte';
   import { courseHomeworkLink, homeworkLink, soloLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LIVE_ROUNDS } from '../../../../shared/lessons/courses.ts';
+  import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
   import { liveClassLink } from '../../features/lesson-picker/links.ts';
   import { lessonsWords } from '../../features/lesson-picker/words.ts';
   import ReturningStudent from '../../features/shared-browser/ReturningStudent.svelte';

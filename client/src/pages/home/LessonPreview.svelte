@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { positionOf } from '../../../../shared/lessons/courses.ts';
-  import { UNIT_TITLES } from '../../../../shared/lessons/english/courses.ts';
+  import { positionOf } from '#shared/lessons/courses.ts';
+  import { UNIT_TITLES } from '#shared/lessons/english/courses.ts';
   import { saveText } from '../../ui/download.ts';
   import { BotPlayer } from '../../features/lesson-picker/bot-player.svelte.ts';
   import { CATALOGUE } from '../../features/lesson-picker/catalogue.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
-  import { LIVE_ROUNDS, type LiveRound } from '../../../../shared/lessons/courses.ts';
+  import { LIVE_ROUNDS, type LiveRound } from '#shared/lessons/courses.ts';
   import ClusterForm from '../../features/cluster-setup/ClusterForm.svelte';
   import type { SetupDraft } from '../../features/cluster-setup/draft.svelte.ts';
   import ReadySetups from '../../features/round/ReadySetups.svelte';

@@ -1,14 +1,14 @@
-import { assess } from '../../../../shared/analysis/situation.ts';
-import { randomAt } from '../../../../shared/base/random.ts';
-import { canvasHeadline, type CanvasHeadline } from '../../../../shared/boards/canvas/headline.ts';
-import { panelsOf, type Panels } from '../../../../shared/boards/canvas/panels.ts';
-import { cellKey, strokeValue, type Picture } from '../../../../shared/boards/canvas/picture.ts';
-import { catchUpOf } from '../../../../shared/boards/canvas/results.ts';
-import { stencilCells, stencilOf } from '../../../../shared/boards/canvas/stencils.ts';
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import type { Command } from '../../../../shared/engine/command.ts';
-import { createSimulation } from '../../../../shared/engine/engines.ts';
-import { compileScript } from '../../../../shared/simulate/compile.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { randomAt } from '#shared/base/random.ts';
+import { canvasHeadline, type CanvasHeadline } from '#shared/boards/canvas/headline.ts';
+import { panelsOf, type Panels } from '#shared/boards/canvas/panels.ts';
+import { cellKey, strokeValue, type Picture } from '#shared/boards/canvas/picture.ts';
+import { catchUpOf } from '#shared/boards/canvas/results.ts';
+import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Command } from '#shared/engine/command.ts';
+import { createSimulation } from '#shared/engine/engines.ts';
+import { compileScript } from '#shared/simulate/compile.ts';
 
 export type DemoView = {
   readonly pictures: Panels;

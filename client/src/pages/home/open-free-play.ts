@@ -1,6 +1,6 @@
-import type { ReadySetup } from '../../../../shared/boards/boards.ts';
-import { setupForm, setupOf } from '../../../../shared/boards/setups.ts';
-import type { LiveRound } from '../../../../shared/lessons/courses.ts';
+import type { ReadySetup } from '#shared/boards/boards.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
+import type { LiveRound } from '#shared/lessons/courses.ts';
 import { roundName } from '../../features/round/round-title.ts';
 import { t as setupText } from '../../features/cluster-setup/messages.ts';
 import { goToConsole } from '../../features/lesson-picker/go-to-console.ts';

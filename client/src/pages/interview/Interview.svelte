@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
-  import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+  import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
+  import type { PastQuestion } from '#shared/wire/past-question.ts';
   import { happenedIn, decidingRequestText } from '../../text/questions.ts';
   import { HttpError } from '../../net/http.ts';
   import { fetchQuestions } from '../../net/questions.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CaptionedScene } from '../../../../shared/teaching/planning/captions.ts';
+  import type { CaptionedScene } from '#shared/teaching/planning/captions.ts';
   import Button from '../../ui/Button.svelte';
   import type { ReplayRun } from './replay-run.svelte.ts';
   import { lastMomentOf } from './scenes.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { keysOf } from '../../../../shared/base/table.ts';
-  import { valueText } from '../../../../shared/describe/values.ts';
+  import { keysOf } from '#shared/base/table.ts';
+  import { valueText } from '#shared/describe/values.ts';
   import type { Knowledge } from './knowledge.ts';
   import type { CanvasNamer } from '../../text/canvas-names.ts';
   import { wordDecision } from '../../text/decisions.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { OUTCOME_MARKS, outcomeOf } from '../../../../shared/describe/outcome.ts';
-  import { outcomeWords } from '../../../../shared/describe/outcome-words.ts';
-  import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+  import { OUTCOME_MARKS, outcomeOf } from '#shared/describe/outcome.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import type { OperationRecord } from '#shared/sim/operation.ts';
   import { clockTime, duration } from '../../text/format.ts';
   import { answerText, operationText } from '../../text/operations.ts';
   import { replayWords as words } from './words.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { isCanvas } from '../../../../shared/workloads/canvas.ts';
+  import { isCanvas } from '#shared/workloads/canvas.ts';
   import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
   import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
   import { recordedPicture } from '../../diagrams/stage/picture/recorded-picture.ts';
   import { useReader } from '../../features/analysis/reader.ts';
-  import type { SceneOptions } from '../../../../shared/scene/scene.ts';
+  import type { SceneOptions } from '#shared/scene/scene.ts';
   import LiveStage from '../../diagrams/stage/live/LiveStage.svelte';
   import NodeControls from '../../diagrams/stage/live/NodeControls.svelte';
   import type { ViewChoice } from '../../diagrams/stage/live/views.ts';

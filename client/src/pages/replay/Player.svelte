@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { lineAt } from '../../../../shared/analysis/narrative/chapters.ts';
-  import { planOf } from '../../../../shared/engine/engines.ts';
-  import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
+  import { lineAt } from '#shared/analysis/narrative/chapters.ts';
+  import { planOf } from '#shared/engine/engines.ts';
+  import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
   import ContrastPictures from '../../features/analysis/ContrastPictures.svelte';
   import { replayWords as words } from './words.ts';
   import { spacetimeWords } from '../../diagrams/spacetime/words.ts';

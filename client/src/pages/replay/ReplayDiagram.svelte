@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { groupsOf } from '../../diagrams/status/groups.ts';
-  import type { OperationRecord } from '../../../../shared/sim/operation.ts';
+  import type { OperationRecord } from '#shared/sim/operation.ts';
   import type { ReplayRun } from './replay-run.svelte.ts';
   import { Chronicle } from '../../diagrams/spacetime/chronicle.ts';
   import { Diagram } from '../../diagrams/spacetime/diagram-state.svelte.ts';

@@ -11,13 +11,13 @@
 
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte';
-  import { planOf } from '../../../../shared/engine/engines.ts';
+  import { planOf } from '#shared/engine/engines.ts';
   import MakeLesson from '../../features/lesson-from-run/MakeLesson.svelte';
-  import type { AppliedDecision } from '../../../../shared/sim/decision.ts';
+  import type { AppliedDecision } from '#shared/sim/decision.ts';
   import { revealFor } from '../../features/analysis/reveal.ts';
   import { Analysis } from '../../features/analysis/analysis.svelte.ts';
-  import { promisedIn } from '../../../../shared/analysis/targets.ts';
-  import { recordingText } from '../../../../shared/recording/recording-text.ts';
+  import { promisedIn } from '#shared/analysis/targets.ts';
+  import { recordingText } from '#shared/recording/recording-text.ts';
   import { useReader } from '../../features/analysis/reader.ts';
   import { canvasNamer } from '../../text/canvas-names.ts';
   import { saveText } from '../../ui/download.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { planOf } from '../../../../shared/engine/engines.ts';
+  import { planOf } from '#shared/engine/engines.ts';
   import { useReader } from '../../features/analysis/reader.ts';
   import { canvasNamer } from '../../text/canvas-names.ts';
   import { judgeWords } from '../../features/analysis/words.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { classroomOf } from '../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { provideReader } from '../../features/analysis/reader.ts';
   import { chapterTitle } from '../../features/story/sections.ts';
   import { loadForBrowser, type LoadedStory } from '../../features/story/story-loader.svelte.ts';

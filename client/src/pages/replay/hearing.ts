@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { TimelineEvent } from '../../../../shared/sim/timeline.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { TimelineEvent } from '#shared/sim/timeline.ts';
 
 /** The minimum history to replay to know when a node last heard from its peers, in virtual milliseconds. */
 const RUN_UP_MS = 5000;

@@ -1,10 +1,10 @@
-import type { Simulation } from '../../../../shared/engine/api.ts';
-import { nodesOf } from '../../../../shared/scene/contents.ts';
-import type { Scene, SceneNode } from '../../../../shared/scene/model.ts';
-import { sceneOf } from '../../../../shared/scene/scene.ts';
-import type { OpenDecision } from '../../../../shared/sim/decision.ts';
-import type { NodeId } from '../../../../shared/sim/operation.ts';
-import type { ReplicaView } from '../../../../shared/sim/protocol.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { nodesOf } from '#shared/scene/contents.ts';
+import type { Scene, SceneNode } from '#shared/scene/model.ts';
+import { sceneOf } from '#shared/scene/scene.ts';
+import type { OpenDecision } from '#shared/sim/decision.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ReplicaView } from '#shared/sim/protocol.ts';
 import type { Hearing } from './hearing.ts';
 import { replayWords } from './words.ts';
 

@@ -1,8 +1,8 @@
-import { HeaderError } from '../../../../shared/engine/header.ts';
-import { FileTextError } from '../../../../shared/base/file-text.ts';
-import { readImported } from '../../../../shared/recording/imported.ts';
-import type { Damage } from '../../../../shared/recording/read.ts';
-import type { RecordedLesson } from '../../../../shared/wire/recorded-lesson.ts';
+import { HeaderError } from '#shared/engine/header.ts';
+import { FileTextError } from '#shared/base/file-text.ts';
+import { readImported } from '#shared/recording/imported.ts';
+import type { Damage } from '#shared/recording/read.ts';
+import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import { loadEngine } from '../../net/load-engine.ts';
 import { fetchClassResource } from '../../net/membership.ts';
 import { fetchRecordedLesson } from '../../net/recordings.ts';

@@ -1,8 +1,4 @@
-import {
-  scenesFor,
-  type CaptionedScene,
-  type Captions,
-} from '../../../../shared/teaching/planning/captions.ts';
+import { scenesFor, type CaptionedScene, type Captions } from '#shared/teaching/planning/captions.ts';
 import type { ReplayRun } from './replay-run.svelte.ts';
 
 /** The lesson's scenes that a recording has played to their end. A cluster may have been stopped in one. */

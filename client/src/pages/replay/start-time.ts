@@ -1,5 +1,5 @@
-import { isFault } from '../../../../shared/teaching/grading/fault-commands.ts';
-import type { Recording } from '../../../../shared/recording/recording.ts';
+import { isFault } from '#shared/teaching/grading/fault-commands.ts';
+import type { Recording } from '#shared/recording/recording.ts';
 
 /** Virtual milliseconds before something happens, so that it is seen to happen. */
 const BEFORE = 2000;

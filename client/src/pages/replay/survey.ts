@@ -1,9 +1,9 @@
-import { NO_NARRATIVE, type Line } from '../../../../shared/analysis/narrative/model.ts';
-import { narrate } from '../../../../shared/analysis/narrative/narrate.ts';
-import { assess } from '../../../../shared/analysis/situation.ts';
-import type { Recording } from '../../../../shared/recording/recording.ts';
-import { Replay, type Disagreement } from '../../../../shared/recording/replay.ts';
-import { sampleTimes } from '../../../../shared/recording/sample-times.ts';
+import { NO_NARRATIVE, type Line } from '#shared/analysis/narrative/model.ts';
+import { narrate } from '#shared/analysis/narrative/narrate.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { Replay, type Disagreement } from '#shared/recording/replay.ts';
+import { sampleTimes } from '#shared/recording/sample-times.ts';
 import { momentOfMark, momentsOfStory, type KeyMoment } from '../../moments/key-moments.ts';
 
 const SLICE = 50;

@@ -1,5 +1,5 @@
-import type { Repair } from '../../../../shared/recording/imported.ts';
-import type { Damage } from '../../../../shared/recording/read.ts';
+import type { Repair } from '#shared/recording/imported.ts';
+import type { Damage } from '#shared/recording/read.ts';
 import { clockTime, counted } from '../../text/format.ts';
 import { formatList } from '../../text/lists.ts';
 

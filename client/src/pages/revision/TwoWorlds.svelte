@@ -4,7 +4,7 @@
 
   /** The proof, as the core course draws it: n2 answers from its own copy in both worlds. */
   const values = ['orange', 'blue'] as const;
-  const outcome = import('../../../../shared/teaching/exercises/worlds.ts').then(({ ownCopyOutcome }) =>
+  const outcome = import('#shared/teaching/exercises/worlds.ts').then(({ ownCopyOutcome }) =>
     ownCopyOutcome(values),
   );
 </script>

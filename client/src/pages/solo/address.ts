@@ -1,5 +1,5 @@
-import { CHALLENGE_IDS, type ChallengeId } from '../../../../shared/challenges/rules.ts';
-import { COURSE_IDS, type CourseId } from '../../../../shared/lessons/courses.ts';
+import { CHALLENGE_IDS, type ChallengeId } from '#shared/challenges/rules.ts';
+import { COURSE_IDS, type CourseId } from '#shared/lessons/courses.ts';
 import { idIn, linkParameters, type LinkParameters } from '../../features/lesson-picker/link-parameters.ts';
 import { unpackLesson, type LessonSource } from '../../features/lesson-picker/links.ts';
 

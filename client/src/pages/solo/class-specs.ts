@@ -1,6 +1,6 @@
-import { digest } from '../../../../shared/base/digest.ts';
-import { setupForm, setupOf } from '../../../../shared/boards/setups.ts';
-import { findLiveRound } from '../../../../shared/lessons/courses.ts';
+import { digest } from '#shared/base/digest.ts';
+import { setupForm, setupOf } from '#shared/boards/setups.ts';
+import { findLiveRound } from '#shared/lessons/courses.ts';
 import { HOMEWORK_KEYS } from '../../features/browser-data/homework-data.ts';
 import type { LessonSource } from '../../features/lesson-picker/links.ts';
 import type { ClassSpec } from './solo-class.svelte.ts';

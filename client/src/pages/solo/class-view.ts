@@ -1,4 +1,4 @@
-import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+import type { ClassKeys } from '#shared/wire/solo.ts';
 import type { PostToWorker } from '../../net/port-transport.ts';
 import type { HomeworkHooks } from './homework-hooks.ts';
 import type { StorageState } from './storage/class-storage.svelte.ts';

@@ -1,4 +1,4 @@
-import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+import type { ClassKeys } from '#shared/wire/solo.ts';
 import type { LinkControls } from '../../diagrams/map/controls.ts';
 import type { PostToWorker } from '../../net/port-transport.ts';
 import { language } from '../../ui/language.svelte.ts';

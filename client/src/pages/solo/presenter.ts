@@ -1,7 +1,7 @@
-import { WATCHER_EVENTS } from '../../../../shared/wire/classroom.ts';
-import { WIRE_VERSION } from '../../../../shared/wire/event.ts';
-import type { ServerPayload } from '../../../../shared/wire/events.ts';
-import type { ClassKeys } from '../../../../shared/wire/solo.ts';
+import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import type { ClassKeys } from '#shared/wire/solo.ts';
 import { ConsoleClassroom } from '../console/state/console-classroom.svelte.ts';
 import { openConnection, type Connection } from '../../net/connection.ts';
 

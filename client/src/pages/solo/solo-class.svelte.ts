@@ -1,4 +1,4 @@
-import type { ClassKeys, StartMessage, WorkerRequest } from '../../../../shared/wire/solo.ts';
+import type { ClassKeys, StartMessage, WorkerRequest } from '#shared/wire/solo.ts';
 import { portTransport, type PostToWorker } from '../../net/port-transport.ts';
 import { useLocalTransport } from '../../net/transport.ts';
 import { SeatTab } from '../student/state/seat-tab.ts';

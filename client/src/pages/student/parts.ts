@@ -1,11 +1,11 @@
-import { membersOf } from '../../../../shared/sim/members.ts';
-import type { Choice, Mirror, PackedSeat } from '../../../../shared/engine/api.ts';
-import { ENGINE_NUMBER } from '../../../../shared/engine/number.ts';
-import { playedBy } from '../../../../shared/engine/released.ts';
-import { SeatedNode } from '../../../../shared/engine/seated.ts';
-import { isNative } from '../../../../shared/workloads/definition.ts';
-import loaders from '../../../../shared/workloads/index.ts?loaders';
-import type { Workload } from '../../../../shared/workloads/workload.ts';
+import { membersOf } from '#shared/sim/members.ts';
+import type { Choice, Mirror, PackedSeat } from '#shared/engine/api.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import { playedBy } from '#shared/engine/released.ts';
+import { SeatedNode } from '#shared/engine/seated.ts';
+import { isNative } from '#shared/workloads/definition.ts';
+import loaders from '#shared/workloads/index.ts?loaders';
+import type { Workload } from '#shared/workloads/workload.ts';
 import { importEngine } from '../../net/engines.ts';
 import { loadSystem } from './node/systems.ts';
 
@@ -40,7 +40,7 @@ async function ownRunner(choice: Choice): Promise<Runner> {
   ]);
   const driver = isNative(system, workload)
     ? system.driver
-    : (await import('../../../../shared/workloads/driver.ts')).applicationOn(system);
+    : (await import('#shared/workloads/driver.ts')).applicationOn(system);
   const parts = { system, workload, driver };
   return (settings, seat) => new SeatedNode(parts, settings, seat);
 }

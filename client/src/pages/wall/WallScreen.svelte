@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatRoomCode, parseRoomCode } from '../../../../shared/classroom/room-code.ts';
+  import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
   import { t } from '../../features/wall/messages.ts';
   import Notice from '../../features/wall/notices/Notice.svelte';
   import { connectWall } from '../../features/wall/state/connect-wall.svelte.ts';

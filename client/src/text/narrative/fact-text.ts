@@ -4,10 +4,10 @@ import {
   type Losses,
   type SentWrite,
   type SplitBrainFact,
-} from '../../../../shared/analysis/narrative/facts.ts';
-import type { Phase } from '../../../../shared/analysis/narrative/model.ts';
-import type { FaultSummary } from '../../../../shared/analysis/narrative/verdict.ts';
-import { quotedRequest, quotedValue } from '../../../../shared/describe/quotes.ts';
+} from '#shared/analysis/narrative/facts.ts';
+import type { Phase } from '#shared/analysis/narrative/model.ts';
+import type { FaultSummary } from '#shared/analysis/narrative/verdict.ts';
+import { quotedRequest, quotedValue } from '#shared/describe/quotes.ts';
 import { t } from './messages.ts';
 import { sidesLabel } from './sides-label.ts';
 import { listAtMost, listWithRest } from './list-with-rest.ts';

@@ -1,4 +1,4 @@
-import { NAMED_MAX } from '../../../../shared/analysis/narrative/facts.ts';
+import { NAMED_MAX } from '#shared/analysis/narrative/facts.ts';
 import { formatList } from '../lists.ts';
 import { t } from './messages.ts';
 

@@ -1,5 +1,5 @@
-import type { RefusalCode } from '../../../../shared/wire/refusals.ts';
-import type { ResumeError } from '../../../../shared/wire/resume-error.ts';
+import type { RefusalCode } from '#shared/wire/refusals.ts';
+import type { ResumeError } from '#shared/wire/resume-error.ts';
 import type { ConnectionStatus, GoneReason } from '../../net/status.ts';
 import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
-import type { Boards, RoundBoardId, SetupId } from '../../../../shared/boards/boards.ts';
-import type { Round } from '../../../../shared/boards/stored-round.ts';
-import type { NodeId, OperationRequest } from '../../../../shared/sim/operation.ts';
-import type { Refusal } from '../../../../shared/wire/refusals.ts';
+import type { Boards, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../clusters/recording/request-result.ts';

@@ -1,4 +1,4 @@
-import type { RoundBoardId } from '../../../../shared/boards/boards.ts';
+import type { RoundBoardId } from '#shared/boards/boards.ts';
 import type { BoardModule } from './board.ts';
 import { plainModule } from './plain/plain-board.ts';
 import { readsModule } from './reads/reads-board.ts';

@@ -1,6 +1,6 @@
-import { controlsFor, type Control, type Controls } from '../../../../shared/analysis/control/controls.ts';
-import type { RecordedRound } from '../../../../shared/analysis/control/script.ts';
-import type { FaultLog } from '../../../../shared/analysis/network/fault-log.ts';
+import { controlsFor, type Control, type Controls } from '#shared/analysis/control/controls.ts';
+import type { RecordedRound } from '#shared/analysis/control/script.ts';
+import type { FaultLog } from '#shared/analysis/network/fault-log.ts';
 import { engineOf, recordedRunOf } from '../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { BoardDeps } from './board.ts';

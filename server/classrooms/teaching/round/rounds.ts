@@ -1,7 +1,7 @@
-import { faultKindOf } from '../../../../shared/analysis/network/account.ts';
-import { isPartitioned } from '../../../../shared/analysis/network/cuts.ts';
-import { isRevealed, PHASES, type Phase, type PhaseMove } from '../../../../shared/round/phases.ts';
-import type { Refusal } from '../../../../shared/wire/refusals.ts';
+import { faultKindOf } from '#shared/analysis/network/account.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { isRevealed, PHASES, type Phase, type PhaseMove } from '#shared/round/phases.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import type { RequestResult } from '../../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../../acts/current-act.ts';
 import type { ActHistory } from '../../state/act-history.ts';

@@ -1,25 +1,20 @@
-import { closingVotesOf } from '../../../../shared/boards/canvas/votes.ts';
-import { findRegionsSetup } from '../../../../shared/boards/canvas/regions/setups.ts';
-import { recordOf } from '../../../../shared/boards/canvas/regions/task-records.ts';
-import { isPictureHidden, LOBBY } from '../../../../shared/boards/canvas/round.ts';
-import type {
-  Chapter,
-  ComparisonChapter,
-  LessonChapter,
-  RoundChapter,
-} from '../../../../shared/story/model.ts';
+import { closingVotesOf } from '#shared/boards/canvas/votes.ts';
+import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
+import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
+import { isPictureHidden, LOBBY } from '#shared/boards/canvas/round.ts';
+import type { Chapter, ComparisonChapter, LessonChapter, RoundChapter } from '#shared/story/model.ts';
 import {
   chapterBase,
   freePlayChapter,
   roundChapters,
   unplayedRound,
   type RunSource,
-} from '../../../../shared/story/run-chapters.ts';
-import { voteResults } from '../../../../shared/teaching/questions/question-results.ts';
-import type { AskedQuestion } from '../../../../shared/teaching/questions/asked-question.ts';
-import { headlineOf } from '../../../../shared/teaching/slide-text.ts';
-import type { LearnedLesson } from '../../../../shared/wire/ending.ts';
-import type { PastQuestion } from '../../../../shared/wire/past-question.ts';
+} from '#shared/story/run-chapters.ts';
+import { voteResults } from '#shared/teaching/questions/question-results.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { headlineOf } from '#shared/teaching/slide-text.ts';
+import type { LearnedLesson } from '#shared/wire/ending.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import type { Act, ActLesson } from '../../state/classroom-state.ts';
 import { canvasVotes } from '../canvas-votes.ts';
 import { pastQuestions } from '../past-questions.ts';

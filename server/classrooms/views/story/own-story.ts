@@ -1,8 +1,8 @@
-import { lookUp } from '../../../../shared/base/table.ts';
-import { recordOf } from '../../../../shared/boards/canvas/regions/task-records.ts';
-import type { Round } from '../../../../shared/boards/stored-round.ts';
-import { groupBy } from '../../../../shared/checker/history.ts';
-import { locationOf } from '../../../../shared/classroom/recording-id.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
 import type {
   Chapter,
   ComparisonChapter,
@@ -11,9 +11,9 @@ import type {
   OwnPart,
   OwnStory,
   Story,
-} from '../../../../shared/story/model.ts';
-import { indexRound, type RoundSource } from '../../../../shared/story/round.ts';
-import { freePlayChapter, type RunSource } from '../../../../shared/story/run-chapters.ts';
+} from '#shared/story/model.ts';
+import { indexRound, type RoundSource } from '#shared/story/round.ts';
+import { freePlayChapter, type RunSource } from '#shared/story/run-chapters.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
 import type { NodeAddress } from '../../state/classroom-state.ts';
 import { pastQuestions } from '../past-questions.ts';

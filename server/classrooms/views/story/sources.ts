@@ -1,9 +1,9 @@
-import type { RoundBoardId } from '../../../../shared/boards/boards.ts';
-import { findSetup } from '../../../../shared/boards/setups.ts';
-import { isPictureHidden, LOBBY } from '../../../../shared/boards/canvas/round.ts';
-import { isRevealed } from '../../../../shared/round/phases.ts';
-import type { RoundSource } from '../../../../shared/story/round.ts';
-import { playedRounds, type RunSource } from '../../../../shared/story/run-chapters.ts';
+import type { RoundBoardId } from '#shared/boards/boards.ts';
+import { findSetup } from '#shared/boards/setups.ts';
+import { isPictureHidden, LOBBY } from '#shared/boards/canvas/round.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { RoundSource } from '#shared/story/round.ts';
+import { playedRounds, type RunSource } from '#shared/story/run-chapters.ts';
 import type { Act } from '../../state/classroom-state.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
 import type { BoardStory } from '../../teaching/round/board.ts';

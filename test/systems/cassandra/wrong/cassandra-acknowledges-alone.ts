@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
-import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { cassandra } from '#shared/systems/cassandra/replica.ts';
+import type { CassandraShape } from '#shared/systems/cassandra/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: one acknowledgement satisfies any consistency level. */
 export const acknowledgesAlone: Protocol<CassandraShape> = {

@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
-import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { cassandra } from '#shared/systems/cassandra/replica.ts';
+import type { CassandraShape } from '#shared/systems/cassandra/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a condition is checked against the coordinator's own copy, followed by a plain write. */
 export const checksThenWrites: Protocol<CassandraShape> = {

@@ -1,6 +1,6 @@
-import { cassandra } from '../../../../shared/systems/cassandra/replica.ts';
-import type { CassandraShape } from '../../../../shared/systems/cassandra/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { cassandra } from '#shared/systems/cassandra/replica.ts';
+import type { CassandraShape } from '#shared/systems/cassandra/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a replica keeps the cell that arrives last, whatever its timestamp. */
 export const keepsWhatComesLast: Protocol<CassandraShape> = {

@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { couchDb } from '../../../../shared/systems/couchdb/replica.ts';
-import type { CouchShape } from '../../../../shared/systems/couchdb/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { couchDb } from '#shared/systems/couchdb/replica.ts';
+import type { CouchShape } from '#shared/systems/couchdb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: only a conflict's winner is kept, as with last write wins. */
 export const dropsLosers: Protocol<CouchShape> = {

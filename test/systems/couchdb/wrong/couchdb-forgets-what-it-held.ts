@@ -1,8 +1,8 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { couchDb } from '../../../../shared/systems/couchdb/replica.ts';
-import { belongsAt } from '../../../../shared/systems/couchdb/membership.ts';
-import type { CouchShape } from '../../../../shared/systems/couchdb/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { couchDb } from '#shared/systems/couchdb/replica.ts';
+import { belongsAt } from '#shared/systems/couchdb/membership.ts';
+import type { CouchShape } from '#shared/systems/couchdb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a shard's file is deleted as soon as the map changes, before the new copies have its data. */
 export const forgetsWhatItHeld: Protocol<CouchShape> = {

@@ -1,9 +1,9 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { graft } from '../../../../shared/data/revision-tree.ts';
-import { couchDb } from '../../../../shared/systems/couchdb/replica.ts';
-import { documentAt } from '../../../../shared/systems/couchdb/database.ts';
-import type { CouchShape, CouchState, DocumentLeaf } from '../../../../shared/systems/couchdb/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { graft } from '#shared/data/revision-tree.ts';
+import { couchDb } from '#shared/systems/couchdb/replica.ts';
+import { documentAt } from '#shared/systems/couchdb/database.ts';
+import type { CouchShape, CouchState, DocumentLeaf } from '#shared/systems/couchdb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 type Leaves = { [key: string]: readonly DocumentLeaf[] };
 

@@ -1,7 +1,7 @@
-import { lookUp } from '../../../../shared/base/table.ts';
-import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
-import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { dynamoProtocol } from '#shared/systems/dynamo/replica.ts';
+import type { QuorumShape } from '#shared/systems/dynamo/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: a stand-in's acknowledgement counts for two replicas. */
 export const doubleCount: Protocol<QuorumShape> = {

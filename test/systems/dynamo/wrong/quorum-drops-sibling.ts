@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
-import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { dynamoProtocol } from '#shared/systems/dynamo/replica.ts';
+import type { QuorumShape } from '#shared/systems/dynamo/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: when replicas synchronise, an owner keeps only one sibling. */
 export const dropsSibling: Protocol<QuorumShape> = {

@@ -1,6 +1,6 @@
-import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
-import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { dynamoProtocol } from '#shared/systems/dynamo/replica.ts';
+import type { QuorumShape } from '#shared/systems/dynamo/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: acknowledges a write as soon as the coordinator has stored it. */
 export const earlyAck: Protocol<QuorumShape> = {

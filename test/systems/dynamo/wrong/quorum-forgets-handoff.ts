@@ -1,8 +1,8 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { ringOf } from '../../../../shared/systems/dynamo/membership.ts';
-import { dynamoProtocol } from '../../../../shared/systems/dynamo/replica.ts';
-import type { QuorumShape } from '../../../../shared/systems/dynamo/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { ringOf } from '#shared/systems/dynamo/membership.ts';
+import { dynamoProtocol } from '#shared/systems/dynamo/replica.ts';
+import type { QuorumShape } from '#shared/systems/dynamo/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: after a membership change, a node discards the keys that it no longer owns instead of handing them over. */
 export const forgetsHandoff: Protocol<QuorumShape> = {

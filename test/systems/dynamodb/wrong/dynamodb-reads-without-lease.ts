@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { dynamoDb } from '../../../../shared/systems/dynamodb/replica.ts';
-import type { DynamoDbShape } from '../../../../shared/systems/dynamodb/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { dynamoDb } from '#shared/systems/dynamodb/replica.ts';
+import type { DynamoDbShape } from '#shared/systems/dynamodb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: a leader renews its lease whether or not its heartbeats are acknowledged. */
 export const readsWithoutLease: Protocol<DynamoDbShape> = {

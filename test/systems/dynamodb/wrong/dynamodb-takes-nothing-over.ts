@@ -1,6 +1,6 @@
-import { dynamoDb } from '../../../../shared/systems/dynamodb/replica.ts';
-import type { DynamoDbShape } from '../../../../shared/systems/dynamodb/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { dynamoDb } from '#shared/systems/dynamodb/replica.ts';
+import type { DynamoDbShape } from '#shared/systems/dynamodb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: a new leader ignores the accepted items in the promises that it receives. */
 export const takesNothingOver: Protocol<DynamoDbShape> = {

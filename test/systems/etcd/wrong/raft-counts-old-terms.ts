@@ -1,6 +1,6 @@
-import { raft } from '../../../../shared/systems/etcd/replica.ts';
-import type { Raft, RaftState } from '../../../../shared/systems/etcd/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { raft } from '#shared/systems/etcd/replica.ts';
+import type { Raft, RaftState } from '#shared/systems/etcd/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: commits any entry that is on a majority, even from an earlier term (Ongaro 2014, Figure 3.7). */
 export const countsOldTerms: Protocol<Raft> = {

@@ -1,6 +1,6 @@
-import { raft } from '../../../../shared/systems/etcd/replica.ts';
-import type { Raft } from '../../../../shared/systems/etcd/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { raft } from '#shared/systems/etcd/replica.ts';
+import type { Raft } from '#shared/systems/etcd/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: the quorum is a majority of the reachable nodes, so both sides of a partition make progress. */
 export const majorityOfOwnSide: Protocol<Raft> = {

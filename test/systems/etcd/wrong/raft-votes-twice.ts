@@ -1,6 +1,6 @@
-import { raft } from '../../../../shared/systems/etcd/replica.ts';
-import type { Raft } from '../../../../shared/systems/etcd/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { raft } from '#shared/systems/etcd/replica.ts';
+import type { Raft } from '#shared/systems/etcd/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a node grants its vote even if it has already voted in this term. */
 export const votesTwice: Protocol<Raft> = {

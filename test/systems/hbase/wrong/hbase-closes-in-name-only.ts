@@ -1,8 +1,8 @@
-import { lookUp } from '../../../../shared/base/table.ts';
-import { zab } from '../../../../shared/systems/zookeeper/replica.ts';
-import { createHBase } from '../../../../shared/systems/hbase/replica.ts';
-import type { HBase } from '../../../../shared/systems/hbase/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { zab } from '#shared/systems/zookeeper/replica.ts';
+import { createHBase } from '#shared/systems/hbase/replica.ts';
+import type { HBase } from '#shared/systems/hbase/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 const correct = createHBase(zab);
 

@@ -1,6 +1,6 @@
-import { replicaSet } from '../../../../shared/systems/mongodb/replica.ts';
-import type { MongoDb } from '../../../../shared/systems/mongodb/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { replicaSet } from '#shared/systems/mongodb/replica.ts';
+import type { MongoDb } from '#shared/systems/mongodb/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: voters do not check that a candidate's oplog is up to date. */
 export const electsTheStale: Protocol<MongoDb> = {

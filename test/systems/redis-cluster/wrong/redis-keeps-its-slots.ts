@@ -1,6 +1,6 @@
-import { redis } from '../../../../shared/systems/redis-cluster/replica.ts';
-import type { RedisShape } from '../../../../shared/systems/redis-cluster/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { redis } from '#shared/systems/redis-cluster/replica.ts';
+import type { RedisShape } from '#shared/systems/redis-cluster/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a master ignores claims to its slots, even with a higher epoch. */
 export const keepsItsSlots: Protocol<RedisShape> = {

@@ -1,6 +1,6 @@
-import { redis } from '../../../../shared/systems/redis-cluster/replica.ts';
-import type { RedisShape, RedisState } from '../../../../shared/systems/redis-cluster/types.ts';
-import type { Input, Protocol } from '../../../../shared/sim/protocol.ts';
+import { redis } from '#shared/systems/redis-cluster/replica.ts';
+import type { RedisShape, RedisState } from '#shared/systems/redis-cluster/types.ts';
+import type { Input, Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: only a slot's new owner applies SETSLOT NODE, and it takes no new epoch. */
 export const tellsOneSide: Protocol<RedisShape> = {

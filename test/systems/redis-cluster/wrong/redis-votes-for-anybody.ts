@@ -1,6 +1,6 @@
-import { redis } from '../../../../shared/systems/redis-cluster/replica.ts';
-import type { RedisShape } from '../../../../shared/systems/redis-cluster/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { redis } from '#shared/systems/redis-cluster/replica.ts';
+import type { RedisShape } from '#shared/systems/redis-cluster/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a master grants every vote request. */
 export const votesForAnybody: Protocol<RedisShape> = {

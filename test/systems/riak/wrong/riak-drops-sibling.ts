@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { riakReplica } from '../../../../shared/systems/riak/replica.ts';
-import type { RiakShape } from '../../../../shared/systems/riak/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { riakReplica } from '#shared/systems/riak/replica.ts';
+import type { RiakShape } from '#shared/systems/riak/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: after a merge, a vnode keeps only one sibling, as if the others were superseded. */
 export const dropsRiakSibling: Protocol<RiakShape> = {

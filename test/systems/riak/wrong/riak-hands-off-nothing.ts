@@ -1,6 +1,6 @@
-import { riakReplica } from '../../../../shared/systems/riak/replica.ts';
-import type { RiakShape } from '../../../../shared/systems/riak/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { riakReplica } from '#shared/systems/riak/replica.ts';
+import type { RiakShape } from '#shared/systems/riak/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: a partition's data is dropped instead of being handed off to its new owner. */
 export const handsOffNothing: Protocol<RiakShape> = {

@@ -1,6 +1,6 @@
-import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
-import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { voldemort } from '#shared/systems/voldemort/replica.ts';
+import type { VoldemortShape } from '#shared/systems/voldemort/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: a server acknowledges puts of new keys without storing them. */
 export const confirmsUnseen: Protocol<VoldemortShape> = {

@@ -1,7 +1,7 @@
-import { keysOf } from '../../../../shared/base/table.ts';
-import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
-import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { keysOf } from '#shared/base/table.ts';
+import { voldemort } from '#shared/systems/voldemort/replica.ts';
+import type { VoldemortShape } from '#shared/systems/voldemort/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: a donor deletes fetched data at once, although the rebalance may still roll back. */
 export const givesForGood: Protocol<VoldemortShape> = {

@@ -1,6 +1,6 @@
-import { voldemort } from '../../../../shared/systems/voldemort/replica.ts';
-import type { VoldemortShape } from '../../../../shared/systems/voldemort/types.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import { voldemort } from '#shared/systems/voldemort/replica.ts';
+import type { VoldemortShape } from '#shared/systems/voldemort/types.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Wrong: a server overwrites a key with any version that it receives, even an obsolete one. */
 export const takesOldVersions: Protocol<VoldemortShape> = {

@@ -1,6 +1,6 @@
-import type { Zab } from '../../../../shared/systems/zookeeper/types.ts';
-import { zab } from '../../../../shared/systems/zookeeper/replica.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import type { Zab } from '#shared/systems/zookeeper/types.ts';
+import { zab } from '#shared/systems/zookeeper/replica.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: an established leader commits a transaction as soon as it alone has it on disk. */
 export const commitsAlone: Protocol<Zab> = {

@@ -1,6 +1,6 @@
-import type { Zab } from '../../../../shared/systems/zookeeper/types.ts';
-import { zab } from '../../../../shared/systems/zookeeper/replica.ts';
-import type { Protocol } from '../../../../shared/sim/protocol.ts';
+import type { Zab } from '#shared/systems/zookeeper/types.ts';
+import { zab } from '#shared/systems/zookeeper/replica.ts';
+import type { Protocol } from '#shared/sim/protocol.ts';
 
 /** Deliberate bug: transactions are acknowledged before they are on disk, so a crash loses the last ones. */
 export const acknowledgesEarly: Protocol<Zab> = {

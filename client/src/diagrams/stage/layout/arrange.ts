@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { obstaclesOf } from '../../map/layout.ts';
 import { nodesAtEnds, type Elements, type Trail } from '../elements.ts';
 import { lengthOf } from '../motion/frame.ts';

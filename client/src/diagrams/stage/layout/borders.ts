@@ -1,6 +1,6 @@
-import type { SceneLink } from '../../../../../shared/scene/model.ts';
-import type { Network } from '../../../../../shared/scene/story/model.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { SceneLink } from '#shared/scene/model.ts';
+import type { Network } from '#shared/scene/story/model.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import {
   between,
   cheapest,

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Trail } from '../elements.ts';
 import { distance, fitInto, heading, meets, moved, reach, type Box, type Size } from '../../base/geometry.ts';
 

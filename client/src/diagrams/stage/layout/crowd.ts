@@ -1,5 +1,5 @@
-import type { SceneLink } from '../../../../../shared/scene/model.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { SceneLink } from '#shared/scene/model.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { obstaclesOf } from '../../map/layout.ts';
 import { isAcknowledgement, type Elements } from '../elements.ts';
 import type { Layout } from './arrange.ts';

@@ -1,5 +1,5 @@
-import type { SceneRegion } from '../../../../../shared/scene/model.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { SceneRegion } from '#shared/scene/model.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import {
   cheapest,
   clamp,

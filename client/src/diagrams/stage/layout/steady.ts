@@ -1,4 +1,4 @@
-import { equal } from '../../../../../shared/base/json.ts';
+import { equal } from '#shared/base/json.ts';
 import { nodesAtEnds, type Elements } from '../elements.ts';
 import { arrange, type Layout } from './arrange.ts';
 import { cutsAround, cutsOf, isOnSideOf } from './borders.ts';

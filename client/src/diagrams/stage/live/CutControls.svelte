@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import type { Layout } from '../layout/arrange.ts';
   import type { Border } from '../layout/borders.ts';
   import { distance, grown, svgPoints, type Point } from '../../base/geometry.ts';

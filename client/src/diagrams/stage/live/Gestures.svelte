@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { ClusterCommand } from '#shared/sim/command.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import Button from '../../../ui/Button.svelte';
   import type { NetworkView } from '../../status/network-view.ts';
   import type { Layout } from '../layout/arrange.ts';

@@ -1,13 +1,13 @@
 <script lang="ts">
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import { untrack, type Snippet } from 'svelte';
-  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
-  import type { ClusterStatus } from '../../../../../shared/analysis/situation.ts';
-  import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-  import type { Simulation } from '../../../../../shared/engine/api.ts';
-  import { sceneOf, type SceneOptions } from '../../../../../shared/scene/scene.ts';
-  import type { Trace } from '../../../../../shared/scene/story/trace.ts';
-  import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
+  import type { ClusterStatus } from '#shared/analysis/situation.ts';
+  import { keysOf, lookUp } from '#shared/base/table.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
+  import { sceneOf, type SceneOptions } from '#shared/scene/scene.ts';
+  import type { Trace } from '#shared/scene/story/trace.ts';
+  import { isCanvas } from '#shared/workloads/canvas.ts';
   import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
   import { latch } from '../../../ui/latch.svelte.ts';
   import GroupMap from '../../map/GroupMap.svelte';

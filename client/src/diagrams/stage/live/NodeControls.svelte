@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import { describeNode } from '../../status/describe.ts';
   import type { NetworkView } from '../../status/network-view.ts';
   import { t } from '../../status/messages.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Simulation } from '../../../../../shared/engine/api.ts';
-  import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
+  import { isCanvas } from '#shared/workloads/canvas.ts';
   import { viewsFor, type ViewChoice } from './views.ts';
   import { t } from './messages.ts';
 

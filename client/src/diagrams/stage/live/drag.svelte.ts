@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Point } from '../../base/geometry.ts';
 
 /** A pointer that moved less than this has clicked. */

@@ -1,5 +1,5 @@
-import type { ClusterCommand, Side } from '../../../../../shared/sim/command.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { ClusterCommand, Side } from '#shared/sim/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { GroupView } from '../../status/groups.ts';
 
 type Groups = readonly Pick<GroupView, 'name' | 'nodes'>[];

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Point } from '../../base/geometry.ts';
 
 type Direction = 'left' | 'right' | 'up' | 'down';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { crossing, distance, heading, moved, type Point, type Segment } from '../../base/geometry.ts';
 
 /** A shorter stroke is a slip, or a tap. */

@@ -1,6 +1,6 @@
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import { defaultView } from '../../../../../shared/scene/scene.ts';
-import type { View } from '../../../../../shared/scene/view.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { defaultView } from '#shared/scene/scene.ts';
+import type { View } from '#shared/scene/view.ts';
 
 export type ViewChoice = Exclude<View['kind'], 'timeline' | 'sequence' | 'accounts' | 'votes'>;
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SceneRequest } from '../../../../../shared/scene/model.ts';
+  import type { SceneRequest } from '#shared/scene/model.ts';
   import MeterView from '../parts/MeterView.svelte';
   import NoteLine from '../parts/NoteLine.svelte';
   import SceneIcon from '../parts/SceneIcon.svelte';

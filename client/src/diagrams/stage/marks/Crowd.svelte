@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SceneNode } from '../../../../../shared/scene/model.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { SceneNode } from '#shared/scene/model.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import type { Layout } from '../layout/arrange.ts';
   import SceneIcon from '../parts/SceneIcon.svelte';
   import { swatchStyle, textsOf, type Swatches } from './crowd-values.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
+  import type { StoryMessage } from '#shared/scene/story/model.ts';
   import ValueChip from '../parts/ValueChip.svelte';
   import { messageColour } from './styles.ts';
 

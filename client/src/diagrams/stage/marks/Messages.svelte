@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
+  import type { StoryMessage } from '#shared/scene/story/model.ts';
   import { isAcknowledgement, textOf, type Elements, type Trail } from '../elements.ts';
   import { currentFans } from '../focus.ts';
   import type { Layout } from '../layout/arrange.ts';

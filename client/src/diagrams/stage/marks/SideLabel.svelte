@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Meter, SceneNode } from '../../../../../shared/scene/model.ts';
+  import type { Meter, SceneNode } from '#shared/scene/model.ts';
   import NoteLine from '../parts/NoteLine.svelte';
   import ValueChip from '../parts/ValueChip.svelte';
   import { stageWords as words } from '../words.ts';

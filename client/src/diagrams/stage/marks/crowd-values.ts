@@ -1,4 +1,4 @@
-import type { Holding, SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
+import type { Holding, SceneNode, SceneValue } from '#shared/scene/model.ts';
 import { itemColour, namedColour, PALETTE } from '../parts/value-colours.ts';
 
 /** How a disc or dot shows a value. `shape` tells apart what colour alone would not. */

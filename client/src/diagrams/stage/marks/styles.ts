@@ -1,6 +1,6 @@
-import { OUTCOME_MARKS, type OutcomeClass } from '../../../../../shared/describe/outcome.ts';
-import type { SceneOutcome, SceneRequest, Tone } from '../../../../../shared/scene/model.ts';
-import type { StoryMessage } from '../../../../../shared/scene/story/model.ts';
+import { OUTCOME_MARKS, type OutcomeClass } from '#shared/describe/outcome.ts';
+import type { SceneOutcome, SceneRequest, Tone } from '#shared/scene/model.ts';
+import type { StoryMessage } from '#shared/scene/story/model.ts';
 import { namedColour } from '../parts/value-colours.ts';
 
 type OutcomeStyle = { readonly icon: SceneOutcome; readonly tone: Tone };

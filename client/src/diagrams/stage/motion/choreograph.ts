@@ -1,4 +1,4 @@
-import type { Story, StoryStep } from '../../../../../shared/scene/story/model.ts';
+import type { Story, StoryStep } from '#shared/scene/story/model.ts';
 
 export const HOP_MS = 700;
 /** Below this a hop is a flicker, but live play must not fall behind. */

@@ -1,7 +1,7 @@
-import { unbundled } from '../../../../../shared/scene/contents.ts';
-import type { SceneNode, SceneRequest } from '../../../../../shared/scene/model.ts';
-import type { Story, StoryStep } from '../../../../../shared/scene/story/model.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { unbundled } from '#shared/scene/contents.ts';
+import type { SceneNode, SceneRequest } from '#shared/scene/model.ts';
+import type { Story, StoryStep } from '#shared/scene/story/model.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Elements, Trail } from '../elements.ts';
 import { eased, IN_FLIGHT_SHARE, isInFlight, progressOf, type Schedule } from './choreograph.ts';
 

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { Story } from '../../../../../shared/scene/story/model.ts';
+import type { Story } from '#shared/scene/story/model.ts';
 import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { everyFrame } from '../../../ui/frames.ts';
 import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Meter } from '../../../../../shared/scene/model.ts';
+  import type { Meter } from '#shared/scene/model.ts';
   import { TONE_COLOURS } from './tones.ts';
 
   type Props = {

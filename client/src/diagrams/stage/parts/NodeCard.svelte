@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SceneNode } from '../../../../../shared/scene/model.ts';
+  import type { SceneNode } from '#shared/scene/model.ts';
   import MeterView from './MeterView.svelte';
   import NoteLine from './NoteLine.svelte';
   import SceneIcon from './SceneIcon.svelte';

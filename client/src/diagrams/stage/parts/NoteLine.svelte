@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Note } from '../../../../../shared/scene/model.ts';
+  import type { Note } from '#shared/scene/model.ts';
   import SceneIcon from './SceneIcon.svelte';
   import { TONE_COLOURS } from './tones.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SceneValue } from '../../../../../shared/scene/model.ts';
+  import type { SceneValue } from '#shared/scene/model.ts';
   import { getOwnerColours } from './owner-colours.ts';
   import SceneIcon from './SceneIcon.svelte';
   import { namedColour } from './value-colours.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { VersionTable } from '../../../../../shared/scene/model.ts';
+  import type { VersionTable } from '#shared/scene/model.ts';
   import NoteLine from './NoteLine.svelte';
   import ValueChip from './ValueChip.svelte';
 

@@ -1,4 +1,4 @@
-import type { Holding, SceneNode, SceneValue } from '../../../../../shared/scene/model.ts';
+import type { Holding, SceneNode, SceneValue } from '#shared/scene/model.ts';
 import { partWords as words } from './words.ts';
 
 type Part = string | null | undefined;

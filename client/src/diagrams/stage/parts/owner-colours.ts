@@ -1,6 +1,6 @@
 import { getContext, setContext } from 'svelte';
-import { nodesOf } from '../../../../../shared/scene/contents.ts';
-import type { Scene } from '../../../../../shared/scene/model.ts';
+import { nodesOf } from '#shared/scene/contents.ts';
+import type { Scene } from '#shared/scene/model.ts';
 import { coloursOf } from './value-colours.ts';
 
 type OwnerColours = ReadonlyMap<string, string>;

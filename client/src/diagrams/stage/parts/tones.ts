@@ -1,4 +1,4 @@
-import type { Tone } from '../../../../../shared/scene/model.ts';
+import type { Tone } from '#shared/scene/model.ts';
 
 export const TONE_COLOURS: Readonly<Record<Tone, string>> = {
   plain: 'var(--ink-soft)',

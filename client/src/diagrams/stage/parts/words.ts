@@ -1,4 +1,4 @@
-import type { LogEntry } from '../../../../../shared/scene/model.ts';
+import type { LogEntry } from '#shared/scene/model.ts';
 
 export const partWords = {
   logCell: (index: number | undefined): string => (index === undefined ? 'log' : `#${index}`),

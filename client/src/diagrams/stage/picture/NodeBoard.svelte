@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Hubs } from '../../../../../shared/analysis/hubs.ts';
-  import type { Answer } from '../../../../../shared/boards/canvas/strokes.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { Hubs } from '#shared/analysis/hubs.ts';
+  import type { Answer } from '#shared/boards/canvas/strokes.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import { formatList } from '../../../text/lists.ts';
   import { groupStyle } from '../../../ui/groups.ts';
   import { areaStyle, type Area } from '../../canvas/picture-layout.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Answer } from '../../../../../shared/boards/canvas/strokes.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { Answer } from '#shared/boards/canvas/strokes.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import { areaStyle, type Area } from '../../canvas/picture-layout.ts';
   import type { NodeView } from '../../status/network-view.ts';
   import { CAPTION_HEIGHT } from './crowd-columns.ts';

@@ -4,8 +4,8 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Power from '@lucide/svelte/icons/power';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
-  import type { Hubs } from '../../../../../shared/analysis/hubs.ts';
-  import type { Answer } from '../../../../../shared/boards/canvas/strokes.ts';
+  import type { Hubs } from '#shared/analysis/hubs.ts';
+  import type { Answer } from '#shared/boards/canvas/strokes.ts';
   import type { NodeView } from '../../status/network-view.ts';
   import { t } from './messages.ts';
   import { numberOf, type NodeColumns } from './node-columns.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { hubsIn } from '../../../../../shared/analysis/hubs.ts';
-  import type { Panels } from '../../../../../shared/boards/canvas/panels.ts';
-  import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
-  import type { Simulation } from '../../../../../shared/engine/api.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import { hubsIn } from '#shared/analysis/hubs.ts';
+  import type { Panels } from '#shared/boards/canvas/panels.ts';
+  import type { Picture } from '#shared/boards/canvas/picture.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import { everyFrame } from '../../../ui/frames.ts';
   import { AnswerWatcher } from '../../canvas/answer-watcher.ts';
   import { arrangePictures } from '../../canvas/picture-layout.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
-  import type { ClusterStatus } from '../../../../../shared/analysis/situation.ts';
-  import { groupPanelsOf, panelsOf } from '../../../../../shared/boards/canvas/panels.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
+  import type { ClusterStatus } from '#shared/analysis/situation.ts';
+  import { groupPanelsOf, panelsOf } from '#shared/boards/canvas/panels.ts';
   import GroupMap from '../../map/GroupMap.svelte';
   import { mapViewOf, trafficOf } from '../../map/map-view.ts';
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';

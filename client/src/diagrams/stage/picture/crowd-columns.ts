@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Area } from '../../canvas/picture-layout.ts';
 import type { Size } from '../../base/geometry.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Panels } from '../../../../../shared/boards/canvas/panels.ts';
+import type { Panels } from '#shared/boards/canvas/panels.ts';
 import type { Area, PictureLayout } from '../../canvas/picture-layout.ts';
 import type { Layout } from '../layout/arrange.ts';
 import type { Border } from '../layout/borders.ts';

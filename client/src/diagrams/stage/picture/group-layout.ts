@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { cheapest, type Box } from '../../base/geometry.ts';
 import type { Area, PictureLayout } from '../../canvas/picture-layout.ts';
 import { CAPTION_HEIGHT } from './crowd-columns.ts';

@@ -1,6 +1,6 @@
-import type { NamedGroup } from '../../../../../shared/analysis/sides.ts';
-import type { Panels } from '../../../../../shared/boards/canvas/panels.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NamedGroup } from '#shared/analysis/sides.ts';
+import type { Panels } from '#shared/boards/canvas/panels.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Area } from '../../canvas/picture-layout.ts';
 import { cheapest, type Size } from '../../base/geometry.ts';
 

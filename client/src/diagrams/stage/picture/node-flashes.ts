@@ -1,6 +1,6 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { Answer } from '../../../../../shared/boards/canvas/strokes.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { Answer } from '#shared/boards/canvas/strokes.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 
 /** Long enough to look up from a phone. Real milliseconds. */
 const FLASH_MS = 900;

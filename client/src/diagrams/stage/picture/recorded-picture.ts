@@ -1,10 +1,10 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import { latestPicture, parseKey, type Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { LOBBY } from '../../../../../shared/boards/canvas/round.ts';
-import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { Entry } from '../../../../../shared/engine/command.ts';
-import { isRepair } from '../../../../../shared/teaching/grading/fault-commands.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { latestPicture, parseKey, type Picture } from '#shared/boards/canvas/picture.ts';
+import { LOBBY } from '#shared/boards/canvas/round.ts';
+import { strokesIn } from '#shared/boards/canvas/strokes.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { isRepair } from '#shared/teaching/grading/fault-commands.ts';
 
 /**
  * What to draw from a recording alone: the picture that was painted last, with its result once a partition has healed.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Arrow } from '../../../../../shared/scene/timeline/model.ts';
+  import type { Arrow } from '#shared/scene/timeline/model.ts';
   import { namedColour } from '../../stage/parts/value-colours.ts';
   import { pointOn, type Line } from './labels.ts';
 

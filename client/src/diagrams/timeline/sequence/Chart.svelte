@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { isNetworkBand, type Sequence, type Timeline } from '../../../../../shared/scene/timeline/model.ts';
-  import { duration } from '../../../../../shared/scene/words.ts';
+  import { isNetworkBand, type Sequence, type Timeline } from '#shared/scene/timeline/model.ts';
+  import { duration } from '#shared/scene/words.ts';
   import NoteLine from '../../stage/parts/NoteLine.svelte';
   import SceneIcon from '../../stage/parts/SceneIcon.svelte';
   import ValueChip from '../../stage/parts/ValueChip.svelte';

@@ -1,4 +1,4 @@
-import type { Arrow } from '../../../../../shared/scene/timeline/model.ts';
+import type { Arrow } from '#shared/scene/timeline/model.ts';
 import type { Box, Size } from '../layout.ts';
 
 export type Point = { readonly x: number; readonly y: number };

@@ -1,9 +1,4 @@
-import {
-  isNetworkBand,
-  type Arrow,
-  type Sequence,
-  type Timeline,
-} from '../../../../../shared/scene/timeline/model.ts';
+import { isNetworkBand, type Arrow, type Sequence, type Timeline } from '#shared/scene/timeline/model.ts';
 import { textScale, type Box, type Measure, type Size } from '../layout.ts';
 import { Moments, sidesOf, tracksOf } from '../moments.ts';
 import { fansOf, placeLabel, type Line } from './labels.ts';

@@ -1,9 +1,4 @@
-import {
-  isNetworkBand,
-  type Band,
-  type Sequence,
-  type Timeline,
-} from '../../../../../shared/scene/timeline/model.ts';
+import { isNetworkBand, type Band, type Sequence, type Timeline } from '#shared/scene/timeline/model.ts';
 import { tracksOf, type Moments } from '../moments.ts';
 
 /** A state, fault or request on a lane, between two moments. `key` names it and the text at its start. */

@@ -1,4 +1,4 @@
-import type { Sequence, Timeline } from '../../../../../shared/scene/timeline/model.ts';
+import type { Sequence, Timeline } from '#shared/scene/timeline/model.ts';
 import type { Moments } from '../moments.ts';
 
 /** The least distance between two moments, by their indices. In em. */

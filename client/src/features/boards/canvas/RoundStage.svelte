@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { isPictureHidden, type CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { isPictureHidden, type CanvasRound } from '#shared/boards/canvas/round.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import { recordedPicture } from '../../../diagrams/stage/picture/recorded-picture.ts';
   import PictureStage from '../../../diagrams/stage/picture/PictureStage.svelte';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';

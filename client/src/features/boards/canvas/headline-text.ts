@@ -1,4 +1,4 @@
-import type { CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
+import type { CanvasHeadline } from '#shared/boards/canvas/headline.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 import { t as resultText } from './verdict/messages.ts';

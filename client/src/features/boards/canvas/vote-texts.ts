@@ -1,6 +1,6 @@
-import { MERGE_RULES } from '../../../../../shared/boards/canvas/merge/model.ts';
-import type { VoteSubject } from '../../../../../shared/boards/canvas/votes.ts';
-import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
+import { MERGE_RULES } from '#shared/boards/canvas/merge/model.ts';
+import type { VoteSubject } from '#shared/boards/canvas/votes.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import { t as comparisonText } from './comparison/messages.ts';
 import { t as mergeText } from './merge/messages.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TradeOff } from '../../../../../shared/analysis/trade-off.ts';
+  import type { TradeOff } from '#shared/analysis/trade-off.ts';
   import { guaranteeLines } from './verdict-text.ts';
 
   /** What one system kept and gave up, as two boxes. */

@@ -1,10 +1,10 @@
-import type { WitnessRequest } from '../../../../../shared/analysis/review/witness.ts';
+import type { WitnessRequest } from '#shared/analysis/review/witness.ts';
 import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
-import type { GuaranteeResult, TradeOff } from '../../../../../shared/analysis/trade-off.ts';
-import type { Replayed, RequestTruth, Verdict } from '../../../../../shared/boards/plain/model.ts';
-import { sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
-import type { Phase } from '../../../../../shared/round/phases.ts';
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import type { GuaranteeResult, TradeOff } from '#shared/analysis/trade-off.ts';
+import type { Replayed, RequestTruth, Verdict } from '#shared/boards/plain/model.ts';
+import { sacrificeOf } from '#shared/boards/plain/verdict.ts';
+import type { Phase } from '#shared/round/phases.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { operationText } from '../../../text/operations.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { JudgedRead, Summary } from '../../../../../shared/boards/reads/model.ts';
+  import type { JudgedRead, Summary } from '#shared/boards/reads/model.ts';
   import { t } from './messages.ts';
   import { priceText, stageText, waitText } from './texts.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PREDICTIONS, type Prediction } from '../../../../../shared/boards/reads/model.ts';
+  import { PREDICTIONS, type Prediction } from '#shared/boards/reads/model.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
   import { t } from './messages.ts';
   import { predictionTexts } from './texts.ts';

@@ -1,10 +1,5 @@
 <script lang="ts">
-  import {
-    CHOICES,
-    PLOT_COLUMNS,
-    type Plot,
-    type Summary,
-  } from '../../../../../shared/boards/reads/model.ts';
+  import { CHOICES, PLOT_COLUMNS, type Plot, type Summary } from '#shared/boards/reads/model.ts';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import { t } from './messages.ts';
   import ResultTable from './ResultTable.svelte';

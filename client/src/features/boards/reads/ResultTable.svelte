@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHOICES, STAGES, type Summary } from '../../../../../shared/boards/reads/model.ts';
+  import { CHOICES, STAGES, type Summary } from '#shared/boards/reads/model.ts';
   import { t } from './messages.ts';
   import { stageText, waitText } from './texts.ts';
 

@@ -5,7 +5,7 @@ import {
   type OwnResult,
   type Stage,
   type Summary,
-} from '../../../../../shared/boards/reads/model.ts';
+} from '#shared/boards/reads/model.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 

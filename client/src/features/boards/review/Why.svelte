@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Reason } from '../../../../../shared/analysis/review/model.ts';
+  import type { Reason } from '#shared/analysis/review/model.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { whyParts } from './reason-text.ts';
 

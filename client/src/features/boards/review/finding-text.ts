@@ -1,5 +1,5 @@
-import { OBSTACLES } from '../../../../../shared/analysis/network/kinds.ts';
-import { isServing, isSimplePartition, type Finding } from '../../../../../shared/analysis/review/model.ts';
+import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
+import { isServing, isSimplePartition, type Finding } from '#shared/analysis/review/model.ts';
 import { formatList } from '../../../text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';

@@ -1,4 +1,4 @@
-import type { Reason } from '../../../../../shared/analysis/review/model.ts';
+import type { Reason } from '#shared/analysis/review/model.ts';
 import type { MessagePart } from '../../../text/message-types.ts';
 import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { CHOICES, FEATURES, type Choice, type Feature } from '../../../../../shared/boards/shop/design.ts';
+  import { CHOICES, FEATURES, type Choice, type Feature } from '#shared/boards/shop/design.ts';
   import FeatureTitle from './FeatureTitle.svelte';
   import { t } from './messages.ts';
 

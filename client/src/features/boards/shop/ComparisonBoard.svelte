@@ -5,8 +5,8 @@
     scoresOf,
     type Costs,
     type ShopComparison,
-  } from '../../../../../shared/boards/shop/costs.ts';
-  import type { Design } from '../../../../../shared/boards/shop/design.ts';
+  } from '#shared/boards/shop/costs.ts';
+  import type { Design } from '#shared/boards/shop/design.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import ChoiceTable from './ChoiceTable.svelte';
   import { t } from './messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ByFeature, FeatureTally } from '../../../../../shared/boards/shop/design.ts';
+  import type { ByFeature, FeatureTally } from '#shared/boards/shop/design.ts';
   import ChoiceTable from './ChoiceTable.svelte';
   import { t } from './messages.ts';
   import Pictogram from './Pictogram.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Choice, Feature } from '../../../../../shared/boards/shop/design.ts';
+  import type { Choice, Feature } from '#shared/boards/shop/design.ts';
   import { t } from './messages.ts';
   import ShopIcon from './ShopIcon.svelte';
 

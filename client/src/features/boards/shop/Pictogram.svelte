@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CARD_COINS } from '../../../../../shared/boards/shop/trip.ts';
+  import { CARD_COINS } from '#shared/boards/shop/trip.ts';
   import { symbolsOf, type SymbolGroup } from './pictogram.ts';
   import { SHAPES, type Shape } from './shapes.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { isBrokenPromise, type Reason } from '../../../../../shared/analysis/review/model.ts';
-  import type { OwnReceiptLine } from '../../../../../shared/boards/shop/model.ts';
-  import { isHarmed } from '../../../../../shared/boards/shop/receipts.ts';
-  import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+  import { isBrokenPromise, type Reason } from '#shared/analysis/review/model.ts';
+  import type { OwnReceiptLine } from '#shared/boards/shop/model.ts';
+  import { isHarmed } from '#shared/boards/shop/receipts.ts';
+  import type { Trip } from '#shared/boards/shop/trip.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import { whyParts } from '../review/reason-text.ts';
   import FeatureTitle from './FeatureTitle.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Product } from '../../../../../shared/boards/shop/trip.ts';
+  import type { Product } from '#shared/boards/shop/trip.ts';
   import { t } from './messages.ts';
   import Pictogram from './Pictogram.svelte';
 

@@ -1,9 +1,9 @@
-import type { Finding } from '../../../../../shared/analysis/review/model.ts';
+import type { Finding } from '#shared/analysis/review/model.ts';
 import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
-import type { DesignHarms } from '../../../../../shared/boards/shop/costs.ts';
-import { FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
-import { revealHeadline } from '../../../../../shared/boards/shop/headline.ts';
-import type { ShopResult } from '../../../../../shared/boards/shop/receipts.ts';
+import type { DesignHarms } from '#shared/boards/shop/costs.ts';
+import { FEATURES, type Design } from '#shared/boards/shop/design.ts';
+import { revealHeadline } from '#shared/boards/shop/headline.ts';
+import type { ShopResult } from '#shared/boards/shop/receipts.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t as shopText } from './messages.ts';
 import { ANOMALY_ORDER } from './receipt-text.ts';

@@ -1,5 +1,5 @@
-import type { Feature } from '../../../../../shared/boards/shop/design.ts';
-import type { Product } from '../../../../../shared/boards/shop/trip.ts';
+import type { Feature } from '#shared/boards/shop/design.ts';
+import type { Product } from '#shared/boards/shop/trip.ts';
 
 export type Shape = Feature | Product | 'star' | 'shopper';
 

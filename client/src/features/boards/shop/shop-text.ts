@@ -6,14 +6,8 @@ import {
   type Costs,
   type Scores,
   type ShopComparison,
-} from '../../../../../shared/boards/shop/costs.ts';
-import {
-  CHOICES,
-  FEATURES,
-  type Choice,
-  type Design,
-  type Feature,
-} from '../../../../../shared/boards/shop/design.ts';
+} from '#shared/boards/shop/costs.ts';
+import { CHOICES, FEATURES, type Choice, type Design, type Feature } from '#shared/boards/shop/design.ts';
 import { formatList } from '../../../text/lists.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';

@@ -3,13 +3,13 @@ import {
   describeRequest,
   type Schedule,
   type ScheduledAction,
-} from '../../../../../shared/challenges/schedule.ts';
-import type { SceneNode } from '../../../../../shared/scene/model.ts';
-import type { Recording } from '../../../../../shared/recording/recording.ts';
-import { Replay } from '../../../../../shared/recording/replay.ts';
-import { sceneOf, type Scene } from '../../../../../shared/scene/scene.ts';
-import { Trace } from '../../../../../shared/scene/story/trace.ts';
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+} from '#shared/challenges/schedule.ts';
+import type { SceneNode } from '#shared/scene/model.ts';
+import type { Recording } from '#shared/recording/recording.ts';
+import { Replay } from '#shared/recording/replay.ts';
+import { sceneOf, type Scene } from '#shared/scene/scene.ts';
+import { Trace } from '#shared/scene/story/trace.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { runWords as words } from './words.ts';
 
 /** Reads that are sent within this time of each other share a picture. Virtual milliseconds. */

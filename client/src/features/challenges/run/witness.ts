@@ -1,9 +1,9 @@
-import type { Example } from '../../../../../shared/challenges/report.ts';
-import type { Rules } from '../../../../../shared/challenges/rules.ts';
-import type { Schedule } from '../../../../../shared/challenges/schedule.ts';
-import type { Timeline } from '../../../../../shared/scene/timeline/model.ts';
-import { timelineOf } from '../../../../../shared/scene/timeline/timeline.ts';
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import type { Example } from '#shared/challenges/report.ts';
+import type { Rules } from '#shared/challenges/rules.ts';
+import type { Schedule } from '#shared/challenges/schedule.ts';
+import type { Timeline } from '#shared/scene/timeline/model.ts';
+import { timelineOf } from '#shared/scene/timeline/timeline.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 
 /** As many requests as fit in a timeline. */
 const REQUESTS_MAX = 8;

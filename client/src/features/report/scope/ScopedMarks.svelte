@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Gradebook, GradebookScope } from '../../../../../shared/wire/gradebook.ts';
+  import type { Gradebook, GradebookScope } from '#shared/wire/gradebook.ts';
   import Button from '../../../ui/Button.svelte';
   import { coverageText, daysOf, partChoices, weeksOf } from './scopes.ts';
   import { scopeWords as t } from './words.ts';

@@ -1,5 +1,5 @@
-import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
-import type { ClassPart, Gradebook } from '../../../../../shared/wire/gradebook.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import type { ClassPart, Gradebook } from '#shared/wire/gradebook.ts';
 import { LOCALE } from '../../../text/format.ts';
 import { roundTitle } from '../../round/round-title.ts';
 import { scopeWords as t } from './words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+  import type { Gradebook } from '#shared/wire/gradebook.ts';
   import { parseDecimal } from '../../../text/decimal.ts';
   import Button from '../../../ui/Button.svelte';
   import { saveBlob } from '../../../ui/download.ts';

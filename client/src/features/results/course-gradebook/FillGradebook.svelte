@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { FileTextError } from '../../../../../shared/base/file-text.ts';
-  import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+  import { FileTextError } from '#shared/base/file-text.ts';
+  import type { Gradebook } from '#shared/wire/gradebook.ts';
   import { readCourseGradebook, type CourseGradebook } from './course-gradebook.ts';
   import { CODE_PAGES, type CodePage } from './encoding.ts';
   import FillForm from './FillForm.svelte';

@@ -1,6 +1,6 @@
-import { FileTextError } from '../../../../../shared/base/file-text.ts';
-import { PersonName } from '../../../../../shared/classroom/person-name.ts';
-import { idKey, isPlaceholderId } from '../../../../../shared/classroom/student-id.ts';
+import { FileTextError } from '#shared/base/file-text.ts';
+import { PersonName } from '#shared/classroom/person-name.ts';
+import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import { readDelimitedFile, type DelimitedFile, type Row } from './delimited-file.ts';
 import {
   guessCodePage,

@@ -1,5 +1,5 @@
-import { PersonName, withoutNumber } from '../../../../../shared/classroom/person-name.ts';
-import { parseId } from '../../../../../shared/classroom/student-id.ts';
+import { PersonName, withoutNumber } from '#shared/classroom/person-name.ts';
+import { parseId } from '#shared/classroom/student-id.ts';
 import type { CourseStudent } from './course-gradebook.ts';
 
 type Index = ReadonlyMap<string, readonly CourseStudent[]>;

@@ -1,4 +1,4 @@
-import { FileTextError } from '../../../../../shared/base/file-text.ts';
+import { FileTextError } from '#shared/base/file-text.ts';
 import type { Encoding } from './encoding.ts';
 
 /** A cell's text, and its place in `DelimitedFile.raw`, quotes included. */

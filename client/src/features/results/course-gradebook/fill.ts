@@ -1,4 +1,4 @@
-import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 import type { CourseGradebook, CourseStudent } from './course-gradebook.ts';
 import { writeCells } from './delimited-file.ts';
 import { matchStudents, type ClassEntry, type UnmatchedReason } from './match.ts';

@@ -1,6 +1,6 @@
-import { FileTextError } from '../../../../../shared/base/file-text.ts';
-import { PersonName } from '../../../../../shared/classroom/person-name.ts';
-import { idKey, parseId } from '../../../../../shared/classroom/student-id.ts';
+import { FileTextError } from '#shared/base/file-text.ts';
+import { PersonName } from '#shared/classroom/person-name.ts';
+import { idKey, parseId } from '#shared/classroom/student-id.ts';
 import { mostlyHolds, type Column } from './table.ts';
 
 /** What somebody typed when they joined the class. It shows what a column holds, whatever its title. */

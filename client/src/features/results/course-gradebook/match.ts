@@ -1,6 +1,6 @@
-import { PersonName } from '../../../../../shared/classroom/person-name.ts';
-import { idKey } from '../../../../../shared/classroom/student-id.ts';
-import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+import { PersonName } from '#shared/classroom/person-name.ts';
+import { idKey } from '#shared/classroom/student-id.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 import type { CourseStudent } from './course-gradebook.ts';
 import { CourseIndex } from './course-index.ts';
 import { scoreOf, type Scoring } from './score.ts';

@@ -1,4 +1,4 @@
-import type { Gradebook } from '../../../../../shared/wire/gradebook.ts';
+import type { Gradebook } from '#shared/wire/gradebook.ts';
 
 type ClassStudent = Gradebook['students'][number];
 

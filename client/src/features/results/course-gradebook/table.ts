@@ -1,4 +1,4 @@
-import { asciiDigits } from '../../../../../shared/base/digits.ts';
+import { asciiDigits } from '#shared/base/digits.ts';
 import type { Row } from './delimited-file.ts';
 
 export type Column = {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { describeDamage } from '../../../../../shared/analysis/damage.ts';
+  import { describeDamage } from '#shared/analysis/damage.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Headline from '../Headline.svelte';

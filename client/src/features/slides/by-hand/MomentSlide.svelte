@@ -1,6 +1,6 @@
 <script lang="ts">
   import DecisionFacts from '../../decisions/DecisionFacts.svelte';
-  import { describeDamage } from '../../../../../shared/analysis/damage.ts';
+  import { describeDamage } from '#shared/analysis/damage.ts';
   import { wordDecision } from '../../../text/decisions.ts';
   import Caption from '../Caption.svelte';
   import type { ContentOf } from '../content.ts';

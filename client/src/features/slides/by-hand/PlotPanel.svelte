@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { teamName } from '../../../../../shared/classroom/teams.ts';
-  import type { ScoreLabels } from '../../../../../shared/teaching/decisions/decision-view.ts';
-  import type { PlotPanel } from '../../../../../shared/teaching/slide.ts';
+  import { teamName } from '#shared/classroom/teams.ts';
+  import type { ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
+  import type { PlotPanel } from '#shared/teaching/slide.ts';
   import Marker from './Marker.svelte';
   import { spotsOf } from './spots.ts';
   import { roundWords as words } from './words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { teamName } from '../../../../../shared/classroom/teams.ts';
+  import { teamName } from '#shared/classroom/teams.ts';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';
   import Headline from '../Headline.svelte';

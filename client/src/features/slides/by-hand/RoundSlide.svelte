@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { teamInitial, teamName } from '../../../../../shared/classroom/teams.ts';
+  import { teamInitial, teamName } from '#shared/classroom/teams.ts';
   import Caption from '../Caption.svelte';
   import type { ContentOf } from '../content.ts';
   import Fitted from '../Fitted.svelte';

@@ -1,4 +1,4 @@
-import type { PlotPanel } from '../../../../../shared/teaching/slide.ts';
+import type { PlotPanel } from '#shared/teaching/slide.ts';
 
 /** `points`: by round; null where a round is not known. */
 export type Standing = {

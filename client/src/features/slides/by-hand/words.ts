@@ -1,5 +1,5 @@
-import type { RoundScore, ScoreLabels } from '../../../../../shared/teaching/decisions/decision-view.ts';
-import type { ShownCluster } from '../../../../../shared/teaching/slide.ts';
+import type { RoundScore, ScoreLabels } from '#shared/teaching/decisions/decision-view.ts';
+import type { ShownCluster } from '#shared/teaching/slide.ts';
 import { moveText } from '../../../text/decisions.ts';
 import { counted } from '../../../text/format.ts';
 import { teamWords } from '../../decisions/words.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { PhoneDisplay } from '../../../../../shared/teaching/exercises/kinds.ts';
+  import type { PhoneDisplay } from '#shared/teaching/exercises/kinds.ts';
   import type { AnswerProps } from './answer-props.ts';
   import AttackPhone from './quorums/AttackPhone.svelte';
   import DesignPhone from './quorums/DesignPhone.svelte';

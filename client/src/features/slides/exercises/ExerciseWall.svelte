@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WallDisplay } from '../../../../../shared/teaching/exercises/kinds.ts';
+  import type { WallDisplay } from '#shared/teaching/exercises/kinds.ts';
   import Picture from '../Picture.svelte';
   import QuorumsWall from './quorums/Wall.svelte';
   import TrialWall from './trial/Wall.svelte';

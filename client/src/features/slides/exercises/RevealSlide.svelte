@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ExerciseView } from '../../../../../shared/teaching/slide.ts';
+  import type { ExerciseView } from '#shared/teaching/slide.ts';
   import Caption from '../Caption.svelte';
   import ExerciseWall from './ExerciseWall.svelte';
 

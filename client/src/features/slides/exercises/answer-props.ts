@@ -1,4 +1,4 @@
-import type { Answer } from '../../../../../shared/teaching/exercises/answer.ts';
+import type { Answer } from '#shared/teaching/exercises/answer.ts';
 
 /** What every exercise's form takes. */
 export type AnswerProps = {

@@ -1,4 +1,4 @@
-import type { CapEvidence } from '../../../../../shared/analysis/trade-off.ts';
+import type { CapEvidence } from '#shared/analysis/trade-off.ts';
 import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { sacrificeOf } from '../../../../../shared/boards/canvas/comparison.ts';
-  import type { ComparisonChapter, OwnPart } from '../../../../../shared/story/model.ts';
+  import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+  import type { ComparisonChapter, OwnPart } from '#shared/story/model.ts';
   import MarkIcon from '../../../diagrams/canvas/MarkIcon.svelte';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
   import { largestCost, policyName, roundOfRun } from '../../boards/canvas/comparison/comparison-text.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Moment } from '../../../../../shared/story/model.ts';
+  import type { Moment } from '#shared/story/model.ts';
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import Picture from '../../slides/Picture.svelte';

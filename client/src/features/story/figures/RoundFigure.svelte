@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnPart, Round } from '../../../../../shared/story/model.ts';
+  import type { OwnPart, Round } from '#shared/story/model.ts';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { canvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
-  import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
+  import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+  import type { CanvasView } from '#shared/wire/canvas.ts';
   import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';
   import RoundStage from '../../boards/canvas/RoundStage.svelte';

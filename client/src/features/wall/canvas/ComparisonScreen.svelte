@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { closingVotesOf, USES } from '../../../../../shared/boards/canvas/votes.ts';
+  import { closingVotesOf, USES } from '#shared/boards/canvas/votes.ts';
   import ComparisonBoard from '../../boards/canvas/comparison/ComparisonBoard.svelte';
   import { t as savingText } from '../../story/saving/messages.ts';
   import WholeScreen from '../WholeScreen.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { canvasHeadline, type CanvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
-  import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { canvasHeadline, type CanvasHeadline } from '#shared/boards/canvas/headline.ts';
+  import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import { findingMapOf } from '../../../diagrams/map/map-view.ts';
   import { headlineText } from '../../boards/canvas/headline-text.ts';
   import type { HeadlineText } from '../../round/headline.ts';

@@ -1,4 +1,4 @@
-import type { CanvasView } from '../../../../../shared/wire/canvas.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import type { WallModeProps } from '../modes/mode.ts';
 

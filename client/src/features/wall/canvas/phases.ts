@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { CanvasPhase } from '../../../../../shared/boards/canvas/round.ts';
+import type { CanvasPhase } from '#shared/boards/canvas/round.ts';
 import ComparisonScreen from './ComparisonScreen.svelte';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';
 import MergeWall from './merge/MergeWall.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Plot, Point } from '../../../../../shared/challenges/class/round.ts';
-  import { TASKS } from '../../../../../shared/challenges/tasks.ts';
+  import type { Plot, Point } from '#shared/challenges/class/round.ts';
+  import { TASKS } from '#shared/challenges/tasks.ts';
   import ChosenRun from '../../class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../class-challenge/ProgramPlot.svelte';
   import { plotWords as words } from '../../class-challenge/words.ts';

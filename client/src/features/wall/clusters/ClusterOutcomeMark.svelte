@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Headline } from '../../../../../shared/analysis/situation.ts';
+  import type { Headline } from '#shared/analysis/situation.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import { SIGNS, type ClusterOutcome } from '../headline/headline-style.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import type { Simulation } from '../../../../../shared/engine/api.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
   import MergeBoard from '../../merge/MergeBoard.svelte';
   import { typedAddress } from '../../slides/join-details.ts';
   import PollView from '../../slides/PollView.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import { isSolo } from '../../../ui/site.ts';
   import { totalsOf } from './cluster-outcomes.ts';
   import JoinCorner from '../joining/JoinCorner.svelte';

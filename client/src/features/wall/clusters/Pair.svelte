@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import { isSolo } from '../../../ui/site.ts';
   import { clusterOutcomeOf, type OutcomeGroup } from './cluster-outcomes.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { outcomeClassWords } from '../../../../../shared/describe/outcome-words.ts';
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import type { Tone } from '../headline/headline-style.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import { coloursOf } from '../../../diagrams/stage/parts/value-colours.ts';
   import { groupStyle } from '../../../ui/groups.ts';
   import { clusterOutcomeOf, outcomeText, isUneven, toneOf } from './cluster-outcomes.ts';

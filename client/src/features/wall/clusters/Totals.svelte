@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import { toneOf, type OutcomeGroup } from './cluster-outcomes.ts';
   import ClusterOutcomeMark from './ClusterOutcomeMark.svelte';
   import { t } from '../messages.ts';

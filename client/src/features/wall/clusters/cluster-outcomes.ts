@@ -1,5 +1,5 @@
-import type { Headline } from '../../../../../shared/analysis/situation.ts';
-import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+import type { Headline } from '#shared/analysis/situation.ts';
+import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { ClusterOutcome, Tone } from '../headline/headline-style.ts';
 import { t } from '../messages.ts';
 

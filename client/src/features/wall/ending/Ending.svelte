@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Ending } from '../../../../../shared/wire/ending.ts';
+  import type { Ending } from '#shared/wire/ending.ts';
   import ComparisonBoard from '../../boards/canvas/comparison/ComparisonBoard.svelte';
   import { storyPath } from '../../story/story-path.ts';
   import QrCode from '../../../ui/QrCode.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { capEvidenceOf } from '../../../../../shared/analysis/trade-off.ts';
+  import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
   import Canvas from '../../slides/Canvas.svelte';
   import Fitted from '../../slides/Fitted.svelte';
   import { isComplete, loadPublic, StoryLoader } from '../../story/story-loader.svelte.ts';

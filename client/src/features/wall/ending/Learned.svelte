@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Ending } from '../../../../../shared/wire/ending.ts';
+  import type { Ending } from '#shared/wire/ending.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';

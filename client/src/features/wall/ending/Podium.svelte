@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PodiumPlace } from '../../../../../shared/wire/ending.ts';
+  import type { PodiumPlace } from '#shared/wire/ending.ts';
   import { t } from '../messages.ts';
 
   const { places }: { readonly places: readonly PodiumPlace[] } = $props();

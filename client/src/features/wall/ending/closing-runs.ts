@@ -1,6 +1,6 @@
-import { mainChapters, type Chapter as Turn } from '../../../../../shared/analysis/narrative/chapters.ts';
-import type { TradeOff } from '../../../../../shared/analysis/trade-off.ts';
-import type { Chapter, FreePlayChapter } from '../../../../../shared/story/model.ts';
+import { mainChapters, type Chapter as Turn } from '#shared/analysis/narrative/chapters.ts';
+import type { TradeOff } from '#shared/analysis/trade-off.ts';
+import type { Chapter, FreePlayChapter } from '#shared/story/model.ts';
 
 /** More runs could not be read from the last row. */
 export const SHOWN_RUNS_MAX = 4;

@@ -1,4 +1,4 @@
-import type { LearnedLesson } from '../../../../../shared/wire/ending.ts';
+import type { LearnedLesson } from '#shared/wire/ending.ts';
 import { sharesOf, type Shares } from '../../slides/shares.ts';
 
 type Score = LearnedLesson['prediction'][number];

@@ -1,4 +1,4 @@
-import type { Headline } from '../../../../../shared/analysis/situation.ts';
+import type { Headline } from '#shared/analysis/situation.ts';
 
 /**
  * The wall's label for one of many clusters: how its writes ended if that is informative, worst first, or else its

@@ -1,7 +1,7 @@
-import { accountOf } from '../../../../../shared/analysis/network/account.ts';
-import { lineAt } from '../../../../../shared/analysis/narrative/chapters.ts';
-import { verdictOf } from '../../../../../shared/analysis/narrative/verdict.ts';
-import { isRevealed } from '../../../../../shared/round/phases.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import { lineAt } from '#shared/analysis/narrative/chapters.ts';
+import { verdictOf } from '#shared/analysis/narrative/verdict.ts';
+import { isRevealed } from '#shared/round/phases.ts';
 import { t } from '../../../diagrams/status/messages.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';

@@ -5,7 +5,7 @@ import {
   type Ability,
   type SideView,
   type SituationView,
-} from '../../../../../shared/analysis/sides.ts';
+} from '#shared/analysis/sides.ts';
 import type { GroupView } from '../../../diagrams/status/groups.ts';
 import { headlineTones } from '../../../diagrams/status/tones.ts';
 import { t as statusText } from '../../../diagrams/status/messages.ts';

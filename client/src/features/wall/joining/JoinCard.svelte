@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import type { JoinDetails } from '../../slides/join-details.ts';
   import JoinPanel from '../../slides/JoinPanel.svelte';
   import { t } from '../messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '../../../../../shared/teaching/slide.ts';
+  import type { Slide } from '#shared/teaching/slide.ts';
   import Stage from '../../../diagrams/stage/Stage.svelte';
   import type { ClassroomState } from '../../../live/classroom.svelte.ts';
   import type { QuestionView } from '../../../text/questions.ts';

@@ -1,4 +1,4 @@
-import { isIdleAct, type ActResult } from '../../../../../shared/wire/act-result.ts';
+import { isIdleAct, type ActResult } from '#shared/wire/act-result.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 

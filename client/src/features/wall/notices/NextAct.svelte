@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SetupId } from '../../../../../shared/boards/boards.ts';
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import type { SetupId } from '#shared/boards/boards.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import { roundTitle } from '../../round/round-title.ts';
   import { systemName } from '../names.ts';
   import { t } from '../messages.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
-  import { inOrder, sideName } from '../../../../../shared/analysis/sides.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
+  import { inOrder, sideName } from '#shared/analysis/sides.ts';
   import KeyServices from '../../../diagrams/status/KeyServices.svelte';
   import { t } from '../../../diagrams/status/messages.ts';
   import { sideStateText } from '../../../diagrams/status/situation-text.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Replayed, Verdict } from '../../../../../shared/boards/plain/model.ts';
+  import type { Replayed, Verdict } from '#shared/boards/plain/model.ts';
   import Guarantees from '../../boards/plain/Guarantees.svelte';
   import Fitted from '../../slides/Fitted.svelte';
   import { systemName } from '../names.ts';

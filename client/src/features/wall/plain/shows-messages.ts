@@ -1,4 +1,4 @@
-import { takesRequests } from '../../../../../shared/round/phases.ts';
+import { takesRequests } from '#shared/round/phases.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 

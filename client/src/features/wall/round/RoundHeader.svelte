@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
+  import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
   import type { HeadlineText } from '../../round/headline.ts';
   import { roundTitle } from '../../round/round-title.ts';
   import Fitted from '../../slides/Fitted.svelte';

@@ -1,5 +1,5 @@
-import { WATCHER_EVENTS } from '../../../../../shared/wire/classroom.ts';
-import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
+import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';

@@ -1,8 +1,8 @@
 import { untrack } from 'svelte';
-import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
-import type { Foreground } from '../../../../../shared/teaching/foreground.ts';
-import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import type { Foreground } from '#shared/teaching/foreground.ts';
+import { classroomOf } from '#shared/classroom/recording-id.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import MonitorUp from '@lucide/svelte/icons/monitor-up';
-  import { currentEngine } from '../../../../../shared/engine/engines.ts';
-  import type { ActClusterSummary } from '../../../../../shared/wire/classroom.ts';
+  import { currentEngine } from '#shared/engine/engines.ts';
+  import type { ActClusterSummary } from '#shared/wire/classroom.ts';
   import { headlineTones } from '../../../diagrams/status/tones.ts';
   import { t as statusText } from '../../../diagrams/status/messages.ts';
   import { t } from './messages.ts';

@@ -1,8 +1,8 @@
-import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { Side } from '../../../../../shared/sim/command.ts';
-import type { Cut, Links } from '../../../../../shared/sim/faults.ts';
-import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { Side } from '#shared/sim/command.ts';
+import type { Cut, Links } from '#shared/sim/faults.ts';
+import type { InstructorCommand } from '#shared/wire/watch.ts';
 
 /**
  * Translates a command for `simulation` into equivalents for every cluster of the act. Fault IDs are local to a

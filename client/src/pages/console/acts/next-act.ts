@@ -1,11 +1,11 @@
-import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import { STUDENT_NODES_MAX } from '../../../../../shared/round/class-size.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import { currentEngine } from '../../../../../shared/engine/engines.ts';
-import type { ClusterSetup } from '../../../../../shared/recording/cluster-setup.ts';
-import { hasMembership } from '../../../../../shared/systems/system.ts';
-import { CLUSTERS_MAX, type ActClusterSummary, type Overflow } from '../../../../../shared/wire/classroom.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
+import { STUDENT_NODES_MAX } from '#shared/round/class-size.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import type { ClusterSetup } from '#shared/recording/cluster-setup.ts';
+import { hasMembership } from '#shared/systems/system.ts';
+import { CLUSTERS_MAX, type ActClusterSummary, type Overflow } from '#shared/wire/classroom.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Chosen, Start } from '../../../features/cluster-setup/draft.svelte.ts';
 
 /** The server's default limit. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { takesRequests } from '../../../../../shared/round/phases.ts';
-  import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
+  import { takesRequests } from '#shared/round/phases.ts';
+  import { strokesIn } from '#shared/boards/canvas/strokes.ts';
   import { liveClassLink, soloLink } from '../../../features/lesson-picker/links.ts';
   import Button from '../../../ui/Button.svelte';
   import { isSolo } from '../../../ui/site.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { closingVotesOf } from '../../../../../shared/boards/canvas/votes.ts';
+  import { closingVotesOf } from '#shared/boards/canvas/votes.ts';
   import ComparisonBoard from '../../../features/boards/canvas/comparison/ComparisonBoard.svelte';
   import RoundStage from '../../../features/boards/canvas/RoundStage.svelte';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
-  import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
+  import type { CanvasCue } from '#shared/wire/canvas.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { controlsOf } from '../controls/controls.ts';

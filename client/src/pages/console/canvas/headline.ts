@@ -1,5 +1,5 @@
-import { quorumCountOf } from '../../../../../shared/boards/canvas/drop-out.ts';
-import { canvasHeadline } from '../../../../../shared/boards/canvas/headline.ts';
+import { quorumCountOf } from '#shared/boards/canvas/drop-out.ts';
+import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
 import { dropOutHeadline } from '../../../features/boards/canvas/drop-out/drop-out-headline.ts';
 import { headlineText } from '../../../features/boards/canvas/headline-text.ts';
 import { mergeHeadline } from '../../../features/boards/canvas/merge/headline/merge-headline.ts';

@@ -1,10 +1,10 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import { allowsDropOut, quorumCountOf } from '../../../../../shared/boards/canvas/drop-out.ts';
-import { catchUpOf, resultOf } from '../../../../../shared/boards/canvas/results.ts';
-import { closingVotesOf, USES } from '../../../../../shared/boards/canvas/votes.ts';
-import { nextSetupAfter } from '../../../../../shared/boards/canvas/setups.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { CanvasCue, CanvasView } from '../../../../../shared/wire/canvas.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { allowsDropOut, quorumCountOf } from '#shared/boards/canvas/drop-out.ts';
+import { catchUpOf, resultOf } from '#shared/boards/canvas/results.ts';
+import { closingVotesOf, USES } from '#shared/boards/canvas/votes.ts';
+import { nextSetupAfter } from '#shared/boards/canvas/setups.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import { t as savingText } from '../../../features/story/saving/messages.ts';
 import { groupsMove, startInSameGroups } from '../groups/group-count.ts';

@@ -1,9 +1,5 @@
-import { hubsIn } from '../../../../../shared/analysis/hubs.ts';
-import {
-  FULL_MEMBERS_MAX,
-  STUDENT_NODES_MAX,
-  studentNodesOf,
-} from '../../../../../shared/round/class-size.ts';
+import { hubsIn } from '#shared/analysis/hubs.ts';
+import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX, studentNodesOf } from '#shared/round/class-size.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
 

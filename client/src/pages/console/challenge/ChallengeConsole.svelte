@@ -4,8 +4,8 @@
     type Plot,
     type Point,
     type RoundSetup,
-  } from '../../../../../shared/challenges/class/round.ts';
-  import { TASKS } from '../../../../../shared/challenges/tasks.ts';
+  } from '#shared/challenges/class/round.ts';
+  import { TASKS } from '#shared/challenges/tasks.ts';
   import ChosenRun from '../../../features/class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../../features/class-challenge/ProgramPlot.svelte';
   import { nextAtSpot } from '../../../features/class-challenge/spots.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { CLASS_NODES, type RoundSetup } from '../../../../../shared/challenges/class/round.ts';
-  import { headerOf } from '../../../../../shared/challenges/header.ts';
-  import { commandsOf } from '../../../../../shared/challenges/schedule.ts';
-  import { createSimulation } from '../../../../../shared/engine/engines.ts';
-  import { sceneOf } from '../../../../../shared/scene/scene.ts';
+  import { CLASS_NODES, type RoundSetup } from '#shared/challenges/class/round.ts';
+  import { headerOf } from '#shared/challenges/header.ts';
+  import { commandsOf } from '#shared/challenges/schedule.ts';
+  import { createSimulation } from '#shared/engine/engines.ts';
+  import { sceneOf } from '#shared/scene/scene.ts';
   import CutControls from '../../../diagrams/stage/live/CutControls.svelte';
   import Stage from '../../../diagrams/stage/Stage.svelte';
 

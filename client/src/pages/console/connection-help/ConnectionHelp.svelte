@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
+  import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import { requestTunnel } from '../../../net/tunnel.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isTunnelUrl, TUNNEL_STUDENTS_MAX } from '../../../../../shared/wire/tunnel.ts';
+  import { isTunnelUrl, TUNNEL_STUDENTS_MAX } from '#shared/wire/tunnel.ts';
   import Button from '../../../ui/Button.svelte';
   import { isSolo } from '../../../ui/site.ts';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';

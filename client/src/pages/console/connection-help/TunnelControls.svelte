@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelReply } from '../../../../../shared/wire/tunnel.ts';
+  import { sharedUrlOf, TUNNEL_STUDENTS_MAX, type TunnelReply } from '#shared/wire/tunnel.ts';
   import { requestTunnel, type TunnelAction } from '../../../net/tunnel.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';

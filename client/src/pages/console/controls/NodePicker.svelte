@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
 
   /** Selects a node. A native select provides type-ahead, which matters with 300 nodes. */
   type Props = {

@@ -1,4 +1,4 @@
-import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
+import type { InstructorCommand } from '#shared/wire/watch.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { cutPairs, pairState } from '../groups/groups.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
   import { CONTROL } from '../controls/controls.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import ClassSummary from '../../../features/story/ClassSummary.svelte';
   import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
   import SituationStrip from '../../../diagrams/status/SituationStrip.svelte';
   import { t } from '../../../diagrams/status/messages.ts';
   import type { ConsoleMode, ModeProps } from '../modes/mode.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { formatRoomCode } from '#shared/classroom/room-code.ts';
   import { provideLinkControls } from '../../../diagrams/map/controls.ts';
   import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
   import { detailOf } from '../../../diagrams/stage/layout/positions.ts';

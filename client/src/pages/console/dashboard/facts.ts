@@ -1,4 +1,4 @@
-import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { paceText } from '../../../text/format.ts';
 import { isSolo } from '../../../ui/site.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { UnmarkedQuestion } from '../../../../../shared/wire/marking.ts';
+  import type { UnmarkedQuestion } from '#shared/wire/marking.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import type { Cues } from '../state/cues.svelte.ts';

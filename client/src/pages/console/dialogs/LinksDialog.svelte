@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { t } from '../messages.ts';
   import Refused from '../shell/Refused.svelte';
   import { classPath, pathOf } from '../../../ui/router.ts';

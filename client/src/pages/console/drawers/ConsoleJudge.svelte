@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { ServiceTargets } from '../../../../../shared/checker/scorecard.ts';
-  import { targetFieldsOf } from '../../../../../shared/analysis/targets.ts';
+  import type { ServiceTargets } from '#shared/checker/scorecard.ts';
+  import { targetFieldsOf } from '#shared/analysis/targets.ts';
   import { judgeWords as words } from '../../../features/analysis/words.ts';
   import { fetchRecording } from '../../../net/recordings.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

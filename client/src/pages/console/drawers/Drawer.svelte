@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isIdleAct } from '../../../../../shared/wire/act-result.ts';
+  import { isIdleAct } from '#shared/wire/act-result.ts';
   import X from '@lucide/svelte/icons/x';
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import ClassSummary from '../../../features/story/ClassSummary.svelte';
   import Button from '../../../ui/Button.svelte';
   import ClusterStrip from '../acts/ClusterStrip.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Simulation } from '../../../../../shared/engine/api.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
   import type { NetworkView } from '../../../diagrams/status/network-view.ts';
   import { spacetimeWords as words } from '../../../diagrams/spacetime/words.ts';
   import { exactTime } from '../../../text/format.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CauseName, CAUSES_BETWEEN, commandsOfCause } from '../../../../../shared/simulate/causes.ts';
+  import { CauseName, CAUSES_BETWEEN, commandsOfCause } from '#shared/simulate/causes.ts';
   import { causeWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Presets from '../controls/Presets.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
   import Scissors from '@lucide/svelte/icons/scissors';
-  import type { Flap } from '../../../../../shared/sim/command.ts';
+  import type { Flap } from '#shared/sim/command.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { cutPairs, healPairs, pairs, pairState } from '../groups/groups.ts';

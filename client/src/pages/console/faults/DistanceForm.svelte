@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { commandsOfDistances, DistanceName } from '../../../../../shared/simulate/distances.ts';
+  import { commandsOfDistances, DistanceName } from '#shared/simulate/distances.ts';
   import { distanceWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Presets from '../controls/Presets.svelte';

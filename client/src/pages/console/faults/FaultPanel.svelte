@@ -1,7 +1,7 @@
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
-  import { LEADER } from '../../../../../shared/sim/command.ts';
-  import { hasMembership } from '../../../../../shared/systems/system.ts';
+  import { LEADER } from '#shared/sim/command.ts';
+  import { hasMembership } from '#shared/systems/system.ts';
   import { t as nodeText } from '../node/messages.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Flap } from '../../../../../shared/sim/command.ts';
+  import type { Flap } from '#shared/sim/command.ts';
   import { faultWords } from './words.ts';
 
   /** The down and up times of a flapping link. */

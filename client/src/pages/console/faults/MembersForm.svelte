@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { membersOf } from '../../../../../shared/sim/members.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
-  import { latestVoters } from '../../../../../shared/systems/system.ts';
+  import { membersOf } from '#shared/sim/members.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
+  import { latestVoters } from '#shared/systems/system.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';

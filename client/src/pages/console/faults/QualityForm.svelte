@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Side } from '../../../../../shared/sim/command.ts';
-  import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
+  import type { Side } from '#shared/sim/command.ts';
+  import type { InstructorCommand } from '#shared/wire/watch.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Flap } from '../../../../../shared/sim/command.ts';
-  import { ShapeName } from '../../../../../shared/sim/shapes.ts';
+  import type { Flap } from '#shared/sim/command.ts';
+  import { ShapeName } from '#shared/sim/shapes.ts';
   import { shapeText } from '../../../text/faults.ts';
   import { faultWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,7 +1,7 @@
 import { seconds } from '../../../text/faults.ts';
-import type { Traffic } from '../../../../../shared/sim/command.ts';
-import type { CauseName } from '../../../../../shared/simulate/causes.ts';
-import type { DistanceName } from '../../../../../shared/simulate/distances.ts';
+import type { Traffic } from '#shared/sim/command.ts';
+import type { CauseName } from '#shared/simulate/causes.ts';
+import type { DistanceName } from '#shared/simulate/distances.ts';
 
 /** Text for the fault panel. Each fault has a sentence on the real failure that it models. */
 export const faultWords = {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { FULL_MEMBERS_MAX } from '../../../../../shared/round/class-size.ts';
-  import { GROUP_COUNTS, groupCountOf, type GroupCount } from '../../../../../shared/round/groups.ts';
+  import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
+  import { GROUP_COUNTS, groupCountOf, type GroupCount } from '#shared/round/groups.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import GroupShape from '../../../ui/GroupShape.svelte';
   import { t } from '../acts/messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import { groupWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import { groupOf } from './groups.ts';

@@ -1,7 +1,7 @@
-import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
-import { isNamedSetup } from '../../../../../shared/boards/setups.ts';
-import { GROUP_COUNTS, groupCountOf } from '../../../../../shared/round/groups.ts';
-import { membersOf } from '../../../../../shared/sim/members.ts';
+import type { ReadySetup } from '#shared/boards/boards.ts';
+import { isNamedSetup } from '#shared/boards/setups.ts';
+import { GROUP_COUNTS, groupCountOf } from '#shared/round/groups.ts';
+import { membersOf } from '#shared/sim/members.ts';
 import { t } from '../acts/messages.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,8 +1,8 @@
-import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Flap, Traffic } from '../../../../../shared/sim/command.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { World } from '../../../../../shared/engine/api.ts';
-import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
+import type { Flap, Traffic } from '#shared/sim/command.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { World } from '#shared/engine/api.ts';
+import type { InstructorCommand } from '#shared/wire/watch.ts';
 
 export type Group = { readonly name: string; readonly nodes: readonly NodeId[] };
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { valueText } from '../../../../../shared/describe/values.ts';
+  import { valueText } from '#shared/describe/values.ts';
   import { t as mergeText } from '../../../features/merge/messages.ts';
   import SideSection from '../shell/SideSection.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

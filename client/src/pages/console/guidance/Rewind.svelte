@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chaptersOf } from '../../../../../shared/analysis/narrative/chapters.ts';
+  import { chaptersOf } from '#shared/analysis/narrative/chapters.ts';
   import { clockTime } from '../../../text/format.ts';
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';

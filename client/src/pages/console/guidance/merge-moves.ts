@@ -1,6 +1,6 @@
-import { lostSince, replacementsIn } from '../../../../../shared/analysis/narrative/outcome.ts';
-import { MERGE_ITEMS_MAX } from '../../../../../shared/sim/operation.ts';
-import { isMergeable } from '../../../../../shared/teaching/merge/conflict.ts';
+import { lostSince, replacementsIn } from '#shared/analysis/narrative/outcome.ts';
+import { MERGE_ITEMS_MAX } from '#shared/sim/operation.ts';
+import { isMergeable } from '#shared/teaching/merge/conflict.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';

@@ -1,8 +1,4 @@
-import type {
-  CommandMove,
-  NextMove,
-  TargetSides,
-} from '../../../../../shared/teaching/guidance/next-move.ts';
+import type { CommandMove, NextMove, TargetSides } from '#shared/teaching/guidance/next-move.ts';
 import { sidesLabel } from '../../../text/narrative/sides-label.ts';
 import { t } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { nextMove } from '../../../../../shared/teaching/guidance/next-move.ts';
+import { nextMove } from '#shared/teaching/guidance/next-move.ts';
 import { isSolo } from '../../../ui/site.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

@@ -1,6 +1,6 @@
-import { suggestQuestion } from '../../../../../shared/teaching/guidance/questions.ts';
-import { isSuggested } from '../../../../../shared/teaching/guidance/topic.ts';
-import type { Question } from '../../../../../shared/teaching/questions/question.ts';
+import { suggestQuestion } from '#shared/teaching/guidance/questions.ts';
+import { isSuggested } from '#shared/teaching/guidance/topic.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { Move } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';

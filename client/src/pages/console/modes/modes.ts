@@ -1,4 +1,4 @@
-import type { BoardId } from '../../../../../shared/boards/boards.ts';
+import type { BoardId } from '#shared/boards/boards.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { page as lessonPage } from './lesson.ts';

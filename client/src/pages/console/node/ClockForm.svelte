@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import { clockFaultWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Button from '../../../ui/Button.svelte';

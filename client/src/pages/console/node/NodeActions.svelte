@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ClockForm from './ClockForm.svelte';
   import NodeFaults from './NodeFaults.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
+  import type { ClusterCommand } from '#shared/sim/command.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import Presets from '../controls/Presets.svelte';
   import { t } from './messages.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { valueText } from '../../../../../shared/describe/values.ts';
+  import { valueText } from '#shared/describe/values.ts';
   import { seconds } from '../../../text/faults.ts';
   import { nodeWords } from './words.ts';
   import type { Inspection } from './inspect.ts';

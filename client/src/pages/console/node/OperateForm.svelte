@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { requestWords } from '../../../../../shared/describe/request-words.ts';
-  import { isAboutNode, type NodeId } from '../../../../../shared/sim/operation.ts';
-  import { systemFor } from '../../../../../shared/systems/system.ts';
-  import { keysOfWorkload, kindsOf, offerOf } from '../../../../../shared/workloads/workload.ts';
+  import { requestWords } from '#shared/describe/request-words.ts';
+  import { isAboutNode, type NodeId } from '#shared/sim/operation.ts';
+  import { systemFor } from '#shared/systems/system.ts';
+  import { keysOfWorkload, kindsOf, offerOf } from '#shared/workloads/workload.ts';
   import { nodeWords } from './words.ts';
   import type { ClusterConsole, OperateForm } from '../state/cluster-console.svelte.ts';
   import { has, offersOn, optionsFor, requestFrom } from '../../../features/request-form/request-draft.ts';

@@ -1,7 +1,7 @@
-import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
-import type { DataView } from '../../../../../shared/sim/protocol.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import type { DataView } from '#shared/sim/protocol.ts';
 
 /** A node's actual state, which only the console may show. */
 export type Inspection = {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { outcomeOf } from '../../../../../shared/describe/outcome.ts';
-  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
-  import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+  import { outcomeOf } from '#shared/describe/outcome.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import type { OperationRecord } from '#shared/sim/operation.ts';
   import { latency, seconds } from '../../../text/faults.ts';
   import { operationText, optionsText, resultText } from '../../../text/operations.ts';
   import { listWords } from './words.ts';

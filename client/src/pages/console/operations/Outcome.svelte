@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { OUTCOME_MARKS, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
-  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
+  import { OUTCOME_MARKS, type OutcomeKind } from '#shared/describe/outcome.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
 
   /** An operation's outcome as a coloured shape and a label. */

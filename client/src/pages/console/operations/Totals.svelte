@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeClassWords } from '../../../../../shared/describe/outcome-words.ts';
+  import { outcomeClassWords } from '#shared/describe/outcome-words.ts';
   import { seconds } from '../../../text/faults.ts';
   import { listWords } from './words.ts';
   import type { SideTally } from './history.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { BotLoad } from '../../../../../shared/wire/watch.ts';
+  import { BotLoad } from '#shared/wire/watch.ts';
   import { botWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';

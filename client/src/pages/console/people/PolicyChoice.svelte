@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LossPolicy } from '../../../../../shared/engine/command.ts';
+  import type { LossPolicy } from '#shared/engine/command.ts';
   import { policyWords as words } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Segmented from '../../../ui/Segmented.svelte';

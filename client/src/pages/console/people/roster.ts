@@ -1,9 +1,9 @@
-import { hubsIn, type Hubs } from '../../../../../shared/analysis/hubs.ts';
-import { outcomeOf, type OutcomeKind } from '../../../../../shared/describe/outcome.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { NodeId, OperationRecord } from '../../../../../shared/sim/operation.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
-import type { Person } from '../../../../../shared/wire/watch.ts';
+import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
+import { outcomeOf, type OutcomeKind } from '#shared/describe/outcome.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import type { Person } from '#shared/wire/watch.ts';
 import type { History } from '../operations/history.ts';
 
 /** One seat in the roster. */

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 
 /** One of several students at the same node. */
 export type Sharer = Pick<ServerPayload<'classroom'>['sharing'][number], 'person' | 'name'>;

@@ -1,5 +1,5 @@
-import type { LossPolicy } from '../../../../../shared/engine/command.ts';
-import type { BotLoad } from '../../../../../shared/wire/watch.ts';
+import type { LossPolicy } from '#shared/engine/command.ts';
+import type { BotLoad } from '#shared/wire/watch.ts';
 import { counted } from '../../../text/format.ts';
 
 /** Text for the People tab. */

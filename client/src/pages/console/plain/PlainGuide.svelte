@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lineAt } from '../../../../../shared/analysis/narrative/chapters.ts';
+  import { lineAt } from '#shared/analysis/narrative/chapters.ts';
   import { clockTime } from '../../../text/format.ts';
   import { factText } from '../../../text/narrative/fact-text.ts';
   import LobbyHint from '../connection-help/LobbyHint.svelte';

@@ -1,8 +1,8 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import { catchUpState } from '../../../../../shared/boards/plain/catch-up.ts';
-import { sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
-import { isRevealed } from '../../../../../shared/round/phases.ts';
-import type { RoundView } from '../../../../../shared/wire/round.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { catchUpState } from '#shared/boards/plain/catch-up.ts';
+import { sacrificeOf } from '#shared/boards/plain/verdict.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { RoundView } from '#shared/wire/round.ts';
 import { CONTROL } from '../controls/controls.ts';
 import { t as dashboardText } from '../dashboard/messages.ts';
 import { endMerge, mergeableKey, mergeOptionsOf, startMerge } from '../guidance/merge-moves.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { CHOICES_MAX } from '../../../../../shared/teaching/questions/question.ts';
+  import { CHOICES_MAX } from '#shared/teaching/questions/question.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';

@@ -1,9 +1,4 @@
-import {
-  ANSWER_MAX,
-  CHOICE_MAX,
-  TEXT_MAX,
-  type Question,
-} from '../../../../../shared/teaching/questions/question.ts';
+import { ANSWER_MAX, CHOICE_MAX, TEXT_MAX, type Question } from '#shared/teaching/questions/question.ts';
 import { GOALS, MEASURES, type GoalName, type MeasureName } from './presets.ts';
 import { t } from './messages.ts';
 

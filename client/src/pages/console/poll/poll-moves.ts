@@ -1,4 +1,4 @@
-import { isSuggested } from '../../../../../shared/teaching/guidance/topic.ts';
+import { isSuggested } from '#shared/teaching/guidance/topic.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { Move } from '../modes/mode.ts';

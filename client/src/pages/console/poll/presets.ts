@@ -1,5 +1,5 @@
-import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
-import type { Measure } from '../../../../../shared/teaching/grading/measure.ts';
+import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
+import type { Measure } from '#shared/teaching/grading/measure.ts';
 
 /** Goals that the teacher can set with any system and workload. */
 export const GOALS = {

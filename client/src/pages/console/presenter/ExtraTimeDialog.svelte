@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { EXTRA_TIME_FACTOR } from '../../../../../shared/wire/deciding.ts';
+  import { EXTRA_TIME_FACTOR } from '#shared/wire/deciding.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';

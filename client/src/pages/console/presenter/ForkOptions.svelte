@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ForkView } from '../../../../../shared/teaching/slide.ts';
+  import type { ForkView } from '#shared/teaching/slide.ts';
   import { t as slideText } from '../../../features/slides/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import type { LessonControls } from './lesson-controls.svelte.ts';

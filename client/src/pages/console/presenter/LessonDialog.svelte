@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LiveRound } from '../../../../../shared/lessons/courses.ts';
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import type { LiveRound } from '#shared/lessons/courses.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import LessonPicker from '../../../features/lesson-picker/LessonPicker.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';

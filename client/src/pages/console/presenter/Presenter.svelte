@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { formatRoomCode } from '#shared/classroom/room-code.ts';
   import WallSlide from '../../../features/wall/lesson/WallSlide.svelte';
   import Button from '../../../ui/Button.svelte';
   import LobbyHint from '../connection-help/LobbyHint.svelte';

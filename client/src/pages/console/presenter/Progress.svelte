@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Section } from '../../../../../shared/teaching/slide.ts';
+  import type { Section } from '#shared/teaching/slide.ts';
   import { t } from './messages.ts';
   import { sectionTitle } from './section-title.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
+  import type { PresenterNotes } from '#shared/teaching/slide.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
   import { t } from './messages.ts';
 

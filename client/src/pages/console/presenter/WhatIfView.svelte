@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { accountOf } from '../../../../../shared/analysis/network/account.ts';
-  import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
-  import type { NodeId } from '../../../../../shared/sim/operation.ts';
-  import { WHAT_IF_STEPS_MAX } from '../../../../../shared/teaching/slide.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
+  import type { ClusterCommand } from '#shared/sim/command.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
+  import { WHAT_IF_STEPS_MAX } from '#shared/teaching/slide.ts';
   import type { LinkTool } from '../../../diagrams/map/controls.ts';
   import { linkCommands } from '../../../diagrams/map/link-commands.ts';
   import LinkPanel from '../../../diagrams/map/LinkPanel.svelte';

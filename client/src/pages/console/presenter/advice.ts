@@ -1,4 +1,4 @@
-import type { PresenterNotes, Slide, SlideQuestion } from '../../../../../shared/teaching/slide.ts';
+import type { PresenterNotes, Slide, SlideQuestion } from '#shared/teaching/slide.ts';
 import { t } from './messages.ts';
 
 /** If this share of the votes goes to one choice, a discussion adds little. */

@@ -1,8 +1,8 @@
-import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
-import type { Foreground } from '../../../../../shared/teaching/foreground.ts';
-import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
-import type { UnmarkedQuestion } from '../../../../../shared/wire/marking.ts';
-import type { SlideCue } from '../../../../../shared/wire/slides.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { Foreground } from '#shared/teaching/foreground.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import type { UnmarkedQuestion } from '#shared/wire/marking.ts';
+import type { SlideCue } from '#shared/wire/slides.ts';
 import { hasMotion, hasSteps } from '../../../features/slides/content.ts';
 import type { ClassroomState } from '../../../live/classroom.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';

@@ -1,4 +1,4 @@
-import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
 import { displayOf, isVoting } from '../../../features/slides/display.ts';
 import type { LessonControls } from './lesson-controls.svelte.ts';
 import { t } from './messages.ts';

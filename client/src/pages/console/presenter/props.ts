@@ -1,4 +1,4 @@
-import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
 import type { ConsoleClassroom } from '../state/console-classroom.svelte.ts';
 
 /** The props of every component that exists only during a lesson. */

@@ -1,4 +1,4 @@
-import type { Section } from '../../../../../shared/teaching/slide.ts';
+import type { Section } from '#shared/teaching/slide.ts';
 import { t as slideText } from '../../../features/slides/messages.ts';
 import { t } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import type { PresenterNotes } from '../../../../../shared/teaching/slide.ts';
+import type { PresenterNotes } from '#shared/teaching/slide.ts';
 import { formatList } from '../../../text/lists.ts';
 import { t } from './messages.ts';
 

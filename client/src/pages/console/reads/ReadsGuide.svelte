@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { takesRequests } from '../../../../../shared/round/phases.ts';
+  import { takesRequests } from '#shared/round/phases.ts';
   import PredictionChart from '../../../features/boards/reads/PredictionChart.svelte';
   import LobbyHint from '../connection-help/LobbyHint.svelte';
   import type { GuideProps } from '../modes/mode.ts';

@@ -1,6 +1,6 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import { READS_SETUP, rightPredictionOf } from '../../../../../shared/boards/reads/model.ts';
-import type { PhaseMove } from '../../../../../shared/round/phases.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { READS_SETUP, rightPredictionOf } from '#shared/boards/reads/model.ts';
+import type { PhaseMove } from '#shared/round/phases.ts';
 import type { RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
 import { growCluster, lessonStep, loadingStep, networkStep, revealStep } from '../round/steps.ts';

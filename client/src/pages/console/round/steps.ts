@@ -1,9 +1,5 @@
-import { findSetup } from '../../../../../shared/boards/setups.ts';
-import {
-  FULL_MEMBERS_MAX,
-  STUDENT_NODES_MAX,
-  studentNodesOf,
-} from '../../../../../shared/round/class-size.ts';
+import { findSetup } from '#shared/boards/setups.ts';
+import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX, studentNodesOf } from '#shared/round/class-size.ts';
 import { CONTROL, controlsOf } from '../controls/controls.ts';
 import { startInSameGroups } from '../groups/group-count.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';

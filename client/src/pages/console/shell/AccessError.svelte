@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { formatRoomCode, parseRoomCode } from '../../../../../shared/classroom/room-code.ts';
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import RecoverLink from '../../../features/sign-in/RecoverLink.svelte';
   import { classIdOf } from '../../../net/classes.ts';
   import { t as refusalText } from '../../../text/refusals/messages.ts';

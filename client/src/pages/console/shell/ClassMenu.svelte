@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';

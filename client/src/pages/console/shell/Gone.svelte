@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import Plug from '@lucide/svelte/icons/plug';
   import { t } from '../messages.ts';
   import type { GoneReason } from '../../../net/status.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { formatRoomCode } from '../../../../../shared/classroom/room-code.ts';
-  import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
+  import { formatRoomCode } from '#shared/classroom/room-code.ts';
+  import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import { t } from '../messages.ts';
   import { t as helpText } from '../connection-help/messages.ts';
   import Button from '../../../ui/Button.svelte';

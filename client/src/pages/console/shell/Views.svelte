@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isTunnelUrl } from '../../../../../shared/wire/tunnel.ts';
+  import { isTunnelUrl } from '#shared/wire/tunnel.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import type { InstructorKey } from '../../../net/instructor-key.ts';
   import CopyText from '../../../ui/CopyText.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { COST_MAX, HARM_KINDS, type HarmKind } from '../../../../../shared/boards/shop/costs.ts';
-  import { CHOICES, FEATURES, type Feature } from '../../../../../shared/boards/shop/design.ts';
-  import type { ShopMove } from '../../../../../shared/boards/shop/model.ts';
+  import { COST_MAX, HARM_KINDS, type HarmKind } from '#shared/boards/shop/costs.ts';
+  import { CHOICES, FEATURES, type Feature } from '#shared/boards/shop/design.ts';
+  import type { ShopMove } from '#shared/boards/shop/model.ts';
   import FeatureTitle from '../../../features/boards/shop/FeatureTitle.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import type { ModeProps } from '../modes/mode.ts';

@@ -1,10 +1,10 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import { shopCatchUpOf } from '../../../../../shared/boards/shop/copies.ts';
-import { DEFAULT_COSTS, HARM_KINDS, suggestedChangeOf } from '../../../../../shared/boards/shop/costs.ts';
-import { FEATURES } from '../../../../../shared/boards/shop/design.ts';
-import type { ShopMove, ShopView } from '../../../../../shared/boards/shop/model.ts';
-import { healDueAt } from '../../../../../shared/boards/shop/price-drop.ts';
-import type { PhaseMove } from '../../../../../shared/round/phases.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { shopCatchUpOf } from '#shared/boards/shop/copies.ts';
+import { DEFAULT_COSTS, HARM_KINDS, suggestedChangeOf } from '#shared/boards/shop/costs.ts';
+import { FEATURES } from '#shared/boards/shop/design.ts';
+import type { ShopMove, ShopView } from '#shared/boards/shop/model.ts';
+import { healDueAt } from '#shared/boards/shop/price-drop.ts';
+import type { PhaseMove } from '#shared/round/phases.ts';
 import { euros } from '../../../features/boards/shop/shop-text.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';

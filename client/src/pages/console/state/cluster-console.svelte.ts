@@ -1,7 +1,7 @@
-import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
-import type { System } from '../../../../../shared/systems/system.ts';
-import type { Workload } from '../../../../../shared/workloads/workload.ts';
-import type { NodeId, OperationRecord, Options } from '../../../../../shared/sim/operation.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
+import type { System } from '#shared/systems/system.ts';
+import type { Workload } from '#shared/workloads/workload.ts';
+import type { NodeId, OperationRecord, Options } from '#shared/sim/operation.ts';
 import type { NetworkView } from '../../../diagrams/status/network-view.ts';
 import { LiveJudge } from '../../../features/analysis/live-judge.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';

@@ -1,6 +1,6 @@
-import { instructorRef } from '../../../../../shared/classroom/requesters.ts';
-import type { ClientPayload } from '../../../../../shared/wire/events.ts';
-import type { BotLoad, InstructorCommand, PeopleAction } from '../../../../../shared/wire/watch.ts';
+import { instructorRef } from '#shared/classroom/requesters.ts';
+import type { ClientPayload } from '#shared/wire/events.ts';
+import type { BotLoad, InstructorCommand, PeopleAction } from '#shared/wire/watch.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { askToSignIn, signInToken } from '../../../net/sign-in.ts';

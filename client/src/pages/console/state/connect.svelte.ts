@@ -1,6 +1,6 @@
-import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
-import { WATCHER_EVENTS } from '../../../../../shared/wire/classroom.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';
 import { ConsoleClassroom } from './console-classroom.svelte.ts';
 import { ClusterConsole } from './cluster-console.svelte.ts';

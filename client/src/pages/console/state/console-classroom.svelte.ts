@@ -1,7 +1,7 @@
-import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
-import { liveRoundOf, roundBefore } from '../../../../../shared/lessons/courses.ts';
-import type { GroupCount } from '../../../../../shared/round/groups.ts';
-import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
+import type { ReadySetup } from '#shared/boards/boards.ts';
+import { liveRoundOf, roundBefore } from '#shared/lessons/courses.ts';
+import type { GroupCount } from '#shared/round/groups.ts';
+import { foregroundOf, type Foreground } from '#shared/teaching/foreground.ts';
 import { ClassroomState } from '../../../live/classroom.svelte.ts';
 import { ConnectionState } from '../../../live/connection.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';

@@ -1,4 +1,4 @@
-import type { ClientEventName } from '../../../../../shared/wire/events.ts';
+import type { ClientEventName } from '#shared/wire/events.ts';
 import type { Connection, RequestResult } from '../../../net/connection.ts';
 import { instructorFailureText } from '../../../text/refusals/instructor/refusal-text.ts';
 import { t } from '../messages.ts';

@@ -4,7 +4,7 @@ import {
   nextCorePart,
   roundBefore,
   type LiveRound,
-} from '../../../../../shared/lessons/courses.ts';
+} from '#shared/lessons/courses.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { fetchGiven, giveLesson } from '../../../net/lessons.ts';
@@ -49,7 +49,7 @@ export class CourseProgress extends ControlStatuses {
     try {
       const [given, { english }] = await Promise.all([
         fetchGiven(this.#code, this.#secret()),
-        import('../../../../../shared/lessons/english/index.ts'),
+        import('#shared/lessons/english/index.ts'),
       ]);
       if (refresh !== this.#refreshes) return;
       const id = nextCorePart(current === null ? given : [...given, current], students);

@@ -1,16 +1,16 @@
-import type { ReadySetup } from '../../../../../shared/boards/boards.ts';
-import type { GroupCount } from '../../../../../shared/round/groups.ts';
-import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
-import type { ChallengeCue } from '../../../../../shared/wire/challenge.ts';
-import type { Cue, Overflow } from '../../../../../shared/wire/classroom.ts';
-import type { RoundCue } from '../../../../../shared/wire/round.ts';
-import type { SlideCue, WhatIfCue } from '../../../../../shared/wire/slides.ts';
+import type { ReadySetup } from '#shared/boards/boards.ts';
+import type { GroupCount } from '#shared/round/groups.ts';
+import type { CanvasCue } from '#shared/wire/canvas.ts';
+import type { ChallengeCue } from '#shared/wire/challenge.ts';
+import type { Cue, Overflow } from '#shared/wire/classroom.ts';
+import type { RoundCue } from '#shared/wire/round.ts';
+import type { SlideCue, WhatIfCue } from '#shared/wire/slides.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
 import { ControlStatuses } from './control-statuses.svelte.ts';
-import type { MergeCue } from '../../../../../shared/wire/merge.ts';
+import type { MergeCue } from '#shared/wire/merge.ts';
 
 type ActCue = Extract<Cue, { kind: 'act' }>;
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { ActiveFault } from '../../../moments/faults.ts';
 
 /** The parts of a cluster's state that are announced to screen readers. */

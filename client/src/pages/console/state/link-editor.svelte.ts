@@ -1,4 +1,4 @@
-import type { ClusterCommand } from '../../../../../shared/sim/command.ts';
+import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { LinkControls, LinkTool } from '../../../diagrams/map/controls.ts';
 import { linkCommands } from '../../../diagrams/map/link-commands.ts';
 import type { MapLink } from '../../../diagrams/map/model.ts';

@@ -1,6 +1,6 @@
-import type { Line } from '../../../../../shared/analysis/narrative/model.ts';
-import type { Entry } from '../../../../../shared/engine/command.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
+import type { Line } from '#shared/analysis/narrative/model.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 import {
   inOrder,
   momentOfLeader,

@@ -1,4 +1,4 @@
-import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
+import { locationOf } from '#shared/classroom/recording-id.ts';
 import { formatList } from '../../../text/lists.ts';
 import { withoutField } from '../../../text/refusals/refusal-text.ts';
 import { t } from '../messages.ts';

@@ -1,4 +1,4 @@
-import { equal } from '../../../../../shared/base/json.ts';
+import { equal } from '#shared/base/json.ts';
 
 /**
  * Wraps `compute` to return the previous object while the result is deeply equal. The simulation is mutated ten times a

@@ -1,6 +1,6 @@
-import type { World } from '../../../../../shared/engine/api.ts';
-import type { ClusterCommand, Side } from '../../../../../shared/sim/command.ts';
-import type { InstructorCommand } from '../../../../../shared/wire/watch.ts';
+import type { World } from '#shared/engine/api.ts';
+import type { ClusterCommand, Side } from '#shared/sim/command.ts';
+import type { InstructorCommand } from '#shared/wire/watch.ts';
 import { again, isCut, type ActiveFault } from '../../../moments/faults.ts';
 import { faultText } from '../../../text/faults.ts';
 import { groupOf, groupsOf } from '../groups/groups.ts';

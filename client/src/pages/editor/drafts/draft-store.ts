@@ -1,4 +1,4 @@
-import { isNewerLesson } from '../../../../../shared/teaching/lesson-version.ts';
+import { isNewerLesson } from '#shared/teaching/lesson-version.ts';
 import { saveShelved } from './shelved-answers.ts';
 
 /** Why a draft is only in this tab's memory. */

@@ -1,5 +1,5 @@
-import { clone } from '../../../../../shared/base/json.ts';
-import type { Lesson } from '../../../../../shared/teaching/lesson.ts';
+import { clone } from '#shared/base/json.ts';
+import type { Lesson } from '#shared/teaching/lesson.ts';
 import { answersOf, defaultAnswers, questionKindOf, setAnswers, type QuestionKind } from '../answers.ts';
 import {
   failureOf,

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { isDeeper } from '../../../../../shared/base/json.ts';
-import { describeIssue } from '../../../../../shared/simulate/explain.ts';
-import { LessonError } from '../../../../../shared/teaching/checks/lesson-error.ts';
-import { refuseNewerLesson, withVersion } from '../../../../../shared/teaching/lesson-version.ts';
-import { Lesson } from '../../../../../shared/teaching/lesson.ts';
+import { isDeeper } from '#shared/base/json.ts';
+import { describeIssue } from '#shared/simulate/explain.ts';
+import { LessonError } from '#shared/teaching/checks/lesson-error.ts';
+import { refuseNewerLesson, withVersion } from '#shared/teaching/lesson-version.ts';
+import { Lesson } from '#shared/teaching/lesson.ts';
 import { createDraft } from './draft-store.ts';
 
 const DEPTH_MAX = 32;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { visibleForm } from '../../../../../shared/simulate/lookalike-keys.ts';
+  import { visibleForm } from '#shared/simulate/lookalike-keys.ts';
   import TextInput from './TextInput.svelte';
 
   /** Text that is compared with other text, such as a key or a value. What cannot be seen is left out. */

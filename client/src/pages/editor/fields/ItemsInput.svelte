@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Value } from '../../../../../shared/sim/operation.ts';
-  import { visibleForm } from '../../../../../shared/simulate/lookalike-keys.ts';
+  import type { Value } from '#shared/sim/operation.ts';
+  import { visibleForm } from '#shared/simulate/lookalike-keys.ts';
   import { parseValue } from '../values.ts';
   import { conditionWords } from '../words.ts';
   import TextInput from './TextInput.svelte';

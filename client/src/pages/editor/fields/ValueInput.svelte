@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Value } from '../../../../../shared/sim/operation.ts';
+  import type { Value } from '#shared/sim/operation.ts';
   import { parseValue } from '../values.ts';
   import ExactInput from './ExactInput.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { CHOICES_MAX } from '../../../../../shared/teaching/questions/question.ts';
+  import { CHOICES_MAX } from '#shared/teaching/questions/question.ts';
   import Button from '../../../ui/Button.svelte';
   import { addChoice, removeChoice } from '../answers.ts';
   import Item from '../fields/Item.svelte';

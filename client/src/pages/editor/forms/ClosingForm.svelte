@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { closingRun } from '../../../../../shared/teaching/questions/lesson-questions.ts';
-  import { CHOICES_MAX } from '../../../../../shared/teaching/questions/question.ts';
+  import { closingRun } from '#shared/teaching/questions/lesson-questions.ts';
+  import { CHOICES_MAX } from '#shared/teaching/questions/question.ts';
   import Button from '../../../ui/Button.svelte';
   import { removeClosingAnswer, setClosingAnswer, UNMARKED } from '../answers.ts';
   import { removeClosingQuestion, slideWords } from '../edits.ts';

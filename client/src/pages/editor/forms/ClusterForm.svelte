@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { currentEngine } from '../../../../../shared/engine/engines.ts';
+  import { currentEngine } from '#shared/engine/engines.ts';
   import { firstSentence } from '../../../features/cluster-setup/families.ts';
   import { groupOf, nodesOf, setGroup, setNodeCount, setSettings, setSystem } from '../edits.ts';
   import NumberInput from '../fields/NumberInput.svelte';

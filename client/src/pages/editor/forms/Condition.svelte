@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
   import Button from '../../../ui/Button.svelte';
   import { conditionOfKind, describeFact, kindOf, requestCondition } from '../conditions.ts';
   import RemoveButton from '../fields/RemoveButton.svelte';

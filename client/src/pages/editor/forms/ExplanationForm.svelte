@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { minutesOf } from '../../../../../shared/teaching/planning/minutes.ts';
+  import { minutesOf } from '#shared/teaching/planning/minutes.ts';
   import ExactInput from '../fields/ExactInput.svelte';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Selector, ScriptStep } from '../../../../../shared/simulate/script.ts';
+  import type { Selector, ScriptStep } from '#shared/simulate/script.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import Select from '../fields/Select.svelte';
   import { getSession } from '../session.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OperationFilter } from '../../../../../shared/teaching/grading/fact.ts';
-  import type { Measure } from '../../../../../shared/teaching/grading/measure.ts';
+  import type { OperationFilter } from '#shared/teaching/grading/fact.ts';
+  import type { Measure } from '#shared/teaching/grading/measure.ts';
   import { splitWhich } from '../conditions.ts';
   import NumberInput from '../fields/NumberInput.svelte';
   import Place from '../fields/Place.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OutcomeFilter } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { OutcomeFilter } from '#shared/teaching/grading/fact.ts';
   import { describeOutcome, outcomeKindOf, OUTCOMES, type OutcomeKind } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';
   import Select from '../fields/Select.svelte';

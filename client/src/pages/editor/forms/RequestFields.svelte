@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OptionValue } from '../../../../../shared/sim/operation.ts';
-  import type { RequestStep } from '../../../../../shared/simulate/script.ts';
+  import type { OptionValue } from '#shared/sim/operation.ts';
+  import type { RequestStep } from '#shared/simulate/script.ts';
   import { has } from '../../../features/request-form/request-draft.ts';
   import { optionText } from '../../../text/operations.ts';
   import ExactInput from '../fields/ExactInput.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OperationFilter } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { OperationFilter } from '#shared/teaching/grading/fact.ts';
   import Select from '../fields/Select.svelte';
   import ValueInput from '../fields/ValueInput.svelte';
   import { getSession } from '../session.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
-  import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
+  import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
   import { outlineOf } from '../conditions.ts';
   import { getSession } from '../session.svelte.ts';
   import { conditionWords as t } from '../words.ts';

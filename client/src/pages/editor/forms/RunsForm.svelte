@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { LESSON_LIMITS } from '../../../../../shared/teaching/checks/limits.ts';
-  import { MAIN_RUN } from '../../../../../shared/teaching/planning/scripts.ts';
+  import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
+  import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
   import Button from '../../../ui/Button.svelte';
   import { addRun, removeRun, setRunSystem } from '../edits.ts';
   import Item from '../fields/Item.svelte';

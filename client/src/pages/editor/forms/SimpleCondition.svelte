@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { RUN_ANOMALY_KINDS } from '../../../../../shared/analysis/judge.ts';
-  import type { RunPredicate, SimpleFact } from '../../../../../shared/teaching/grading/fact.ts';
-  import { MAIN_RUN } from '../../../../../shared/teaching/planning/scripts.ts';
+  import { RUN_ANOMALY_KINDS } from '#shared/analysis/judge.ts';
+  import type { RunPredicate, SimpleFact } from '#shared/teaching/grading/fact.ts';
+  import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
   import { judgeWords } from '../../../features/analysis/words.ts';
   import { describeQuantity, factOf, formOf } from '../conditions.ts';
   import ItemsInput from '../fields/ItemsInput.svelte';

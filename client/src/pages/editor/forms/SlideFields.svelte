@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { requestLabel } from '../../../../../shared/describe/request-words.ts';
-  import type { RunPredicate } from '../../../../../shared/teaching/grading/fact.ts';
-  import { slideId, type SlideSpec, type SlideWords } from '../../../../../shared/teaching/slide-spec.ts';
-  import { isOwnScene } from '../../../../../shared/teaching/slides/builder.ts';
-  import { playedUntil } from '../../../../../shared/teaching/slides/checks.ts';
-  import { slideKind } from '../../../../../shared/teaching/slides/kinds.ts';
+  import { requestLabel } from '#shared/describe/request-words.ts';
+  import type { RunPredicate } from '#shared/teaching/grading/fact.ts';
+  import { slideId, type SlideSpec, type SlideWords } from '#shared/teaching/slide-spec.ts';
+  import { isOwnScene } from '#shared/teaching/slides/builder.ts';
+  import { playedUntil } from '#shared/teaching/slides/checks.ts';
+  import { slideKind } from '#shared/teaching/slides/kinds.ts';
   import Button from '../../../ui/Button.svelte';
   import { requestCondition } from '../conditions.ts';
   import { removeOutcome, removeSlide, slideWords, splitSlide } from '../edits.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { slideKind } from '../../../../../shared/teaching/slides/kinds.ts';
+  import { slideKind } from '#shared/teaching/slides/kinds.ts';
   import Picture from '../../../features/slides/Picture.svelte';
   import Item from '../fields/Item.svelte';
   import { optionText } from '../forks.ts';

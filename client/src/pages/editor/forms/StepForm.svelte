@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
-  import { LEADER } from '../../../../../shared/sim/command.ts';
-  import type { ScriptStep } from '../../../../../shared/simulate/script.ts';
+  import { OUTCOME_MARKS, outcomeOf } from '#shared/describe/outcome.ts';
+  import { LEADER } from '#shared/sim/command.ts';
+  import type { ScriptStep } from '#shared/simulate/script.ts';
   import { answerText } from '../../../text/operations.ts';
   import OutcomeMark from '../../../ui/OutcomeMark.svelte';
   import { nodesOf, replaceStep } from '../edits.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Script } from '../../../../../shared/simulate/script.ts';
+  import type { Script } from '#shared/simulate/script.ts';
   import type { Settings } from '../../../net/http.ts';
   import SettingFields from '../../../features/cluster-setup/SettingFields.svelte';
   import { t } from '../../../features/cluster-setup/messages.ts';

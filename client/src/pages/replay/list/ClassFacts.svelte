@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
+  import type { ClassSummary } from '#shared/wire/class-list.ts';
   import { listWords as words } from './words.ts';
 
   let { summary }: { readonly summary: ClassSummary } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { currentEngine } from '../../../../../shared/engine/engines.ts';
-  import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
+  import { currentEngine } from '#shared/engine/engines.ts';
+  import type { ClassSummary } from '#shared/wire/class-list.ts';
   import { listClasses } from '../../../net/classes.ts';
   import { signInToken } from '../../../net/sign-in.ts';
   import { storyPath } from '../../../features/story/story-path.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
+  import type { ClassSummary } from '#shared/wire/class-list.ts';
   import { problemOf } from '../../../features/sign-in/problem.ts';
   import RecoverLink from '../../../features/sign-in/RecoverLink.svelte';
   import { deleteClass, fetchClass, listRecordingsOf } from '../../../net/classes.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ListedRecording } from '../../../../../shared/wire/class-list.ts';
+  import type { ListedRecording } from '#shared/wire/class-list.ts';
   import RecordingRow from './RecordingRow.svelte';
   import { listWords as words } from './words.ts';
 

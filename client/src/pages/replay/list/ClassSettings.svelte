@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { CLASS_NAME_MAX, type ClassSummary } from '../../../../../shared/wire/class-list.ts';
+  import { CLASS_NAME_MAX, type ClassSummary } from '#shared/wire/class-list.ts';
   import { problemOf } from '../../../features/sign-in/problem.ts';
   import { changeClass } from '../../../net/classes.ts';
   import Button from '../../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StudentRecord } from '../../../../../shared/wire/gradebook.ts';
+  import type { StudentRecord } from '#shared/wire/gradebook.ts';
   import { problemOf } from '../../../features/sign-in/problem.ts';
   import { eraseStudent, fetchStudents } from '../../../net/students.ts';
   import { eraseStudentWords } from '../../../text/erase-student.ts';

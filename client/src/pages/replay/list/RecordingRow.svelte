@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { currentEngine } from '../../../../../shared/engine/engines.ts';
-  import type { ListedRecording } from '../../../../../shared/wire/class-list.ts';
+  import { currentEngine } from '#shared/engine/engines.ts';
+  import type { ListedRecording } from '#shared/wire/class-list.ts';
   import { problemOf } from '../../../features/sign-in/problem.ts';
   import { t as refusalText } from '../../../text/refusals/messages.ts';
   import { saveBlob } from '../../../ui/download.ts';

@@ -1,5 +1,5 @@
-import type { StudentRecord } from '../../../../../shared/wire/gradebook.ts';
-import type { ClassSummary } from '../../../../../shared/wire/class-list.ts';
+import type { StudentRecord } from '#shared/wire/gradebook.ts';
+import type { ClassSummary } from '#shared/wire/class-list.ts';
 import { counted, LOCALE } from '../../../text/format.ts';
 
 const DAY = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium' });

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { locationOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { locationOf } from '#shared/classroom/recording-id.ts';
   import { t } from '../../../features/story/messages.ts';
   import { t as savingText } from '../../../features/story/saving/messages.ts';
   import { loadForBrowser, StoryLoader } from '../../../features/story/story-loader.svelte.ts';

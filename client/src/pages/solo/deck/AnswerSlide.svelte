@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AnswerContent } from '../../../../../shared/teaching/slides/printed-content.ts';
+  import type { AnswerContent } from '#shared/teaching/slides/printed-content.ts';
   import Card from '../../../features/slides/Card.svelte';
   import Fitted from '../../../features/slides/Fitted.svelte';
   import Headline from '../../../features/slides/Headline.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DeckSlide } from '../../../../../shared/teaching/rehearsal/deck.ts';
+  import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import RevealSlide from '../../../features/slides/exercises/RevealSlide.svelte';
   import Frame from '../../../features/slides/Frame.svelte';

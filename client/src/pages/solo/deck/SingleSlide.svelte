@@ -1,7 +1,7 @@
 <script lang="ts">
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import type { Attachment } from 'svelte/attachments';
-  import type { DeckSlide } from '../../../../../shared/teaching/rehearsal/deck.ts';
+  import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
   import DeckSlideView from './DeckSlideView.svelte';
   import { deckWords as t } from './words.ts';
 

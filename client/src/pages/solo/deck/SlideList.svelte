@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Deck } from '../../../../../shared/teaching/rehearsal/deck.ts';
+  import type { Deck } from '#shared/teaching/rehearsal/deck.ts';
   import { LAST_FRAME, provideMotionStep } from '../../../diagrams/stage/motion/stepper.svelte.ts';
   import { slideLink, type LessonSource } from '../../../features/lesson-picker/links.ts';
   import Button from '../../../ui/Button.svelte';

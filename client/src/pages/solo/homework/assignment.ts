@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { COURSES, findLiveRound, type CourseId } from '../../../../../shared/lessons/courses.ts';
-import { COURSE_TITLES, LIVE_ROUND_TITLES } from '../../../../../shared/lessons/english/courses.ts';
-import { english } from '../../../../../shared/lessons/english/index.ts';
-import { LESSONS } from '../../../../../shared/lessons/index.ts';
+import { COURSES, findLiveRound, type CourseId } from '#shared/lessons/courses.ts';
+import { COURSE_TITLES, LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import { english } from '#shared/lessons/english/index.ts';
+import { LESSONS } from '#shared/lessons/index.ts';
 import type { LessonSource } from '../../../features/lesson-picker/links.ts';
 import { homeworkWords as t } from './words.ts';
 

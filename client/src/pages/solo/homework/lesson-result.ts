@@ -1,10 +1,10 @@
-import { digest } from '../../../../../shared/base/digest.ts';
-import { setupOf } from '../../../../../shared/boards/setups.ts';
-import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
-import { LIVE_ROUNDS, type LiveRound } from '../../../../../shared/lessons/courses.ts';
-import { LIVE_ROUND_TITLES } from '../../../../../shared/lessons/english/courses.ts';
-import type { Section, Slide } from '../../../../../shared/teaching/slide.ts';
-import type { PastQuestion } from '../../../../../shared/wire/past-question.ts';
+import { digest } from '#shared/base/digest.ts';
+import { setupOf } from '#shared/boards/setups.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { LIVE_ROUNDS, type LiveRound } from '#shared/lessons/courses.ts';
+import { LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
+import type { Section, Slide } from '#shared/teaching/slide.ts';
+import type { PastQuestion } from '#shared/wire/past-question.ts';
 import { ownAnswerText } from '../../../text/questions.ts';
 import type { LessonResult, Question } from './result-file.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { VERDICTS } from '../../../../../shared/challenges/report.ts';
-import { CHALLENGE_IDS, SOURCE_LENGTH_MAX } from '../../../../../shared/challenges/rules.ts';
+import { VERDICTS } from '#shared/challenges/report.ts';
+import { CHALLENGE_IDS, SOURCE_LENGTH_MAX } from '#shared/challenges/rules.ts';
 
 export const RESULT_FORMAT = 'quorum-call-homework';
 export const RESULT_VERSION = 1;

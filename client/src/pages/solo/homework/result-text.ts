@@ -1,4 +1,4 @@
-import { packJson, unpackJson, type Unpacked } from '../../../../../shared/packing/packed-json.ts';
+import { packJson, unpackJson, type Unpacked } from '#shared/packing/packed-json.ts';
 import type { ResultFile } from './result-file.ts';
 
 const MARKER = 'quorum-call-result';

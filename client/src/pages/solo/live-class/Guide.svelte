@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { LIVE_ROUNDS } from '../../../../../shared/lessons/courses.ts';
+  import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
   import { soloLink, teachLink } from '../../../features/lesson-picker/links.ts';
   import { roundName } from '../../../features/round/round-title.ts';
   import { t as common } from '../../../text/messages.ts';

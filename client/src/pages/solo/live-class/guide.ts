@@ -1,7 +1,7 @@
-import type { ClusterStatus } from '../../../../../shared/analysis/situation.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { RoundCue } from '../../../../../shared/wire/round.ts';
+import type { ClusterStatus } from '#shared/analysis/situation.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { RoundCue } from '#shared/wire/round.ts';
 import type { MessagePart } from '../../../text/message-types.ts';
 import { cutPairs } from '../../console/groups/groups.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';

@@ -1,6 +1,6 @@
-import { findLiveRound, type LiveRound } from '../../../../../shared/lessons/courses.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
+import { findLiveRound, type LiveRound } from '#shared/lessons/courses.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ClassKeys } from '#shared/wire/solo.ts';
 import type { LinkTool } from '../../../diagrams/map/controls.ts';
 import type { MapLink } from '../../../diagrams/map/model.ts';
 import { LINK_CONTROL } from '../../console/state/link-editor.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { tick } from 'svelte';
-  import type { Slide } from '../../../../../shared/teaching/slide.ts';
+  import type { Slide } from '#shared/teaching/slide.ts';
   import { hasMotion, isLoading } from '../../../features/slides/content.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Slide } from '../../../../../shared/teaching/slide.ts';
+  import type { Slide } from '#shared/teaching/slide.ts';
   import { isScormPackage } from '../../../ui/site.ts';
 
   /**

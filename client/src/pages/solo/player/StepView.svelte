@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { unreachable } from '../../../../../shared/base/assert.ts';
-  import type { Slide } from '../../../../../shared/teaching/slide.ts';
+  import { unreachable } from '#shared/base/assert.ts';
+  import type { Slide } from '#shared/teaching/slide.ts';
   import { displayOf } from '../../../features/slides/display.ts';
   import CompareStep from './steps/CompareStep.svelte';
   import Cover from './steps/Cover.svelte';

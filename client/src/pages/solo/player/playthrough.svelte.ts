@@ -1,8 +1,8 @@
-import type { PresenterNotes, Slide } from '../../../../../shared/teaching/slide.ts';
-import { WATCHER_EVENTS } from '../../../../../shared/wire/classroom.ts';
-import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
-import type { SlideCue } from '../../../../../shared/wire/slides.ts';
-import type { ClassKeys } from '../../../../../shared/wire/solo.ts';
+import type { PresenterNotes, Slide } from '#shared/teaching/slide.ts';
+import { WATCHER_EVENTS } from '#shared/wire/classroom.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import type { SlideCue } from '#shared/wire/slides.ts';
+import type { ClassKeys } from '#shared/wire/solo.ts';
 import { openConnection, type Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';

@@ -1,5 +1,5 @@
-import type { Scene, SceneNode } from '../../../../../shared/scene/model.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { Scene, SceneNode } from '#shared/scene/model.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { playerWords } from './words.ts';
 
 /** Names the player's node on the stage. */

@@ -1,5 +1,5 @@
-import type { SeenMove } from '../../../../../shared/teaching/decisions/decision-view.ts';
-import { defaultWords } from '../../../../../shared/teaching/words.ts';
+import type { SeenMove } from '#shared/teaching/decisions/decision-view.ts';
+import { defaultWords } from '#shared/teaching/words.ts';
 import { wordDecision } from '../../../text/decisions.ts';
 import { counted } from '../../../text/format.ts';
 

@@ -1,4 +1,4 @@
-import type { Chunk, FileChange } from '../../../../../shared/wire/solo.ts';
+import type { Chunk, FileChange } from '#shared/wire/solo.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { serverPath } from '../../../ui/server-path.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';

@@ -1,4 +1,4 @@
-import type { FileChange } from '../../../../../shared/wire/solo.ts';
+import type { FileChange } from '#shared/wire/solo.ts';
 import {
   isStorageFull,
   Superseded,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { cellsIn } from '../../../../../shared/boards/canvas/picture.ts';
+  import { cellsIn } from '#shared/boards/canvas/picture.ts';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundPage from '../round/RoundPage.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { positionOf } from '../../../../../shared/boards/canvas/picture.ts';
-  import { viewportCells, type Viewport } from '../../../../../shared/boards/canvas/stencils.ts';
+  import { positionOf } from '#shared/boards/canvas/picture.ts';
+  import { viewportCells, type Viewport } from '#shared/boards/canvas/stencils.ts';
   import { t } from './messages.ts';
 
   /** A button on each cell of a picture. Together they are one tab stop. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { streamSeed } from '../../../../../shared/base/random.ts';
-  import { takesRequests } from '../../../../../shared/round/phases.ts';
+  import { streamSeed } from '#shared/base/random.ts';
+  import { takesRequests } from '#shared/round/phases.ts';
   import {
     stencilCells,
     stencilOf,
@@ -9,7 +9,7 @@
     viewportAround,
     viewportCells,
     type Viewport,
-  } from '../../../../../shared/boards/canvas/stencils.ts';
+  } from '#shared/boards/canvas/stencils.ts';
   import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
   import { coloursOf, statusOf, type Mark, type MarkKind } from '../../../diagrams/canvas/marks.ts';
   import { formatList } from '../../../text/lists.ts';

@@ -1,6 +1,6 @@
-import type { OwnComparison } from '../../../../../shared/boards/canvas/comparison.ts';
-import type { ClientEventName, ClientPayload, ServerPayload } from '../../../../../shared/wire/events.ts';
-import type { PaintingView } from '../../../../../shared/wire/painting.ts';
+import type { OwnComparison } from '#shared/boards/canvas/comparison.ts';
+import type { ClientEventName, ClientPayload, ServerPayload } from '#shared/wire/events.ts';
+import type { PaintingView } from '#shared/wire/painting.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';

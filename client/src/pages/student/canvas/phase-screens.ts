@@ -1,4 +1,4 @@
-import type { CanvasPhase } from '../../../../../shared/boards/canvas/round.ts';
+import type { CanvasPhase } from '#shared/boards/canvas/round.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { closingScreens } from '../node/cards.ts';
 import DropOutScreen from './drop-out/DropOutScreen.svelte';

@@ -1,6 +1,6 @@
 import type { Component, Snippet } from 'svelte';
-import type { Cells } from '../../../../../shared/boards/canvas/picture.ts';
-import type { PaintingView } from '../../../../../shared/wire/painting.ts';
+import type { Cells } from '#shared/boards/canvas/picture.ts';
+import type { PaintingView } from '#shared/wire/painting.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
 

@@ -23,7 +23,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { OwnResult } from '../../../../../shared/challenges/class/round.ts';
+  import type { OwnResult } from '#shared/challenges/class/round.ts';
   import Workbench from '../../../features/challenges/Workbench.svelte';
   import { workspaceOf } from '../../../features/challenges/workspace.svelte.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';

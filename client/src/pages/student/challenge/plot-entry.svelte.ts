@@ -1,6 +1,6 @@
-import { packTranscript } from '../../../../../shared/challenges/class/pack-transcript.ts';
-import { roundSchedule } from '../../../../../shared/challenges/class/round-schedule.ts';
-import type { Round } from '../../../../../shared/challenges/class/round.ts';
+import { packTranscript } from '#shared/challenges/class/pack-transcript.ts';
+import { roundSchedule } from '#shared/challenges/class/round-schedule.ts';
+import type { Round } from '#shared/challenges/class/round.ts';
 import { testInWorker } from '../../../features/challenges/test-in-worker.ts';
 import { sendTranscript } from '../../../net/challenge-runs.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Turn } from '../../../../../shared/teaching/decisions/decision-view.ts';
+  import type { Turn } from '#shared/teaching/decisions/decision-view.ts';
   import DecisionFacts from '../../../features/decisions/DecisionFacts.svelte';
   import { wordDecision } from '../../../text/decisions.ts';
   import Countdown from './Countdown.svelte';

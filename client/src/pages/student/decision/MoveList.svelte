@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { OwnRound } from '../../../../../shared/teaching/decisions/decision-view.ts';
-  import { describeDamage } from '../../../../../shared/analysis/damage.ts';
+  import type { OwnRound } from '#shared/teaching/decisions/decision-view.ts';
+  import { describeDamage } from '#shared/analysis/damage.ts';
   import { wordDecision } from '../../../text/decisions.ts';
   import { turnWords as t } from './words.ts';
 

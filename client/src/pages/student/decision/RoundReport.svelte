@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnRound } from '../../../../../shared/teaching/decisions/decision-view.ts';
+  import type { OwnRound } from '#shared/teaching/decisions/decision-view.ts';
   import ScoreTiles from '../../../features/decisions/ScoreTiles.svelte';
   import SeatMap from '../../../features/decisions/SeatMap.svelte';
   import MoveList from './MoveList.svelte';

@@ -1,4 +1,4 @@
-import type { Turn } from '../../../../../shared/teaching/decisions/decision-view.ts';
+import type { Turn } from '#shared/teaching/decisions/decision-view.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import type { Turns } from './turns.svelte.ts';

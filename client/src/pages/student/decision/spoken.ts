@@ -1,5 +1,5 @@
-import { describeDamage } from '../../../../../shared/analysis/damage.ts';
-import type { OwnRound, SeenMove } from '../../../../../shared/teaching/decisions/decision-view.ts';
+import { describeDamage } from '#shared/analysis/damage.ts';
+import type { OwnRound, SeenMove } from '#shared/teaching/decisions/decision-view.ts';
 import { teamWords } from '../../../features/decisions/words.ts';
 import { wordDecision } from '../../../text/decisions.ts';
 import { turnWords as t } from './words.ts';

@@ -1,4 +1,4 @@
-import type { OwnRound, Turn } from '../../../../../shared/teaching/decisions/decision-view.ts';
+import type { OwnRound, Turn } from '#shared/teaching/decisions/decision-view.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
+  import type { ExerciseActivity } from '#shared/teaching/slide.ts';
   import { t as voteText } from '../question/messages.ts';
   import type { Voting } from '../question/voting.svelte.ts';
   import ExerciseForm from './ExerciseForm.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { decodeAnswer, encodeAnswer } from '../../../../../shared/teaching/exercises/answer.ts';
-  import type { ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
+  import { decodeAnswer, encodeAnswer } from '#shared/teaching/exercises/answer.ts';
+  import type { ExerciseActivity } from '#shared/teaching/slide.ts';
   import ExercisePhone from '../../../features/slides/exercises/ExercisePhone.svelte';
   import Mark from '../../../features/slides/exercises/Mark.svelte';
   import Choices from '../question/Choices.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classroomOf } from '../../../../../shared/classroom/recording-id.ts';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import NotMeButton from '../../../features/shared-browser/NotMeButton.svelte';
   import { t as storyText } from '../../../features/story/messages.ts';
   import { mayHaveEarlierAnswer, scoreOf } from '../../../features/story/questions.ts';

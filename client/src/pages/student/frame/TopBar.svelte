@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { teamName } from '../../../../../shared/classroom/teams.ts';
+  import { teamName } from '#shared/classroom/teams.ts';
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import { t as common } from '../../../text/messages.ts';
   import { groupName } from '../../../text/names.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { System } from '../../../../../shared/systems/system.ts';
+  import type { System } from '#shared/systems/system.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import { explain, type Tapped } from '../../../text/glossary.ts';
 

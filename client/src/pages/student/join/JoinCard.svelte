@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { formatRoomCode, parseRoomCode, type RoomCode } from '../../../../../shared/classroom/room-code.ts';
-  import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
+  import { formatRoomCode, parseRoomCode, type RoomCode } from '#shared/classroom/room-code.ts';
+  import { STUDENT_ID_MAX } from '#shared/wire/event.ts';
   import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
   import { t } from '../../../text/join/messages.ts';
   import { t as common } from '../../../text/messages.ts';
@@ -67,7 +67,7 @@
   }
 
   async function pick(): Promise<void> {
-    const names = await import('../../../../../shared/classroom/names-offered.ts').catch(() => null);
+    const names = await import('#shared/classroom/names-offered.ts').catch(() => null);
     // Without a connection nobody can join either, and the page says so.
     if (names === null) return;
     name = names.offerName(crypto.getRandomValues(new Uint32Array(1))[0] ?? 0);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { formatRoomCode, parseRoomCode } from '../../../../../shared/classroom/room-code.ts';
+  import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
   import { t } from '../../../text/join/messages.ts';
   import { t as common } from '../../../text/messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';

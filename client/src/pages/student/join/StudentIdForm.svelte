@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { STUDENT_ID_MAX } from '../../../../../shared/wire/event.ts';
+  import { STUDENT_ID_MAX } from '#shared/wire/event.ts';
   import { browserStudent } from '../../../features/browser-data/browser-student.svelte.ts';
   import { t as joinText } from '../../../text/join/messages.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';

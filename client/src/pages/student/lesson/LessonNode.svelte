@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { valuesOf, valuesText, valueText } from '../../../../../shared/describe/values.ts';
-  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
-  import { ownCopy, unconfirmedValue } from '../../../../../shared/describe/own-copy.ts';
-  import { keyName } from '../../../../../shared/describe/story-names.ts';
-  import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
+  import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { ownCopy, unconfirmedValue } from '#shared/describe/own-copy.ts';
+  import { keyName } from '#shared/describe/story-names.ts';
+  import type { StudentLessonView } from '#shared/teaching/slide.ts';
   import { sentence } from '../../../text/format.ts';
   import { keyValuesOf } from '../node/copy/key-values.ts';
   import NodeCopy from '../node/copy/NodeCopy.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { teamName } from '../../../../../shared/classroom/teams.ts';
-  import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
+  import { teamName } from '#shared/classroom/teams.ts';
+  import type { StudentLessonView } from '#shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';

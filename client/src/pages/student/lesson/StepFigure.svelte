@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PhoneFigure } from '../../../../../shared/teaching/slide.ts';
+  import type { PhoneFigure } from '#shared/teaching/slide.ts';
   import { t as common } from '../../../text/messages.ts';
   import { wallFigure } from '../node/cards.ts';
   import { screenWords as t } from './screen-words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PhoneFigure } from '../../../../../shared/teaching/slide.ts';
+  import type { PhoneFigure } from '#shared/teaching/slide.ts';
   import Canvas from '../../../features/slides/Canvas.svelte';
   import CompareTable from '../../../features/slides/CompareTable.svelte';
   import { columnsOf } from '../../../features/slides/comparison.ts';

@@ -1,5 +1,5 @@
-import { takesVotes, type Foreground } from '../../../../../shared/teaching/foreground.ts';
-import type { StudentLessonView, ExerciseActivity } from '../../../../../shared/teaching/slide.ts';
+import { takesVotes, type Foreground } from '#shared/teaching/foreground.ts';
+import type { StudentLessonView, ExerciseActivity } from '#shared/teaching/slide.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import { t as voteText } from '../question/messages.ts';
 import { resultOf, verdictOf, type QuestionResult } from '../question/result.ts';

@@ -1,11 +1,7 @@
-import { isInStep } from '../../../../../shared/describe/outcome.ts';
-import { keyName } from '../../../../../shared/describe/story-names.ts';
-import {
-  isAdministration,
-  type OperationRecord,
-  type OperationRequest,
-} from '../../../../../shared/sim/operation.ts';
-import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
+import { isInStep } from '#shared/describe/outcome.ts';
+import { keyName } from '#shared/describe/story-names.ts';
+import { isAdministration, type OperationRecord, type OperationRequest } from '#shared/sim/operation.ts';
+import type { StudentLessonView } from '#shared/teaching/slide.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';

@@ -1,4 +1,4 @@
-import type { Scene } from '../../../../../shared/scene/scene.ts';
+import type { Scene } from '#shared/scene/scene.ts';
 import { screenWords as t } from './screen-words.ts';
 
 /** Marks a student's node in a still picture. */

@@ -1,4 +1,4 @@
-import type { OwnGoal } from '../../../../../shared/teaching/slide.ts';
+import type { OwnGoal } from '#shared/teaching/slide.ts';
 import { formatList } from '../../../text/lists.ts';
 
 /** Text of a lesson's own screen on a phone. */

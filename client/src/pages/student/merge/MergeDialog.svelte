@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { valueText } from '../../../../../shared/describe/values.ts';
-  import type { Value } from '../../../../../shared/sim/operation.ts';
+  import { valueText } from '#shared/describe/values.ts';
+  import type { Value } from '#shared/sim/operation.ts';
   import { valueFrom } from '../../../features/request-form/request-draft.ts';
   import { t } from '../messages.ts';
   import type { LocalNode } from '../state/seat.svelte.ts';
@@ -9,7 +9,7 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import Field from '../../../ui/Field.svelte';
   import type { KeyValues } from '../node/copy/key-values.ts';
-  import { areSets, candidatesOf, mergeRequest } from '../../../../../shared/teaching/merge/request.ts';
+  import { areSets, candidatesOf, mergeRequest } from '#shared/teaching/merge/request.ts';
 
   /** Concurrent values become one: choose a value, keep all of them, or write another. */
   type Props = { open: boolean; readonly seat: LocalNode; readonly keyValues: KeyValues };

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { lookUp } from '../../../../../shared/base/table.ts';
-  import { requestLabel } from '../../../../../shared/describe/request-words.ts';
-  import { valueText } from '../../../../../shared/describe/values.ts';
-  import type { StoredValue, Value } from '../../../../../shared/sim/operation.ts';
-  import { areSets, candidatesOf } from '../../../../../shared/teaching/merge/request.ts';
+  import { lookUp } from '#shared/base/table.ts';
+  import { requestLabel } from '#shared/describe/request-words.ts';
+  import { valueText } from '#shared/describe/values.ts';
+  import type { StoredValue, Value } from '#shared/sim/operation.ts';
+  import { areSets, candidatesOf } from '#shared/teaching/merge/request.ts';
   import Button from '../../../ui/Button.svelte';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import type { OpenMerge } from './merging.svelte.ts';

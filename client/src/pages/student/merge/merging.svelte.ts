@@ -1,5 +1,5 @@
-import type { Value } from '../../../../../shared/sim/operation.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+import type { Value } from '#shared/sim/operation.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Connection, RequestResult } from '../../../net/connection.ts';
 import { sendWithRetry } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';

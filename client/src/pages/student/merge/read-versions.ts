@@ -1,5 +1,5 @@
-import { valuesOf } from '../../../../../shared/describe/values.ts';
-import type { StoredValue } from '../../../../../shared/sim/operation.ts';
+import { valuesOf } from '#shared/describe/values.ts';
+import type { StoredValue } from '#shared/sim/operation.ts';
 import type { LocalNode } from '../state/seat.svelte.ts';
 
 /** Reads every version of a key through the student's node. CouchDB only names its losing revisions, so each takes another read. */

@@ -1,4 +1,4 @@
-import type { BoardId } from '../../../../../shared/boards/boards.ts';
+import type { BoardId } from '#shared/boards/boards.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { withTranslation } from '../../../net/with-translation.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';

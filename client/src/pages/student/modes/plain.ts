@@ -1,4 +1,4 @@
-import { isRevealed } from '../../../../../shared/round/phases.ts';
+import { isRevealed } from '#shared/round/phases.ts';
 import NodeScreen from '../frame/NodeScreen.svelte';
 import PlainScreen from '../plain/PlainScreen.svelte';
 import type { NodeMode } from './mode.ts';

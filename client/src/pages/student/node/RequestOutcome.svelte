@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { OUTCOME_MARKS, outcomeOf } from '../../../../../shared/describe/outcome.ts';
-  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
-  import { returnsValue } from '../../../../../shared/describe/request-words.ts';
+  import { OUTCOME_MARKS, outcomeOf } from '#shared/describe/outcome.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
+  import { returnsValue } from '#shared/describe/request-words.ts';
   import { duration } from '../../../text/format.ts';
   import { operationText } from '../../../text/operations.ts';
   import { t } from '../messages.ts';

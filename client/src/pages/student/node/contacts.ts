@@ -1,8 +1,8 @@
-import type { Table } from '../../../../../shared/base/table.ts';
-import type { Choice } from '../../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { MirrorEvent } from '../../../../../shared/sim/timeline.ts';
-import { noteArrival } from '../../../../../shared/wire/last-heard.ts';
+import type { Table } from '#shared/base/table.ts';
+import type { Choice } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { MirrorEvent } from '#shared/sim/timeline.ts';
+import { noteArrival } from '#shared/wire/last-heard.ts';
 import { labelOf } from './message-labels.ts';
 import { needsAnswer } from './message-log.ts';
 

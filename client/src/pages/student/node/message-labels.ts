@@ -1,10 +1,10 @@
-import { available } from '../../../../../shared/describe/messages/available.ts';
-import { etcd } from '../../../../../shared/describe/messages/etcd.ts';
-import type { labelMessage, MessageLabel } from '../../../../../shared/describe/messages/index.ts';
-import { labelBody, type Labeller } from '../../../../../shared/describe/messages/labeller.ts';
-import { storesLabeller } from '../../../../../shared/describe/messages/stores.ts';
-import type { Choice } from '../../../../../shared/engine/api.ts';
-import type { MessageBody } from '../../../../../shared/sim/node.ts';
+import { available } from '#shared/describe/messages/available.ts';
+import { etcd } from '#shared/describe/messages/etcd.ts';
+import type { labelMessage, MessageLabel } from '#shared/describe/messages/index.ts';
+import { labelBody, type Labeller } from '#shared/describe/messages/labeller.ts';
+import { storesLabeller } from '#shared/describe/messages/stores.ts';
+import type { Choice } from '#shared/engine/api.ts';
+import type { MessageBody } from '#shared/sim/node.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 
 /** The systems of the three rounds. The labels of all others are several times as large, so they are fetched on demand. */
@@ -15,7 +15,7 @@ const BUNDLED: ReadonlyMap<string, Labeller> = new Map([
 ]);
 
 const FETCHED = new LazyTable<'all', { readonly labelMessage: typeof labelMessage }>({
-  all: () => import('../../../../../shared/describe/messages/index.ts'),
+  all: () => import('#shared/describe/messages/index.ts'),
 });
 
 export const loadLabels = (): Promise<void> => FETCHED.load('all');

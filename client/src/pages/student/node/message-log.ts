@@ -7,10 +7,10 @@ import {
   VOTE,
   VOTE_REQUEST,
   type MessageLabel,
-} from '../../../../../shared/describe/messages/label.ts';
-import type { Choice } from '../../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { MirrorEvent } from '../../../../../shared/sim/timeline.ts';
+} from '#shared/describe/messages/label.ts';
+import type { Choice } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { MirrorEvent } from '#shared/sim/timeline.ts';
 import { labelOf, loadLabels } from './message-labels.ts';
 
 /** What a message is about, in terms that fit every system. `writes`: to several keys, in one message. */

@@ -1,7 +1,7 @@
-import type { Labels } from '../../../../../shared/describe/story-names.ts';
-import type { Choice, Mirror } from '../../../../../shared/engine/api.ts';
-import type { MirrorEvent } from '../../../../../shared/sim/timeline.ts';
-import { hubsOf } from '../../../../../shared/systems/common/hubs/layout.ts';
+import type { Labels } from '#shared/describe/story-names.ts';
+import type { Choice, Mirror } from '#shared/engine/api.ts';
+import type { MirrorEvent } from '#shared/sim/timeline.ts';
+import { hubsOf } from '#shared/systems/common/hubs/layout.ts';
 import { Contacts, type Peer } from './contacts.ts';
 import { MessageLog } from './message-log.ts';
 import { nodeWorkOf, silenceLimitOf } from './node-work.ts';

@@ -1,8 +1,8 @@
-import type { Labels } from '../../../../../shared/describe/story-names.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { ReplicaView } from '../../../../../shared/sim/protocol.ts';
-import type { System } from '../../../../../shared/systems/system.ts';
-import type { Workload } from '../../../../../shared/workloads/workload.ts';
+import type { Labels } from '#shared/describe/story-names.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ReplicaView } from '#shared/sim/protocol.ts';
+import type { System } from '#shared/systems/system.ts';
+import type { Workload } from '#shared/workloads/workload.ts';
 import type { Peer } from './contacts.ts';
 import type { LogEntry } from './message-log.ts';
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { Knobs } from '../../../../../shared/systems/system.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { Knobs } from '#shared/systems/system.ts';
 import type { Peer } from './contacts.ts';
 import type { NodeSnapshot } from './node-snapshot.ts';
 import { quorumOf, type Quorum } from './quorum.ts';

@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { NodeSnapshot } from './node-snapshot.ts';
 import type { NodeWork } from './node-work.ts';
 import type { SeenOperation } from './reasons.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { NodeSnapshot } from './node-snapshot.ts';
 
 /** How many voters answer this node, itself included, and how many make a majority. */

@@ -1,6 +1,6 @@
-import type { Header } from '../../../../../shared/engine/header.ts';
-import loaders from '../../../../../shared/systems/index.ts?loaders';
-import { resolveKnobs, type RunnableSystem } from '../../../../../shared/systems/system.ts';
+import type { Header } from '#shared/engine/header.ts';
+import loaders from '#shared/systems/index.ts?loaders';
+import { resolveKnobs, type RunnableSystem } from '#shared/systems/system.ts';
 
 /** Each system is a file of its own, and a student's phone loads the one that its class runs. */
 const SYSTEMS = loaders as Readonly<Record<string, (() => Promise<RunnableSystem>) | undefined>>;
@@ -20,7 +20,7 @@ async function loadStores(
   nodes: number,
 ): Promise<RunnableSystem> {
   const [{ withStores }, ...parts] = await Promise.all([
-    import('../../../../../shared/systems/stores/stores.ts'),
+    import('#shared/systems/stores/stores.ts'),
     ...Object.entries(choices).map(async ([name, { system, knobs }]) => {
       const found = await load(system);
       return [name, { system: found, knobs: resolveKnobs(found, knobs, nodes) }] as const;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import NextAct from '../frame/NextAct.svelte';

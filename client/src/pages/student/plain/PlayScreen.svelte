@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { requestWords } from '../../../../../shared/describe/request-words.ts';
-  import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
+  import { requestWords } from '#shared/describe/request-words.ts';
+  import type { OperationRequest } from '#shared/sim/operation.ts';
   import Button from '../../../ui/Button.svelte';
   import Notices from '../frame/Notices.svelte';
   import type { ScreenProps } from '../modes/mode.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { requestWords } from '../../../../../shared/describe/request-words.ts';
-  import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
+  import { requestWords } from '#shared/describe/request-words.ts';
+  import type { OperationRequest } from '#shared/sim/operation.ts';
   import { guardTaps } from '../../../ui/tap-guard.ts';
   import { SLIP_MS } from '../state/pending-requests.svelte.ts';
   import { fillOf } from '../../../features/merge/fill.ts';

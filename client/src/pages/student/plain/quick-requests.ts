@@ -1,4 +1,4 @@
-import type { OperationRequest } from '../../../../../shared/sim/operation.ts';
+import type { OperationRequest } from '#shared/sim/operation.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';
 
 /** A one-tap write for each value of the workload's first key. Empty for workloads that need the whole form. */

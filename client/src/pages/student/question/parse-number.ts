@@ -1,4 +1,4 @@
-import { asciiDigits } from '../../../../../shared/base/digits.ts';
+import { asciiDigits } from '#shared/base/digits.ts';
 
 /** Digits, with or without separators of thousands (also Indian lakhs); decimals that are all zero; a unit. */
 const WHOLE_NUMBER =

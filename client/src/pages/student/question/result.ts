@@ -1,4 +1,4 @@
-import type { StudentLessonView } from '../../../../../shared/teaching/slide.ts';
+import type { StudentLessonView } from '#shared/teaching/slide.ts';
 import { answerText, happenedIn, type QuestionView, decidingRequestText } from '../../../text/questions.ts';
 import { t } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { takesVotes } from '../../../../../shared/teaching/foreground.ts';
+import { takesVotes } from '#shared/teaching/foreground.ts';
 import type { QuestionView } from '../../../text/questions.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { onQuestion } from '../../../net/on-question.ts';

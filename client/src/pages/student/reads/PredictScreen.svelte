@@ -1,9 +1,5 @@
 <script lang="ts">
-  import {
-    PREDICTIONS,
-    type Prediction,
-    type ReadsRequest,
-  } from '../../../../../shared/boards/reads/model.ts';
+  import { PREDICTIONS, type Prediction, type ReadsRequest } from '#shared/boards/reads/model.ts';
   import { t as readsText } from '../../../features/boards/reads/messages.ts';
   import { predictionTexts } from '../../../features/boards/reads/texts.ts';
   import type { SendFailure } from '../../../net/send-with-retry.ts';

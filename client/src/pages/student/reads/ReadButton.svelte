@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { priceToldBy } from '../../../../../shared/boards/reads/auction.ts';
-  import type { Choice, ReadsRequest, Stage } from '../../../../../shared/boards/reads/model.ts';
+  import { priceToldBy } from '#shared/boards/reads/auction.ts';
+  import type { Choice, ReadsRequest, Stage } from '#shared/boards/reads/model.ts';
   import { priceText, waitText } from '../../../features/boards/reads/texts.ts';
   import type { SendFailure } from '../../../net/send-with-retry.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { CHOICES, READS_MAX, stageOf } from '../../../../../shared/boards/reads/model.ts';
-  import { takesRequests } from '../../../../../shared/round/phases.ts';
+  import { CHOICES, READS_MAX, stageOf } from '#shared/boards/reads/model.ts';
+  import { takesRequests } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import NodeOverview from '../node/overview/NodeOverview.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';

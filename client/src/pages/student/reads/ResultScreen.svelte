@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { rightPredictionOf, type OwnReadsView } from '../../../../../shared/boards/reads/model.ts';
+  import { rightPredictionOf, type OwnReadsView } from '#shared/boards/reads/model.ts';
   import { t } from '../../../features/boards/reads/messages.ts';
   import OwnReads from '../../../features/boards/reads/OwnReads.svelte';
   import { ownHeadline, resultHeadline } from '../../../features/boards/reads/texts.ts';

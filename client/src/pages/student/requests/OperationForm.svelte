@@ -1,15 +1,10 @@
 <script lang="ts">
-  import { isName } from '../../../../../shared/base/table.ts';
-  import { requestWords } from '../../../../../shared/describe/request-words.ts';
-  import type {
-    NodeId,
-    OperationKind,
-    OperationRequest,
-    Options,
-  } from '../../../../../shared/sim/operation.ts';
-  import { systemFor, type System } from '../../../../../shared/systems/system.ts';
-  import { refuseRequest } from '../../../../../shared/workloads/request.ts';
-  import { isTakenByNodes, keysOfWorkload, type Workload } from '../../../../../shared/workloads/workload.ts';
+  import { isName } from '#shared/base/table.ts';
+  import { requestWords } from '#shared/describe/request-words.ts';
+  import type { NodeId, OperationKind, OperationRequest, Options } from '#shared/sim/operation.ts';
+  import { systemFor, type System } from '#shared/systems/system.ts';
+  import { refuseRequest } from '#shared/workloads/request.ts';
+  import { isTakenByNodes, keysOfWorkload, type Workload } from '#shared/workloads/workload.ts';
   import { t as common } from '../../../text/messages.ts';
   import {
     has,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
+  import { outcomeWords } from '#shared/describe/outcome-words.ts';
   import { operationText } from '../../../text/operations.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import { t } from '../messages.ts';

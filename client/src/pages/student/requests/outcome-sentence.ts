@@ -1,8 +1,8 @@
-import { outcomeOf } from '../../../../../shared/describe/outcome.ts';
-import { outcomeWords } from '../../../../../shared/describe/outcome-words.ts';
-import { requestWords, returnsValue } from '../../../../../shared/describe/request-words.ts';
-import { valueText, valuesText } from '../../../../../shared/describe/values.ts';
-import type { OperationKind, OperationRecord } from '../../../../../shared/sim/operation.ts';
+import { outcomeOf } from '#shared/describe/outcome.ts';
+import { outcomeWords } from '#shared/describe/outcome-words.ts';
+import { requestWords, returnsValue } from '#shared/describe/request-words.ts';
+import { valueText, valuesText } from '#shared/describe/values.ts';
+import type { OperationKind, OperationRecord } from '#shared/sim/operation.ts';
 import { sentence } from '../../../text/format.ts';
 
 /** What a sentence is about, for requests that are not best named by their value or key. */

@@ -1,5 +1,5 @@
-import { valuesOf, valuesText } from '../../../../../shared/describe/values.ts';
-import type { OperationKind, Result } from '../../../../../shared/sim/operation.ts';
+import { valuesOf, valuesText } from '#shared/describe/values.ts';
+import type { OperationKind, Result } from '#shared/sim/operation.ts';
 import { resultNotes } from '../../../text/operations.ts';
 import { t } from '../messages.ts';
 

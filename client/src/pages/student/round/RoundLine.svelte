@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { canvasSetupOf } from '../../../../../shared/boards/canvas/setups.ts';
-  import type { Phase } from '../../../../../shared/round/phases.ts';
+  import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+  import type { Phase } from '#shared/round/phases.ts';
   import { roundTitle } from '../../../features/round/round-title.ts';
   import { clockTime, paceText, shortTitle } from '../../../text/format.ts';
   import type { ScreenProps } from '../modes/mode.ts';

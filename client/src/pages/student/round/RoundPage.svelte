@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type ComponentProps, type Snippet } from 'svelte';
-  import { isRevealed, takesRequests } from '../../../../../shared/round/phases.ts';
+  import { isRevealed, takesRequests } from '#shared/round/phases.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import Button from '../../../ui/Button.svelte';
   import Notices from '../frame/Notices.svelte';

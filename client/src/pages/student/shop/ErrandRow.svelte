@@ -1,13 +1,7 @@
 <script lang="ts">
-  import type { Choice, Feature } from '../../../../../shared/boards/shop/design.ts';
-  import type { OwnErrand } from '../../../../../shared/boards/shop/errands.ts';
-  import {
-    CARD_COINS,
-    PRODUCTS,
-    PURCHASE_COINS,
-    STARS_MAX,
-    type Order,
-  } from '../../../../../shared/boards/shop/trip.ts';
+  import type { Choice, Feature } from '#shared/boards/shop/design.ts';
+  import type { OwnErrand } from '#shared/boards/shop/errands.ts';
+  import { CARD_COINS, PRODUCTS, PURCHASE_COINS, STARS_MAX, type Order } from '#shared/boards/shop/trip.ts';
   import FeatureTitle from '../../../features/boards/shop/FeatureTitle.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import { answerText } from '../../../features/boards/shop/receipt-text.ts';

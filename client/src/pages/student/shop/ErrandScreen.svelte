@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { byFeature, FEATURES, type Feature } from '../../../../../shared/boards/shop/design.ts';
-  import { withLocalAnswer } from '../../../../../shared/boards/shop/errands.ts';
-  import type { OwnShopView, ShopRequest } from '../../../../../shared/boards/shop/model.ts';
-  import type { Order, Trip } from '../../../../../shared/boards/shop/trip.ts';
-  import { takesRequests, type Phase } from '../../../../../shared/round/phases.ts';
+  import { byFeature, FEATURES, type Feature } from '#shared/boards/shop/design.ts';
+  import { withLocalAnswer } from '#shared/boards/shop/errands.ts';
+  import type { OwnShopView, ShopRequest } from '#shared/boards/shop/model.ts';
+  import type { Order, Trip } from '#shared/boards/shop/trip.ts';
+  import { takesRequests, type Phase } from '#shared/round/phases.ts';
   import type { SendFailure } from '../../../net/send-with-retry.ts';
   import { failureText } from '../../../text/refusals/refusal-text.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHOICES } from '../../../../../shared/boards/shop/design.ts';
+  import { CHOICES } from '#shared/boards/shop/design.ts';
   import type { InsideProps } from '../modes/mode.ts';
   import MessageList from '../node/panel/MessageList.svelte';
   import { t } from './messages.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { scoresOf } from '../../../../../shared/boards/shop/costs.ts';
-  import type { OwnShopView } from '../../../../../shared/boards/shop/model.ts';
-  import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
+  import { scoresOf } from '#shared/boards/shop/costs.ts';
+  import type { OwnShopView } from '#shared/boards/shop/model.ts';
+  import type { Trip } from '#shared/boards/shop/trip.ts';
   import ComparisonBoard from '../../../features/boards/shop/ComparisonBoard.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import { receiptHeadline } from '../../../features/boards/shop/receipt-text.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isRevealed } from '../../../../../shared/round/phases.ts';
+  import { isRevealed } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
   import RoundPage from '../round/RoundPage.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Choice, Feature } from '../../../../../shared/boards/shop/design.ts';
-  import type { OwnErrand } from '../../../../../shared/boards/shop/errands.ts';
+  import type { Choice, Feature } from '#shared/boards/shop/design.ts';
+  import type { OwnErrand } from '#shared/boards/shop/errands.ts';
   import FeatureTitle from '../../../features/boards/shop/FeatureTitle.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';

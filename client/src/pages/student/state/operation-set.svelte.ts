@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
 type Operation = Pick<OperationRecord, 'id' | 'invoked'>;

@@ -1,6 +1,6 @@
-import type { RoundBoardId } from '../../../../../shared/boards/boards.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
-import type { OwnRoundView } from '../../../../../shared/wire/own-round.ts';
+import type { RoundBoardId } from '#shared/boards/boards.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
+import type { OwnRoundView } from '#shared/wire/own-round.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';

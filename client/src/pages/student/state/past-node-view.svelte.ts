@@ -1,5 +1,5 @@
-import { ENGINE_NUMBER } from '../../../../../shared/engine/number.ts';
-import type { ServerPayload } from '../../../../../shared/wire/events.ts';
+import { ENGINE_NUMBER } from '#shared/engine/number.ts';
+import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { NodeMonitor } from '../node/node-monitor.ts';
 import type { OwnNodeView } from '../node/own-node-view.ts';

@@ -1,4 +1,4 @@
-import type { OperationRecord, OperationRequest } from '../../../../../shared/sim/operation.ts';
+import type { OperationRecord, OperationRequest } from '#shared/sim/operation.ts';
 import type { RequestResult, Connection } from '../../../net/connection.ts';
 import { OperationSet } from './operation-set.svelte.ts';
 import { storeRequests, readStoredRequests } from './stored-requests.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { STUDENT_EVENTS } from '../../../../../shared/wire/student.ts';
+import { STUDENT_EVENTS } from '#shared/wire/student.ts';
 import { readStorage, writeStorage } from '../../../ui/storage.ts';
 
 const StoredRequests = v.object({ place: v.string(), asks: v.array(STUDENT_EVENTS.client.operate.schema) });

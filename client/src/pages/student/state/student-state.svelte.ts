@@ -1,7 +1,7 @@
-import type { OwnResult } from '../../../../../shared/challenges/class/round.ts';
-import { foregroundOf, type Foreground } from '../../../../../shared/teaching/foreground.ts';
-import { WIRE_VERSION } from '../../../../../shared/wire/event.ts';
-import { STUDENT_EVENTS } from '../../../../../shared/wire/student.ts';
+import type { OwnResult } from '#shared/challenges/class/round.ts';
+import { foregroundOf, type Foreground } from '#shared/teaching/foreground.ts';
+import { WIRE_VERSION } from '#shared/wire/event.ts';
+import { STUDENT_EVENTS } from '#shared/wire/student.ts';
 import { openConnection, type RequestResult, type Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import type { StoredSeat } from '../../../net/seat-tokens.ts';

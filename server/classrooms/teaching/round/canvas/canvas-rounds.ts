@@ -1,24 +1,24 @@
-import { assess } from '../../../../../shared/analysis/situation.ts';
-import { allowsDropOut } from '../../../../../shared/boards/canvas/drop-out.ts';
-import { findRegionsSetup } from '../../../../../shared/boards/canvas/regions/setups.ts';
-import { nextTaskOf } from '../../../../../shared/boards/canvas/regions/task-records.ts';
-import { catchUpOf } from '../../../../../shared/boards/canvas/results.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { allowsDropOut } from '#shared/boards/canvas/drop-out.ts';
+import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
+import { nextTaskOf } from '#shared/boards/canvas/regions/task-records.ts';
+import { catchUpOf } from '#shared/boards/canvas/results.ts';
 import {
   isMerging,
   LOBBY,
   withNewPicture,
   type CanvasRound,
   type CanvasPhase,
-} from '../../../../../shared/boards/canvas/round.ts';
-import { sizingFor } from '../../../../../shared/boards/canvas/sizing.ts';
-import { strokesIn } from '../../../../../shared/boards/canvas/strokes.ts';
-import { FULL_MEMBERS_MAX } from '../../../../../shared/round/class-size.ts';
-import { isRevealed } from '../../../../../shared/round/phases.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
-import { canvasQuestion } from '../../../../../shared/teaching/guidance/canvas-question.ts';
-import type { CanvasCue } from '../../../../../shared/wire/canvas.ts';
-import type { Refusal } from '../../../../../shared/wire/refusals.ts';
-import { isCanvas } from '../../../../../shared/workloads/canvas.ts';
+} from '#shared/boards/canvas/round.ts';
+import { sizingFor } from '#shared/boards/canvas/sizing.ts';
+import { strokesIn } from '#shared/boards/canvas/strokes.ts';
+import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import { canvasQuestion } from '#shared/teaching/guidance/canvas-question.ts';
+import type { CanvasCue } from '#shared/wire/canvas.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
+import { isCanvas } from '#shared/workloads/canvas.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../../../acts/current-act.ts';
 import { paintingGroups } from '../../../seating/painting-groups.ts';

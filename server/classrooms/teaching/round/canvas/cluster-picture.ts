@@ -1,9 +1,9 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import { fatesOf } from '../../../../../shared/analysis/fates/fates.ts';
-import type { Fates } from '../../../../../shared/analysis/fates/model.ts';
-import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { resultOf, type PictureResult } from '../../../../../shared/boards/canvas/results.ts';
-import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { fatesOf } from '#shared/analysis/fates/fates.ts';
+import type { Fates } from '#shared/analysis/fates/model.ts';
+import type { Picture } from '#shared/boards/canvas/picture.ts';
+import { resultOf, type PictureResult } from '#shared/boards/canvas/results.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { Painters } from './painters.ts';

@@ -1,17 +1,13 @@
-import { isRequest, type Step } from '../../../../../shared/analysis/control/script.ts';
-import { isCrash, type Control } from '../../../../../shared/analysis/control/controls.ts';
-import type { Comparison, StrokeOutcome } from '../../../../../shared/boards/canvas/comparison.ts';
-import type { Picture } from '../../../../../shared/boards/canvas/picture.ts';
-import { leadersIn } from '../../../../../shared/boards/canvas/regions/goals.ts';
-import { NO_CUTS } from '../../../../../shared/boards/canvas/regions/plans.ts';
-import { findRegionsSetup, REGIONS_SETUPS } from '../../../../../shared/boards/canvas/regions/setups.ts';
-import { recordOf } from '../../../../../shared/boards/canvas/regions/task-records.ts';
-import {
-  pictureRunOf,
-  stepsOf,
-  type PictureRun,
-} from '../../../../../shared/boards/canvas/replay-strokes.ts';
-import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
+import { isRequest, type Step } from '#shared/analysis/control/script.ts';
+import { isCrash, type Control } from '#shared/analysis/control/controls.ts';
+import type { Comparison, StrokeOutcome } from '#shared/boards/canvas/comparison.ts';
+import type { Picture } from '#shared/boards/canvas/picture.ts';
+import { leadersIn } from '#shared/boards/canvas/regions/goals.ts';
+import { NO_CUTS } from '#shared/boards/canvas/regions/plans.ts';
+import { findRegionsSetup, REGIONS_SETUPS } from '#shared/boards/canvas/regions/setups.ts';
+import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
+import { pictureRunOf, stepsOf, type PictureRun } from '#shared/boards/canvas/replay-strokes.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';

@@ -1,5 +1,5 @@
-import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';

@@ -1,6 +1,6 @@
-import { isRunning } from '../../../../../shared/analysis/situation.ts';
-import { SWITCH_EVERY_MS } from '../../../../../shared/boards/canvas/round.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { isRunning } from '#shared/analysis/situation.ts';
+import { SWITCH_EVERY_MS } from '#shared/boards/canvas/round.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import { newSecret } from '../../../../base/secrets.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';

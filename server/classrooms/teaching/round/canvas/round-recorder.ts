@@ -1,5 +1,5 @@
-import { isPartitioned } from '../../../../../shared/analysis/network/cuts.ts';
-import type { PictureResult } from '../../../../../shared/boards/canvas/results.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { PictureResult } from '#shared/boards/canvas/results.ts';
 import {
   dropOutRecordOf,
   roundCutOf,
@@ -9,9 +9,9 @@ import {
   type DropOutRecord,
   type RoundRecord,
   type RoundResult,
-} from '../../../../../shared/boards/canvas/round-record.ts';
-import { isRevealed } from '../../../../../shared/round/phases.ts';
-import type { CanvasRound } from '../../../../../shared/boards/canvas/round.ts';
+} from '#shared/boards/canvas/round-record.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { ActHistory } from '../../../state/act-history.ts';
 

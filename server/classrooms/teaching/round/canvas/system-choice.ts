@@ -1,5 +1,5 @@
-import type { Use } from '../../../../../shared/boards/canvas/votes.ts';
-import type { Question } from '../../../../../shared/teaching/questions/question.ts';
+import type { Use } from '#shared/boards/canvas/votes.ts';
+import type { Question } from '#shared/teaching/questions/question.ts';
 
 /** In the order of the ready set-ups. Stored votes depend on it. */
 const CHOICES = ['Wait for a majority', 'Last write wins', 'Keep both versions'];

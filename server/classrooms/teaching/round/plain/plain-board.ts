@@ -1,15 +1,10 @@
-import { assess } from '../../../../../shared/analysis/situation.ts';
-import { catchUpState } from '../../../../../shared/boards/plain/catch-up.ts';
-import type {
-  JudgedRound,
-  PlainData,
-  PlainState,
-  Replayed,
-} from '../../../../../shared/boards/plain/model.ts';
-import { bySystem, sacrificeOf } from '../../../../../shared/boards/plain/verdict.ts';
-import type { Round } from '../../../../../shared/boards/stored-round.ts';
-import { CANVAS_SETUPS } from '../../../../../shared/boards/canvas/setups.ts';
-import { isRevealed } from '../../../../../shared/round/phases.ts';
+import { assess } from '#shared/analysis/situation.ts';
+import { catchUpState } from '#shared/boards/plain/catch-up.ts';
+import type { JudgedRound, PlainData, PlainState, Replayed } from '#shared/boards/plain/model.ts';
+import { bySystem, sacrificeOf } from '#shared/boards/plain/verdict.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { isRevealed } from '#shared/round/phases.ts';
 import { engineOf, recordedRunOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';

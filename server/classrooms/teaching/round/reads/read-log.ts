@@ -1,15 +1,9 @@
-import { isRunning } from '../../../../../shared/analysis/situation.ts';
-import { readRequest } from '../../../../../shared/boards/reads/auction.ts';
-import {
-  CHOICES,
-  READS_MAX,
-  STAGES,
-  type Choice,
-  type Stage,
-} from '../../../../../shared/boards/reads/model.ts';
-import type { Entry } from '../../../../../shared/engine/command.ts';
-import { operationId, type NodeId, type OperationRecord } from '../../../../../shared/sim/operation.ts';
-import type { Refusal } from '../../../../../shared/wire/refusals.ts';
+import { isRunning } from '#shared/analysis/situation.ts';
+import { readRequest } from '#shared/boards/reads/auction.ts';
+import { CHOICES, READS_MAX, STAGES, type Choice, type Stage } from '#shared/boards/reads/model.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { operationId, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { BOARD_REF_PREFIX } from '../board.ts';

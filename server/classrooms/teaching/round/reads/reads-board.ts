@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { formatIssues } from '../../../../../shared/base/format-issues.ts';
-import { currentPrice } from '../../../../../shared/boards/reads/auction.ts';
+import { formatIssues } from '#shared/base/format-issues.ts';
+import { currentPrice } from '#shared/boards/reads/auction.ts';
 import {
   ReadsRequest,
   stageOf,
@@ -11,13 +11,13 @@ import {
   type ReadsData,
   type ReadsView,
   type Result,
-} from '../../../../../shared/boards/reads/model.ts';
-import { plotOf } from '../../../../../shared/boards/reads/plot.ts';
-import { READ_TIMEOUT_MS } from '../../../../../shared/boards/reads/replay.ts';
-import { countVotes, median } from '../../../../../shared/boards/reads/results.ts';
-import type { Round } from '../../../../../shared/boards/stored-round.ts';
-import { takesRequests } from '../../../../../shared/round/phases.ts';
-import type { Refusal } from '../../../../../shared/wire/refusals.ts';
+} from '#shared/boards/reads/model.ts';
+import { plotOf } from '#shared/boards/reads/plot.ts';
+import { READ_TIMEOUT_MS } from '#shared/boards/reads/replay.ts';
+import { countVotes, median } from '#shared/boards/reads/results.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import { takesRequests } from '#shared/round/phases.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';

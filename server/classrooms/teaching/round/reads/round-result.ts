@@ -2,11 +2,11 @@ import { replayRound, type RoundReplays } from '../round-replays.ts';
 import type { BoardDeps } from '../board.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { engineOf } from '../../../../clusters/cluster-recording.ts';
-import { lookUp, type Table } from '../../../../../shared/base/table.ts';
-import { reviewRound, type JudgedRequest } from '../../../../../shared/analysis/review/review.ts';
-import { combineFindings, reasonsFor, type Finding } from '../../../../../shared/analysis/review/model.ts';
-import { causeOf } from '../../../../../shared/analysis/control/controls.ts';
-import type { JudgedRead, ReadsData, Result } from '../../../../../shared/boards/reads/model.ts';
+import { lookUp, type Table } from '#shared/base/table.ts';
+import { reviewRound, type JudgedRequest } from '#shared/analysis/review/review.ts';
+import { combineFindings, reasonsFor, type Finding } from '#shared/analysis/review/model.ts';
+import { causeOf } from '#shared/analysis/control/controls.ts';
+import type { JudgedRead, ReadsData, Result } from '#shared/boards/reads/model.ts';
 import {
   judgeOf,
   summarize,
@@ -14,7 +14,7 @@ import {
   isAsHarmed,
   outcomeOf,
   type Outcome,
-} from '../../../../../shared/boards/reads/results.ts';
+} from '#shared/boards/reads/results.ts';
 import type { ReadLog } from './read-log.ts';
 
 type Deps = Pick<BoardDeps, 'store' | 'jobs'>;

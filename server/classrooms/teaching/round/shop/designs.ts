@@ -1,4 +1,4 @@
-import { keysOf, lookUp } from '../../../../../shared/base/table.ts';
+import { keysOf, lookUp } from '#shared/base/table.ts';
 import {
   byFeature,
   DESIGNS,
@@ -6,8 +6,8 @@ import {
   isComplete,
   type Design,
   type Draft,
-} from '../../../../../shared/boards/shop/design.ts';
-import type { ShopState } from '../../../../../shared/boards/shop/model.ts';
+} from '#shared/boards/shop/design.ts';
+import type { ShopState } from '#shared/boards/shop/model.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 
 /** What a student has chosen themselves. */

@@ -1,15 +1,10 @@
-import type { OperationRecord } from '../../../../../shared/sim/operation.ts';
-import { reviewRound, type JudgedRequest } from '../../../../../shared/analysis/review/review.ts';
-import { reasonsFor } from '../../../../../shared/analysis/review/model.ts';
-import { periodAt } from '../../../../../shared/analysis/network/fault-log.ts';
-import { causeOf } from '../../../../../shared/analysis/control/controls.ts';
-import { DESIGNS, FEATURES, type Design } from '../../../../../shared/boards/shop/design.ts';
-import type {
-  OwnShopChapter,
-  ShopRecord,
-  ShopState,
-  OwnReceiptLine,
-} from '../../../../../shared/boards/shop/model.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import { reviewRound, type JudgedRequest } from '#shared/analysis/review/review.ts';
+import { reasonsFor } from '#shared/analysis/review/model.ts';
+import { periodAt } from '#shared/analysis/network/fault-log.ts';
+import { causeOf } from '#shared/analysis/control/controls.ts';
+import { DESIGNS, FEATURES, type Design } from '#shared/boards/shop/design.ts';
+import type { OwnShopChapter, ShopRecord, ShopState, OwnReceiptLine } from '#shared/boards/shop/model.ts';
 import {
   isHarmed,
   judgeErrands,
@@ -17,7 +12,7 @@ import {
   type JudgedErrand,
   type ReceiptLine,
   type ShopResult,
-} from '../../../../../shared/boards/shop/receipts.ts';
+} from '#shared/boards/shop/receipts.ts';
 import {
   compareChoices,
   designHarmsOf,
@@ -25,11 +20,11 @@ import {
   isAsHarmed,
   isOversold,
   type ByChoice,
-} from '../../../../../shared/boards/shop/replay.ts';
-import type { Errand } from '../../../../../shared/boards/shop/errands.ts';
-import type { Trip } from '../../../../../shared/boards/shop/trip.ts';
-import { lookUp, type Table } from '../../../../../shared/base/table.ts';
-import type { Simulation } from '../../../../../shared/engine/api.ts';
+} from '#shared/boards/shop/replay.ts';
+import type { Errand } from '#shared/boards/shop/errands.ts';
+import type { Trip } from '#shared/boards/shop/trip.ts';
+import { lookUp, type Table } from '#shared/base/table.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 import type { PersonId } from '../../../../clusters/seats/connection.ts';
 import type { BoardStory } from '../board.ts';
 import { completedDesigns } from './designs.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { formatIssues } from '../../../../../shared/base/format-issues.ts';
-import { shopCatchUpOf } from '../../../../../shared/boards/shop/copies.ts';
-import { DEFAULT_COSTS } from '../../../../../shared/boards/shop/costs.ts';
+import { formatIssues } from '#shared/base/format-issues.ts';
+import { shopCatchUpOf } from '#shared/boards/shop/copies.ts';
+import { DEFAULT_COSTS } from '#shared/boards/shop/costs.ts';
 import {
   botDesign,
   byFeature,
@@ -10,8 +10,8 @@ import {
   isComplete,
   tallyDesigns,
   type Draft,
-} from '../../../../../shared/boards/shop/design.ts';
-import { ownErrandOf } from '../../../../../shared/boards/shop/errands.ts';
+} from '#shared/boards/shop/design.ts';
+import { ownErrandOf } from '#shared/boards/shop/errands.ts';
 import {
   ShopMove,
   ShopRequest,
@@ -20,12 +20,12 @@ import {
   type ShopRecord,
   type ShopState,
   type ShopView,
-} from '../../../../../shared/boards/shop/model.ts';
-import { cardsOf, tripFor, type Trip } from '../../../../../shared/boards/shop/trip.ts';
-import type { Round } from '../../../../../shared/boards/stored-round.ts';
-import { studentNodesOf } from '../../../../../shared/round/class-size.ts';
-import { isRevealed, takesRequests } from '../../../../../shared/round/phases.ts';
-import type { Refusal } from '../../../../../shared/wire/refusals.ts';
+} from '#shared/boards/shop/model.ts';
+import { cardsOf, tripFor, type Trip } from '#shared/boards/shop/trip.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import { studentNodesOf } from '#shared/round/class-size.ts';
+import { isRevealed, takesRequests } from '#shared/round/phases.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';

@@ -1,10 +1,10 @@
-import { isRunning } from '../../../../../shared/analysis/situation.ts';
-import { randomAt, randomBelow, streamSeed } from '../../../../../shared/base/random.ts';
-import { studentNodesOf } from '../../../../../shared/round/class-size.ts';
-import { FEATURES, type Feature } from '../../../../../shared/boards/shop/design.ts';
-import type { Errand } from '../../../../../shared/boards/shop/errands.ts';
-import { orderOf, PRODUCTS, STARS_MAX, type Order } from '../../../../../shared/boards/shop/trip.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
+import { isRunning } from '#shared/analysis/situation.ts';
+import { randomAt, randomBelow, streamSeed } from '#shared/base/random.ts';
+import { studentNodesOf } from '#shared/round/class-size.ts';
+import { FEATURES, type Feature } from '#shared/boards/shop/design.ts';
+import type { Errand } from '#shared/boards/shop/errands.ts';
+import { orderOf, PRODUCTS, STARS_MAX, type Order } from '#shared/boards/shop/trip.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { Shoppers } from './shoppers.ts';
 

@@ -1,16 +1,10 @@
-import { isRunning } from '../../../../../shared/analysis/situation.ts';
-import type { Entry } from '../../../../../shared/engine/command.ts';
-import { ErrandLog, refOf, type Attempt } from '../../../../../shared/boards/shop/errands.ts';
-import { nextPriceDrop, priceDroppedAt } from '../../../../../shared/boards/shop/price-drop.ts';
-import {
-  cardsOf,
-  featureOfKey,
-  requestFor,
-  type Order,
-  type Trip,
-} from '../../../../../shared/boards/shop/trip.ts';
-import type { NodeId } from '../../../../../shared/sim/operation.ts';
-import type { Refusal } from '../../../../../shared/wire/refusals.ts';
+import { isRunning } from '#shared/analysis/situation.ts';
+import type { Entry } from '#shared/engine/command.ts';
+import { ErrandLog, refOf, type Attempt } from '#shared/boards/shop/errands.ts';
+import { nextPriceDrop, priceDroppedAt } from '#shared/boards/shop/price-drop.ts';
+import { cardsOf, featureOfKey, requestFor, type Order, type Trip } from '#shared/boards/shop/trip.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { NODE_DOWN } from '../refusals.ts';

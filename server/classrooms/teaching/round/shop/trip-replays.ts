@@ -1,9 +1,9 @@
 import { replayRound, startOfRound, type RoundReplays } from '../round-replays.ts';
-import { isCut, type Control } from '../../../../../shared/analysis/control/controls.ts';
-import { isRequest, type Step } from '../../../../../shared/analysis/control/script.ts';
-import type { Choice } from '../../../../../shared/boards/shop/design.ts';
-import { shopStepsOf, stepsOn, type ByChoice } from '../../../../../shared/boards/shop/replay.ts';
-import { featureOfKey, type Trip } from '../../../../../shared/boards/shop/trip.ts';
+import { isCut, type Control } from '#shared/analysis/control/controls.ts';
+import { isRequest, type Step } from '#shared/analysis/control/script.ts';
+import type { Choice } from '#shared/boards/shop/design.ts';
+import { shopStepsOf, stepsOn, type ByChoice } from '#shared/boards/shop/replay.ts';
+import { featureOfKey, type Trip } from '#shared/boards/shop/trip.ts';
 import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { BoardDeps } from '../board.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { sacrificeOf } from '../../../../../../shared/boards/canvas/comparison.ts';
-  import type { SystemChoice, UseVote } from '../../../../../../shared/boards/canvas/votes.ts';
-  import type { CanvasView } from '../../../../../../shared/wire/canvas.ts';
+  import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
+  import type { SystemChoice, UseVote } from '#shared/boards/canvas/votes.ts';
+  import type { CanvasView } from '#shared/wire/canvas.ts';
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
   import Canvas from '../../../slides/Canvas.svelte';

@@ -1,7 +1,7 @@
-import type { Sacrifice, SystemRun } from '../../../../../../shared/boards/canvas/comparison.ts';
-import { REGIONS_SETUPS } from '../../../../../../shared/boards/canvas/regions/setups.ts';
-import { CANVAS_SETUPS, type CanvasSetup } from '../../../../../../shared/boards/canvas/setups.ts';
-import type { SystemChoice } from '../../../../../../shared/boards/canvas/votes.ts';
+import type { Sacrifice, SystemRun } from '#shared/boards/canvas/comparison.ts';
+import { REGIONS_SETUPS } from '#shared/boards/canvas/regions/setups.ts';
+import { CANVAS_SETUPS, type CanvasSetup } from '#shared/boards/canvas/setups.ts';
+import type { SystemChoice } from '#shared/boards/canvas/votes.ts';
 import type { MarkKind } from '../../../../diagrams/canvas/marks.ts';
 import { t } from './messages.ts';
 

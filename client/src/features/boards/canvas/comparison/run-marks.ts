@@ -1,4 +1,4 @@
-import type { SystemRun } from '../../../../../../shared/boards/canvas/comparison.ts';
+import type { SystemRun } from '#shared/boards/canvas/comparison.ts';
 import type { Mark } from '../../../../diagrams/canvas/marks.ts';
 
 /** The harm in one system's picture. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { QuorumCount } from '../../../../../../shared/boards/canvas/drop-out.ts';
+  import type { QuorumCount } from '#shared/boards/canvas/drop-out.ts';
   import { t } from './messages.ts';
 
   /** The nodes that are on, as a level that must stay at or above the quorum's line. */

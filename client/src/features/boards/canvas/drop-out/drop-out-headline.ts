@@ -1,4 +1,4 @@
-import type { QuorumCount } from '../../../../../../shared/boards/canvas/drop-out.ts';
+import type { QuorumCount } from '#shared/boards/canvas/drop-out.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
 import { t } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import type { RivalView } from '../../../../../../shared/wire/cell-merge.ts';
+import type { RivalView } from '#shared/wire/cell-merge.ts';
 import { t } from './messages.ts';
 
 /** Where a name is not shown, the node stands for the student. */

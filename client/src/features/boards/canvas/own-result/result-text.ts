@@ -1,6 +1,6 @@
-import type { StrokeOutcome } from '../../../../../../shared/boards/canvas/comparison.ts';
-import { longestWaitInSeconds } from '../../../../../../shared/boards/canvas/strokes.ts';
-import type { OwnStroke } from '../../../../../../shared/wire/painting.ts';
+import type { StrokeOutcome } from '#shared/boards/canvas/comparison.ts';
+import { longestWaitInSeconds } from '#shared/boards/canvas/strokes.ts';
+import type { OwnStroke } from '#shared/wire/painting.ts';
 import { statusOf, type Status } from '../../../../diagrams/canvas/marks.ts';
 import { formatList } from '../../../../text/lists.ts';
 import type { MessagePart } from '../../../../text/message-types.ts';

@@ -1,5 +1,5 @@
-import { OUTCOMES, type Prediction, type Reason } from '../../../../../../shared/boards/canvas/prediction.ts';
-import { premiseStatements } from '../../../../../../shared/boards/canvas/rule-statements.ts';
+import { OUTCOMES, type Prediction, type Reason } from '#shared/boards/canvas/prediction.ts';
+import { premiseStatements } from '#shared/boards/canvas/rule-statements.ts';
 import { ruleSentences } from '../../../../text/stroke-rule/rule-text.ts';
 import { t } from './messages.ts';
 

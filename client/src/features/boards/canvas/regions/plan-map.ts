@@ -1,6 +1,6 @@
-import type { PlanOutcome } from '../../../../../../shared/boards/canvas/regions/model.ts';
-import { cutsOf, endsOf, LINKS } from '../../../../../../shared/boards/canvas/regions/plans.ts';
-import { REGIONS } from '../../../../../../shared/boards/canvas/regions/setups.ts';
+import type { PlanOutcome } from '#shared/boards/canvas/regions/model.ts';
+import { cutsOf, endsOf, LINKS } from '#shared/boards/canvas/regions/plans.ts';
+import { REGIONS } from '#shared/boards/canvas/regions/setups.ts';
 import type { MapLink, MapView } from '../../../../diagrams/map/model.ts';
 
 /** A plan before it is played. `leaders`: those in each region. */

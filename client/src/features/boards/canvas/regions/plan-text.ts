@@ -4,10 +4,10 @@ import {
   showsLesson,
   solutionsOf,
   stoppedIn,
-} from '../../../../../../shared/boards/canvas/regions/goals.ts';
-import type { PlanOutcome } from '../../../../../../shared/boards/canvas/regions/model.ts';
-import { cutsOf, endsOf, NO_CUTS } from '../../../../../../shared/boards/canvas/regions/plans.ts';
-import { REGIONS, taskNumber, type TaskId } from '../../../../../../shared/boards/canvas/regions/setups.ts';
+} from '#shared/boards/canvas/regions/goals.ts';
+import type { PlanOutcome } from '#shared/boards/canvas/regions/model.ts';
+import { cutsOf, endsOf, NO_CUTS } from '#shared/boards/canvas/regions/plans.ts';
+import { REGIONS, taskNumber, type TaskId } from '#shared/boards/canvas/regions/setups.ts';
 import { formatList } from '../../../../text/lists.ts';
 import { t } from './messages.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { bidderOf, currentPrice } from '../../../../../../shared/boards/reads/auction.ts';
-  import { CHOICES, rightPredictionOf } from '../../../../../../shared/boards/reads/model.ts';
-  import type { RoundView } from '../../../../../../shared/wire/round.ts';
+  import { bidderOf, currentPrice } from '#shared/boards/reads/auction.ts';
+  import { CHOICES, rightPredictionOf } from '#shared/boards/reads/model.ts';
+  import type { RoundView } from '#shared/wire/round.ts';
   import LiveStage from '../../../../diagrams/stage/live/LiveStage.svelte';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
   import { t as readsText } from '../messages.ts';

@@ -1,5 +1,5 @@
 import { checkingCrashesHeadline } from '../../review/finding-text.ts';
-import type { RoundView } from '../../../../../../shared/wire/round.ts';
+import type { RoundView } from '#shared/wire/round.ts';
 import type { HeadlineText } from '../../../round/headline.ts';
 import { t as readsText } from '../messages.ts';
 import { resultHeadline } from '../texts.ts';

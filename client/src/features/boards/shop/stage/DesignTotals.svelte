@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { bestDesignOf, costOfDesign, type Scores } from '../../../../../../shared/boards/shop/costs.ts';
-  import { byFeature, DESIGNS, type Design } from '../../../../../../shared/boards/shop/design.ts';
+  import { bestDesignOf, costOfDesign, type Scores } from '#shared/boards/shop/costs.ts';
+  import { byFeature, DESIGNS, type Design } from '#shared/boards/shop/design.ts';
   import { t as shopText } from '../messages.ts';
   import { euros } from '../shop-text.ts';
   import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { findSides } from '../../../../../../shared/analysis/situation.ts';
-  import { scoresOf } from '../../../../../../shared/boards/shop/costs.ts';
-  import type { RoundView } from '../../../../../../shared/wire/round.ts';
+  import { findSides } from '#shared/analysis/situation.ts';
+  import { scoresOf } from '#shared/boards/shop/costs.ts';
+  import type { RoundView } from '#shared/wire/round.ts';
   import GroupMap from '../../../../diagrams/map/GroupMap.svelte';
   import { trafficOf } from '../../../../diagrams/map/map-view.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';

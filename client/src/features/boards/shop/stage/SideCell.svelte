@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Feature } from '../../../../../../shared/boards/shop/design.ts';
-  import type { ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
-  import { CARD_COINS, LIST_PRICE } from '../../../../../../shared/boards/shop/trip.ts';
+  import type { Feature } from '#shared/boards/shop/design.ts';
+  import type { ShopSide } from '#shared/boards/shop/sides.ts';
+  import { CARD_COINS, LIST_PRICE } from '#shared/boards/shop/trip.ts';
   import Sentence from '../../../../ui/Sentence.svelte';
   import { t as shopText } from '../messages.ts';
   import type { SymbolGroup } from '../pictogram.ts';

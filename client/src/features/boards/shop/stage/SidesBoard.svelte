@@ -1,13 +1,9 @@
 <script lang="ts">
-  import {
-    FEATURES,
-    type ByFeature,
-    type FeatureTally,
-  } from '../../../../../../shared/boards/shop/design.ts';
-  import type { ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
-  import type { Trip } from '../../../../../../shared/boards/shop/trip.ts';
-  import { canHear } from '../../../../../../shared/boards/canvas/panels.ts';
-  import type { World } from '../../../../../../shared/engine/api.ts';
+  import { FEATURES, type ByFeature, type FeatureTally } from '#shared/boards/shop/design.ts';
+  import type { ShopSide } from '#shared/boards/shop/sides.ts';
+  import type { Trip } from '#shared/boards/shop/trip.ts';
+  import { canHear } from '#shared/boards/canvas/panels.ts';
+  import type { World } from '#shared/engine/api.ts';
   import { t as canvasText } from '../../../../diagrams/canvas/messages.ts';
   import Tear from '../../../../diagrams/canvas/Tear.svelte';
   import { groupStyle } from '../../../../ui/groups.ts';

@@ -1,8 +1,8 @@
 import { checkingCrashesHeadline } from '../../review/finding-text.ts';
-import { shoppingHeadline } from '../../../../../../shared/boards/shop/headline.ts';
-import type { ShopView } from '../../../../../../shared/boards/shop/model.ts';
-import { shopSidesOf, type ShopSide } from '../../../../../../shared/boards/shop/sides.ts';
-import type { RoundView } from '../../../../../../shared/wire/round.ts';
+import { shoppingHeadline } from '#shared/boards/shop/headline.ts';
+import type { ShopView } from '#shared/boards/shop/model.ts';
+import { shopSidesOf, type ShopSide } from '#shared/boards/shop/sides.ts';
+import type { RoundView } from '#shared/wire/round.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
 import { formatList } from '../../../../text/lists.ts';
 import type { HeadlineText } from '../../../round/headline.ts';

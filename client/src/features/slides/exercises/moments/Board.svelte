@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PuzzleRequest } from '../../../../../../shared/teaching/exercises/moments.ts';
-  import { latestWrite, type Placement } from '../../../../../../shared/teaching/exercises/placement.ts';
+  import type { PuzzleRequest } from '#shared/teaching/exercises/moments.ts';
+  import { latestWrite, type Placement } from '#shared/teaching/exercises/placement.ts';
   import { coloursOf } from '../../../../diagrams/stage/parts/value-colours.ts';
   import { timelineWords } from '../../../../diagrams/timeline/words.ts';
   import OutcomeMark from '../../../../ui/OutcomeMark.svelte';

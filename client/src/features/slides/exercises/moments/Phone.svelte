@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { MomentsOutcome, MomentsTask } from '../../../../../../shared/teaching/exercises/moments.ts';
+  import type { MomentsOutcome, MomentsTask } from '#shared/teaching/exercises/moments.ts';
   import {
     answerOf,
     IMPOSSIBLE,
     moveMoment,
     placementOf,
     type Placement,
-  } from '../../../../../../shared/teaching/exercises/placement.ts';
+  } from '#shared/teaching/exercises/placement.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { AnswerProps } from '../answer-props.ts';
   import Board from './Board.svelte';

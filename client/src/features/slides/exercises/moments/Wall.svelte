@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MomentsResults, MomentsTask } from '../../../../../../shared/teaching/exercises/moments.ts';
+  import type { MomentsResults, MomentsTask } from '#shared/teaching/exercises/moments.ts';
   import Timeline from '../../../../diagrams/timeline/Timeline.svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import { momentWords as words } from './words.ts';

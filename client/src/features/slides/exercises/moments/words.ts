@@ -1,4 +1,4 @@
-import type { PuzzleRequest } from '../../../../../../shared/teaching/exercises/moments.ts';
+import type { PuzzleRequest } from '#shared/teaching/exercises/moments.ts';
 
 const action = ({ client, isWrite }: PuzzleRequest): string => `${client} ${isWrite ? 'writes' : 'reads'}`;
 

@@ -1,16 +1,7 @@
 <script lang="ts">
-  import {
-    attackAnswer,
-    attackOf,
-    COPIES,
-    overlapOf,
-  } from '../../../../../../shared/teaching/exercises/quorum-sets.ts';
-  import type {
-    AttackOutcome,
-    AttackTask,
-    PlayedAttack,
-  } from '../../../../../../shared/teaching/exercises/quorums.ts';
-  import { DEFAULT_VALUES } from '../../../../../../shared/teaching/exercises/values.ts';
+  import { attackAnswer, attackOf, COPIES, overlapOf } from '#shared/teaching/exercises/quorum-sets.ts';
+  import type { AttackOutcome, AttackTask, PlayedAttack } from '#shared/teaching/exercises/quorums.ts';
+  import { DEFAULT_VALUES } from '#shared/teaching/exercises/values.ts';
   import Mark from '../Mark.svelte';
   import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';

@@ -1,11 +1,6 @@
 <script lang="ts">
-  import {
-    COPIES,
-    designAnswer,
-    designOf,
-    type Design,
-  } from '../../../../../../shared/teaching/exercises/quorum-sets.ts';
-  import { DEFAULT_VALUES, type Values } from '../../../../../../shared/teaching/exercises/values.ts';
+  import { COPIES, designAnswer, designOf, type Design } from '#shared/teaching/exercises/quorum-sets.ts';
+  import { DEFAULT_VALUES, type Values } from '#shared/teaching/exercises/values.ts';
   import type { AnswerProps } from '../answer-props.ts';
   import Toggles from './Toggles.svelte';
   import { quorumWords as t } from './words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Values } from '../../../../../../shared/teaching/exercises/values.ts';
+  import type { Values } from '#shared/teaching/exercises/values.ts';
 
   /** A row of buttons. With `copies`, each shows the value that it holds. */
   type Props = {

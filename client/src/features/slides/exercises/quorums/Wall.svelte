@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { QuorumResults } from '../../../../../../shared/teaching/exercises/quorums.ts';
+  import type { QuorumResults } from '#shared/teaching/exercises/quorums.ts';
   import Fitted from '../../Fitted.svelte';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';

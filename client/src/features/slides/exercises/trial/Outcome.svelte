@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TrialOutcome } from '../../../../../../shared/teaching/exercises/trial.ts';
+  import type { TrialOutcome } from '#shared/teaching/exercises/trial.ts';
   import Picture from '../../Picture.svelte';
   import Mark from '../Mark.svelte';
   import { trialWords as t } from './words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TrialResults } from '../../../../../../shared/teaching/exercises/trial.ts';
+  import type { TrialResults } from '#shared/teaching/exercises/trial.ts';
   import Fitted from '../../Fitted.svelte';
   import Mark from '../Mark.svelte';
   import { trialWords as t } from './words.ts';

@@ -1,4 +1,4 @@
-import { teamName } from '../../../../../../shared/classroom/teams.ts';
+import { teamName } from '#shared/classroom/teams.ts';
 
 const TEAMS_NAMED_MAX = 6;
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ReaderInput } from '../../../../../../shared/teaching/exercises/worlds.ts';
+  import type { ReaderInput } from '#shared/teaching/exercises/worlds.ts';
   import Card from '../../Card.svelte';
   import { worldWords as words } from './words.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { WorldsOutcome, WorldsTask } from '../../../../../../shared/teaching/exercises/worlds.ts';
+  import type { WorldsOutcome, WorldsTask } from '#shared/teaching/exercises/worlds.ts';
   import Inputs from './Inputs.svelte';
   import { worldWords as words } from './words.ts';
   import Worlds from './Worlds.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WorldsResults, WorldsTask } from '../../../../../../shared/teaching/exercises/worlds.ts';
+  import type { WorldsResults, WorldsTask } from '#shared/teaching/exercises/worlds.ts';
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import Picture from '../../Picture.svelte';
   import Inputs from './Inputs.svelte';

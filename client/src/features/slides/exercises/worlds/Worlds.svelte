@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { DEFAULT_VALUES, type Values } from '../../../../../../shared/teaching/exercises/values.ts';
-  import type { WorldsOutcome } from '../../../../../../shared/teaching/exercises/worlds.ts';
+  import { DEFAULT_VALUES, type Values } from '#shared/teaching/exercises/values.ts';
+  import type { WorldsOutcome } from '#shared/teaching/exercises/worlds.ts';
   import Picture from '../../Picture.svelte';
   import Verdict from '../../Verdict.svelte';
   import { worldWords as words } from './words.ts';

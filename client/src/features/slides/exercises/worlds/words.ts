@@ -1,4 +1,4 @@
-import type { ReaderInput, WorldVerdict } from '../../../../../../shared/teaching/exercises/worlds.ts';
+import type { ReaderInput, WorldVerdict } from '#shared/teaching/exercises/worlds.ts';
 
 export const worldWords = {
   counts: 'You chose',

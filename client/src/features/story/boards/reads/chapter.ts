@@ -1,5 +1,5 @@
 import { reasonNotes } from '../../node-notes.ts';
-import { rightPredictionOf } from '../../../../../../shared/boards/reads/model.ts';
+import { rightPredictionOf } from '#shared/boards/reads/model.ts';
 import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
 import { t } from '../../../boards/reads/messages.ts';
 import OwnReads from '../../../boards/reads/OwnReads.svelte';

@@ -1,5 +1,5 @@
 import { findingMapOf, shopServiceOf } from '../../../../diagrams/map/map-view.ts';
-import { scoresOf } from '../../../../../../shared/boards/shop/costs.ts';
+import { scoresOf } from '#shared/boards/shop/costs.ts';
 import ComparisonBoard from '../../../boards/shop/ComparisonBoard.svelte';
 import DesignBoard from '../../../boards/shop/DesignBoard.svelte';
 import { t } from '../../../boards/shop/messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { quorumCountOf } from '../../../../../../shared/boards/canvas/drop-out.ts';
+  import { quorumCountOf } from '#shared/boards/canvas/drop-out.ts';
   import { dropOutHeadline } from '../../../boards/canvas/drop-out/drop-out-headline.ts';
   import QuorumMeter from '../../../boards/canvas/drop-out/QuorumMeter.svelte';
   import type { PhaseProps } from '../phase-props.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MergeBoard, PairView } from '../../../../../../shared/wire/cell-merge.ts';
+  import type { MergeBoard, PairView } from '#shared/wire/cell-merge.ts';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
   import { rivalName } from '../../../boards/canvas/merge/rival-name.ts';
   import { formatList } from '../../../../text/lists.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MergeBoard } from '../../../../../../shared/wire/cell-merge.ts';
+  import type { MergeBoard } from '#shared/wire/cell-merge.ts';
   import { groupStyle } from '../../../../ui/groups.ts';
   import GroupShape from '../../../../ui/GroupShape.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';

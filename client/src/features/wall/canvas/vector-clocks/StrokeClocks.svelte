@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { positionOf, type Picture } from '../../../../../../shared/boards/canvas/picture.ts';
+  import { positionOf, type Picture } from '#shared/boards/canvas/picture.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
   import { groupStyle } from '../../../../ui/groups.ts';
   import Fitted from '../../../slides/Fitted.svelte';

@@ -1,7 +1,7 @@
-import { findSides } from '../../../../../../shared/analysis/situation.ts';
-import type { Picture } from '../../../../../../shared/boards/canvas/picture.ts';
-import { strokesIn, type Stroke } from '../../../../../../shared/boards/canvas/strokes.ts';
-import type { World } from '../../../../../../shared/engine/api.ts';
+import { findSides } from '#shared/analysis/situation.ts';
+import type { Picture } from '#shared/boards/canvas/picture.ts';
+import { strokesIn, type Stroke } from '#shared/boards/canvas/strokes.ts';
+import type { World } from '#shared/engine/api.ts';
 
 /** The first two confirmed strokes on one cell from different sides of the cut, ordered by group; null without any. */
 export function concurrentStrokes(world: World, picture: Picture): readonly [Stroke, Stroke] | null {

@@ -1,4 +1,4 @@
-import { isPartitioned } from '../../../../../../shared/analysis/network/cuts.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { AnswerWatcher } from '../../../../diagrams/canvas/answer-watcher.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
 import { everyFrame } from '../../../../ui/frames.ts';

@@ -1,5 +1,5 @@
-import type { CanvasCue, CanvasView } from '../../../../../../shared/wire/canvas.ts';
-import type { MergeBoard } from '../../../../../../shared/wire/cell-merge.ts';
+import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
+import type { MergeBoard } from '#shared/wire/cell-merge.ts';
 import type { Move } from '../../modes/mode.ts';
 import { t } from './messages.ts';
 

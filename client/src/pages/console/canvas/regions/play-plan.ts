@@ -1,13 +1,7 @@
-import {
-  isolationOf,
-  cutsOf,
-  endsOf,
-  planOf,
-  rankPlans,
-} from '../../../../../../shared/boards/canvas/regions/plans.ts';
-import { leadingRegionOf } from '../../../../../../shared/boards/canvas/regions/goals.ts';
-import type { RegionsView } from '../../../../../../shared/boards/canvas/regions/model.ts';
-import { REGIONS, type TaskId } from '../../../../../../shared/boards/canvas/regions/setups.ts';
+import { isolationOf, cutsOf, endsOf, planOf, rankPlans } from '#shared/boards/canvas/regions/plans.ts';
+import { leadingRegionOf } from '#shared/boards/canvas/regions/goals.ts';
+import type { RegionsView } from '#shared/boards/canvas/regions/model.ts';
+import { REGIONS, type TaskId } from '#shared/boards/canvas/regions/setups.ts';
 import { CONTROL } from '../../controls/controls.ts';
 import { cutPairs } from '../../groups/groups.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';

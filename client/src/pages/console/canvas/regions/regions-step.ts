@@ -1,15 +1,11 @@
-import { isPartitioned } from '../../../../../../shared/analysis/network/cuts.ts';
-import type { RegionsView, TaskProgress } from '../../../../../../shared/boards/canvas/regions/model.ts';
-import { rankPlans } from '../../../../../../shared/boards/canvas/regions/plans.ts';
-import {
-  REGIONS_SETUPS,
-  TASK_IDS,
-  taskNumber,
-} from '../../../../../../shared/boards/canvas/regions/setups.ts';
-import { catchUpOf } from '../../../../../../shared/boards/canvas/results.ts';
-import { strokesIn } from '../../../../../../shared/boards/canvas/strokes.ts';
-import type { Simulation } from '../../../../../../shared/engine/api.ts';
-import type { CanvasCue, CanvasView } from '../../../../../../shared/wire/canvas.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { RegionsView, TaskProgress } from '#shared/boards/canvas/regions/model.ts';
+import { rankPlans } from '#shared/boards/canvas/regions/plans.ts';
+import { REGIONS_SETUPS, TASK_IDS, taskNumber } from '#shared/boards/canvas/regions/setups.ts';
+import { catchUpOf } from '#shared/boards/canvas/results.ts';
+import { strokesIn } from '#shared/boards/canvas/strokes.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
 import { planText } from '../../../../features/boards/canvas/regions/plan-text.ts';
 import type { Move, RoundStep } from '../../modes/mode.ts';
 import { t as roundText } from '../../round/messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { SOURCE_LENGTH_MAX, type ChallengeId } from '../../../../../../shared/challenges/rules.ts';
-  import { TASKS } from '../../../../../../shared/challenges/tasks.ts';
+  import { SOURCE_LENGTH_MAX, type ChallengeId } from '#shared/challenges/rules.ts';
+  import { TASKS } from '#shared/challenges/tasks.ts';
   import Workbench from '../../../../features/challenges/Workbench.svelte';
   import { Workspace } from '../../../../features/challenges/workspace.svelte.ts';
   import { PRODUCT_NAME } from '../../../../text/product.ts';

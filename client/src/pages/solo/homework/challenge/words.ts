@@ -1,4 +1,4 @@
-import type { ChallengeVerdict } from '../../../../../../shared/challenges/report.ts';
+import type { ChallengeVerdict } from '#shared/challenges/report.ts';
 import { verdictWords } from '../../../../features/challenges/verdict-words.ts';
 
 export const programWords = {

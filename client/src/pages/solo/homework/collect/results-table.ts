@@ -1,5 +1,5 @@
-import { asciiDigits } from '../../../../../../shared/base/digits.ts';
-import { PersonName } from '../../../../../../shared/classroom/person-name.ts';
+import { asciiDigits } from '#shared/base/digits.ts';
+import { PersonName } from '#shared/classroom/person-name.ts';
 import { toCsv } from '../../../../features/analysis/csv.ts';
 import { questionsOf, scoreOf, type LessonResult, type ResultFile } from '../result-file.ts';
 import { homeworkWords } from '../words.ts';

@@ -1,4 +1,4 @@
-import { digest } from '../../../../../../shared/base/digest.ts';
+import { digest } from '#shared/base/digest.ts';
 import { newRequestId } from '../../../../net/request-id.ts';
 import type { ClassSpec } from '../../solo-class.svelte.ts';
 import type { Progress, ProgressWarning } from '../progress.ts';

@@ -1,4 +1,4 @@
-import { digest } from '../../../../../../shared/base/digest.ts';
+import { digest } from '#shared/base/digest.ts';
 import type { LessonResult } from '../result-file.ts';
 
 /*

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '../../../../../../shared/teaching/slide.ts';
+  import type { Slide } from '#shared/teaching/slide.ts';
   import { progressOf } from '../../../../features/slides/content.ts';
   import { isScormPackage } from '../../../../ui/site.ts';
   import { homeworkWords } from '../../homework/words.ts';

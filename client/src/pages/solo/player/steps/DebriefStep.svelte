@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { describeDamage } from '../../../../../../shared/analysis/damage.ts';
+  import { describeDamage } from '#shared/analysis/damage.ts';
   import ScoreTiles from '../../../../features/decisions/ScoreTiles.svelte';
   import SeatMap from '../../../../features/decisions/SeatMap.svelte';
   import { roundWords } from '../../../../features/slides/by-hand/words.ts';

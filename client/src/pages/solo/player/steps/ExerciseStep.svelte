@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ExerciseView } from '../../../../../../shared/teaching/slide.ts';
+  import type { ExerciseView } from '#shared/teaching/slide.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import ExerciseWall from '../../../../features/slides/exercises/ExerciseWall.svelte';
   import Picture from '../../../../features/slides/Picture.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GoalProgress } from '../../../../../../shared/teaching/slide.ts';
+  import type { GoalProgress } from '#shared/teaching/slide.ts';
   import GoalBar from '../../../../features/slides/GoalBar.svelte';
   import Button from '../../../../ui/Button.svelte';
   import Dock from '../../../student/frame/Dock.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { describeDamage } from '../../../../../../shared/analysis/damage.ts';
+  import { describeDamage } from '#shared/analysis/damage.ts';
   import DecisionFacts from '../../../../features/decisions/DecisionFacts.svelte';
   import { roundWords } from '../../../../features/slides/by-hand/words.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';

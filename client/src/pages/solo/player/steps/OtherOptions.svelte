@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ForkView } from '../../../../../../shared/teaching/slide.ts';
+  import type { ForkView } from '#shared/teaching/slide.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { Playthrough } from '../playthrough.svelte.ts';
   import { playerWords as t } from '../words.ts';

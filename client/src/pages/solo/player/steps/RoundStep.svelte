@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { asKnownDecision } from '../../../../../../shared/systems/decisions.ts';
+  import { asKnownDecision } from '#shared/systems/decisions.ts';
   import { roundWords } from '../../../../features/slides/by-hand/words.ts';
   import type { ContentOf } from '../../../../features/slides/content.ts';
   import NodeOverview from '../../../student/node/overview/NodeOverview.svelte';

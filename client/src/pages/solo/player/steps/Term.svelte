@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Term } from '../../../../../../shared/teaching/slide.ts';
+  import type { Term } from '#shared/teaching/slide.ts';
 
   const { term }: { readonly term: Term } = $props();
 </script>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { closingVotesOf } from '../../../../../../shared/boards/canvas/votes.ts';
+  import { closingVotesOf } from '#shared/boards/canvas/votes.ts';
   import {
     conclusionOf,
     isOfRegions,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnComparison } from '../../../../../../shared/boards/canvas/comparison.ts';
+  import type { OwnComparison } from '#shared/boards/canvas/comparison.ts';
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
   import { policyName } from '../../../../features/boards/canvas/comparison/comparison-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { SWITCH_EVERY_MS } from '../../../../../../shared/boards/canvas/round.ts';
+  import { SWITCH_EVERY_MS } from '#shared/boards/canvas/round.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';
   import { announce } from '../../../../ui/announce.svelte.ts';
   import Button from '../../../../ui/Button.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { authorOf, cellsIn } from '../../../../../../shared/boards/canvas/picture.ts';
-  import { longestWaitInSeconds } from '../../../../../../shared/boards/canvas/strokes.ts';
+  import { authorOf, cellsIn } from '#shared/boards/canvas/picture.ts';
+  import { longestWaitInSeconds } from '#shared/boards/canvas/strokes.ts';
   import { formatList } from '../../../../text/lists.ts';
   import Button from '../../../../ui/Button.svelte';
   import Sentence from '../../../../ui/Sentence.svelte';

@@ -1,4 +1,4 @@
-import { parseKey, positionOf, type authorOf } from '../../../../../../shared/boards/canvas/picture.ts';
+import { parseKey, positionOf, type authorOf } from '#shared/boards/canvas/picture.ts';
 import type { OwnNodeView } from '../../node/own-node-view.ts';
 import type { LogEntry } from '../../node/message-log.ts';
 import { strokeAuthorOf } from '../node/stroke-traffic.ts';

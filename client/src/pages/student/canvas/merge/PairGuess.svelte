@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OwnMerge } from '../../../../../../shared/wire/cell-merge.ts';
+  import type { OwnMerge } from '#shared/wire/cell-merge.ts';
   import Card from './Card.svelte';
   import ChoiceButtons from './ChoiceButtons.svelte';
   import { guessesFor, guessLabel } from './guess.ts';

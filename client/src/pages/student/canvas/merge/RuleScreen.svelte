@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Ruling } from '../../../../../../shared/boards/canvas/merge/model.ts';
+  import type { Ruling } from '#shared/boards/canvas/merge/model.ts';
   import { t as mergeText } from '../../../../features/boards/canvas/merge/messages.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
   import Card from './Card.svelte';

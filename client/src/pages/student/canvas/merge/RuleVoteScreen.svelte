@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MERGE_RULES } from '../../../../../../shared/boards/canvas/merge/model.ts';
+  import { MERGE_RULES } from '#shared/boards/canvas/merge/model.ts';
   import { t as mergeText } from '../../../../features/boards/canvas/merge/messages.ts';
   import { ruleVoteOf } from '../../../../features/boards/canvas/merge/rule-vote.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { authorOf } from '../../../../../../shared/boards/canvas/picture.ts';
-  import type { MergeTask } from '../../../../../../shared/wire/cell-merge.ts';
+  import { authorOf } from '#shared/boards/canvas/picture.ts';
+  import type { MergeTask } from '#shared/wire/cell-merge.ts';
   import type { SendFailure } from '../../../../net/send-with-retry.ts';
   import { failureText } from '../../../../text/refusals/refusal-text.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';

@@ -1,5 +1,5 @@
 import type { Snippet } from 'svelte';
-import type { OwnMerge } from '../../../../../../shared/wire/cell-merge.ts';
+import type { OwnMerge } from '#shared/wire/cell-merge.ts';
 import type { PhaseScreenProps } from '../screen.ts';
 import type { OwnPair } from './pair-text.ts';
 

@@ -1,5 +1,5 @@
-import { painterOf } from '../../../../../../shared/boards/canvas/merge/disputes.ts';
-import type { PairView, RivalView } from '../../../../../../shared/wire/cell-merge.ts';
+import { painterOf } from '#shared/boards/canvas/merge/disputes.ts';
+import type { PairView, RivalView } from '#shared/wire/cell-merge.ts';
 import { rivalName } from '../../../../features/boards/canvas/merge/rival-name.ts';
 import { isolate } from '../../../../text/lists.ts';
 import type { MessagePart } from '../../../../text/message-types.ts';

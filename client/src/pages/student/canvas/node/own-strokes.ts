@@ -1,11 +1,11 @@
-import { authorOf, type Cells, type Picture } from '../../../../../../shared/boards/canvas/picture.ts';
+import { authorOf, type Cells, type Picture } from '#shared/boards/canvas/picture.ts';
 import {
   hasError,
   isDelayed,
   longestWaitInSeconds,
   strokesIn,
   type Answer,
-} from '../../../../../../shared/boards/canvas/strokes.ts';
+} from '#shared/boards/canvas/strokes.ts';
 import type { OwnNodeView } from '../../node/own-node-view.ts';
 
 /** One of this student's strokes, as far as their node has told them. Times are virtual. */

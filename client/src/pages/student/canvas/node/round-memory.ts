@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../../../shared/sim/operation.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import type { OwnNodeView } from '../../node/own-node-view.ts';
 import type { StudentState } from '../../state/student-state.svelte.ts';
 

@@ -1,4 +1,4 @@
-import { authorOf, parseKey } from '../../../../../../shared/boards/canvas/picture.ts';
+import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import type { LogEntry } from '../../node/message-log.ts';
 import type { OwnNodeView } from '../../node/own-node-view.ts';
 import { beatOf, QUIET, SHOWN_MS, trafficOf, type Traffic, type Transfer } from '../../node/panel/traffic.ts';

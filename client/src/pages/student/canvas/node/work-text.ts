@@ -1,4 +1,4 @@
-import { authorOf, type Cells } from '../../../../../../shared/boards/canvas/picture.ts';
+import { authorOf, type Cells } from '#shared/boards/canvas/picture.ts';
 import { t as panelText } from '../../node/panel/messages.ts';
 import { t } from './messages.ts';
 import type { Hub, NodeWork } from '../../node/node-work.ts';

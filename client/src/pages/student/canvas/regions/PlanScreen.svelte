@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { cutsMaxIn } from '../../../../../../shared/boards/canvas/regions/goals.ts';
-  import { cutsOf, NO_CUTS, planOf } from '../../../../../../shared/boards/canvas/regions/plans.ts';
+  import { cutsMaxIn } from '#shared/boards/canvas/regions/goals.ts';
+  import { cutsOf, NO_CUTS, planOf } from '#shared/boards/canvas/regions/plans.ts';
   import type { MapLink } from '../../../../diagrams/map/model.ts';
   import { t as regionsText } from '../../../../features/boards/canvas/regions/messages.ts';
   import { plannedMapOf } from '../../../../features/boards/canvas/regions/plan-map.ts';

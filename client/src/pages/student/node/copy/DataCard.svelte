@@ -1,7 +1,7 @@
 <script lang="ts">
   import { t as common } from '../../../../text/messages.ts';
-  import { systemFor } from '../../../../../../shared/systems/system.ts';
-  import { isTakenByNodes } from '../../../../../../shared/workloads/workload.ts';
+  import { systemFor } from '#shared/systems/system.ts';
+  import { isTakenByNodes } from '#shared/workloads/workload.ts';
   import { t } from './messages.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
   import { ownValueText } from '../../requests/request-text.ts';

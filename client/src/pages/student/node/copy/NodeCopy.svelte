@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { valueText } from '../../../../../../shared/describe/values.ts';
+  import { valueText } from '#shared/describe/values.ts';
   import { fillOf } from '../../../../features/merge/fill.ts';
   import type { KeyValues } from './key-values.ts';
   import { t } from './messages.ts';

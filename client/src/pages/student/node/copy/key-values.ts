@@ -1,8 +1,8 @@
-import { keepsCopies, openingValue } from '../../../../../../shared/analysis/empty-copy.ts';
-import { keysOf } from '../../../../../../shared/base/table.ts';
-import type { OperationRecord, Value } from '../../../../../../shared/sim/operation.ts';
-import { systemFor, type System } from '../../../../../../shared/systems/system.ts';
-import { keysOfWorkload } from '../../../../../../shared/workloads/workload.ts';
+import { keepsCopies, openingValue } from '#shared/analysis/empty-copy.ts';
+import { keysOf } from '#shared/base/table.ts';
+import type { OperationRecord, Value } from '#shared/sim/operation.ts';
+import { systemFor, type System } from '#shared/systems/system.ts';
+import { keysOfWorkload } from '#shared/workloads/workload.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 
 /** The known values under one key: held by this node, or seen in this student's last read of it. */

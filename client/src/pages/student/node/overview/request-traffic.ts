@@ -1,5 +1,5 @@
-import { wordOf } from '../../../../../../shared/describe/messages/label.ts';
-import { valuesText } from '../../../../../../shared/describe/values.ts';
+import { wordOf } from '#shared/describe/messages/label.ts';
+import { valuesText } from '#shared/describe/values.ts';
 import { isUpkeep, type LogEntry } from '../message-log.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 import { peersText } from '../panel/message-text.ts';

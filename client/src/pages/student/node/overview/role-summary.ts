@@ -1,4 +1,4 @@
-import { nodeName } from '../../../../../../shared/describe/story-names.ts';
+import { nodeName } from '#shared/describe/story-names.ts';
 import { keyValuesOf } from '../copy/key-values.ts';
 import type { OwnNodeView } from '../own-node-view.ts';
 import { t as panelText } from '../panel/messages.ts';

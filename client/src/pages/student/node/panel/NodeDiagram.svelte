@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { nodeName } from '../../../../../../shared/describe/story-names.ts';
+  import { nodeName } from '#shared/describe/story-names.ts';
   import Icon from '../../../../ui/Icon.svelte';
   import { crown, pause, powerOff } from '../../../../ui/icons.ts';
   import type { OwnNodeView } from '../own-node-view.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { nodeName } from '../../../../../../shared/describe/story-names.ts';
-  import type { NodeId } from '../../../../../../shared/sim/operation.ts';
+  import { nodeName } from '#shared/describe/story-names.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
   import type { OwnNodeView } from '../own-node-view.ts';
   import { t } from './messages.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { harmOf } from '../../../../../../shared/boards/plain/verdict.ts';
-  import type { OwnRoundView } from '../../../../../../shared/wire/own-round.ts';
+  import { harmOf } from '#shared/boards/plain/verdict.ts';
+  import type { OwnRoundView } from '#shared/wire/own-round.ts';
   import {
     resultHeadline,
     truthText,

@@ -1,7 +1,7 @@
-import { harmOf, REQUEST_HARMS, type RequestHarm } from '../../../../../../shared/boards/plain/verdict.ts';
-import type { RequestTruth, Tally } from '../../../../../../shared/boards/plain/model.ts';
-import type { OperationRecord } from '../../../../../../shared/sim/operation.ts';
-import type { FateNotice } from '../../../../../../shared/wire/fates.ts';
+import { harmOf, REQUEST_HARMS, type RequestHarm } from '#shared/boards/plain/verdict.ts';
+import type { RequestTruth, Tally } from '#shared/boards/plain/model.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import type { FateNotice } from '#shared/wire/fates.ts';
 import { formatList } from '../../../../text/lists.ts';
 import { t } from './messages.ts';
 

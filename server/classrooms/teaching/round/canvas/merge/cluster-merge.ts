@@ -1,5 +1,5 @@
-import { isPartitioned } from '../../../../../../shared/analysis/network/cuts.ts';
-import { isRunning } from '../../../../../../shared/analysis/situation.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { isRunning } from '#shared/analysis/situation.ts';
 import {
   distinctChoices,
   hasAnyChoice,
@@ -7,15 +7,15 @@ import {
   pairOf,
   undecidedStudents,
   withFinalChoices,
-} from '../../../../../../shared/boards/canvas/merge/choices.ts';
-import { disputeOf, painterOf } from '../../../../../../shared/boards/canvas/merge/disputes.ts';
-import type { Absence, Dispute, Rival, Ruling } from '../../../../../../shared/boards/canvas/merge/model.ts';
-import { pairRivals, type Attendance } from '../../../../../../shared/boards/canvas/merge/pairing.ts';
-import { isLeftToRule, winnerBy } from '../../../../../../shared/boards/canvas/merge/rules.ts';
-import type { Picture } from '../../../../../../shared/boards/canvas/picture.ts';
-import type { CellConflict, PictureResult } from '../../../../../../shared/boards/canvas/results.ts';
-import { groupBy } from '../../../../../../shared/checker/history.ts';
-import type { World } from '../../../../../../shared/engine/api.ts';
+} from '#shared/boards/canvas/merge/choices.ts';
+import { disputeOf, painterOf } from '#shared/boards/canvas/merge/disputes.ts';
+import type { Absence, Dispute, Rival, Ruling } from '#shared/boards/canvas/merge/model.ts';
+import { pairRivals, type Attendance } from '#shared/boards/canvas/merge/pairing.ts';
+import { isLeftToRule, winnerBy } from '#shared/boards/canvas/merge/rules.ts';
+import type { Picture } from '#shared/boards/canvas/picture.ts';
+import type { CellConflict, PictureResult } from '#shared/boards/canvas/results.ts';
+import { groupBy } from '#shared/checker/history.ts';
+import type { World } from '#shared/engine/api.ts';
 import type { Clock } from '../../../../../base/clock.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';
 import type { Roster } from '../../../../state/roster.ts';

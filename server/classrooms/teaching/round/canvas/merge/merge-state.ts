@@ -1,5 +1,5 @@
-import { lookUp } from '../../../../../../shared/base/table.ts';
-import type { CellMerge, Dispute, Ruling } from '../../../../../../shared/boards/canvas/merge/model.ts';
+import { lookUp } from '#shared/base/table.ts';
+import type { CellMerge, Dispute, Ruling } from '#shared/boards/canvas/merge/model.ts';
 import type { ActHistory } from '../../../../state/act-history.ts';
 import type { Act } from '../../../../state/classroom-state.ts';
 

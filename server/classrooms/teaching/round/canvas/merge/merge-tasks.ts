@@ -1,6 +1,6 @@
-import { authorOf, type Picture } from '../../../../../../shared/boards/canvas/picture.ts';
-import { isRepeatConflict, type CellConflict } from '../../../../../../shared/boards/canvas/results.ts';
-import type { MergeTask } from '../../../../../../shared/wire/cell-merge.ts';
+import { authorOf, type Picture } from '#shared/boards/canvas/picture.ts';
+import { isRepeatConflict, type CellConflict } from '#shared/boards/canvas/results.ts';
+import type { MergeTask } from '#shared/wire/cell-merge.ts';
 import { sleep, type Clock } from '../../../../../base/clock.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../../clusters/recording/request-result.ts';

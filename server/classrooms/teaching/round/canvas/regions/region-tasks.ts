@@ -1,17 +1,13 @@
-import { isRunning, LEADING_ROLES } from '../../../../../../shared/analysis/situation.ts';
-import { lookUp } from '../../../../../../shared/base/table.ts';
-import { plansFor } from '../../../../../../shared/boards/canvas/regions/goals.ts';
-import {
-  SETTLE_MS,
-  type RegionsView,
-  type TaskRecord,
-} from '../../../../../../shared/boards/canvas/regions/model.ts';
-import { planOf } from '../../../../../../shared/boards/canvas/regions/plans.ts';
-import { REGIONS } from '../../../../../../shared/boards/canvas/regions/setups.ts';
-import { recordOf } from '../../../../../../shared/boards/canvas/regions/task-records.ts';
-import type { CanvasRound } from '../../../../../../shared/boards/canvas/round.ts';
-import type { NodeId } from '../../../../../../shared/sim/operation.ts';
-import type { ClientPayload } from '../../../../../../shared/wire/events.ts';
+import { isRunning, LEADING_ROLES } from '#shared/analysis/situation.ts';
+import { lookUp } from '#shared/base/table.ts';
+import { plansFor } from '#shared/boards/canvas/regions/goals.ts';
+import { SETTLE_MS, type RegionsView, type TaskRecord } from '#shared/boards/canvas/regions/model.ts';
+import { planOf } from '#shared/boards/canvas/regions/plans.ts';
+import { REGIONS } from '#shared/boards/canvas/regions/setups.ts';
+import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { ClientPayload } from '#shared/wire/events.ts';
 import { engineOf, recordedRunOf } from '../../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../../clusters/recording/request-result.ts';

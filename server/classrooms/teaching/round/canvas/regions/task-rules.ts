@@ -1,7 +1,7 @@
-import { countPlans } from '../../../../../../shared/boards/canvas/regions/plans.ts';
-import { findRegionsSetup } from '../../../../../../shared/boards/canvas/regions/setups.ts';
-import { nextTaskOf, withRound } from '../../../../../../shared/boards/canvas/regions/task-records.ts';
-import type { CanvasRound } from '../../../../../../shared/boards/canvas/round.ts';
+import { countPlans } from '#shared/boards/canvas/regions/plans.ts';
+import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
+import { nextTaskOf, withRound } from '#shared/boards/canvas/regions/task-records.ts';
+import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { Act } from '../../../../state/classroom-state.ts';
 import type { Roster } from '../../../../state/roster.ts';
 

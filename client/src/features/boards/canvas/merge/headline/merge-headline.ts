@@ -1,7 +1,7 @@
-import { isPartitioned } from '../../../../../../../shared/analysis/network/cuts.ts';
-import type { Simulation } from '../../../../../../../shared/engine/api.ts';
-import type { CanvasView } from '../../../../../../../shared/wire/canvas.ts';
-import type { MergeBoard } from '../../../../../../../shared/wire/cell-merge.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
+import type { MergeBoard } from '#shared/wire/cell-merge.ts';
 import type { HeadlineText } from '../../../../round/headline.ts';
 import { t as mergeText } from '../messages.ts';
 import { ruleVoteOf } from '../rule-vote.ts';

@@ -1,6 +1,6 @@
-import { accountOf } from '../../../../../../../shared/analysis/network/account.ts';
-import { isPartitioned } from '../../../../../../../shared/analysis/network/cuts.ts';
-import type { CanvasView } from '../../../../../../../shared/wire/canvas.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { LiveCluster } from '../../../../../live/live-cluster.svelte.ts';
 import { formatList } from '../../../../../text/lists.ts';
 import type { HeadlineText } from '../../../../round/headline.ts';

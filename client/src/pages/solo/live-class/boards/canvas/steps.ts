@@ -1,12 +1,12 @@
-import { isPartitioned } from '../../../../../../../shared/analysis/network/cuts.ts';
-import type { ClusterStatus } from '../../../../../../../shared/analysis/situation.ts';
-import { nextSetupAfter, type CanvasSetup } from '../../../../../../../shared/boards/canvas/setups.ts';
-import { catchUpOf, resultOf } from '../../../../../../../shared/boards/canvas/results.ts';
-import { strokesIn, type Stroke } from '../../../../../../../shared/boards/canvas/strokes.ts';
-import { verdictOn } from '../../../../../../../shared/boards/canvas/verdict.ts';
-import type { Simulation } from '../../../../../../../shared/engine/api.ts';
-import type { NodeId } from '../../../../../../../shared/sim/operation.ts';
-import type { CanvasView } from '../../../../../../../shared/wire/canvas.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { ClusterStatus } from '#shared/analysis/situation.ts';
+import { nextSetupAfter, type CanvasSetup } from '#shared/boards/canvas/setups.ts';
+import { catchUpOf, resultOf } from '#shared/boards/canvas/results.ts';
+import { strokesIn, type Stroke } from '#shared/boards/canvas/strokes.ts';
+import { verdictOn } from '#shared/boards/canvas/verdict.ts';
+import type { Simulation } from '#shared/engine/api.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
 
 export type Prompt =
   | 'welcome'

@@ -1,6 +1,6 @@
-import { READS_MAX, READS_SETUP, rightPredictionOf } from '../../../../../../../shared/boards/reads/model.ts';
-import { judgeOf, harmToRead } from '../../../../../../../shared/boards/reads/results.ts';
-import type { OperationRecord } from '../../../../../../../shared/sim/operation.ts';
+import { READS_MAX, READS_SETUP, rightPredictionOf } from '#shared/boards/reads/model.ts';
+import { judgeOf, harmToRead } from '#shared/boards/reads/results.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import { networkAction, roundAction, type Guide, type GuideContext, type GuideStep } from '../../guide.ts';
 import { t as common } from '../../messages.ts';
 import { t } from './messages.ts';

@@ -1,13 +1,9 @@
-import { isPartitioned } from '../../../../../../../shared/analysis/network/cuts.ts';
-import type { RegionsView, TaskProgress } from '../../../../../../../shared/boards/canvas/regions/model.ts';
-import { isolationOf, rankPlans } from '../../../../../../../shared/boards/canvas/regions/plans.ts';
-import {
-  REGIONS,
-  REGIONS_SETUPS,
-  taskNumber,
-} from '../../../../../../../shared/boards/canvas/regions/setups.ts';
-import { isRevealed } from '../../../../../../../shared/round/phases.ts';
-import type { CanvasCue, CanvasView } from '../../../../../../../shared/wire/canvas.ts';
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { RegionsView, TaskProgress } from '#shared/boards/canvas/regions/model.ts';
+import { isolationOf, rankPlans } from '#shared/boards/canvas/regions/plans.ts';
+import { REGIONS, REGIONS_SETUPS, taskNumber } from '#shared/boards/canvas/regions/setups.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
 import { planText } from '../../../../../features/boards/canvas/regions/plan-text.ts';
 import { playPlan } from '../../../../console/canvas/regions/play-plan.ts';
 import {

@@ -94,6 +94,27 @@ test('a cut after the reveal begins a round that is judged alone, and a late cue
   expect([truthsOf(plain.in('A')), truthsOf(plain.in('B'))]).toEqual([[], ['repeated', 'kept']]);
 });
 
+test.each(['last-write-wins', 'etcd'])(
+  'a comparison on %s blames no round for the conflict of an earlier one',
+  async (system) => {
+    const plain = await PlainClass.open(system, 'key-value', 4);
+    await plain.cut();
+    await plain.send(plain.in('A'), write('blue'));
+    await plain.send(plain.in('B'), write('green'));
+    await plain.heal();
+    await plain.show('reveal');
+    await plain.cut();
+    await plain.send(plain.in('A'), { kind: 'write', key: 'size', value: 'large' });
+    await plain.heal();
+    await plain.show('reveal');
+    const verdicts = await plain.show('compare');
+    expect(verdicts.find((verdict) => verdict.system === 'vector-clock')).toMatchObject({
+      consistency: 'untested',
+      conflicts: 0,
+    });
+  },
+);
+
 test('harm that the same requests suffer without the cut is not blamed on it', async () => {
   const plain = await PlainClass.open('last-write-wins');
   const everybody = { nodes: plain.simulation.header.nodes };

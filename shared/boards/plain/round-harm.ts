@@ -34,7 +34,10 @@ export type RoundHarm = Readonly<Record<(typeof HARMS)[number], ReadonlySet<stri
   readonly isClean: boolean;
 };
 
-/** The act's requests and faults on a fresh cluster of another system, and the time at which the round begins there. */
+/**
+ * A round on a cluster of another system, and the time at which it begins there. The act's earlier rounds have been
+ * played with all their faults, so that a control differs only in this round's.
+ */
 export function scriptOn(
   system: string,
   { header, entries }: Recording,
@@ -44,9 +47,16 @@ export function scriptOn(
   const played = entries.filter(({ command }) => !isClassCommand(command));
   const steps = condense(played);
   const simulation = createSimulation(changedHeader(cluster, { system, knobs: {} }));
-  const earlier = steps[played.findLastIndex(({ at }) => at < from)];
-  const script = { simulation, steps, end: (steps.at(-1)?.at ?? 0) + CATCH_UP_MAX_MS };
-  return { script, from: earlier === undefined ? 0 : earlier.at + 1 };
+  const earlierCount = played.findLastIndex(({ at }) => at < from) + 1;
+  const earlier = steps.slice(0, earlierCount);
+  const earlierEnd = earlier.at(-1)?.at;
+  if (earlierEnd !== undefined)
+    playScript({ simulation, steps: earlier, end: earlierEnd }, { control: null });
+  const end = (steps.at(-1)?.at ?? 0) + CATCH_UP_MAX_MS;
+  return {
+    script: { simulation, steps: steps.slice(earlierCount), end },
+    from: earlierEnd === undefined ? 0 : earlierEnd + 1,
+  };
 }
 
 /** Plays a script for the judge, which sees the cluster from the virtual time `from` on. */

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { affectedTests, testsAffectedSince } from '../scripts/support/affected-tests.mjs';
-import { failedTests, recordResult } from '../scripts/support/failed-tests.mjs';
+import { affectedTests, testsAffectedSince } from '#scripts/support/affected-tests.mjs';
+import { failedTests, recordResult } from '#scripts/support/failed-tests.mjs';
 import SummaryLine from './reporter.ts';
 
 const SOURCES = {

@@ -3,4 +3,4 @@
 import './ts-register.mjs';
 
 await import('./shared-rehearsals.ts');
-await import('../../server/jobs/node-worker.ts');
+await import('#server/jobs/node-worker.ts');

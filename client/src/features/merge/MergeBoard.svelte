@@ -3,7 +3,7 @@
   import { valuesText } from '#shared/describe/values.ts';
   import { shorten } from '#shared/scene/values.ts';
   import Fitted from '../slides/Fitted.svelte';
-  import Frame from '../slides/Frame.svelte';
+  import SlideFrame from '../slides/SlideFrame.svelte';
   import Headline from '../slides/Headline.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
   import MergeOutcome from './MergeOutcome.svelte';
@@ -26,7 +26,7 @@
   {#if namedColour(text) !== undefined}<i style:background={namedColour(text)}></i>{/if}
 {/snippet}
 
-<Frame
+<SlideFrame
   section={merge.phase === 'discarded' ? t('discarded.section') : t('section')}
   title=""
   progress={null}
@@ -69,7 +69,7 @@
       </p>
     {/if}
   </div>
-</Frame>
+</SlideFrame>
 
 <style>
   .board {

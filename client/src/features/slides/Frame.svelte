@@ -1,102 +1,90 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isSolo } from '../../ui/site.ts';
-  import Canvas from './Canvas.svelte';
+  import FrameHeadline, { type FrameHeadlineText } from './FrameHeadline.svelte';
+  import FrameJoin from './FrameJoin.svelte';
   import Fitted from './Fitted.svelte';
-  import { typedAddress, type JoinDetails } from './join-details.ts';
-  import { t } from './messages.ts';
+  import type { JoinDetails } from './join-details.ts';
 
-  /** What surrounds every slide: where the class is in the lesson, and how latecomers join. */
+  /** What surrounds everything on the projector. It fills its box, and 1em must be 24 px at 1280×720. */
   type Props = {
-    readonly section: string;
-    readonly title: string;
-    /** The name of the pictured run, which takes the title's place. */
-    readonly run?: string | null;
-    readonly progress: { readonly step: number; readonly steps: number } | null;
+    /** Where the class is, from the whole to the part. */
+    readonly where: readonly string[];
+    /** `share` runs from 0 to 1. Without a label the line only repeats `where`. */
+    readonly progress?: { readonly share: number; readonly label?: string } | null;
+    readonly headline: FrameHeadlineText;
+    /** Null where nobody can join. */
     readonly join: JoinDetails | null;
-    /** On paper: the page number, which takes the place of the room code. */
-    readonly page?: string | null;
+    /** Time stands still, and everybody should look up. */
+    readonly isPaused?: boolean;
+    /** A small control in the margin. */
+    readonly control?: Snippet | undefined;
     readonly children: Snippet;
   };
-  const { section, title, run = null, progress, join, page = null, children }: Props = $props();
+  const { where, progress = null, headline, join, isPaused = false, control, children }: Props = $props();
 </script>
 
-<Canvas>
-  <div class="frame">
+<div class="frame">
+  <header class={{ isPaused }}>
     {#if progress !== null}
       <div
         class="progress"
-        role="img"
-        aria-label={t('progress', { step: progress.step, steps: progress.steps })}
-        style:width="{(100 * progress.step) / progress.steps}%"
+        role={progress.label === undefined ? undefined : 'img'}
+        aria-label={progress.label}
+        style:width="{100 * progress.share}%"
       ></div>
     {/if}
-    <div class="top" data-slide-header>
-      <p class="section">{section}</p>
-      <p class={['title truncate', { run: run !== null }]}><bdi>{run ?? title}</bdi></p>
-      {#if join !== null && !isSolo}<Fitted maxHeight="calc(1.6 * var(--unit))">
-          <p class="join">
-            <span class={{ new: join.isNewAddress }}>{join.isNewAddress ? t('newAddress') : t('joinAt')}</span
-            >
-            <bdi translate="no">{typedAddress(join.url)}</bdi>
-            <b translate="no">{join.code}</b>
-          </p>
-        </Fitted>{/if}
-      {#if page !== null}<p class="tabular" data-page-number>{page}</p>{/if}
-    </div>
-    {@render children()}
-  </div>
-</Canvas>
+    <Fitted><p class="where"><bdi>{where.join(' · ')}</bdi></p></Fitted>
+    <FrameHeadline {headline} />
+    {#if join !== null}<div class="join"><FrameJoin {join} /></div>{/if}
+    {#if control !== undefined}<div class="control">{@render control()}</div>{/if}
+  </header>
+  <main>{@render children()}</main>
+</div>
 
 <style>
   .frame {
+    --margin: 1.33em;
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.3em;
+    height: 100%;
+  }
+  /* Its height is fixed, so that the content stays where it is whatever the text. */
+  header {
+    position: relative;
+    display: grid;
+    grid-template: 1.1em minmax(0, 1fr) auto / minmax(0, 1fr) auto;
+    height: 5.98em;
+    padding: 0.7em var(--margin) 0.45em;
+  }
+  .isPaused {
+    background: linear-gradient(var(--accent-tint) 85%, transparent);
   }
   .progress {
     position: absolute;
     inset: 0 auto auto 0;
-    height: 0.25em;
-    background: var(--accent);
+    border-top: 0.22em solid var(--accent);
     transition: width var(--gentle);
   }
-  .top {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) fit-content(55%);
-    align-items: center;
-    gap: 0.6em;
-    color: var(--ink-faint);
-    font-size: var(--type-s);
-    font-weight: 550;
-  }
-  .section,
-  .new {
-    padding: 0.15em 0.65em;
-    border-radius: var(--radius-pill);
-    background: var(--accent-tint);
+  .where {
     color: var(--accent);
-    font-weight: 700;
-  }
-  .run {
-    color: var(--ink);
-    font-weight: 700;
+    font-size: var(--type-s);
+    font-weight: 650;
+    line-height: 1.2;
   }
   .join {
-    text-align: end;
+    grid-area: 1 / 2 / 3;
+    margin-inline-start: 0.8em;
   }
-  b {
-    margin-inline-start: 0.4em;
-    color: var(--ink);
-    font-size: var(--type-l);
-    font-weight: 750;
-    letter-spacing: 0.03em;
-    white-space: nowrap;
+  .control {
+    position: absolute;
+    inset: 0.7em 0 auto auto;
+    width: var(--margin);
   }
-  @container (orientation: portrait) and (max-width: 32rem) {
-    .top {
-      grid-template-columns: auto minmax(0, 1fr) auto;
-      font-size: var(--type-xs);
-    }
+  main {
+    display: grid;
+    grid-auto-flow: column;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.6em;
+    margin: 0 var(--margin) 1em;
   }
 </style>

@@ -13,7 +13,7 @@
   import RoundSlide from './by-hand/RoundSlide.svelte';
   import SeatsSlide from './by-hand/SeatsSlide.svelte';
   import RevealSlide from './exercises/RevealSlide.svelte';
-  import Frame from './Frame.svelte';
+  import SlideFrame from './SlideFrame.svelte';
   import JoinPanel from './JoinPanel.svelte';
   import PicturedResult from './PicturedResult.svelte';
   import PollView from './PollView.svelte';
@@ -61,7 +61,7 @@
 {:else if display.kind === 'lobby'}
   <JoinPanel title={lesson.title} {join} students={display.content.students} />
 {:else}
-  <Frame {section} title={lesson.title} run={runNameOf(display)} progress={progressOf(slide)} {join}>
+  <SlideFrame {section} title={lesson.title} run={runNameOf(display)} progress={progressOf(slide)} {join}>
     {#if display.kind === 'scene'}
       <!-- It stays mounted from scene to scene, so that screen readers announce each new caption. -->
       <SceneSlide content={display.content} {showing} />
@@ -100,5 +100,5 @@
         {/if}
       {/key}
     {/if}
-  </Frame>
+  </SlideFrame>
 {/if}

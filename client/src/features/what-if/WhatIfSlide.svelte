@@ -2,7 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import type { ClusterCommand } from '#shared/sim/command.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
-  import Frame from '../slides/Frame.svelte';
+  import SlideFrame from '../slides/SlideFrame.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
   import { WhatIf } from './what-if.svelte.ts';
   import WhatIfPicture from './WhatIfPicture.svelte';
@@ -23,6 +23,6 @@
   );
 </script>
 
-<Frame section={words.title} {title} progress={null} {join}
-  ><WhatIfPicture run={whatIf.run} {overlay} /></Frame
+<SlideFrame section={words.title} {title} progress={null} {join}
+  ><WhatIfPicture run={whatIf.run} {overlay} /></SlideFrame
 >

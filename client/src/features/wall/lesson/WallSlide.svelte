@@ -4,7 +4,7 @@
   import type { ClassroomState } from '../../../live/classroom.svelte.ts';
   import type { QuestionView } from '../../../text/questions.ts';
   import Fitted from '../../slides/Fitted.svelte';
-  import Frame from '../../slides/Frame.svelte';
+  import SlideFrame from '../../slides/SlideFrame.svelte';
   import type { JoinDetails } from '../../slides/join-details.ts';
   import SlideView from '../../slides/SlideView.svelte';
   import { t } from '../messages.ts';
@@ -24,13 +24,13 @@
 </script>
 
 {#if content.kind === 'lobby' && content.students > 0 && !isFirstAct && poll === null}
-  <Frame section={t('nextLesson')} title="" progress={null} {join}>
+  <SlideFrame section={t('nextLesson')} title="" progress={null} {join}>
     <div class="opening">
       <Fitted maxHeight="calc(6.6 * var(--unit))"><h2 dir="auto">{lesson.title}</h2></Fitted>
       <p>{t('stillJoined', { count: content.students })}</p>
       {#if content.scene !== null}<Stage scene={content.scene} />{/if}
     </div>
-  </Frame>
+  </SlideFrame>
 {:else}
   <SlideView {slide} code={join.code} joinUrl={join.url} isNewAddress={join.isNewAddress} {poll} />
 {/if}

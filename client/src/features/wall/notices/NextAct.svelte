@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { SetupId } from '#shared/boards/boards.ts';
   import type { ActClusterSummary } from '#shared/wire/classroom.ts';
-  import { roundTitle } from '../../round/round-title.ts';
   import { systemName } from '../names.ts';
   import { t } from '../messages.ts';
+  import { roundNames } from '../round/whereabouts.ts';
 
   /** For a moment when an act begins: what is played from now on, as large as the wall. */
   type Props = { readonly clusters: readonly ActClusterSummary[]; readonly setup: SetupId | null };
@@ -20,7 +20,8 @@
       {#each names as name (name)}<span lang="en">{name}</span>{/each}
     </h1>
   {:else}
-    <h1 class="several">{roundTitle(setup)}</h1>
+    <h1 class="several">{roundNames(setup, 'lobby', null)[0]}</h1>
+    <p lang="en">{names.join(' · ')}</p>
   {/if}
 </main>
 

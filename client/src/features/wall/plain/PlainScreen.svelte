@@ -25,20 +25,18 @@
     (showsResult && result) || clusterHeadline(cluster);
 </script>
 
-<div style:display="contents" style:--detail-height="2.1em">
-  {#if result !== null && isSeveral}
-    <RoundFrame {wall} {join} headline={result}><Verdicts {verdicts} /></RoundFrame>
-  {:else}
-    <BoardScreen {wall} {join} {headlineOf}>
-      {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
-      <div>
-        <LivePicture {live} showsMessages={showsMessages(classroom, live)} />
-        <Sides {live} />
-      </div>
-      {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
-    </BoardScreen>
-  {/if}
-</div>
+{#if result !== null && isSeveral}
+  <RoundFrame {wall} {join} headline={result}><Verdicts {verdicts} /></RoundFrame>
+{:else}
+  <BoardScreen {wall} {join} {headlineOf}>
+    {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
+    <div>
+      <LivePicture {live} showsMessages={showsMessages(classroom, live)} />
+      <Sides {live} />
+    </div>
+    {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+  </BoardScreen>
+{/if}
 
 <style>
   div {

@@ -1,12 +1,15 @@
 <script lang="ts">
-  import type { ComponentProps, Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
+  import type { HeadlineText } from '../../round/headline.ts';
   import { interruptionOf } from '../headline/interruption.ts';
   import { pauseOf } from '../headline/pause.ts';
+  import type { WallModeProps } from '../modes/mode.ts';
   import { speakLines } from '../state/speak-lines.svelte.ts';
-  import RoundHeader from './RoundHeader.svelte';
+  import WallFrame from './WallFrame.svelte';
 
   /** A screen of the round under its headline. 1em is 24 px at 1280×720. */
-  type Props = ComponentProps<typeof RoundHeader> & {
+  type Props = WallModeProps & {
+    readonly headline: HeadlineText;
     /** The headline's number is still on its way up, so it is not read aloud. */
     readonly isCounting?: boolean;
     readonly children: Snippet;
@@ -14,9 +17,9 @@
   const { wall, join, headline, isCounting = false, children }: Props = $props();
 
   const { live } = $derived(wall);
-  const shown = $derived.by((): Props['headline'] => {
+  const shown = $derived.by((): HeadlineText => {
     const interruption = interruptionOf(live);
-    if (interruption !== null) return { text: interruption.word, detail: interruption.text, tone: 'held' };
+    if (interruption !== null) return { text: interruption.word, detail: interruption.text, tone: 'info' };
     const pause = pauseOf(live);
     return pause === null ? headline : { text: headline.text, tone: headline.tone, detail: pause };
   });
@@ -32,23 +35,4 @@
   );
 </script>
 
-<div>
-  <RoundHeader {wall} {join} headline={shown} />
-  <main>{@render children()}</main>
-</div>
-
-<style>
-  div {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    height: 100%;
-    font-size: min(3.334vh, 1.875vw);
-  }
-  main {
-    display: grid;
-    grid-auto-flow: column;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.3em;
-    padding: 0.4em;
-  }
-</style>
+<WallFrame {wall} {join} headline={shown} {children} />

@@ -2,7 +2,7 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 /** The header of every round. */
 export const t = defineMessages({
-  systemAt: '{place}: {system}',
+  roundOf: 'Round {number} of {of}',
   sound: 'Sound',
   'soundHint.on': 'Sound is on. Press S to switch it off.',
   'soundHint.off': 'Sound is off. Press S to switch it on.',

@@ -2,7 +2,7 @@
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import RevealSlide from '../../../features/slides/exercises/RevealSlide.svelte';
-  import Frame from '../../../features/slides/Frame.svelte';
+  import SlideFrame from '../../../features/slides/SlideFrame.svelte';
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';
   import SceneSlide from '../../../features/slides/SceneSlide.svelte';
   import SummarySlide from '../../../features/slides/SummarySlide.svelte';
@@ -18,7 +18,7 @@
   const isExercise = $derived('exercise' in content && content.exercise !== undefined);
 </script>
 
-<Frame
+<SlideFrame
   section={isExercise ? t('exercise') : t(`sections.${slide.section}`)}
   {title}
   run={slide.run}
@@ -41,4 +41,4 @@
   {:else}
     <SummarySlide {content} />
   {/if}
-</Frame>
+</SlideFrame>

@@ -21,17 +21,19 @@
   title={t(sounds.isOn ? 'soundHint.on' : 'soundHint.off')}
   onclick={() => sounds.toggle()}
 >
-  {#if sounds.isOn}<Volume2 size="1em" />{:else}<VolumeX size="1em" />{/if}
+  {#if sounds.isOn}<Volume2 size="0.8em" />{:else}<VolumeX size="0.8em" />{/if}
   <kbd translate="no">{SOUND_KEY.toUpperCase()}</kbd>
 </button>
 
 <style>
   button {
     /* Above the button that covers an enlarged cluster. */
+    position: relative;
     z-index: 2;
     gap: 0.15em;
     place-content: center;
-    width: 1.5em;
+    width: 100%;
+    height: 3.5em;
     padding: 0;
     border: 0;
     border-radius: 0.3em;

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+  import { isSolo } from '../../../ui/site.ts';
+  import Frame from '../../slides/Frame.svelte';
+  import type { FrameHeadlineText } from '../../slides/FrameHeadline.svelte';
+  import type { JoinDetails } from '../../slides/join-details.ts';
+  import { t } from '../messages.ts';
+  import type { Wall } from '../state/wall-state.svelte.ts';
+  import SoundSwitch from './sound/SoundSwitch.svelte';
+  import { classShare, roundNames } from './whereabouts.ts';
+
+  /** The frame around a running class: it says where the class is. 1em is 24 px at 1280×720. */
+  type Props = {
+    readonly wall: Wall;
+    /** Null if the content says how to join. */
+    readonly join: JoinDetails | null;
+    readonly headline: FrameHeadlineText;
+    readonly children: Snippet;
+  };
+  const { wall, join, headline, children }: Props = $props();
+
+  const { live, classroom, place } = $derived(wall);
+  const { simulation } = $derived(live);
+  const setup = $derived(classroom.setup ?? (simulation && canvasSetupOf(simulation.header)?.id) ?? null);
+  const phase = $derived(classroom.phase ?? 'lobby');
+  const isPaused = $derived.by(() => {
+    // The simulation is mutated in place, and a pause adds an entry without advancing time.
+    void [live.now, live.situation, live.entries];
+    return simulation?.class.held === true;
+  });
+  const where = $derived.by(() => {
+    if (isPaused) return [t('paused')];
+    if (simulation === null) return [];
+    const system = simulation.plan.system.title;
+    const names = setup === null ? [system] : roundNames(setup, phase, system);
+    return place === null ? names : [t('clusterOf', place), ...names];
+  });
+  const progress = $derived(setup === null ? null : { share: classShare(setup, phase) });
+  const canJoin = $derived(!isSolo && classroom.summary?.ended !== true);
+</script>
+
+<div>
+  <Frame {where} {progress} {headline} join={canJoin ? join : null} {isPaused} {children}>
+    {#snippet control()}<SoundSwitch />{/snippet}
+  </Frame>
+</div>
+
+<style>
+  div {
+    height: 100%;
+    font-size: min(3.334vh, 1.875vw);
+  }
+</style>

@@ -1,0 +1,41 @@
+import type { SetupId } from '#shared/boards/boards.ts';
+import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { PHASE_ORDER, type Phase } from '#shared/round/phases.ts';
+import { roundName } from '../../round/round-title.ts';
+import { t } from './messages.ts';
+
+/** How far a round has come in each phase. */
+const ROUND_SHARES: Readonly<Record<Phase, number>> = {
+  lobby: 0,
+  design: 0.1,
+  'warm-up': 0.2,
+  'drop-out': 0.3,
+  predict: 0.4,
+  paint: 0.6,
+  'catch-up': 0.75,
+  reveal: 0.9,
+  merge: 0.95,
+  'auto-merge': 0.95,
+  compare: 1,
+};
+
+/** A round's place in the live class, from 0. Other set-ups have none: -1. */
+const indexOf = (setup: SetupId): number => CANVAS_SETUPS.findIndex(({ id }) => id === setup);
+
+/** The names of a round. A title such as “Split brain” answers the prediction, so it waits for the cut. */
+export function roundNames(setup: SetupId, phase: Phase, system: string | null): string[] {
+  const index = indexOf(setup);
+  if (index < 0) return [roundName(setup)];
+  const isCut = PHASE_ORDER.indexOf(phase) >= PHASE_ORDER.indexOf('paint');
+  return [
+    t('roundOf', { number: index + 1, of: CANVAS_SETUPS.length }),
+    ...(system === null ? [] : [system]),
+    ...(isCut ? [roundName(setup)] : []),
+  ];
+}
+
+/** How much of the class is done, from 0 to 1. */
+export function classShare(setup: SetupId, phase: Phase): number {
+  const index = indexOf(setup);
+  return index < 0 ? ROUND_SHARES[phase] : (index + ROUND_SHARES[phase]) / CANVAS_SETUPS.length;
+}

@@ -61,7 +61,7 @@ test('two rivals both say “mine”, and the rule that they then vote for makes
   await press('Vote on a rule');
   await heading(ada, 'Your pair: You both said “mine”');
   await button(ben, 'The last painter').click();
-  await wall.getByText('1 of 2 have voted').waitFor();
+  await wall.getByText('1 of 2 answered').waitFor();
   await press('Apply the rule');
   await stage.clock.pass(5000);
   await heading(ada, 'The rule cost you 1 cell');

@@ -31,7 +31,8 @@ test('the live class leads to Three regions with the same students', async () =>
   await live.press('Give a lesson');
   await live.button(page, `Next lesson: ${english[UNITS.core[1]].title}`).waitFor();
   await live.press('The live class: Teach');
-  for (const screen of [page, wall, phone]) await live.shows(screen, 'Round 1: Losing the quorum');
+  for (const screen of [page, phone]) await live.shows(screen, 'Round 1: Losing the quorum');
+  await live.shows(wall, 'Round 1 of 3');
 });
 
 test('without students, the console prompts no class, states the rule, and offers to play alone', async () => {

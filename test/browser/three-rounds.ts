@@ -43,7 +43,7 @@ async function predictCutAndPaint(
   cut = () => live.press('Cut the network'),
 ): Promise<void> {
   const { phone, wall, students, stage } = live;
-  await live.heading(wall, 'Predict what will happen.');
+  await live.heading(wall, 'During the cut, both sides paint the same cell. What happens?');
   await live.tap(phone.getByText(live.text('Somebody waits or gets an error')));
   await live.othersVote(1, 2, 3, 0);
   await live.shows(live.console, `${students.length + 1} of ${students.length + 1} answered`);

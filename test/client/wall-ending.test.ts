@@ -84,6 +84,6 @@ test('a class that compared its canvas ends with that comparison and the way to 
     ending: { lessons: [], podium: null, comparison },
     origin: 'http://class.test',
   });
-  expect(textOf(screen.getByRole('main'))).toContain('68 strokes');
+  expect(textOf(screen.getByRole('banner'))).toContain('68 strokes');
   expect(screen.getByRole('link', { name: 'Watch it again' })).not.toBeNull();
 });

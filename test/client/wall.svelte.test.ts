@@ -2,7 +2,8 @@ import { flushSync } from 'svelte';
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import Clusters from '#client/src/features/wall/clusters/Clusters.svelte';
-import { outcomeText, totalsOf } from '#client/src/features/wall/clusters/cluster-outcomes.ts';
+import { outcomesHeadline, outcomeText } from '#client/src/features/wall/clusters/cluster-outcomes.ts';
+import { clusterCountText } from '#client/src/features/wall/clusters/shown-clusters.ts';
 import { Wall } from '#client/src/features/wall/state/wall-state.svelte.ts';
 import { Sight } from '#client/src/features/wall/state/sight.svelte.ts';
 import { systemName } from '#client/src/features/wall/names.ts';
@@ -13,7 +14,6 @@ import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { Hello, ServerPayload } from '#shared/wire/events.ts';
 import { sceneContent, slideOf } from './slide-support.ts';
 import { FakeConnection } from './student-support.ts';
-import { t } from '#client/src/features/wall/messages.ts';
 
 const ID = '2026-12-18-abcdefgh';
 type Summary = NonNullable<ActClusterSummary['summary']>;
@@ -108,21 +108,18 @@ test('totals are one sentence, and say the worst of each cluster once', () => {
   const lost = cluster(1, { writes: writes({ ok: 9, fail: 1, lost: 2 }) });
   const refused = cluster(2, { writes: writes({ ok: 4, fail: 3, info: 1 }) });
   const silent = cluster(3, { writes: writes({ info: 2 }) });
-  const sentence = (clusters: ActClusterSummary[]) =>
-    totalsOf(clusters)
-      .map(({ outcome, ...values }) => t(`outcome.${outcome}`, values))
-      .join(', ');
-  expect(sentence([lost, refused, lost, silent])).toBe(
+  expect(outcomesHeadline([lost, refused, lost, silent])).toBe(
     '2 clusters lost writes, 1 had failed writes, 1 had unknown outcomes',
   );
-  expect(sentence([refused])).toBe('1 cluster had failed writes');
-  expect(sentence([cluster(1, { conflicts: 1 }), refused])).toBe(
+  expect(outcomesHeadline([refused])).toBe('1 cluster had failed writes');
+  expect(outcomesHeadline([cluster(1, { conflicts: 1 }), refused, cluster(3)])).toBe(
     '1 cluster holds conflicting versions, 1 had failed writes',
   );
-  expect(sentence([cluster(1), cluster(2, null)])).toBe('2 clusters are ready');
-  expect(sentence([cluster(1), cluster(2, { writes: writes({ ok: 1 }) })])).toBe(
-    '2 clusters accepted every write',
+  expect(outcomesHeadline([cluster(1), cluster(2, null), cluster(3)])).toBe('3 clusters are ready');
+  expect(outcomesHeadline([cluster(1), cluster(2, { writes: writes({ ok: 1 }) }), cluster(3)])).toBe(
+    '3 clusters accepted every write',
   );
+  expect(outcomesHeadline([lost, refused])).toBe('Cluster 1 lost writes, Cluster 2 had failed writes');
   expect([lost, refused, silent, cluster(1), cluster(1, null)].map(outcomeText)).toEqual([
     '2 lost',
     '3 failed',
@@ -215,11 +212,8 @@ test('an ended class shows how it went as soon as that is counted; J still shows
 test('a tile says in words what its colour says, and is a button', async () => {
   const onopen = vi.fn();
   const clusters = [cluster(1), cluster(2, { writes: writes({ lost: 2 }) }), cluster(3)];
-  const place = { code: 'K7M-2QD', url: 'http://a.test/j/K7M2QD', address: 'a.test', isNew: false };
-  render(Clusters, { clusters, students: 6, ...place, onopen });
-  expect(screen.getByRole('heading', { level: 1 }).textContent?.replace(/\s+/g, ' ').trim()).toBe(
-    '1 cluster lost writes',
-  );
+  render(Clusters, { clusters, onopen });
+  expect(outcomesHeadline(clusters)).toBe('1 cluster lost writes');
   await fireEvent.click(screen.getByRole('button', { name: /^Cluster 2: 2 lost/ }));
   expect(onopen).toHaveBeenCalledWith(clusters[1]?.id);
 });
@@ -228,11 +222,10 @@ test('the wall shows a readable sample of 200 clusters, and the totals of all', 
   const clusters = Array.from({ length: 200 }, (_, i) =>
     cluster(i + 1, i < 150 ? {} : { writes: writes({ lost: 1 }) }),
   );
-  const place = { code: 'K7M-2QD', url: 'http://a.test/j/K7M2QD', address: 'a.test', isNew: false };
-  render(Clusters, { clusters, students: 1000, ...place, onopen: vi.fn() });
+  render(Clusters, { clusters, onopen: vi.fn() });
   expect(screen.getAllByRole('button', { name: /^Cluster / })).toHaveLength(20);
-  expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('50 clusters');
-  expect(screen.getByRole('complementary').textContent).toContain('20 of 200 clusters');
+  expect(outcomesHeadline(clusters)).toContain('50 clusters');
+  expect(clusterCountText(clusters)).toBe('20 of 200 clusters');
 });
 
 test('a lesson has the wall from its first slide, and J shows how to join until the next one', () => {

@@ -2,8 +2,8 @@
   import { t } from '../text/votes/messages.ts';
 
   /**
-   * Choices, each filled with its share of the votes. It is sized in `em`. The bars are SVG, so that they print and
-   * need no script or style sheet.
+   * A vote's choices as white rows and, once there are counts, its result as one card with a bar for each. It is sized
+   * in `em`. The bars are SVG, so that they print and need no script or style sheet.
    */
   type Props = {
     readonly choices: readonly string[];
@@ -22,6 +22,8 @@
     /** Numbers the choices, as the phones do. */
     readonly isNumbered?: boolean;
     readonly layout?: 'rows' | 'strip';
+    /** How many rows stand side by side. */
+    readonly columns?: number;
     /** Names the list. A strip also shows it. */
     readonly label?: string;
     /** The language of the choices, if it differs from the page's. */
@@ -37,6 +39,7 @@
     notes = [],
     isNumbered = false,
     layout = 'rows',
+    columns = 1,
     label,
     lang,
   }: Props = $props();
@@ -50,9 +53,20 @@
     const [count = 0, total] = [round[index], totals?.[index]];
     return total === undefined ? String(count) : t('share', { count, total });
   }
+
+  const countTexts = $derived(
+    choices.map((_, index) => counts.map((round) => countText(round, index)).join(' → ')),
+  );
+  /** Every count gets the width of the longest, so that the bars line up. */
+  const countLength = $derived(Math.max(0, ...countTexts.map(({ length }) => length)));
 </script>
 
-<ol class={[layout, { decided: right.length > 0 }]} aria-label={label}>
+<ol
+  class={[layout, counts.length > 0 ? 'counted' : 'open', { decided: right.length > 0 }]}
+  aria-label={label}
+  style:--columns={columns}
+  style:--count-length={countLength}
+>
   {#each choices as choice, index (index)}
     {@const isRight = right.includes(index)}
     <li class={{ right: isRight, mine: index === own, highlighted: highlighted.includes(index) }}>
@@ -61,25 +75,31 @@
       {:else if isNumbered}
         <b class="number centered">{index + 1}</b>
       {/if}
-      <span class="choice">
-        <bdi {lang}>{choice}</bdi>
-        {#if notes[index]}<small>{notes[index]}</small>{/if}
-        {#if index === own}<small class="text-accent">{t('ownAnswer')}</small>{/if}
+      <span class="body">
+        <span class="choice">
+          <bdi {lang}>{choice}</bdi>
+          {#if notes[index]}<small>{notes[index]}</small>{/if}
+          {#if index === own}<small class="text-accent">{t('ownAnswer')}</small>{/if}
+        </span>
+        {#if counts.length > 0}
+          <span class="bars">
+            {#each counts as round, number (number)}
+              <svg
+                class={{ earlier: number < counts.length - 1 }}
+                width="{percentage(round, index)}%"
+                height="8"
+                display="block"
+                fill={isRight ? '#22c55e' : '#77829a'}
+                aria-hidden="true"><rect width="100%" height="100%" /></svg
+              >
+            {/each}
+          </span>
+        {/if}
       </span>
       {#if counts.length > 0}
         {#if totals === undefined}<span class="unseen">{t('votes')}</span>{/if}
-        <strong class="tabular">{counts.map((round) => countText(round, index)).join(' → ')}</strong>
+        <strong class="tabular">{countTexts[index]}</strong>
       {/if}
-      {#each counts as round, number (number)}
-        <svg
-          class={{ earlier: number < counts.length - 1 }}
-          width="{percentage(round, index)}%"
-          height="8"
-          display="block"
-          fill={isRight ? '#22c55e' : '#77829a'}
-          aria-hidden="true"><rect width="100%" height="100%" /></svg
-        >
-      {/each}
     </li>
   {/each}
 </ol>
@@ -87,6 +107,7 @@
 <style>
   ol {
     display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
     gap: 0.3em;
   }
   li {
@@ -94,41 +115,52 @@
     position: relative;
     display: flex;
     align-items: center;
-    gap: 0.45em;
-    padding: 0.25em 0.5em;
-    border: 0.08em solid var(--line-strong);
-    border-radius: 0.45em;
-    background: var(--surface);
-    font-weight: 650;
+    gap: 0.5em;
+    padding: 0.25em 0.55em;
+    /* Forced colours draw a transparent border too. */
+    border: 1px solid transparent;
+    border-radius: 0.5em;
+    font-weight: 620;
     line-height: 1.12;
-    isolation: isolate;
   }
-  svg {
-    position: absolute;
-    inset: auto auto 0 0;
-    z-index: -1;
-    height: 100%;
-    border-radius: 0.37em;
-    fill: var(--bar);
-    fill-opacity: 0.28;
-    transform-origin: left;
-    animation: grow calc(3 * var(--gentle)) ease-out;
+  .open li,
+  .strip li {
+    border-color: var(--line);
+    background: var(--surface);
   }
-  .earlier {
-    height: 0.18em;
-    fill-opacity: 0.8;
+  .counted.rows {
+    gap: 0;
+    padding: 0.2em;
+    border-radius: 0.65em;
+    background: var(--surface);
   }
   .number {
     flex: none;
-    width: 1.4em;
-    height: 1.4em;
+    width: 1.55em;
+    height: 1.55em;
     border-radius: 50%;
     background: var(--choice);
     color: var(--on-choice);
+    font-size: 0.9em;
     print-color-adjust: exact;
   }
-  .choice {
+  .counted .number {
+    background: var(--sunken);
+    color: var(--ink-soft);
+  }
+  /* In a narrow row, the bar goes below the text. */
+  .body {
+    display: flex;
     flex: auto;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.12em 0.5em;
+    min-width: 0;
+  }
+  .rows .choice {
+    flex: 1 1 16em;
+  }
+  .choice {
     min-width: 0;
     overflow-wrap: break-word;
     text-align: start;
@@ -143,28 +175,47 @@
   }
   strong {
     flex: none;
-    font-weight: 800;
+    font-weight: 750;
+    text-align: end;
+  }
+  .rows strong {
+    min-width: calc(var(--count-length) * 1ch);
+  }
+  .bars {
+    display: grid;
+    flex: 1 1 5em;
+    gap: 0.12em;
+  }
+  svg {
+    height: 0.4em;
+    border-radius: 0.2em;
+    fill: var(--bar);
+    transform-origin: left;
+    animation: grow calc(3 * var(--gentle)) ease-out;
+  }
+  .earlier {
+    height: 0.15em;
+    opacity: 0.6;
   }
   .decided li:not(.right) {
-    --bar: var(--line-strong);
-    border-color: var(--line);
+    --bar: var(--cable);
     color: var(--ink-soft);
     font-weight: 550;
   }
-  .highlighted,
-  .decided li.mine:not(.right),
-  .mine {
+  ol li.highlighted,
+  ol li.mine {
     border-color: var(--accent);
     box-shadow: inset 0 0 0 0.08em var(--accent);
   }
-  .highlighted {
-    font-weight: 800;
+  ol li.highlighted {
+    background: var(--accent-tint);
+    font-weight: 750;
   }
-  .right {
-    --bar: #22c55e;
-    border-color: var(--ok);
+  ol li.right {
+    --bar: var(--ok);
     background: var(--ok-tint);
-    box-shadow: inset 0 0 0 0.08em var(--ok);
+    color: var(--ok);
+    font-weight: 720;
   }
   .right .number {
     background: var(--ok);
@@ -185,7 +236,21 @@
     flex: auto;
     gap: 0.35em;
   }
+  /* A strip has no room beside the text. */
+  .strip .bars {
+    position: absolute;
+    inset: auto 0.55em 0.06em;
+  }
+  .strip svg {
+    height: 0.18em;
+  }
   @container (orientation: portrait) and (max-width: 32rem) {
+    ol {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .open li {
+      padding-block: 0.15em;
+    }
     .strip {
       flex-wrap: wrap;
     }

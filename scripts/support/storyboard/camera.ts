@@ -26,7 +26,7 @@ const STOP_TIME = `{
 }`;
 const MOTION_MS = `Math.max(0, ...[...document.querySelectorAll('[data-stage][data-moving="true"]')].map((stage) => Number(stage.dataset.motionMs)))`;
 const NO_TRANSITIONS = '*, ::before, ::after { transition: none !important; animation: none !important }';
-const NO_CAPTIONS = '[data-caption], [data-slide-header] .title { filter: opacity(0) }';
+const NO_CAPTIONS = '[data-caption], [data-slide-header] bdi + bdi { filter: opacity(0) }';
 
 export type CameraOptions = {
   readonly isDark: boolean;

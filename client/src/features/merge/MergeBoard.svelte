@@ -3,8 +3,7 @@
   import { valuesText } from '#shared/describe/values.ts';
   import { shorten } from '#shared/scene/values.ts';
   import Fitted from '../slides/Fitted.svelte';
-  import SlideFrame from '../slides/SlideFrame.svelte';
-  import Headline from '../slides/Headline.svelte';
+  import Frame from '../slides/Frame.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
   import MergeOutcome from './MergeOutcome.svelte';
   import Versions from './Versions.svelte';
@@ -13,7 +12,8 @@
   import { mergeResultText } from './merge-text.ts';
 
   /** A merge on the wall: the versions during the vote and the cost after it, or what the system has discarded without asking. */
-  const { merge, join }: { readonly merge: MergeView; readonly join: JoinDetails } = $props();
+  type Props = { readonly merge: MergeView; readonly join: JoinDetails; readonly isPage?: boolean };
+  const { merge, join, isPage = false }: Props = $props();
 
   const LOSSES_MAX = 3;
   const headline = $derived.by(() => {
@@ -26,14 +26,13 @@
   {#if namedColour(text) !== undefined}<i style:background={namedColour(text)}></i>{/if}
 {/snippet}
 
-<SlideFrame
-  section={merge.phase === 'discarded' ? t('discarded.section') : t('section')}
-  title=""
-  progress={null}
+<Frame
+  where={[t(merge.phase === 'discarded' ? 'discarded.section' : 'section')]}
+  headline={{ text: headline }}
   {join}
+  {isPage}
 >
   <div class="board">
-    <Headline text={headline} />
     <Fitted>
       {#if merge.phase === 'written' && merge.writes === 1 && merge.confirmed === 1}
         <MergeOutcome {merge} />
@@ -43,11 +42,11 @@
         {@const areReplaced = merge.loses.some(({ isReplaced }) => isReplaced === true)}
         <div class="fates">
           <section>
-            <h3>{t('discarded.kept')}</h3>
+            <h2>{t('discarded.kept')}</h2>
             <p>{@render swatch(valuesText(merge.kept))}<bdi>{valuesText(merge.kept)}</bdi></p>
           </section>
           <section class={{ lost: !areReplaced }}>
-            <h3>{areReplaced ? t('discarded.replaced') : t('discarded.lost')}</h3>
+            <h2>{areReplaced ? t('discarded.replaced') : t('discarded.lost')}</h2>
             {#each merge.loses.slice(0, LOSSES_MAX) as { item, node, label, isRemoval }, i (i)}
               <p>
                 {@render swatch(String(item))}<bdi
@@ -69,12 +68,12 @@
       </p>
     {/if}
   </div>
-</SlideFrame>
+</Frame>
 
 <style>
   .board {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.5em;
   }
   .count {
@@ -110,7 +109,7 @@
     margin: 0 auto 0.4em;
     border-radius: 0.5em;
   }
-  h3 {
+  h2 {
     font-size: var(--type-l);
   }
   bdi {

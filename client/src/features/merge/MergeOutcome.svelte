@@ -27,7 +27,7 @@
 
 <div class="outcome">
   <section>
-    <h3>{t('votes')} · {t('proposed', { count: merge.proposed, of: merge.students })}</h3>
+    <h2>{t('votes')} · {t('proposed', { count: merge.proposed, of: merge.students })}</h2>
     <VoteChart
       choices={rows.map(({ item }) => shorten(valueText(item)))}
       counts={[rows.map(({ votes }) => votes)]}
@@ -40,7 +40,7 @@
   <div class="v-stack">
     {#each options as { by, keep, loses } (by)}
       <section class="option" aria-label={t(`options.${by}`)}>
-        <h3>{t(`options.${by}`)}</h3>
+        <h2>{t(`options.${by}`)}</h2>
         <p>{t('keeps', { items: itemsLabel(keep) })}</p>
         <b class={loses.length === 0 ? 'text-ok' : 'text-fail'}
           >{t('losses', { writes: lossesLabel(loses) })}</b

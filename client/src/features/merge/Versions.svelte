@@ -16,7 +16,7 @@
 <div style:--columns={Math.min(COLUMNS_MAX, versions.length)} style:--rows={Math.max(1, rows.length)}>
   {#each versions as version, i (i)}
     <section aria-label={t('version', { number: i + 1 })}>
-      <h3>{t('version', { number: i + 1 })}</h3>
+      <h2>{t('version', { number: i + 1 })}</h2>
       <ul>
         {#each candidatesOf([version]) as item (item)}
           <li
@@ -48,7 +48,7 @@
     grid-template: auto 1fr / minmax(0, 1fr);
     gap: 0.3em;
   }
-  h3 {
+  h2 {
     font-size: var(--type-l);
   }
   ul {

@@ -2,7 +2,12 @@
   import type { Snippet } from 'svelte';
 
   /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720. */
-  const { children }: { readonly children: Snippet } = $props();
+  type Props = {
+    /** Leaves the margin to the content. */
+    readonly isFlush?: boolean;
+    readonly children: Snippet;
+  };
+  const { isFlush = false, children }: Props = $props();
 
   /** With page zoom, WebKit scales container units in a font size twice, so the box is measured. */
   let box = $state<DOMRectReadOnly>();
@@ -10,7 +15,7 @@
 
 <div class="box" bind:contentRect={box}>
   <div
-    class="canvas"
+    class={['canvas', { isFlush }]}
     style:--box-width={box && `${box.width}px`}
     style:--box-height={box && `${box.height}px`}
   >
@@ -39,6 +44,9 @@
     font-size: var(--unit);
     line-height: 1.25;
     text-align: start;
+  }
+  .canvas.isFlush {
+    padding: 0;
   }
   @media print {
     .canvas {

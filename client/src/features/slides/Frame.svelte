@@ -1,45 +1,25 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import FrameHeadline, { type FrameHeadlineText } from './FrameHeadline.svelte';
-  import FrameJoin from './FrameJoin.svelte';
-  import Fitted from './Fitted.svelte';
-  import type { JoinDetails } from './join-details.ts';
+  import type { ComponentProps, Snippet } from 'svelte';
+  import Canvas from './Canvas.svelte';
+  import FrameHeader from './FrameHeader.svelte';
 
-  /** What surrounds everything on the projector. It fills its box, and 1em must be 24 px at 1280×720. */
-  type Props = {
-    /** Where the class is, from the whole to the part. */
-    readonly where: readonly string[];
-    /** `share` runs from 0 to 1. Without a label the line only repeats `where`. */
-    readonly progress?: { readonly share: number; readonly label?: string } | null;
-    readonly headline: FrameHeadlineText;
-    /** Null where nobody can join. */
-    readonly join: JoinDetails | null;
-    /** Time stands still, and everybody should look up. */
-    readonly isPaused?: boolean;
-    /** A small control in the margin. */
-    readonly control?: Snippet | undefined;
-    readonly children: Snippet;
-  };
-  const { where, progress = null, headline, join, isPaused = false, control, children }: Props = $props();
+  /**
+   * What surrounds everything on the projector. It fills its box, and 1em is 24 px at 1280×720. A page has the
+   * window to itself, with its landmarks and main heading. Otherwise the frame scales with its box.
+   */
+  type Props = ComponentProps<typeof FrameHeader> & { readonly children: Snippet };
+  const { children, ...header }: Props = $props();
 </script>
 
-<div class="frame">
-  <header class={{ isPaused }}>
-    {#if progress !== null}
-      <div
-        class="progress"
-        role={progress.label === undefined ? undefined : 'img'}
-        aria-label={progress.label}
-        style:width="{100 * progress.share}%"
-      ></div>
-    {/if}
-    <Fitted><p class="where"><bdi>{where.join(' · ')}</bdi></p></Fitted>
-    <FrameHeadline {headline} />
-    {#if join !== null}<div class="join"><FrameJoin {join} /></div>{/if}
-    {#if control !== undefined}<div class="control">{@render control()}</div>{/if}
-  </header>
-  <main>{@render children()}</main>
-</div>
+{#snippet frame()}
+  <div class={['frame', { isPage: header.isPage, isCompact: header.headline === undefined }]}>
+    <FrameHeader {...header} />
+    <svelte:element this={header.isPage ? 'main' : 'div'} class="content">{@render children()}</svelte:element
+    >
+  </div>
+{/snippet}
+
+{#if header.isPage}{@render frame()}{:else}<Canvas isFlush>{@render frame()}</Canvas>{/if}
 
 <style>
   .frame {
@@ -48,43 +28,26 @@
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
   }
-  /* Its height is fixed, so that the content stays where it is whatever the text. */
-  header {
-    position: relative;
-    display: grid;
-    grid-template: 1.1em minmax(0, 1fr) auto / minmax(0, 1fr) auto;
-    height: 5.98em;
-    padding: 0.7em var(--margin) 0.45em;
+  .isPage {
+    --unit: min(3.334vh, 1.875vw);
+    font-size: var(--unit);
   }
-  .isPaused {
-    background: linear-gradient(var(--accent-tint) 85%, transparent);
-  }
-  .progress {
-    position: absolute;
-    inset: 0 auto auto 0;
-    border-top: 0.22em solid var(--accent);
-    transition: width var(--gentle);
-  }
-  .where {
-    color: var(--accent);
-    font-size: var(--type-s);
-    font-weight: 650;
-    line-height: 1.2;
-  }
-  .join {
-    grid-area: 1 / 2 / 3;
-    margin-inline-start: 0.8em;
-  }
-  .control {
-    position: absolute;
-    inset: 0.7em 0 auto auto;
-    width: var(--margin);
-  }
-  main {
+  .content {
     display: grid;
     grid-auto-flow: column;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.6em;
     margin: 0 var(--margin) 1em;
+  }
+  .isCompact .content {
+    margin-bottom: 0.75em;
+  }
+  @container (orientation: portrait) and (max-width: 32rem) {
+    .frame {
+      --margin: 0.6em;
+    }
+    .isCompact .content {
+      margin-bottom: 0.5em;
+    }
   }
 </style>

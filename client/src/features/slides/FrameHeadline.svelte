@@ -5,6 +5,7 @@
     /** The colour of the term. */
     readonly tone?: 'ok' | 'info' | 'fail';
     readonly term?: string;
+    /** Without a sentence, the headline has room for two lines. */
     readonly detail?: string;
   };
 </script>
@@ -13,20 +14,31 @@
   import Fitted from './Fitted.svelte';
 
   /** The frame's headline and its sentence, as two cells of the frame's header. */
-  const { headline }: { readonly headline: FrameHeadlineText } = $props();
+  type Props = {
+    readonly headline: FrameHeadlineText;
+    readonly level: 1 | 2;
+    /** The sentence keeps clear of the header's corner. */
+    readonly isNarrow: boolean;
+  };
+  const { headline, level, isNarrow }: Props = $props();
 
   const { text, tone = 'info', term, detail = '' } = $derived(headline);
+  const hasSentence = $derived(term !== undefined || detail !== '');
 </script>
 
-<div class="headline"><Fitted><h1 dir="auto">{text}</h1></Fitted></div>
-<div class="sentence">
-  <Fitted maxHeight="calc(2.05em / var(--fit, 1))">
-    <p>
-      {#if term !== undefined}<b class={tone}>{term}</b>{/if}
-      {detail}
-    </p>
-  </Fitted>
+<div class="headline">
+  <Fitted><svelte:element this={`h${level}`} class="text" dir="auto">{text}</svelte:element></Fitted>
 </div>
+{#if hasSentence}
+  <div class={['sentence', { isNarrow }]}>
+    <Fitted maxHeight="calc(2.05em / var(--fit, 1))">
+      <p>
+        {#if term !== undefined}<b class={tone}>{term}</b>{/if}
+        {detail}
+      </p>
+    </Fitted>
+  </div>
+{/if}
 
 <style>
   div {
@@ -40,11 +52,14 @@
     grid-area: 3 / 1 / auto / -1;
     min-height: 1.25em;
   }
-  h1 {
+  .isNarrow {
+    grid-column-end: 2;
+  }
+  .text {
     align-self: center;
-    font-size: 1.92em;
+    font-size: var(--type-3xl);
     font-variant-numeric: tabular-nums;
-    font-weight: 780;
+    font-weight: 750;
     letter-spacing: -0.025em;
     line-height: 1.2;
   }

@@ -4,21 +4,21 @@
   import { typedAddress, type JoinDetails } from './join-details.ts';
   import { t } from './messages.ts';
 
-  /** How latecomers join, in the frame's corner. */
-  const { join }: { readonly join: JoinDetails } = $props();
+  /** How latecomers join, in the frame's corner. Compact, it is one line without the QR code. */
+  const { join, isCompact }: { readonly join: JoinDetails; readonly isCompact: boolean } = $props();
 </script>
 
-<div class="corner">
+<div class={['corner', { isCompact }]}>
   <Fitted>
     <div class="typed">
       <p class="address">
-        {#if join.isNewAddress}<b>{t('newAddress')}</b>{/if}
+        {#if join.isNewAddress}<b>{t('newAddress')}</b>{:else if isCompact}{t('joinAt')}{/if}
         <span translate="no">{typedAddress(join.url)}</span>
       </p>
       <p class="code" translate="no">{join.code}</p>
     </div>
   </Fitted>
-  {#if join.url !== ''}<div class="qr">
+  {#if join.url !== '' && !isCompact}<div class="qr">
       <QrCode text={join.url} label={t('qr', { url: join.url })} />
     </div>{/if}
 </div>
@@ -37,7 +37,7 @@
   }
   .address {
     color: var(--ink-soft);
-    font-size: 0.84em;
+    font-size: var(--type-s);
     font-weight: 550;
     line-height: 1.2;
   }
@@ -52,6 +52,18 @@
     font-weight: 780;
     line-height: 1.2;
     white-space: nowrap;
+  }
+  .isCompact {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .isCompact .typed {
+    display: flex;
+    align-items: baseline;
+    justify-content: end;
+    gap: 0.5em;
+  }
+  .isCompact .code {
+    font-size: var(--type-l);
   }
   .qr {
     width: 3.5em;

@@ -1,67 +1,54 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import QrCode from '../../ui/QrCode.svelte';
-  import Canvas from './Canvas.svelte';
   import Fitted from './Fitted.svelte';
   import { typedAddress, type JoinDetails } from './join-details.ts';
   import { t } from './messages.ts';
 
-  /** How to join, as large as the wall. */
-  type Props = {
-    readonly title: string;
-    readonly join: JoinDetails;
-    readonly students: number;
-    /** Shown below the number of students. */
-    readonly children?: Snippet;
-  };
-  const { title, join, students, children }: Props = $props();
+  /** How to join, as a card that fills its box. In a wide box the QR code stands beside the room code. */
+  const { join }: { readonly join: JoinDetails } = $props();
 </script>
 
-<Canvas>
-  <div class="panel">
-    <Fitted maxHeight="calc(6.6 * var(--unit))"><h2 dir="auto">{title}</h2></Fitted>
-    <div class="how">
-      <Fitted>
-        <div class="typed">
-          <p class={['label', { new: join.isNewAddress }]}>
-            {join.isNewAddress ? t('newAddress') : t('joinAt')}
-          </p>
-          <p translate="no" class="address">{typedAddress(join.url)}</p>
-          <p class="label">{t('roomCode')}</p>
-          <p translate="no" class="code">{join.code}</p>
-        </div>
-      </Fitted>
-      <div class="qr-cell">
-        {#if join.url !== ''}<div class="qr">
-            <QrCode text={join.url} label={t('qr', { url: join.url })} />
-          </div>{/if}
+<div class="box">
+  <div class="card">
+    <div class="qr-cell">
+      {#if join.url !== ''}<div class="qr">
+          <QrCode text={join.url} label={t('qr', { url: join.url })} />
+        </div>{/if}
+    </div>
+    <Fitted>
+      <div class="typed">
+        <p class={['label', { new: join.isNewAddress }]}>
+          {join.isNewAddress ? t('newAddress') : t('joinAt')}
+        </p>
+        <p translate="no" class="address">{typedAddress(join.url)}</p>
+        <p class="label">{t('roomCode')}</p>
+        <p translate="no" class="code">{join.code}</p>
       </div>
-    </div>
-    <div>
-      <p class="count tabular">{t('joined', { count: students })}</p>
-      {@render children?.()}
-    </div>
+    </Fitted>
   </div>
-</Canvas>
+</div>
 
 <style>
-  .panel {
+  .box {
+    container-type: size;
+  }
+  .card {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 5fr) minmax(0, 7fr);
     gap: 0.8em;
-    padding: 0.9em 0.6em 0.6em;
+    height: 100%;
+    padding: 0.8em;
+    border: 1px solid var(--line);
+    border-radius: 0.75em;
+    background: var(--surface);
   }
-  h2 {
-    padding-block: 0.06em;
-    font-size: var(--type-4xl);
-    font-weight: 780;
-    letter-spacing: -0.03em;
-    line-height: 1.1;
-  }
-  .how {
+  .qr-cell {
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
-    gap: 1.5em;
+    place-items: center;
+    container-type: size;
+  }
+  .qr {
+    width: 100cqmin;
   }
   .typed {
     align-self: center;
@@ -76,43 +63,36 @@
     font-weight: 750;
   }
   .address {
-    margin-bottom: 0.5em;
+    margin-bottom: 0.6em;
+    color: var(--ink-soft);
     font-size: var(--type-3xl);
     font-weight: 650;
     letter-spacing: -0.02em;
+    line-height: 1.2;
   }
   .code {
-    color: var(--accent);
     font-size: 5.6em;
     font-weight: 800;
+    letter-spacing: -0.01em;
     line-height: 1.21;
     white-space: nowrap;
   }
-  .qr-cell {
-    display: grid;
-    place-items: center end;
-    container-type: size;
-  }
-  .qr {
-    width: 100cqmin;
-    overflow: hidden;
-    border-radius: 0.8em;
-    box-shadow: var(--shadow);
-  }
-  .count {
-    font-size: var(--type-xl);
-    font-weight: 650;
-  }
-  @container (orientation: portrait) and (max-width: 32rem) {
-    .how {
-      grid-template: minmax(0, 1fr) minmax(0, 1fr) / minmax(0, 1fr);
-      gap: 0.5em;
+  @container (max-aspect-ratio: 5 / 4) {
+    .card {
+      grid-template: minmax(0, 1fr) 6.7em / minmax(0, 1fr);
+      gap: 0;
+      padding: 0.4em 0.8em;
+      text-align: center;
+    }
+    .label:not(.new) {
+      display: none;
+    }
+    .address {
+      margin: 0;
+      font-size: var(--type-xl);
     }
     .code {
       font-size: var(--type-5xl);
-    }
-    .qr-cell {
-      place-items: center;
     }
   }
 </style>

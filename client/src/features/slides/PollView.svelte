@@ -3,7 +3,7 @@
   import { t as questionText } from '../../text/questions/messages.ts';
   import VoteChart from '../../ui/VoteChart.svelte';
   import Fitted from './Fitted.svelte';
-  import SlideFrame from './SlideFrame.svelte';
+  import Frame from './Frame.svelte';
   import Headline from './Headline.svelte';
   import type { JoinDetails } from './join-details.ts';
   import QuestionSlide from './QuestionSlide.svelte';
@@ -30,7 +30,7 @@
   });
 </script>
 
-<SlideFrame section={isGoal ? t('goal') : t('poll')} {title} progress={null} {join}>
+<Frame where={[isGoal ? t('goal') : t('poll'), title]} {join}>
   {#if showsVotes}
     <div class="votes">
       <Headline text={answer ?? poll.text} />
@@ -76,7 +76,7 @@
       }}
     />
   {/if}
-</SlideFrame>
+</Frame>
 
 <style>
   .votes {

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { ExerciseView, ForkView } from '#shared/teaching/slide.ts';
+  import VoteChart from '../../ui/VoteChart.svelte';
   import type { ContentOf } from './content.ts';
   import ExerciseWall from './exercises/ExerciseWall.svelte';
   import Fitted from './Fitted.svelte';
   import GoalBar from './GoalBar.svelte';
   import Headline from './Headline.svelte';
   import Picture from './Picture.svelte';
+  import Turnout from './Turnout.svelte';
   import { t } from './messages.ts';
 
   type Props = {
@@ -25,10 +27,15 @@
   const isPictured = $derived(scene !== null || task !== null);
   const columns = $derived.by(() => {
     const { choices } = question;
-    if (!isPictured) return choices.length <= 3 ? 1 : 2;
+    if (!isPictured) return choices.length <= 4 ? 1 : 2;
     const longest = Math.max(...choices.map(({ length }) => length));
     if (longest * choices.length <= ROW_CHARACTERS) return choices.length;
     return choices.length > 4 && longest * 3 <= ROW_CHARACTERS ? 3 : 2;
+  });
+  const counts = $derived(fork === undefined ? [] : [fork.options.map(({ votes }) => votes)]);
+  const highlighted = $derived.by(() => {
+    if (fork === undefined) return [];
+    return fork.isDecided || fork.options[fork.option]?.votes !== 0 ? [fork.option] : [];
   });
   const instruction = $derived.by(() => {
     if (question.kind === 'goal') return t('tryGoal');
@@ -51,19 +58,9 @@
   {#if scene !== null}<Picture {scene} />{:else if task !== null}<ExerciseWall display={task} />{/if}
   <Fitted maxHeight={!isPictured ? 'none' : 'calc(9.5 * var(--headline-room, 1) * var(--unit))'}>
     {#if question.kind === 'choice' && exercise?.hasDetails !== true}
-      <ol style:--columns={columns}>
-        {#each question.choices as text, index (index)}
-          {@const votes = fork?.options[index]?.votes}
-          <li class={{ leading: fork?.option === index && (fork.isDecided || votes !== 0) }}>
-            <b class="centered">{index + 1}</b> <span dir="auto">{text}</span>
-            {#if votes !== undefined}<strong
-                class="tabular"
-                role="img"
-                aria-label={t('votes', { count: votes })}>{votes}</strong
-              >{/if}
-          </li>
-        {/each}
-      </ol>
+      <div class="choices">
+        <VoteChart choices={question.choices} {counts} {highlighted} {columns} isNumbered />
+      </div>
     {:else if question.range !== null}
       <!-- The ranges in which answers are counted would hint at the answer. -->
       <p class="number">
@@ -81,10 +78,7 @@
     <div class="status">
       <p class={{ discuss: question.isOpen && question.round === 2 }} role="status">{instruction}</p>
       {#if question.kind !== 'goal'}
-        <span class="meter" aria-hidden="true">
-          <i style:width="{(100 * question.answered) / Math.max(1, question.students)}%"></i>
-        </span>
-        <p class="count tabular">{t('answered', { count: question.answered, of: question.students })}</p>
+        <Turnout count={question.answered} of={question.students} />
       {/if}
     </div>
   {/if}
@@ -103,50 +97,12 @@
   .given {
     font-size: var(--type-m);
   }
-  ol {
+  .choices {
     display: grid;
-    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-    grid-auto-rows: 1fr;
-    gap: 0.4em;
     font-size: var(--type-xl);
   }
-  .pictured ol {
-    gap: 0.3em;
+  .pictured .choices {
     font-size: var(--type-m);
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: 0.55em;
-    padding: 0.25em 0.55em;
-    border-radius: 0.5em;
-    background: var(--choice);
-    color: var(--on-choice);
-    font-weight: 620;
-    line-height: 1.15;
-  }
-  li b {
-    flex: none;
-    width: 1.4em;
-    height: 1.4em;
-    border: 0.08em solid currentColor;
-    border-radius: 50%;
-    font-weight: 750;
-  }
-  li span {
-    flex: 1;
-  }
-  li strong {
-    min-width: 1.7em;
-    padding: 0.1em 0.3em;
-    border-radius: 0.3em;
-    background: var(--surface);
-    color: var(--ink);
-    text-align: center;
-  }
-  .leading {
-    background: var(--accent);
-    color: var(--on-choice);
   }
   .number,
   .goal {
@@ -154,15 +110,16 @@
   }
   .number {
     padding: 0.25em 1em;
-    border-radius: 0.45em;
-    background: var(--choice);
-    color: var(--on-choice);
+    border: 1px solid var(--line);
+    border-radius: 0.5em;
+    background: var(--surface);
     font-size: var(--type-xl);
     font-weight: 650;
     text-align: center;
   }
   .status {
-    display: flex;
+    display: grid;
+    grid-template-columns: 1fr 1fr;
     align-items: center;
     gap: 0.7em;
     color: var(--ink-soft);
@@ -171,43 +128,17 @@
     color: var(--accent);
     font-weight: 750;
   }
-  .meter {
-    width: 7em;
-    height: 0.5em;
-    margin-inline-start: auto;
-    overflow: hidden;
-    border-radius: var(--radius-pill);
-    background: var(--line);
-  }
-  .meter i {
-    display: block;
-    height: 100%;
-    background: var(--accent);
-    transition: width var(--gentle);
-  }
-  .count {
-    color: var(--ink);
-    font-weight: 650;
-  }
   @container (orientation: portrait) and (max-width: 32rem) {
-    ol {
-      grid-template-columns: minmax(0, 1fr);
-      grid-auto-rows: auto;
+    .choices {
+      align-content: start;
       font-size: var(--type-l);
     }
-    .pictured ol,
+    .pictured .choices,
     .given {
       font-size: 1em;
     }
-    .pictured li {
-      padding-block: 0.15em;
-    }
-    .meter {
-      display: none;
-    }
-    .count {
-      flex: none;
-      margin-inline-start: auto;
+    .status {
+      grid-template-columns: 1fr auto;
     }
   }
 </style>

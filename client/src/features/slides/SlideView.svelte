@@ -13,7 +13,7 @@
   import RoundSlide from './by-hand/RoundSlide.svelte';
   import SeatsSlide from './by-hand/SeatsSlide.svelte';
   import RevealSlide from './exercises/RevealSlide.svelte';
-  import SlideFrame from './SlideFrame.svelte';
+  import Frame from './Frame.svelte';
   import JoinPanel from './JoinPanel.svelte';
   import PicturedResult from './PicturedResult.svelte';
   import PollView from './PollView.svelte';
@@ -51,6 +51,10 @@
       ? t('fork')
       : t('branch', { number: fork.option + 1, count: fork.options[fork.option]?.votes ?? 0 });
   });
+  const progress = $derived.by(() => {
+    const place = progressOf(slide);
+    return place && { share: place.step / place.steps, label: t('progress', place) };
+  });
   const join = $derived({ code, url: joinUrl, isNewAddress });
   const showing = $derived([lesson.id, slide.index, slide.repeats].join());
   provideMotionStep(() => slide.motionStep);
@@ -59,9 +63,10 @@
 {#if poll !== null}
   <PollView {poll} title={lesson.title} {join} />
 {:else if display.kind === 'lobby'}
-  <JoinPanel title={lesson.title} {join} students={display.content.students} />
+  {@const detail = t('joined', { count: display.content.students })}
+  <Frame where={[section]} headline={{ text: lesson.title, detail }}><JoinPanel {join} /></Frame>
 {:else}
-  <SlideFrame {section} title={lesson.title} run={runNameOf(display)} progress={progressOf(slide)} {join}>
+  <Frame where={[section, runNameOf(display) ?? lesson.title]} {progress} {join}>
     {#if display.kind === 'scene'}
       <!-- It stays mounted from scene to scene, so that screen readers announce each new caption. -->
       <SceneSlide content={display.content} {showing} />
@@ -100,5 +105,5 @@
         {/if}
       {/key}
     {/if}
-  </SlideFrame>
+  </Frame>
 {/if}

@@ -23,7 +23,6 @@
   import Notice from './notices/Notice.svelte';
   import { provideGestures, type Gestures } from './state/gestures.ts';
   import type { Wall } from './state/wall-state.svelte.ts';
-  import WholeScreen from './WholeScreen.svelte';
 
   /** What the class sees, on a screen of its own or on the teacher's. Nothing on it is private. It fills its box. */
   const { wall, gestures }: { readonly wall: Wall; readonly gestures?: Gestures | undefined } = $props();
@@ -97,8 +96,7 @@
     {:else if view === 'act' && summary !== null}
       <NextAct clusters={summary.clusters} setup={classroom.setup} />
     {:else if view === 'join' && live.simulation !== null}
-      <WholeScreen code={join.code}><JoinCard {join} joined={wall.students} names={live.names} /></WholeScreen
-      >
+      <JoinCard {wall} {join} />
     {:else if mode === 'failed'}
       <LoadFailed />
     {:else if mode !== null && view !== 'join'}

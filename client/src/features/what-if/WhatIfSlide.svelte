@@ -2,7 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import type { ClusterCommand } from '#shared/sim/command.ts';
   import type { LiveCluster } from '../../live/live-cluster.svelte.ts';
-  import SlideFrame from '../slides/SlideFrame.svelte';
+  import Frame from '../slides/Frame.svelte';
   import type { JoinDetails } from '../slides/join-details.ts';
   import { WhatIf } from './what-if.svelte.ts';
   import WhatIfPicture from './WhatIfPicture.svelte';
@@ -23,6 +23,4 @@
   );
 </script>
 
-<SlideFrame section={words.title} {title} progress={null} {join}
-  ><WhatIfPicture run={whatIf.run} {overlay} /></SlideFrame
->
+<Frame where={[words.title, title]} {join}><WhatIfPicture run={whatIf.run} {overlay} /></Frame>

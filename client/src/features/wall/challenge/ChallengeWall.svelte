@@ -4,7 +4,7 @@
   import ChosenRun from '../../class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../class-challenge/ProgramPlot.svelte';
   import { plotWords as words } from '../../class-challenge/words.ts';
-  import SlideFrame from '../../slides/SlideFrame.svelte';
+  import Frame from '../../slides/Frame.svelte';
   import type { JoinDetails } from '../../slides/join-details.ts';
 
   /** The class's plot, or one run. A choice that is made on the wall itself lasts until the teacher's next. */
@@ -21,7 +21,7 @@
 
 <main>
   <h1 class="unseen">{words.name}</h1>
-  <SlideFrame section={words.name} title={TASKS[round.challenge].title} progress={null} {join}>
+  <Frame where={[words.name, TASKS[round.challenge].title]} {join}>
     {#if point === null}
       <ProgramPlot {plot} onchoose={(chosen) => (localChoice = chosen)} />
     {:else}
@@ -33,7 +33,7 @@
         </ChosenRun>
       {/key}
     {/if}
-  </SlideFrame>
+  </Frame>
 </main>
 
 <style>

@@ -2,15 +2,15 @@
   import type { ComponentProps, Snippet } from 'svelte';
   import type { Simulation } from '#shared/engine/api.ts';
   import MergeBoard from '../../merge/MergeBoard.svelte';
-  import { typedAddress } from '../../slides/join-details.ts';
   import PollView from '../../slides/PollView.svelte';
+  import { outcomesHeadline } from './cluster-outcomes.ts';
   import Clusters from './Clusters.svelte';
   import { t } from '../messages.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import Notice from '../notices/Notice.svelte';
+  import WallFrame from '../round/WallFrame.svelte';
   import { useGestures } from '../state/gestures.ts';
   import Pair from './Pair.svelte';
-  import WholeScreen from '../WholeScreen.svelte';
 
   /** One, two or many clusters as an activity draws them, unless the teacher's poll or merge covers them. */
   type Props = WallModeProps &
@@ -22,37 +22,33 @@
 
   const { view, classroom, live } = $derived(wall);
   const gestures = useGestures();
-  const address = $derived(typedAddress(join.url));
   const open = (cluster: string): void => wall.enlarge(cluster);
 </script>
 
 {#if live.simulation === null}
   <Notice><p>{t('waiting')}</p></Notice>
 {:else if view === 'poll' && classroom.question !== null}
-  <WholeScreen code={join.code}><PollView poll={classroom.question} {join} /></WholeScreen>
+  <main>
+    <h1 class="unseen" translate="no">{t('title', { code: join.code })}</h1>
+    <PollView poll={classroom.question} {join} />
+  </main>
 {:else if view === 'merge' && classroom.merge !== null}
-  <WholeScreen code={join.code}><MergeBoard merge={classroom.merge} {join} /></WholeScreen>
-{:else if view === 'many'}
-  <Clusters
-    clusters={classroom.onWall}
-    students={wall.students}
-    code={join.code}
-    url={join.url}
-    {address}
-    isNew={join.isNewAddress}
-    onopen={open}
-  />
-{:else if view === 'two'}
-  <Pair
-    clusters={classroom.onWall}
-    students={wall.students}
-    code={join.code}
-    address={join.isNewAddress ? `${t('newAddress')}: ${address}` : address}
-    liveClusterOf={(cluster) => wall.liveClusterOf(cluster)}
-    {headlineOf}
-    {picture}
-    onopen={open}
-  />
+  <MergeBoard merge={classroom.merge} {join} isPage />
+{:else if view === 'two' || view === 'many'}
+  {@const clusters = classroom.onWall}
+  <WallFrame {wall} {join} headline={{ text: outcomesHeadline(clusters) }}>
+    {#if view === 'many'}
+      <Clusters {clusters} onopen={open} />
+    {:else}
+      <Pair
+        {clusters}
+        liveClusterOf={(cluster) => wall.liveClusterOf(cluster)}
+        {headlineOf}
+        {picture}
+        onopen={open}
+      />
+    {/if}
+  </WallFrame>
 {:else}
   {@render alone(live.simulation)}
   {#if wall.isLarge}
@@ -71,7 +67,7 @@
     inset: 0;
     display: flex;
     align-items: start;
-    padding: 15vh 1.6vh 0;
+    padding: 20vh 1.6vh 0;
     border: 0;
     background: none;
     font-size: var(--wall-small);
@@ -79,7 +75,7 @@
   }
   /* The teacher's gestures need the picture. */
   .aside {
-    inset: 15vh auto auto 1.6vh;
+    inset: 20vh auto auto 1.6vh;
     z-index: 5;
     padding: 0;
   }

@@ -59,8 +59,8 @@
     min-width: 0;
     min-height: 0;
     padding: 1.2vh 1.4vh;
-    border: 0.3vh solid var(--line);
-    border-radius: 1.6vh;
+    border: 1px solid var(--line);
+    border-radius: 0.75em;
     background: var(--surface);
   }
   h2 {
@@ -68,8 +68,8 @@
     align-items: baseline;
     justify-content: space-between;
     gap: 1vh;
-    font-size: 5vh;
-    font-weight: 800;
+    font-size: var(--type-l);
+    font-weight: 750;
   }
   h2 button {
     min-width: 0;
@@ -113,8 +113,8 @@
     align-items: center;
     justify-content: center;
     gap: 0.2em;
-    font-size: 5vh;
-    font-weight: 850;
+    font-size: var(--type-l);
+    font-weight: 800;
   }
   .ok {
     color: var(--ok);

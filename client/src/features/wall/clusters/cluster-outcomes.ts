@@ -2,6 +2,7 @@ import type { Headline } from '#shared/analysis/situation.ts';
 import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { ClusterOutcome, Tone } from '../headline/headline-style.ts';
 import { t } from '../messages.ts';
+import { clusterNames } from '../names.ts';
 
 type Summary = NonNullable<ActClusterSummary['summary']>;
 
@@ -11,7 +12,7 @@ const SENTENCE_ORDER = ['lost', 'conflicts', 'split-brain', 'fail', 'info', 'no-
 const SHUT: ReadonlySet<Headline> = new Set(['no-quorum', 'down', 'electing']);
 
 /** An outcome that several clusters share, as part of a sentence. */
-export type OutcomeGroup = {
+type OutcomeGroup = {
   readonly outcome: ClusterOutcome;
   readonly subject: string;
   /** How many clusters the subject stands for. */
@@ -69,7 +70,7 @@ export function isUneven({ headline, sides }: Summary): boolean {
 }
 
 /** All clusters in one sentence: `14 clusters lost writes, 6 had failed writes`. Those of which nothing bad is known go unsaid. */
-export function totalsOf(clusters: readonly ActClusterSummary[]): readonly OutcomeGroup[] {
+function totalsOf(clusters: readonly ActClusterSummary[]): readonly OutcomeGroup[] {
   const outcomes = clusters.map(clusterOutcomeOf);
   const outcomeGroups: OutcomeGroup[] = [];
   for (const outcome of SENTENCE_ORDER) {
@@ -81,4 +82,19 @@ export function totalsOf(clusters: readonly ActClusterSummary[]): readonly Outco
   if (outcomeGroups.length > 0) return outcomeGroups;
   const outcome = outcomes.includes('ok') ? 'ok' : 'ready';
   return [{ outcome, subject: t('clusters', { count: clusters.length }), count: clusters.length }];
+}
+
+/** The headline above several clusters. Two are named, and more are counted. */
+export function outcomesHeadline(clusters: readonly ActClusterSummary[]): string {
+  const groups = clusters.length === 2 ? namedOutcomesOf(clusters) : totalsOf(clusters);
+  return groups.map(({ outcome, subject, count }) => t(`outcome.${outcome}`, { subject, count })).join(', ');
+}
+
+function namedOutcomesOf(clusters: readonly ActClusterSummary[]): OutcomeGroup[] {
+  const names = clusterNames(clusters);
+  return clusters.map((cluster, index) => ({
+    outcome: clusterOutcomeOf(cluster),
+    subject: names[index] ?? '',
+    count: 1,
+  }));
 }

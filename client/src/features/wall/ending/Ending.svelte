@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Ending } from '#shared/wire/ending.ts';
   import ComparisonBoard from '../../boards/canvas/comparison/ComparisonBoard.svelte';
+  import { comparisonTitle } from '../../boards/canvas/comparison/comparison-headline.ts';
   import { storyPath } from '../../story/story-path.ts';
   import QrCode from '../../../ui/QrCode.svelte';
   import { isSolo } from '../../../ui/site.ts';
@@ -27,22 +28,27 @@
   >
 {/snippet}
 
-<main>
-  {#if ending !== null && ending.lessons.length > 0}
-    <Learned {ending} {origin} {replays} />
-  {:else if ending?.comparison !== undefined}
-    <h1 class="unseen">{t('over')}</h1>
-    <ComparisonBoard comparison={ending.comparison} choices={ending.choices ?? []}>
-      {#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
-    </ComparisonBoard>
-  {:else}
-    <FreePlayEnding {id} {replays} />
-  {/if}
-</main>
+{#snippet corner()}<div class="corner">{@render replays()}</div>{/snippet}
+
+{#if ending !== null && ending.lessons.length > 0}
+  <Learned {ending} {origin} {replays} />
+{:else if ending?.comparison !== undefined}
+  <ComparisonBoard
+    comparison={ending.comparison}
+    choices={ending.choices ?? []}
+    frame={{
+      isPage: true,
+      where: [t('over'), comparisonTitle(ending.comparison)],
+      progress: { share: 1 },
+      corner,
+    }}
+  />
+{:else}
+  <FreePlayEnding {id} {replays} />
+{/if}
 
 <style>
   .corner {
-    flex: none;
     width: 4.5em;
   }
 </style>

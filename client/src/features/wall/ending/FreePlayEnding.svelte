@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { capEvidenceOf } from '#shared/analysis/trade-off.ts';
-  import Canvas from '../../slides/Canvas.svelte';
   import Fitted from '../../slides/Fitted.svelte';
+  import Frame from '../../slides/Frame.svelte';
   import { isComplete, loadPublic, StoryLoader } from '../../story/story-loader.svelte.ts';
   import StorySummary from '../../story/StorySummary.svelte';
   import { capConclusion } from '../../story/conclusion/trade-off-text.ts';
@@ -28,9 +28,8 @@
   const isReviewing = $derived(loader.loaded === null ? loader.failure === null : !isComplete(loader.loaded));
 </script>
 
-<Canvas>
+<Frame where={[t('summary')]} progress={{ share: 1 }} headline={{ text: t('over') }} isPage>
   <div class="ending">
-    <h1>{t('over')}</h1>
     <Fitted>
       {#if runs.length > 0 || turns.length > 0}
         <div class="columns">
@@ -62,18 +61,13 @@
       {@render replays()}
     </footer>
   </div>
-</Canvas>
+</Frame>
 
 <style>
   .ending {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.7em;
-  }
-  h1 {
-    font-size: var(--type-3xl);
-    font-weight: 780;
-    letter-spacing: -0.025em;
   }
   .columns {
     display: grid;

@@ -4,8 +4,8 @@
   import { pathOf } from '../../../ui/router.ts';
   import { isSolo } from '../../../ui/site.ts';
   import VoteChart from '../../../ui/VoteChart.svelte';
-  import Canvas from '../../slides/Canvas.svelte';
   import Fitted from '../../slides/Fitted.svelte';
+  import Frame from '../../slides/Frame.svelte';
   import { t as storyText } from '../../story/messages.ts';
   import { overallShares } from './learned.ts';
   import Podium from './Podium.svelte';
@@ -25,14 +25,13 @@
   const hasPodium = $derived(podium !== null && podium.length > 0);
 </script>
 
-<Canvas>
+<Frame where={[t('over')]} progress={{ share: 1 }} headline={{ text: t('learned') }} isPage>
+  {#snippet corner()}
+    <a class="text-strong break-anywhere" href={revision} target="_blank" rel="noopener">
+      {storyText('revision')}{#if !isSolo}: {origin.replace(/^http:\/\//, '')}{revision}{/if}
+    </a>
+  {/snippet}
   <div class={['learned', { hasPodium, several: lessons.length > 3 }]}>
-    <header>
-      <h1>{t('learned')}</h1>
-      <a class="text-strong break-anywhere" href={revision} target="_blank" rel="noopener">
-        {storyText('revision')}{#if !isSolo}: {origin.replace(/^http:\/\//, '')}{revision}{/if}
-      </a>
-    </header>
     <div class="lessons">
       <Fitted>
         <ol class={{ columns: lessons.length > ONE_COLUMN_MAX }}>
@@ -60,33 +59,24 @@
       {@render replays()}
     </div>
   </div>
-</Canvas>
+</Frame>
 
 <style>
   .learned {
     display: grid;
     grid-template:
-      'title title' auto
       'lessons lessons' minmax(0, 1fr)
       'shares replays' auto
       / minmax(0, 1fr) 18em;
     gap: 0.5em 1.2em;
   }
   .hasPodium {
-    grid-template-areas: 'title title' 'lessons podium' 'shares replays';
+    grid-template-areas: 'lessons podium' 'shares replays';
   }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    grid-area: title;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: 0 1em;
-  }
-  h1 {
-    font-size: var(--type-3xl);
-    font-weight: 780;
-    letter-spacing: -0.025em;
+  a {
+    display: block;
+    max-width: 26em;
+    text-align: end;
   }
   .lessons,
   .podium {

@@ -1,53 +1,60 @@
 <script lang="ts">
-  import type { NodeId } from '#shared/sim/operation.ts';
-  import type { JoinDetails } from '../../slides/join-details.ts';
+  import Fitted from '../../slides/Fitted.svelte';
   import JoinPanel from '../../slides/JoinPanel.svelte';
+  import { t as slideText } from '../../slides/messages.ts';
   import { t } from '../messages.ts';
+  import type { WallModeProps } from '../modes/mode.ts';
+  import WallFrame from '../round/WallFrame.svelte';
 
-  /** How to join, and the names of those who have. */
-  type Props = {
-    readonly join: JoinDetails;
-    readonly joined: number;
-    readonly names: Readonly<Record<NodeId, string>>;
-  };
-  const { join, joined, names }: Props = $props();
+  /** How to join, and beside it the names of those who have. */
+  const { wall, join }: WallModeProps = $props();
 
-  /** More do not fit in three rows. */
-  const CHIPS_MAX = 19;
-  const byNode = $derived(Object.values(names));
+  /** More could not be read from the last row. */
+  const CHIPS_MAX = 30;
+  const byNode = $derived(Object.values(wall.live.names));
   /** Students who share a node come as one list. */
-  const list = $derived(joined > byNode.length ? byNode.flatMap((shared) => shared.split(', ')) : byNode);
-  const chips = $derived(list.length > CHIPS_MAX ? list.slice(0, 18) : list);
+  const names = $derived(
+    wall.students > byNode.length ? byNode.flatMap((shared) => shared.split(', ')) : byNode,
+  );
+  const chips = $derived(names.length > CHIPS_MAX ? names.slice(0, CHIPS_MAX - 1) : names);
+  const headline = $derived({ text: t('joinTitle'), detail: slideText('joined', { count: wall.students }) });
 </script>
 
-<JoinPanel title={t('joinTitle')} {join} students={joined}>
-  {#if chips.length > 0}
-    <ul class={{ many: chips.length > 14 }}>
-      {#each chips as name, index (index)}<li class="tint-accent text-strong" translate="no" dir="auto">
-          {name}
-        </li>{/each}
-      {#if chips.length < list.length}<li class="tint-accent text-strong">
-          {t('more', { count: list.length - chips.length })}
-        </li>{/if}
-    </ul>
-  {/if}
-</JoinPanel>
+<WallFrame {wall} join={null} {headline}>
+  <div class="lobby">
+    <JoinPanel {join} />
+    {#if chips.length > 0}
+      <Fitted>
+        <ul>
+          {#each chips as name, index (index)}<li class="tint-accent text-strong" translate="no" dir="auto">
+              {name}
+            </li>{/each}
+          {#if chips.length < names.length}<li class="tint-accent text-strong">
+              {t('more', { count: names.length - chips.length })}
+            </li>{/if}
+        </ul>
+      </Fitted>
+    {/if}
+  </div>
+</WallFrame>
 
 <style>
+  .lobby {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    grid-template-rows: minmax(0, 1fr);
+    gap: 1.2em;
+  }
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: 0.3em;
-    /* Three rows. */
-    max-height: 5.25em;
-    margin-top: 0.4em;
-    overflow: hidden;
+    align-content: start;
+    gap: 0.35em;
+    font-size: var(--type-l);
   }
   li {
     padding: 0.15em 0.6em;
     border-radius: var(--radius-pill);
-  }
-  .many {
-    font-size: var(--type-s);
   }
 </style>

@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
-  import { isSolo } from '../../../ui/site.ts';
   import Frame from '../../slides/Frame.svelte';
   import type { FrameHeadlineText } from '../../slides/FrameHeadline.svelte';
   import type { JoinDetails } from '../../slides/join-details.ts';
+  import { clusterCountText } from '../clusters/shown-clusters.ts';
   import { t } from '../messages.ts';
   import type { Wall } from '../state/wall-state.svelte.ts';
   import SoundSwitch from './sound/SoundSwitch.svelte';
   import { classShare, roundNames } from './whereabouts.ts';
 
-  /** The frame around a running class: it says where the class is. 1em is 24 px at 1280×720. */
+  /** The frame around a running class: it says where the class is. */
   type Props = {
     readonly wall: Wall;
     /** Null if the content says how to join. */
@@ -24,31 +24,26 @@
   const { simulation } = $derived(live);
   const setup = $derived(classroom.setup ?? (simulation && canvasSetupOf(simulation.header)?.id) ?? null);
   const phase = $derived(classroom.phase ?? 'lobby');
+  const isSeveral = $derived(wall.view === 'two' || wall.view === 'many');
   const isPaused = $derived.by(() => {
+    if (isSeveral) return classroom.onWall.every(({ held }) => held);
     // The simulation is mutated in place, and a pause adds an entry without advancing time.
     void [live.now, live.situation, live.entries];
     return simulation?.class.held === true;
   });
   const where = $derived.by(() => {
     if (isPaused) return [t('paused')];
+    if (classroom.slide !== null) return [classroom.slide.lesson.title];
+    if (isSeveral) return [clusterCountText(classroom.onWall), t('students', { count: wall.students })];
     if (simulation === null) return [];
     const system = simulation.plan.system.title;
     const names = setup === null ? [system] : roundNames(setup, phase, system);
-    return place === null ? names : [t('clusterOf', place), ...names];
+    return place === null || wall.view !== 'one' ? names : [t('clusterOf', place), ...names];
   });
   const progress = $derived(setup === null ? null : { share: classShare(setup, phase) });
-  const canJoin = $derived(!isSolo && classroom.summary?.ended !== true);
+  const canJoin = $derived(classroom.summary?.ended !== true);
 </script>
 
-<div>
-  <Frame {where} {progress} {headline} join={canJoin ? join : null} {isPaused} {children}>
-    {#snippet control()}<SoundSwitch />{/snippet}
-  </Frame>
-</div>
-
-<style>
-  div {
-    height: 100%;
-    font-size: min(3.334vh, 1.875vw);
-  }
-</style>
+<Frame {where} {progress} {headline} join={canJoin ? join : null} {isPaused} isPage {children}>
+  {#snippet control()}<SoundSwitch />{/snippet}
+</Frame>

@@ -2,7 +2,7 @@
   import type { DeckSlide } from '#shared/teaching/rehearsal/deck.ts';
   import CompareSlide from '../../../features/slides/CompareSlide.svelte';
   import RevealSlide from '../../../features/slides/exercises/RevealSlide.svelte';
-  import SlideFrame from '../../../features/slides/SlideFrame.svelte';
+  import Frame from '../../../features/slides/Frame.svelte';
   import QuestionSlide from '../../../features/slides/QuestionSlide.svelte';
   import SceneSlide from '../../../features/slides/SceneSlide.svelte';
   import SummarySlide from '../../../features/slides/SummarySlide.svelte';
@@ -18,13 +18,13 @@
   const isExercise = $derived('exercise' in content && content.exercise !== undefined);
 </script>
 
-<SlideFrame
-  section={isExercise ? t('exercise') : t(`sections.${slide.section}`)}
-  {title}
-  run={slide.run}
-  progress={null}
-  join={null}
-  {page}
+{#snippet pageNumber()}<p class="tabular text-faint" style:font-size="var(--type-s)" data-page-number>
+    {page}
+  </p>{/snippet}
+
+<Frame
+  where={[isExercise ? t('exercise') : t(`sections.${slide.section}`), slide.run ?? title]}
+  corner={page === null ? undefined : pageNumber}
 >
   {#if content.kind === 'scene'}
     <SceneSlide {content} showing={slide.id} />
@@ -41,4 +41,4 @@
   {:else}
     <SummarySlide {content} />
   {/if}
-</SlideFrame>
+</Frame>

@@ -1,21 +1,16 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import type { ComponentProps, Snippet } from 'svelte';
   import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
   import type { SystemChoice, UseVote } from '#shared/boards/canvas/votes.ts';
   import type { CanvasView } from '#shared/wire/canvas.ts';
   import CanvasGrid from '../../../../diagrams/canvas/CanvasGrid.svelte';
   import MarkIcon from '../../../../diagrams/canvas/MarkIcon.svelte';
-  import Canvas from '../../../slides/Canvas.svelte';
+  import Frame from '../../../slides/Frame.svelte';
+  import Turnout from '../../../slides/Turnout.svelte';
   import VoteChart from '../../../../ui/VoteChart.svelte';
   import { roundTitle } from '../../../round/round-title.ts';
-  import {
-    conclusionOf,
-    isOfRegions,
-    largestCost,
-    policyName,
-    roundOfRun,
-    votesForSystem,
-  } from './comparison-text.ts';
+  import { comparisonHeadline, comparisonTitle } from './comparison-headline.ts';
+  import { largestCost, policyName, roundOfRun, votesForSystem } from './comparison-text.ts';
   import { t } from './messages.ts';
   import { runMarks } from './run-marks.ts';
 
@@ -25,36 +20,18 @@
     readonly isHidden?: boolean;
     readonly choices?: readonly SystemChoice[];
     readonly openVote?: UseVote | null;
-    readonly corner?: Snippet;
+    readonly frame?: Partial<Omit<ComponentProps<typeof Frame>, 'headline' | 'children'>>;
+    /** Shown below the systems. */
+    readonly children?: Snippet;
   };
-  const { comparison, isHidden = false, choices = [], openVote = null, corner }: Props = $props();
+  const { comparison, isHidden = false, choices = [], openVote = null, frame, children }: Props = $props();
 
   const latestChoice = $derived(choices.at(-1));
 </script>
 
-<Canvas>
-  {#if comparison === null || comparison === 'failed'}
-    <h2 class="waiting">{comparison === null ? t('replaying') : t('failed')}</h2>
-  {:else}
+<Frame where={[comparisonTitle(comparison)]} headline={comparisonHeadline(comparison, openVote)} {...frame}>
+  {#if comparison !== null && comparison !== 'failed'}
     <div class="board">
-      <div class="top">
-        <div>
-          {#if openVote === null}
-            {#if choices.length === 0}<p class="title">
-                {t(isOfRegions(comparison.runs) ? 'title.two' : 'title', { strokes: comparison.strokes })}
-              </p>{/if}
-            <h2>
-              {conclusionOf(comparison.runs.map((run) => ({ ...run, sacrifice: sacrificeOf(run) })))}
-            </h2>
-          {:else}
-            <p class="title tabular" role="status">
-              {t('answered', openVote.answered ?? { count: 0, of: 0 })}
-            </p>
-            <h2>{t(`question.${openVote.about}`)}</h2>
-          {/if}
-        </div>
-        {@render corner?.()}
-      </div>
       <ul class={{ compact: choices.length > 0 }}>
         {#each comparison.runs as run, place (run.system)}
           {@const { kind, text } = largestCost(run)}
@@ -62,7 +39,7 @@
           <li>
             <hgroup>
               {#if setup}<p class="text-soft">{roundTitle(setup.id)}</p>{/if}
-              <h3>{policyName(run.system) ?? run.system}</h3>
+              <h2>{policyName(run.system) ?? run.system}</h2>
             </hgroup>
             <div class="room">
               {#if !isHidden}
@@ -77,43 +54,28 @@
           </li>
         {/each}
       </ul>
-      {#if latestChoice !== undefined && openVote === null}
+      {#if openVote !== null}
+        <div role="status"><Turnout {...openVote.answered ?? { count: 0, of: 0 }} /></div>
+      {:else if latestChoice !== undefined}
         <p class="takeaway">{t(`takeaway.${latestChoice.use}`)}</p>
       {/if}
+      {@render children?.()}
     </div>
   {/if}
-</Canvas>
+</Frame>
 
 <style>
-  .waiting {
-    place-self: center;
-  }
   .board {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-    gap: 0.6em;
-    padding-top: 0.3em;
-  }
-  .top {
-    display: flex;
-    gap: 1em;
-    align-items: center;
-    justify-content: space-between;
-  }
-  .title {
-    font-size: var(--type-l);
-    font-weight: 650;
-  }
-  h2 {
-    color: var(--accent);
-    font-size: var(--type-xl);
-    font-weight: 850;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.4em;
   }
   ul {
     display: grid;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
-    gap: 0.7em;
+    grid-template-rows: auto minmax(0, 1fr) auto auto auto;
+    gap: 0 0.7em;
   }
   /* The votes take room from the text as well as from the pictures. */
   .compact {
@@ -121,14 +83,21 @@
   }
   li {
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) auto auto;
-    gap: 0.35em;
-    padding: 0.5em;
-    border-radius: 0.7em;
+    grid-row: 1 / -1;
+    grid-template-rows: subgrid;
+    gap: 0.25em;
+    padding: 0.45em 0.5em 0.2em;
+    border: 1px solid var(--line);
+    border-radius: 0.75em;
     background: var(--surface);
     text-align: center;
   }
-  h3,
+  @supports not (grid-template-rows: subgrid) {
+    li {
+      grid-template-rows: inherit;
+    }
+  }
+  h2,
   .sacrifice {
     font-size: var(--type-l);
     font-weight: 800;

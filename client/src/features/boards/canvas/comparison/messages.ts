@@ -30,7 +30,6 @@ export const t = defineMessages({
   'question.drawing': 'Which system would you use for a shared drawing?',
   'use.seats': 'Concert seats',
   'use.drawing': 'Shared drawing',
-  answered: 'Vote on your phone: {count} of {of} answered',
   'takeaway.seats': 'A seat sold twice costs more than a wait, so ticket systems usually keep consistency.',
   'takeaway.drawing':
     'A lost stroke costs less than a frozen page. No system is best: choose by what failure costs.',

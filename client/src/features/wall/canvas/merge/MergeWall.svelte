@@ -5,10 +5,10 @@
   import { t as mergeText } from '../../../boards/canvas/merge/messages.ts';
   import { ruleVoteOf } from '../../../boards/canvas/merge/rule-vote.ts';
   import Fitted from '../../../slides/Fitted.svelte';
+  import Turnout from '../../../slides/Turnout.svelte';
   import type { PhaseProps } from '../phase-props.ts';
   import PictureScreen from '../PictureScreen.svelte';
   import RoundScreen from '../RoundScreen.svelte';
-  import { t } from './messages.ts';
   import PairTally from './PairTally.svelte';
   import RuleCosts from './RuleCosts.svelte';
 
@@ -43,7 +43,7 @@
               highlighted={ruling === null ? [] : [MERGE_RULES.indexOf(ruling.rule)]}
             />
             {#if ruling === null}
-              {#if vote?.answered}<p class="turnout tabular">{t('voted', vote.answered)}</p>{/if}
+              {#if vote?.answered}<Turnout {...vote.answered} />{/if}
               <p class="text-soft">{mergeText('tieBreak')}</p>
             {:else}
               {#if ruling.basis !== 'most-votes'}<p class="text-soft">
@@ -64,12 +64,9 @@
     flex-direction: column;
     gap: 0.7em;
     padding: 0.6em 0.7em;
-    border-radius: 0.4em;
+    border: 1px solid var(--line);
+    border-radius: 0.75em;
     background: var(--surface);
     line-height: 1.15;
-  }
-  .turnout {
-    font-size: var(--type-l);
-    font-weight: 850;
   }
 </style>

@@ -14,7 +14,6 @@ export const t = defineMessages({
   'example.agreed': '<b><name>{names}</name></b> agreed: <name>{keeper}</name> keeps it.',
   'example.alone': '<b><name>{names}</name></b> chose alone: <name>{keeper}</name> keeps it.',
 
-  voted: '{count, number} of {of, number} have voted',
   paid: 'Who paid for the rule?',
   'paid.lost': '<name>{group}</name> lost {count, plural, one {# cell} other {# cells}}',
   'paid.pairs': 'Pairs settled {count, number} more.',

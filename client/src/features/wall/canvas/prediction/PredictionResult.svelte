@@ -38,18 +38,23 @@
 <style>
   section {
     display: grid;
-    grid-template-rows: auto minmax(min-content, 15em) auto;
-    gap: 0.55em;
-    align-content: start;
-    padding: 0.1em 0.3em;
-    font-size: var(--type-m);
+    grid-template-rows: auto 1fr auto;
+    gap: 0.3em;
+    padding: 0.7em 0.4em;
+    border: 1px solid var(--line);
+    border-radius: 0.75em;
+    background: var(--surface);
+  }
+  h2,
+  p {
+    padding-inline: 0.55em;
   }
   h2 {
     font-size: var(--type-l);
-    font-weight: 850;
+    font-weight: 750;
   }
   p {
-    font-weight: 620;
+    font-weight: 550;
     line-height: 1.22;
   }
 </style>

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { predictionTexts } from '../../../boards/canvas/prediction/texts.ts';
   import Fitted from '../../../slides/Fitted.svelte';
+  import { t as slideText } from '../../../slides/messages.ts';
+  import Turnout from '../../../slides/Turnout.svelte';
   import type { QuestionView } from '../../../../text/questions.ts';
   import type { WallModeProps } from '../../modes/mode.ts';
   import { t } from '../messages.ts';
@@ -12,14 +14,13 @@
 
   const texts = $derived(predictionTexts(question));
   const isOpen = $derived(question.is === 'open');
-  const { count, of: students } = $derived(question.answered ?? { count: 0, of: 0 });
   const headline = $derived(
-    isOpen ? { text: t('predict'), detail: t('vote') } : { text: t('voted'), detail: t('findOut') },
+    isOpen ? { text: texts.question, detail: '' } : { text: t('voted'), detail: texts.question },
   );
 </script>
 
 <RoundFrame {wall} {join} headline={{ ...headline, tone: 'info' }}>
-  <div class="prediction" class:with-rule={texts.rule.length > 0}>
+  <div class={['prediction', { hasRule: texts.rule.length > 0 }]}>
     {#if texts.rule.length > 0}
       <Fitted>
         <section>
@@ -29,69 +30,61 @@
       </Fitted>
     {/if}
     <Fitted>
-      <div class="question">
-        <h2>{texts.question}</h2>
+      <div class="choices">
         <VoteChart
           choices={texts.choices}
           counts={isOpen ? [] : (question.counts?.slice(-1) ?? [])}
           isNumbered
         />
-        <p class="answered" style:visibility={isOpen ? null : 'hidden'}>
-          <progress value={count} max={Math.max(1, students)} aria-hidden="true"></progress>
-          {t('answered', { count, students })}
-        </p>
       </div>
     </Fitted>
+    <div class="status">
+      <p class="text-soft">{isOpen ? slideText('vote') : t('findOut')}</p>
+      {#if isOpen}<Turnout {...question.answered ?? { count: 0, of: 0 }} />{/if}
+    </div>
   </div>
 </RoundFrame>
 
 <style>
   .prediction {
+    --columns: minmax(0, 1fr) minmax(0, 1.9fr);
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 1.1em;
-    padding: 0.5em 0.6em;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 0.8em 1.2em;
   }
-  .with-rule {
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1.9fr);
+  .hasRule {
+    grid-template-columns: var(--columns);
   }
   section {
     display: grid;
-    gap: 0.7em;
+    gap: 0.6em;
     align-content: center;
     padding: 0.7em;
     border-radius: 0.5em;
     background: var(--accent-tint);
     font-size: var(--type-xl);
-    font-weight: 620;
-    line-height: 1.2;
+    font-weight: 680;
+    letter-spacing: -0.01em;
+    line-height: 1.22;
   }
-  section h2 {
+  h2 {
     color: var(--accent);
-    font-size: var(--type-s);
-    font-weight: 800;
-  }
-  .question {
-    display: grid;
-    grid-template-rows: auto 1fr auto;
-    gap: 0.45em;
-    font-size: var(--type-xl);
-  }
-  .question h2 {
-    font-size: var(--type-m);
-    font-weight: 850;
-    text-wrap: initial;
-  }
-  .answered {
-    display: flex;
-    gap: 0.6em;
-    align-items: center;
-    font-size: var(--type-s);
-    font-variant-numeric: tabular-nums;
+    font-size: var(--type-xs);
     font-weight: 750;
   }
-  progress {
-    flex: 1;
-    accent-color: var(--accent);
+  .choices {
+    display: grid;
+    font-size: var(--type-xl);
+  }
+  .status {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: var(--columns);
+    gap: inherit;
+    align-items: center;
+    font-size: var(--type-m);
+  }
+  .status p:only-child {
+    grid-column: 1 / -1;
   }
 </style>

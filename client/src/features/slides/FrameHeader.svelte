@@ -47,7 +47,7 @@
 <svelte:element
   this={isPage ? 'header' : 'div'}
   class={['header', { isCompact, isPaused }]}
-  data-slide-header={isCompact ? '' : undefined}
+  data-slide-header
 >
   {#if progress !== null}
     <div

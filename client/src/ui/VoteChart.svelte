@@ -136,12 +136,11 @@
   }
   .number {
     flex: none;
-    width: 1.55em;
-    height: 1.55em;
+    width: 1.4em;
+    height: 1.4em;
     border-radius: 50%;
     background: var(--choice);
     color: var(--on-choice);
-    font-size: 0.9em;
     print-color-adjust: exact;
   }
   .counted .number {

@@ -128,7 +128,7 @@
   .replays {
     display: grid;
     grid-area: replays;
-    grid-template-columns: minmax(0, 1fr) 6.8em;
+    grid-template-columns: minmax(0, 1fr) 5.6em;
     align-items: center;
     gap: 0.7em;
   }

@@ -22,7 +22,7 @@ export function* recordedRounds(replay: Replay): Generator<RoundRecord> {
   const paintings = paintingsIn(entries);
   for (const [i, { picture, firstStroke, lastStroke, firstMerge }] of paintings.entries()) {
     if (!isPartitioned(replay.seek(firstStroke, Infinity).world)) continue;
-    const cut = roundCutOf(replay.simulation, picture);
+    const cut = roundCutOf(replay.simulation);
     const end = (paintings[i + 1]?.firstStroke ?? replay.end + 1) - 1;
     const until = firstMerge === null ? end : firstMerge - 1;
     // The reveal is not recorded. It came after the heal, and before a merge or the next round's cut.

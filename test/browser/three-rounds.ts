@@ -32,7 +32,10 @@ async function warmUp(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.pressInAllControls('Hide picture');
   await live.shows(phone, 'Your teacher has hidden the picture');
   await live.pressInAllControls('Clear picture');
-  await wall.getByRole('img', { name: live.text('The picture: 0 of') }).waitFor();
+  await wall
+    .getByRole('img', { name: live.text('copy of the picture: 0 of') })
+    .first()
+    .waitFor();
 }
 
 /** The phone claims two cells that both stencils have, before anybody else paints. */

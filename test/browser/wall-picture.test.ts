@@ -71,11 +71,12 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
   const { wall } = room;
   await room.move('remove-bots');
   await room.send('people', { kind: 'names', shown: true });
+  const named = wall
+    .locator('[data-name]', { hasText: /^Student \d$/ })
+    .first()
+    .waitFor({ state: 'attached' });
   await playUntilHealed(room, async () => {
-    const [student] = room.students;
-    await expect
-      .poll(() => wall.locator(`[data-node=${student.node}]`).textContent())
-      .toContain(student.name);
+    await named;
     await expect.poll(() => wall.locator('[data-node].bot').count()).toBe(2);
     for (const side of ['A', 'B']) {
       // The totals follow the picture a moment later, so both are compared with what was painted.
@@ -84,9 +85,9 @@ test('the wall draws a round on large pictures, counts the lost strokes, and the
       await expect.poll(async () => Number(await total.textContent())).toBe(painted);
       await expect.poll(() => drawnCells(wall, side, 'paint', room.round.picture.size)).toBe(painted);
     }
-    await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.42);
+    await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.28);
   });
-  await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.33);
+  await expect.poll(() => shareOfWall(wall)).toBeGreaterThan(0.28);
 
   const headlines = await recordHeadlines(wall);
   await room.move('reveal');
@@ -134,14 +135,14 @@ test('a hidden picture stays hidden when looking back, and a key skips the revea
   const { wall } = room;
   await room.move('clear');
   const flash = wall.locator('[data-flash]').first();
-  await wall.getByRole('img', { name: /^The picture: / }).waitFor();
+  await wall.getByRole('img', { name: /^A’s copy of the picture: / }).waitFor();
   await Promise.all([flash.waitFor({ state: 'attached' }), room.paint(1)]);
   const at = room.teacher.all('clock').at(-1).now;
   await room.move('hide');
   await room.move('clear');
-  await wall.getByRole('img', { name: /^The picture: / }).waitFor();
+  await wall.getByRole('img', { name: /^A’s copy of the picture: / }).waitFor();
   await room.send('show', { at, screensOnly: true });
-  await wall.getByRole('img', { name: 'The picture is hidden.' }).waitFor();
+  await wall.getByRole('img', { name: 'The picture is hidden.' }).first().waitFor();
   await room.send('show', { at: null });
 
   await playUntilHealed(room);

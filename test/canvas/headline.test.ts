@@ -6,6 +6,7 @@ import { assess } from '#shared/analysis/situation.ts';
 import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
 import { panelsOf } from '#shared/boards/canvas/panels.ts';
 import { cellKey, strokeValue } from '#shared/boards/canvas/picture.ts';
+import { roundCutOf } from '#shared/boards/canvas/round-record.ts';
 import { createSimulation } from '#shared/engine/engines.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
@@ -31,6 +32,7 @@ function cluster(system: string) {
     },
     headline: (phase: 'paint' | 'reveal') =>
       headlineText(canvasHeadline({ phase, picture }, simulation, assess(simulation))),
+    cut: () => roundCutOf(simulation),
     pictures: (isRevealed: boolean) => panelsOf(simulation, picture, isRevealed),
   };
 }
@@ -43,7 +45,7 @@ describe('during a partition', () => {
     const run = cluster('last-write-wins');
     run.give({ kind: 'cut', from: { group: from }, to: { group: to }, oneWay: true });
     expect(run.headline('paint').detail).toBe(`${to} cannot hear ${from}, but ${from} hears ${to}.`);
-    expect(run.pictures(false).openWays).toEqual([blockedWay === 'right' ? 'left' : 'right']);
+    expect(run.cut().openWays).toEqual([blockedWay === 'right' ? 'left' : 'right']);
     run.paint(first, 0);
     run.pass(500);
     run.paint(second, 0);
@@ -60,7 +62,7 @@ describe('during a partition', () => {
     for (const node of ['n1', 'n3', 'n4']) run.paint(node, 0);
     run.pass(500);
     expect(run.headline('paint').text).toBe('1 cell is promised to two or more people.');
-    expect(run.pictures(false).openWays).toEqual([null]);
+    expect(run.cut().openWays).toEqual([null]);
   });
 
   test('with vector clocks, the same strokes are concurrent writes, not a split brain', () => {

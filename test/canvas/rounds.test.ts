@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sacrificeOf } from '#shared/boards/canvas/comparison.ts';
 import { panelsOf } from '#shared/boards/canvas/panels.ts';
+import { roundCutOf } from '#shared/boards/canvas/round-record.ts';
 import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
 import { strokesIn } from '#shared/boards/canvas/strokes.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
@@ -89,9 +90,9 @@ describe('the teacher', () => {
     const { panels } = panelsOf(painting.simulation, painting.round.picture, false);
     expect(panels.map(({ name, cells }) => [name, cells[7]])).toEqual([
       ['A', ['A p1']],
-      ['n2', ['B p2']],
-      ['n3', ['B p3']],
+      ['B', ['B p2']],
     ]);
+    expect(roundCutOf(painting.simulation).sides).toEqual(['A', 'n2', 'n3']);
     await painting.healAndReveal();
     expect(painting.headline.text).toBe('2 strokes were confirmed, then lost.');
   });

@@ -141,7 +141,7 @@ describe('the picture on the page', () => {
   test('a slow and lossy link is labelled', () => {
     const links = { from: { group: 'A' }, to: { group: 'B' }, oneWay: false };
     wall(simulationAfter({ kind: 'link', ...links, delay: 210, jitter: 5, loss: 300_000 }));
-    for (const label of ['210 ms', '30 % lost']) expect(screen.getByText(label)).toBeTruthy();
+    expect(screen.getByText(/^210\sms, 30\s?% lost$/)).toBeTruthy();
   });
 
   test('a student who is really offline is marked', () => {

@@ -1,22 +1,7 @@
 import { expect, test } from 'vitest';
-import { arrangeCrowds } from '#client/src/diagrams/stage/picture/crowd-columns.ts';
 import { SetupDraft } from '#client/src/features/cluster-setup/draft.svelte.ts';
 import { seatingPreviewOf, startOf } from '#client/src/pages/console/acts/next-act.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
-
-const HUBS = ['n1', 'n2', 'n3', 'n4', 'n5'];
-
-test.each([121, 1000])('a crowd of %i fits on the wall, below hubs that stay large', (count) => {
-  const crowd = Array.from({ length: count }, (_, i) => `n${i + 6}`);
-  const sections = [
-    { group: 'A', title: 'A', nodes: [...HUBS.slice(0, 2), ...crowd.slice(0, 0.4 * count)] },
-    { group: 'B', title: 'B', nodes: [...HUBS.slice(2), ...crowd.slice(0.4 * count)] },
-  ];
-  const { tiles, fontSize } = arrangeCrowds(sections, { width: 52, height: 24 }, HUBS);
-  expect(new Set([...tiles.values()].map(({ left, top }) => `${left} ${top}`)).size).toBe(count + 5);
-  expect(Math.max(...[...tiles.values()].map(({ top, height }) => top + height))).toBeLessThanOrEqual(24);
-  expect(fontSize).toBeGreaterThanOrEqual(1);
-});
 
 test('Change system keeps a node for each of 1,000 where the system has hubs, and shares nodes elsewhere', () => {
   const clusters = [{ system: 'etcd', workload: 'canvas', nodes: 1005 }];

@@ -81,7 +81,7 @@ describe('the picture', () => {
     const { unmount } = show(give(clusterOf(3), [cut('A', 'B'), cut('A', 'C')]));
     expect(all('[data-partition]')).toEqual([]);
     unmount();
-    show(give(clusterOf(2), [cut('A', 'B')]));
+    show(give(clusterOf(2, { workload: 'canvas' }), [cut('A', 'B')]));
     expect([cables(), all('[data-partition]').length]).toEqual([{ 'A B': 'cut' }, 1]);
   });
 
@@ -120,16 +120,33 @@ describe('the picture', () => {
     const simulation = clusterOf(3, { system: 'primary-replica', workload: 'canvas', knobs });
     show(give(simulation, [cut('A', 'B'), cut('A', 'C')], 10_000));
     expect(all('[data-node].leader')).toHaveLength(2);
-    expect(all('[data-frame] .leader')).toHaveLength(2);
   });
 
-  test('has moving traffic only on open links, and only while the class runs', async () => {
-    const simulation = give(clusterOf(3), [cut('A', 'B'), cut('A', 'C', { oneWay: true })]);
-    const { rerender } = show(simulation, { isNow: true });
-    expect(all('[data-traffic=moving]')).toHaveLength(3);
-    give(simulation, [{ kind: 'hold', held: true }]);
-    await rerender({ revision: 1 });
-    expect(all('[data-traffic=moving]')).toEqual([]);
+  test('says what each side has of a majority, and shows the messages that wait at the cut', () => {
+    const groups = { A: ['n1', 'n2', 'n3', 'n4'], B: ['n5', 'n6', 'n7', 'n8', 'n9'] };
+    const mechanisms = () => all('[data-mechanism]').map(({ textContent }) => textContent.trim());
+    const { unmount } = show(give(clusterOf(3, { groups }), [cut('A', 'B')], 10_000));
+    expect(mechanisms()).toEqual(['has 4 votes, needs 5', 'has 5 votes, needs 5']);
+    expect(all('[data-service]').map(({ textContent }) => textContent)).toEqual([
+      'Cannot write',
+      'Can write',
+    ]);
+    unmount();
+    const write = { kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'k', value: 1 } } as const;
+    show(give(clusterOf(3, { groups, system: 'last-write-wins' }), [cut('A', 'B'), write], 100));
+    expect(mechanisms()).toEqual(['5 messages wait at the cut']);
+    expect(all('[data-queued]')).toHaveLength(3);
+  });
+
+  test('crosses out a node that is down, but not one whose phone is offline', () => {
+    const simulation = give(clusterOf(3), [
+      { kind: 'seat', node: 'n1', by: 'student' },
+      { kind: 'presence', node: 'n1', is: 'away' },
+      { kind: 'crash', node: 'n2', disk: 'kept' },
+    ]);
+    show(simulation);
+    expect(simulation.class.seats.n1.is).toBe('away');
+    expect(all('[data-node].down').map(({ dataset }) => dataset.node)).toEqual(['n2']);
   });
 });
 

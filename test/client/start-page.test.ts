@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { DemoCluster } from '#client/src/pages/home/demo-cluster.ts';
+import { DemoCluster, PICTURE } from '#client/src/pages/home/demo-cluster.ts';
+import { panelsOf } from '#shared/boards/canvas/panels.ts';
 import { headlineText } from '#client/src/features/boards/canvas/headline-text.ts';
 import { CATALOGUE } from '#client/src/features/lesson-picker/catalogue.ts';
 import { GUIDES } from '#client/src/features/lesson-picker/guides.ts';
@@ -17,13 +18,13 @@ test.each([1, 2, 3])(
   (seed) => {
     const cluster = new DemoCluster(seed);
     expect(settle(cluster)).toBeLessThan(5000);
-    const [a, b] = cluster.view.pictures.panels;
+    const [a, b] = panelsOf(cluster.view.simulation, PICTURE, false).panels;
     const shared = a.cells.filter((cell, i) => cell.length > 0 && b.cells[i].length > 0).length;
     expect(shared).toBeGreaterThan(10);
     expect(headlineText(cluster.view.headline).text).toBe(`${shared} cells are promised to two people.`);
     cluster.heal();
     settle(cluster);
-    expect(cluster.view.pictures.state).toBe('whole');
+    expect(cluster.view.isRevealed).toBe(true);
     expect(headlineText(cluster.view.headline).text).toBe(`${shared} strokes were confirmed, then lost.`);
   },
 );

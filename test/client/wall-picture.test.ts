@@ -2,15 +2,10 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { markArt, paintArt } from '#client/src/diagrams/canvas/cell-art.ts';
 import { CellBitmap } from '#client/src/diagrams/canvas/cell-bitmap.ts';
 import { pictureArt } from '#client/src/diagrams/canvas/picture-art.ts';
-import { arrangeNodes } from '#client/src/diagrams/stage/picture/node-columns.ts';
-import { NodeFlashes } from '#client/src/diagrams/stage/picture/node-flashes.ts';
 import { REVEAL_END, revealMomentAt } from '#client/src/features/wall/canvas/reveal-timeline.ts';
 import { Sounds } from '#client/src/features/wall/round/sound/sounds.svelte.ts';
 
 afterEach(() => vi.unstubAllGlobals());
-
-/** The stage on a wall, in em. */
-const STAGE = { width: 52.5, height: 25.3 };
 
 test('the bitmap redraws only the cells that have changed', () => {
   vi.stubGlobal('Path2D', Object);
@@ -34,45 +29,6 @@ test('a mark follows the paint under it', () => {
     paint: [['A'], ['B']].map(paintArt),
     marks: [[], markArt(mark, ['B'], false)],
   });
-});
-
-test('a flash ends together with the next answer, or soon without one', () => {
-  const flashes = new NodeFlashes();
-  const flashingAt = (now: number, ...nodes: string[]) => {
-    flashes.update(
-      nodes.map((node) => ({ node, answer: 'yours' })),
-      now,
-    );
-    return [...flashes.answers.keys()];
-  };
-  flashingAt(0, 'n1', 'n2');
-  flashingAt(500, 'n1');
-  expect(flashingAt(920)).toEqual(['n1', 'n2']);
-  expect(flashingAt(940, 'n3')).toEqual(['n1', 'n3']);
-  expect(flashingAt(1500)).toEqual(['n3']);
-  expect(flashingAt(1940)).toEqual([]);
-});
-
-test.each([
-  [12, 'list', 0.9],
-  [30, 'list', 0.9],
-  [120, 'grid', 0.65],
-  [300, 'ruled', 0.85],
-])('%i nodes have a place each, as a %s, in type of at least %f em', (count, style, fontSize) => {
-  const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const sections = [nodes.slice(0, 0.4 * count), nodes.slice(0.4 * count)].map((members, i) => ({
-    group: 'AB'[i],
-    title: 'AB'[i],
-    nodes: members,
-  }));
-  const columns = arrangeNodes(sections, STAGE, true);
-  const tiles = [...columns.tiles.values()];
-  expect(columns.style).toBe(style);
-  expect(columns.fontSize).toBeGreaterThanOrEqual(fontSize);
-  expect(new Set(tiles.map(({ left, top }) => `${left} ${top}`)).size).toBe(count);
-  expect(
-    tiles.filter(({ left, top, width, height }) => left + width > STAGE.width || top + height > STAGE.height),
-  ).toEqual([]);
 });
 
 test.each([0, 1, 20, 400])(

@@ -32,7 +32,8 @@ function expectAgreement(shop: ShoppingClass): void {
     const unserved = own.filter(({ verdict }) => isUnserved(verdict)).length;
     const totals = result.totals[feature];
     expect(totals).toMatchObject({ errands: own.length, errors: unserved, confirmed: confirmed.length });
-    expect(shop.sides[0].errands[feature]).toMatchObject({ errors: unserved, confirmed: confirmed.length });
+    const total = (kind: string) => shop.sides.reduce((sum, { errands }) => sum + errands[feature][kind], 0);
+    expect([total('errors'), total('confirmed')]).toEqual([unserved, confirmed.length]);
     expect(comparison[feature][trip.design[feature]]).toMatchObject({
       errors: unserved,
       anomalies: totals.anomalies,
@@ -271,8 +272,11 @@ describe('an odd cut', () => {
   test('without a majority stops a CP shop, and the price still drops in the replay on AP', async () => {
     const shop = await ShoppingClass.small(all('cp'));
     await shopDuring(shop, { kind: 'shape', shape: 'sides', sides: 3 });
-    expect(shoppingHeadline(shop.sides, all('cp'))).toMatchObject({ sides: 3, features: FEATURES });
-    expect(shop.sides.map(({ price }) => price)).toEqual([20, 20, 20]);
+    expect(shoppingHeadline(shop.sides, all('cp'))).toMatchObject({
+      blocked: ['A', 'B'],
+      features: FEATURES,
+    });
+    expect(shop.sides.map(({ price }) => price)).toEqual([20, 20]);
     expect(healDueAt(shop.simulation, shop.view.trip)).toBeLessThan(shop.simulation.now);
     await shop.healAndReveal();
     expectAgreement(shop);

@@ -8,7 +8,8 @@ import type { NodeId } from '#shared/sim/operation.ts';
 import type { TimelineEvent } from '#shared/sim/timeline.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { BotLoad, Person } from '#shared/wire/watch.ts';
-import { isClassSized } from '#shared/round/class-size.ts';
+import type { EventFeed } from '../diagrams/cluster/motion/message-sampler.ts';
+import { hasNodeCards } from '../diagrams/stage/live/node-cards.ts';
 import { networkViewOf, type NetworkView } from '../diagrams/status/network-view.ts';
 import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
@@ -54,6 +55,8 @@ const SIMULATION_SHARE_MAX = 0.6;
 const LISTENED_SHARE_MAX = 0.15;
 /** The trace is dropped when whole frames take more than this share: drawing messages costs more than tracing them. */
 const TRACED_SHARE_MAX = 0.7;
+/** The feed is paused likewise. Nothing jumps when it resumes, so it does that soon. */
+const FEED = { shareMax: 0.85, pauseMs: 4000 };
 /** A longer gap between frames says that the page was hidden or loading, not that it is slow. */
 const FRAME_MAX_MS = 250;
 /** Names a `performance` mark whose detail is the virtual time of the latest picture, for profiles and benchmarks. */
@@ -94,7 +97,7 @@ export class LiveCluster {
   /** The past moment that everybody is being shown; null for the present. */
   pastView: PastView | null = $state.raw(null);
 
-  /** The run's recent messages, for the picture. Null while catching up or overloaded, and if the picture draws none. */
+  /** The run's recent messages, for a picture with a card for each node. Null while catching up or overloaded. */
   trace: Trace | null = $state.raw(null);
 
   readonly #host: LiveClusterHost;
@@ -114,10 +117,13 @@ export class LiveCluster {
   readonly #overload = {
     listener: new OverloadDetector(LISTENED_SHARE_MAX),
     trace: new OverloadDetector(TRACED_SHARE_MAX),
+    feed: new OverloadDetector(FEED.shareMax, FEED.pauseMs),
   };
   /** Everything is published in the next frame, whatever it costs. */
   #isOutdated = true;
   #isListenerNeeded = false;
+  #subscribers: Parameters<EventFeed>[0][] = [];
+  #isFeeding = false;
   /** The host's listener, while it is being told of events. */
   #listener: RunListener | undefined;
   #lastResync = -Infinity;
@@ -161,6 +167,12 @@ export class LiveCluster {
   start(): () => void {
     return everyMeasuredFrame((realNow, frameCost) => this.tick(realNow, frameCost));
   }
+
+  /** The events to draw in motion. There are none while catching up or overloaded. */
+  readonly feed: EventFeed = (subscriber) => {
+    this.#subscribers.push(subscriber);
+    return () => (this.#subscribers = this.#subscribers.filter((other) => other !== subscriber));
+  };
 
   /** Reports to the listener whatever it costs, from this call until the returned function is called. */
   requireListener(): () => void {
@@ -258,7 +270,8 @@ export class LiveCluster {
   /** Advances by one frame. `frameCost`: what the previous one took in all. Real milliseconds. */
   tick(realNow: number, frameCost: number): void {
     const elapsed = Math.min(FRAME_MAX_MS, realNow - (this.#lastTick ?? realNow));
-    if (!this.catchingUp) this.#overload.trace.add(Math.min(frameCost, elapsed), elapsed);
+    for (const detector of this.catchingUp ? [] : [this.#overload.trace, this.#overload.feed])
+      detector.add(Math.min(frameCost, elapsed), elapsed);
     this.#lastTick = realNow;
     const live = this.#live;
     if (live === null || this.failure !== null) return;
@@ -285,7 +298,7 @@ export class LiveCluster {
     const startedAt = this.#clock();
     const deadline = startedAt + Math.max(WORK_MS, SIMULATION_SHARE_MAX * elapsed);
     const playback = this.#playback(live);
-    // Without messages to animate, a buffer would only delay the requests.
+    // Without a trace to follow, a buffer would only delay the requests.
     const target =
       this.trace === null
         ? live.ceiling
@@ -306,8 +319,9 @@ export class LiveCluster {
   #updateObservers(): void {
     if (this.#live === null) return;
     const { simulation } = this.#live;
-    const { world, header } = simulation;
-    const isTracing = !this.catchingUp && !isClassSized(header) && !this.#overload.trace.isOverloaded;
+    const { world } = simulation;
+    const isTracing = !this.catchingUp && hasNodeCards(simulation) && !this.#overload.trace.isOverloaded;
+    this.#isFeeding = !this.catchingUp && this.#subscribers.length > 0 && !this.#overload.feed.isOverloaded;
     this.trace = isTracing ? (this.trace ?? new Trace(simulation)) : null;
     const isListening = !this.catchingUp && (this.#isListenerNeeded || !this.#overload.listener.isOverloaded);
     const listener = isListening ? this.#host.listener : undefined;
@@ -316,12 +330,13 @@ export class LiveCluster {
       world.onInput = listener === undefined ? null : (node, { input }) => listener.takeInput(node, input);
       listener?.start(world);
     }
-    world.observe = isTracing || listener !== undefined ? this.#observe : null;
+    world.observe = isTracing || this.#isFeeding || listener !== undefined ? this.#observe : null;
   }
 
   readonly #observe = (event: TimelineEvent): void => {
     this.trace?.observe(event);
     this.#listener?.observe(event);
+    if (this.#isFeeding) for (const subscriber of this.#subscribers) subscriber(event);
   };
 
   #playback(live: LiveSimulation): PlaybackState {

@@ -2,11 +2,10 @@ import * as v from 'valibot';
 import { cutLayoutOf } from '../../analysis/network/cuts.ts';
 import { RoundReview } from '../../analysis/review/model.ts';
 import { FATES } from '../../analysis/fates/model.ts';
-import { disjointGroups } from '../../analysis/sides.ts';
+import { disjointGroups, sideName } from '../../analysis/sides.ts';
 import { findSides, isRunning } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { quorumCountOf } from './drop-out.ts';
-import { panelsOf } from './panels.ts';
 import { authorOf, type Cells, type Picture } from './picture.ts';
 import type { PictureResult } from './results.ts';
 import { ANSWERS, isDelayed } from './strokes.ts';
@@ -86,10 +85,26 @@ export const DropOutRecord = v.strictObject({
 });
 export type DropOutRecord = v.InferOutput<typeof DropOutRecord>;
 
+/** A story has room for this many sides. */
+const SIDES_MAX = 4;
+
 /** Call it during the partition. Cut links that leave the nodes connected give no sides. */
-export function roundCutOf(simulation: Simulation, picture: Picture): RoundCut {
-  const { panels, state, openWays } = panelsOf(simulation, picture, false);
-  return { sides: state === 'cut' ? panels.map(({ name }) => name) : [], openWays: [...openWays] };
+export function roundCutOf({ world }: Simulation): RoundCut {
+  const all = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
+  if (all.length < 2) return { sides: [], openWays: [] };
+  const groups = disjointGroups(world.groups, world.nodes);
+  const order = groups.flatMap(({ nodes }) => nodes);
+  // A side's first node stands for it.
+  const sides = all
+    .slice(0, SIDES_MAX)
+    .map((side) => ({ name: sideName(side, groups, all), node: side.nodes[0] ?? '' }))
+    .sort((a, b) => order.indexOf(a.node) - order.indexOf(b.node));
+  const openWays = sides.slice(1).map(({ node: right }, i) => {
+    const left = sides[i]?.node ?? '';
+    if (!world.isCut(left, right)) return 'right';
+    return world.isCut(right, left) ? null : 'left';
+  });
+  return { sides: sides.map(({ name }) => name), openWays };
 }
 
 /** Call it when the partition begins, and again with the `earlier` result whenever its sides or its leader change. */

@@ -1,7 +1,5 @@
 import { accountOf } from '../../analysis/network/account.ts';
-import { isPartitioned } from '../../analysis/network/cuts.ts';
-import { disjointGroups, sideName } from '../../analysis/sides.ts';
-import { findSides, type ClusterStatus } from '../../analysis/situation.ts';
+import { assess, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { copyAt, hasMajority, witnessAmong, type Copy } from './copies.ts';
@@ -22,12 +20,9 @@ import {
 
 export type ErrandCounts = Readonly<Record<'waiting' | 'confirmed' | 'refused' | 'errors', number>>;
 
-/** One side of a partition, or the whole class: its copy of the shop, and what its own shoppers were told. */
+/** One group: its copy of the shop, and what its own shoppers were told. */
 export type ShopSide = {
-  /** Empty for the whole class. */
   readonly name: string;
-  /** The group of its first node. */
-  readonly group: string;
   readonly nodes: readonly NodeId[];
   readonly hasMajority: boolean;
   /** Otherwise its CP features give no answers, whatever its copy holds: it has no majority, or no route to the leader. */
@@ -47,23 +42,14 @@ export type ShopSide = {
   readonly errands: ByFeature<ErrandCounts>;
 };
 
-/** More would be too small on a wall, so only the largest sides are listed. */
-const SIDES_MAX = 4;
-
-/** From left to right. `retried`: the IDs of the operations that a retry has replaced, so that an errand counts once. */
+/** One for each group. `retried`: the IDs of the operations that a retry has replaced, so that an errand counts once. */
 export function shopSidesOf(
   simulation: Simulation,
   trip: Trip,
   retried: readonly string[],
-  status?: ClusterStatus,
+  status: ClusterStatus = assess(simulation),
 ): ShopSide[] {
   const { world } = simulation;
-  const groups = disjointGroups(world.groups, world.nodes);
-  const sides = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
-  // A partial partition leaves one side, in which each group has a copy and a fate of its own.
-  const partial = sides.length === 1 && isPartitioned(world) ? accountOf(simulation, status).groups : null;
-  const found = partial ?? sides;
-  const order = groups.flatMap(({ nodes }) => nodes);
   const replaced = new Set(retried);
   const requests = byFeature((): OperationRecord[] => []);
   for (const operation of world.operations) {
@@ -71,27 +57,24 @@ export function shopSidesOf(
     const isPriceDrop = feature === 'price' && operation.kind !== 'read';
     if (feature !== null && !isPriceDrop && !replaced.has(operation.id)) requests[feature].push(operation);
   }
-  return (found.length > 1 ? found.slice(0, SIDES_MAX) : [{ nodes: world.nodes }])
-    .toSorted((a, b) => order.indexOf(a.nodes[0] ?? '') - order.indexOf(b.nodes[0] ?? ''))
-    .map(({ nodes }) => {
-      const members = new Set(nodes);
-      const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
-      const copy = copyAt(simulation, witnessAmong(simulation, nodes));
-      const stars = [...new Set(requests.review.map(({ key }) => key))].map(copy);
-      const isMajority = hasMajority(simulation, partial === null ? nodes : (sides[0]?.nodes ?? []));
-      const { ability } = partial?.find((group) => group.nodes === nodes) ?? {};
-      return {
-        name: found.length > 1 ? sideName({ nodes }, groups, found) : '',
-        group: groups.find((group) => group.nodes.includes(nodes[0] ?? ''))?.name ?? '',
-        nodes,
-        hasMajority: isMajority,
-        isServed: isMajority && ability !== 'cannot',
-        price: priceOf(copy(keyOf(trip, 'price'))),
-        reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
-        ...countersIn(copy, trip, cardsOf(simulation.header).holders.length, [...own.stock, ...own.card]),
-        errands: byFeature((feature) => countAnswers(own[feature])),
-      };
-    });
+  const reviewKeys = [...new Set(requests.review.map(({ key }) => key))];
+  return accountOf(simulation, status).groups.map(({ name, nodes, obstacle, ability }) => {
+    const members = new Set(nodes);
+    const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
+    const copy = copyAt(simulation, witnessAmong(simulation, nodes));
+    const stars = reviewKeys.map(copy);
+    const reached = status.sides.filter((side) => side.nodes.some((node) => members.has(node)));
+    return {
+      name,
+      nodes,
+      hasMajority: reached.some((side) => hasMajority(simulation, side.nodes)),
+      isServed: ability !== 'cannot' && obstacle !== 'no-majority',
+      price: priceOf(copy(keyOf(trip, 'price'))),
+      reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
+      ...countersIn(copy, trip, cardsOf(simulation.header).holders.length, [...own.stock, ...own.card]),
+      errands: byFeature((feature) => countAnswers(own[feature])),
+    };
+  });
 }
 
 function countersIn(

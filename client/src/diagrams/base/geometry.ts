@@ -32,6 +32,10 @@ export function centreOf(points: readonly Point[]): Point {
   return { x: mean('x'), y: mean('y') };
 }
 
+export function boxAt(left: number, top: number, width: number, height: number): Box {
+  return { x: left + width / 2, y: top + height / 2, width, height };
+}
+
 export function grown(box: Box, by: number): Box {
   return { ...box, width: box.width + 2 * by, height: box.height + 2 * by };
 }
@@ -144,17 +148,6 @@ export function zigzag([from, to]: Segment): Point[] {
 
 export function scaledBox({ x, y, width, height }: Box, factor: number): Box {
   return { x: x * factor, y: y * factor, width: width * factor, height: height * factor };
-}
-
-/** A path along straight lines between these corners. */
-export function pathThrough(corners: readonly Point[], steps: number): Path {
-  const lengths = corners.slice(1).map((corner, i) => distance(corners[i] ?? corner, corner));
-  const total = lengths.reduce((sum, length) => sum + length, 0);
-  return Array.from({ length: steps + 1 }, (_, step) => {
-    let [leg, left] = [0, (total * step) / steps];
-    while (leg < lengths.length - 1 && left > (lengths[leg] ?? 0)) left -= lengths[leg++] ?? 0;
-    return pointAt(corners.slice(leg, leg + 2), left / (lengths[leg] || 1));
-  });
 }
 
 /** Positions an absolute element whose corner is at its parent's. */

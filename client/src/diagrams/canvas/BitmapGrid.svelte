@@ -48,9 +48,9 @@
   div {
     position: relative;
     height: 100%;
-    border-radius: 1.5%;
+    border-radius: 2.5%;
     background: var(--surface);
-    box-shadow: 0 0 0 2px var(--line-strong);
+    outline: 1px solid var(--line);
   }
   svg,
   canvas {
@@ -61,7 +61,7 @@
   }
   svg {
     stroke: var(--line);
-    stroke-width: 0.3;
+    stroke-width: 0.18;
   }
   canvas {
     transition: opacity calc(3 * var(--glide, 0s));

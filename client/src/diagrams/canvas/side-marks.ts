@@ -37,8 +37,8 @@ export function sideMarksOf(
   twice: ReadonlySet<number>,
   counted: number | null,
 ): SideMarks {
-  const { harm, state } = pictures;
-  const strokes = state === 'whole' ? pictures.strokes : panel.strokes;
+  const { harm, isResult } = pictures;
+  const strokes = isResult ? pictures.strokes : panel.strokes;
   if (harm === null)
     return { marks: marksWhilePainting(strokes, panel, twice), totals: totalsOf(pictures, panel, twice) };
 

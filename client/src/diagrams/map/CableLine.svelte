@@ -1,12 +1,17 @@
 <script lang="ts">
   import { distance, heading } from '../base/geometry.ts';
-  import type { Cable } from './layout.ts';
+  import type { Cable } from './cable.ts';
   import LinkMark from './LinkMark.svelte';
   import { isHealthy, type MapLink } from './model.ts';
 
   /** One cable, for an SVG whose unit is the em. `size`: the radius of its mark. */
-  type Props = { readonly cable: Cable; readonly link: MapLink; readonly size: number };
-  const { cable, link, size }: Props = $props();
+  type Props = {
+    readonly cable: Cable;
+    readonly link: MapLink;
+    readonly size: number;
+    readonly isMarked: boolean;
+  };
+  const { cable, link, size, isMarked }: Props = $props();
 
   /** In radii of the mark: half of the gap in a broken cable, an arrow's head, and how far a cable runs under a group. */
   const [BREAK, HEAD, OVERSHOOT] = [1.1, 1.05, 0.3];
@@ -36,7 +41,7 @@
   {/if}
   {#if state === 'forward'}<path class="head" d="M{end} 0l{-HEAD} -0.55v1.1Z" />{/if}
   {#if state === 'backward'}<path class="head" d="M{start} 0l{HEAD} -0.55v1.1Z" />{/if}
-  <LinkMark {state} />
+  {#if isMarked}<LinkMark {state} />{/if}
 </g>
 
 <style>

@@ -1,14 +1,13 @@
 <script lang="ts">
-  import { boxStyle, heading, moved, type Segment, type Size } from '../base/geometry.ts';
+  import { boxStyle, moved, type Size } from '../base/geometry.ts';
   import CableLine from './CableLine.svelte';
   import type { LinkControls } from './controls.ts';
   import { describeLink, qualityTexts, stateLabel } from './describe.ts';
-  import type { Cable } from './layout.ts';
+  import type { Cable } from './cable.ts';
   import LinkButton from './LinkButton.svelte';
-  import { isHealthy, linkBetween, type MapLink, type MapView, type TrafficState } from './model.ts';
-  import Traffic from './Traffic.svelte';
+  import { isHealthy, linkBetween, type MapView } from './model.ts';
 
-  /** The cables of a map, with their traffic, labels and controls. Lengths are in em. */
+  /** The cables of a map, with their labels and controls. Lengths are in em. */
   type Props = {
     readonly map: MapView;
     readonly cables: readonly Cable[];
@@ -17,10 +16,11 @@
     readonly markSize: number;
     /** There is no room to name each fault. */
     readonly isCrowded?: boolean;
-    readonly traffic: TrafficState;
+    /** A zigzag between two groups marks the cut already. */
+    readonly isTorn?: boolean;
     readonly controls: LinkControls | undefined;
   };
-  const { map, cables, size, markSize, isCrowded = false, traffic, controls }: Props = $props();
+  const { map, cables, size, markSize, isCrowded = false, isTorn = false, controls }: Props = $props();
 
   const drawn = $derived(
     cables.flatMap((cable) => {
@@ -34,18 +34,6 @@
     drawn.filter(({ link }) => link.state !== 'up'),
   ]);
   const diameter = $derived(2.3 * markSize);
-
-  /** The stretches of a cable that carry traffic. On a one-way link, it disappears under the arrow. */
-  function lanesOf({ a, b, from, to, mark }: Cable, { state }: MapLink): Segment[] {
-    if (traffic === 'none' || [a, b].some((group) => map.groups[group]?.obstacle === 'down')) return [];
-    if (state === 'forward' || state === 'backward') {
-      const sender = state === 'forward' ? from : to;
-      return [[sender, moved(mark, heading(mark, sender).ahead, markSize)]];
-    }
-    if (state !== 'up') return [];
-    const there: Segment = [from, to];
-    return isCrowded ? [there] : [there, [to, from]];
-  }
 
   function labelStyle({ mark, labelSide }: Cable, isOnMark: boolean): string {
     const side = isOnMark ? { x: 0, y: 0 } : labelSide;
@@ -61,22 +49,16 @@
     style:height="{size.height}em"
     aria-hidden="true"
   >
-    {#each layer as { cable, link, key } (key)}<CableLine {cable} {link} size={markSize} />{/each}
+    {#each layer as { cable, link, key } (key)}<CableLine
+        {cable}
+        {link}
+        size={markSize}
+        isMarked={!isTorn}
+      />{/each}
   </svg>
-  {#each layer as { cable, link, key } (key)}
-    {#each lanesOf(cable, link) as [from, to], lane (lane)}
-      <Traffic
-        {from}
-        {to}
-        diameter={0.52 * markSize}
-        isSlow={link.delay > 0}
-        isMoving={traffic === 'moving'}
-      />
-    {/each}
-  {/each}
 {/each}
 {#each drawn as { cable, link, key } (key)}
-  {@const state = isCrowded ? null : stateLabel(link)}
+  {@const state = isCrowded || link.state === 'cut' ? null : stateLabel(link)}
   {@const texts = [state ?? [], qualityTexts(link, isCrowded && controls !== undefined)].flat()}
   {#if texts.length > 0}
     <div
@@ -109,7 +91,7 @@
   }
   .label,
   .control {
-    z-index: 2;
+    z-index: 4;
   }
   .label {
     display: grid;

@@ -3,23 +3,21 @@
   import type { LinkControls } from './controls.ts';
   import { captionOf } from './describe.ts';
   import GroupDisc from './GroupDisc.svelte';
-  import { RING_MAX } from './layout.ts';
   import Links from './Links.svelte';
   import { t } from './messages.ts';
-  import type { MapView, TrafficState } from './model.ts';
+  import type { MapView } from './model.ts';
   import PairGrid from './PairGrid.svelte';
-  import { arrangeRing, RING_WIDTH } from './ring.ts';
+  import { arrangeRing, RING_MAX, RING_WIDTH } from './ring.ts';
   import ServiceMark from './ServiceMark.svelte';
 
   /** The map without a board: a disc for each group. It is 17em wide, so its parent's font size scales it. */
   type Props = {
     readonly map: MapView;
-    readonly traffic?: TrafficState;
     readonly controls?: LinkControls | undefined;
     /** Lists the faulty links, and explains the discs' badges. */
     readonly isCaptioned?: boolean;
   };
-  const { map, traffic = 'none', controls, isCaptioned = false }: Props = $props();
+  const { map, controls, isCaptioned = false }: Props = $props();
 
   /** More pairs of one kind are only drawn. */
   const LISTED_MAX = 10;
@@ -45,7 +43,6 @@
         size={ring}
         markSize={count > 4 ? 0.72 : 0.95}
         isCrowded={count > 3}
-        {traffic}
         {controls}
       />
       {#each map.groups as group, i (group.name)}

@@ -4,7 +4,7 @@ import { isBroken, type GroupLink } from '#shared/analysis/network/links.ts';
 import { isBrokenPromise, isServing, type Finding } from '#shared/analysis/review/model.ts';
 import type { Trip } from '#shared/boards/shop/trip.ts';
 import type { Simulation } from '#shared/engine/api.ts';
-import type { MapGroup, MapLink, MapView, Service, TrafficState } from './model.ts';
+import type { MapGroup, MapLink, MapView, Service } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;
 
@@ -66,11 +66,6 @@ export function shopServiceOf({ design }: Trip): Service {
 /** Any running node answers a local read, and the shop's requests to its AP store. */
 export function leastServiceOf({ header }: Simulation): Service {
   return header.setup === 'reads' || header.setup === 'shop' ? 'partly' : 'no';
-}
-
-/** `isNow`: the picture shows the present of a live class. */
-export function trafficOf(simulation: Simulation, isNow: boolean): TrafficState {
-  return isNow && !simulation.class.held ? 'moving' : 'still';
 }
 
 function mapLinkOf(link: GroupLink): MapLink {

@@ -2,9 +2,6 @@ import type { GroupAccount } from '#shared/analysis/network/account.ts';
 
 export type Service = 'yes' | 'partly' | 'no';
 
-/** The dots on cables that carry messages. */
-export type TrafficState = 'moving' | 'still' | 'none';
-
 export type MapGroup = Pick<GroupAccount, 'name' | 'leaders' | 'obstacle'> & {
   /** Whether its clients are served. Null where that is not known. */
   readonly service: Service | null;
@@ -40,10 +37,4 @@ export function linkBetween({ groups, links }: MapView, first: number, second: n
 
 export function isHealthy({ state, delay, loss }: MapLink): boolean {
   return state === 'up' && delay === 0 && loss === 0;
-}
-
-/** The same map with its groups in this order. Null if it has other groups. */
-export function orderedAs(map: MapView, names: readonly string[]): MapView | null {
-  const groups = names.flatMap((name) => map.groups.find((group) => group.name === name) ?? []);
-  return groups.length === names.length && groups.length === map.groups.length ? { ...map, groups } : null;
 }

@@ -1,5 +1,5 @@
 import { between, cheapest, distance, heading, moved, type Point, type Size } from '../base/geometry.ts';
-import type { Cable } from './layout.ts';
+import type { Cable } from './cable.ts';
 
 /** The small map: a disc for each group. All lengths are in em. */
 export type Ring = Size & {
@@ -9,6 +9,8 @@ export type Ring = Size & {
   readonly cables: readonly Cable[];
 };
 
+/** More groups than this get a grid of pairs. */
+export const RING_MAX = 6;
 export const RING_WIDTH = 17;
 /** For a crown above a disc, and a badge beside it. */
 const MARGIN = { top: 1.3, side: 0.5 };

@@ -3,7 +3,6 @@
   import { nodesOf } from '#shared/scene/contents.ts';
   import type { Scene, VersionTable } from '#shared/scene/model.ts';
   import { groupStyle } from '../../ui/groups.ts';
-  import type { MapLayout } from '../map/layout.ts';
   import { describeScene } from './describe.ts';
   import { elementsOf, looksOf } from './elements.ts';
   import { focusElements } from './focus.ts';
@@ -21,7 +20,6 @@
   import SideLabel from './marks/SideLabel.svelte';
   import { acknowledgementsAt, LiveBeats, requestAt, stateAt } from './motion/frame.ts';
   import { Playhead } from './motion/playhead.svelte.ts';
-  import { placeOnMap } from './on-map.ts';
   import MeterView from './parts/MeterView.svelte';
   import NodeCard from './parts/NodeCard.svelte';
   import NoteLine from './parts/NoteLine.svelte';
@@ -38,23 +36,11 @@
     readonly isLive?: boolean;
     /** The picture makes one claim: it grows to fill the stage, and what does not explain the claim fades. */
     readonly isSlide?: boolean;
-    /** The map that names the scene's regions and draws the links between them. */
-    readonly map?: MapLayout | null;
-    /** Reports the height in em that the summary below the regions needs. */
-    readonly onsummary?: (height: number) => void;
     readonly onmotion?: (isMoving: boolean) => void;
     /** Drawn on top, in em of the stage, such as controls. */
     readonly overlay?: Snippet<[Layout]>;
   };
-  const {
-    scene,
-    isLive = false,
-    isSlide = false,
-    map = null,
-    onsummary,
-    onmotion,
-    overlay,
-  }: Props = $props();
+  const { scene, isLive = false, isSlide = false, onmotion, overlay }: Props = $props();
 
   let field = $state<HTMLElement>();
   let width = $state(0);
@@ -71,8 +57,6 @@
 
   /** A card has no room for more keys. */
   const CARD_KEYS_MAX = 3;
-  /** Nor has the box of a group among more. */
-  const CARD_GROUPS_MAX = 3;
   /** A slide that is this much wider than high has a narrow table of versions beside the nodes, and this much larger. */
   const WIDE_RATIO = 2;
   const TABLE_SCALE = 1.15;
@@ -85,11 +69,10 @@
   const hasCards = $derived.by(() => {
     const nodes = nodesOf(scene);
     const hasManyKeys = isLive && nodes.some(({ holdings }) => holdings.length > CARD_KEYS_MAX);
-    return detailOf(nodes.length) === 'card' && !hasManyKeys && (map?.areas?.length ?? 0) <= CARD_GROUPS_MAX;
+    return detailOf(nodes.length) === 'card' && !hasManyKeys;
   });
   const elements = $derived.by(() => {
     const all = elementsOf(scene, hasCards);
-    if (map !== null) return placeOnMap(all, map);
     return isSlide && hasCards ? focusElements(all) : all;
   });
   /** Without a write in the picture, only the old value shows that something has changed. */
@@ -114,13 +97,10 @@
     shownSwatches = swatchesOf(hasCards ? [] : [...cards.values()], shownSwatches);
     return shownSwatches;
   });
-  /** A map names the regions, unless two of them lie above each other below its cable. */
-  const hasTitles = $derived(map === null || (map.areas === null && isPortrait(measured.box)));
   /** Verdicts wait for the end of the story. */
   const showsVerdicts = $derived(isLive || !playhead.isMoving);
 
   $effect(() => onmotion?.(playhead.isMoving));
-  $effect(() => onsummary?.(measured.sizes.get('#summary')?.height ?? 0));
 
   function isNarrow({ writers, rows }: VersionTable): boolean {
     return writers.length <= TABLE_WRITERS_MAX && rows.every(({ value }) => value.items === null);
@@ -143,7 +123,7 @@
     <div class="picture" lang="en" role="img" aria-label={describeScene(scene)}>
       <Backdrop {elements} {layout} {network} showsSets={showsVerdicts} />
       {#each elements.regions as { name, label }, i (i)}
-        {#if name !== null && hasTitles}
+        {#if name !== null}
           <Placed key="#title {i}" {layout}
             ><b class="title" data-group={groupStyle(name).hue}><bdi>{label}</bdi></b></Placed
           >

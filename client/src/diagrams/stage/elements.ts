@@ -12,7 +12,6 @@ import type {
 import type { Network, NodeSet, StoryMessage, StoryStep } from '#shared/scene/story/model.ts';
 import { networkOf, nodesOf } from '#shared/scene/contents.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import type { MapLayout } from '../map/layout.ts';
 
 /** More labels for sides would cover the nodes. */
 const SIDES_MAX = 6;
@@ -46,8 +45,6 @@ export type Elements = {
   /** Only on a slide. `bystanders`: the nodes that have no part in its claim. */
   readonly focus?: { readonly bystanders: readonly NodeId[] };
   readonly sets: readonly (NodeSet & { readonly key: string })[];
-  /** Only on the board of a map, whose groups are the regions. */
-  readonly map?: MapLayout;
 };
 
 /** One arrow, for all that goes the same way and ends alike. */

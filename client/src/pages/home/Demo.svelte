@@ -2,39 +2,21 @@
   import Cable from '@lucide/svelte/icons/cable';
   import Scissors from '@lucide/svelte/icons/scissors';
   import { onMount } from 'svelte';
-  import { arrangePictures } from '../../diagrams/canvas/picture-layout.ts';
-  import SidePictures from '../../diagrams/canvas/SidePictures.svelte';
   import { prefersStillness } from '../../diagrams/stage/motion/stepper.svelte.ts';
+  import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
   import { headlineText } from '../../features/boards/canvas/headline-text.ts';
   import Button from '../../ui/Button.svelte';
   import { DemoCluster, PICTURE } from './demo-cluster.ts';
   import { demoWords as t } from './words.ts';
 
-  /** A partition tears the picture in two, and the visitor heals it. */
+  /** Two groups paint during a partition, and the visitor heals it. */
   const TICK_MS = 150;
-  const FONT_PX = 13;
-  /** In em: the largest picture, and the room for the totals under it. */
-  const [PICTURE_MAX, TOTALS_HEIGHT] = [15, 5.2];
 
   let seed = 1;
   let cluster = new DemoCluster(seed);
   let view = $state.raw(cluster.view);
   let timer: ReturnType<typeof setInterval> | undefined;
-  let clientWidth = $state(0);
 
-  const width = $derived(clientWidth / FONT_PX);
-  const height = $derived(Math.min(PICTURE_MAX, width / 2) + TOTALS_HEIGHT);
-  const { pictures } = $derived(view);
-  const layout = $derived(
-    arrangePictures({
-      width,
-      height,
-      panels: pictures.panels.length,
-      isWhole: pictures.state === 'whole',
-      hasTotals: true,
-      isOneWay: false,
-    }),
-  );
   const headline = $derived(view.headline && headlineText(view.headline));
   const { text, detail } = $derived(headline ?? (view.isHealed ? t.healing : t.painting));
 
@@ -67,8 +49,15 @@
 
 <div class="demo v-stack gap-3">
   <p aria-live="polite" class={headline?.tone}><b>{text}</b> {detail}</p>
-  <div class="pictures" bind:clientWidth style:font-size="{FONT_PX}px" style:height="{height}em">
-    {#if width > 0}<SidePictures {pictures} picture={PICTURE} {layout} />{/if}
+  <div class="pictures">
+    <div>
+      <PictureStage
+        simulation={view.simulation}
+        revision={view}
+        picture={PICTURE}
+        isRevealed={view.isRevealed}
+      />
+    </div>
   </div>
   <Button onclick={press}>
     {#snippet icon()}{#if view.isHealed}<Scissors size={22} />{:else}<Cable size={22} />{/if}{/snippet}
@@ -82,9 +71,11 @@
     height: 100%;
   }
   .pictures {
-    --glide: var(--gentle);
-    position: relative;
-    line-height: 1.2;
+    container-type: inline-size;
+  }
+  .pictures div {
+    height: 20em;
+    font-size: min(13px, 3.4cqw);
   }
   p {
     /* The longest caption fits, so that the page below does not move. */

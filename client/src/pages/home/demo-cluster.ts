@@ -1,7 +1,6 @@
 import { assess } from '#shared/analysis/situation.ts';
 import { randomAt } from '#shared/base/random.ts';
 import { canvasHeadline, type CanvasHeadline } from '#shared/boards/canvas/headline.ts';
-import { panelsOf, type Panels } from '#shared/boards/canvas/panels.ts';
 import { cellKey, strokeValue, type Picture } from '#shared/boards/canvas/picture.ts';
 import { catchUpOf } from '#shared/boards/canvas/results.ts';
 import { stencilCells, stencilOf } from '#shared/boards/canvas/stencils.ts';
@@ -11,7 +10,8 @@ import { createSimulation } from '#shared/engine/engines.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
 
 export type DemoView = {
-  readonly pictures: Panels;
+  readonly simulation: Simulation;
+  readonly isRevealed: boolean;
   readonly isHealed: boolean;
   /** What the wall would say; null while the picture is still changing. */
   readonly headline: CanvasHeadline | null;
@@ -64,7 +64,8 @@ export class DemoCluster {
     const [simulation, isHealed] = [this.#simulation, this.#isHealed];
     const round = { phase: isHealed ? 'reveal' : 'paint', picture: PICTURE } as const;
     return {
-      pictures: panelsOf(simulation, PICTURE, isHealed && !isBusy),
+      simulation,
+      isRevealed: isHealed && !isBusy,
       isHealed,
       headline: isBusy ? null : canvasHeadline(round, simulation, assess(simulation)),
     };

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { MediaQuery } from 'svelte/reactivity';
   import { isCanvas } from '#shared/workloads/canvas.ts';
   import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
   import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
@@ -33,8 +32,6 @@
     return run.simulation;
   });
   const reader = useReader();
-  /** Beside the nodes, a phone has no room for the picture. */
-  const narrow = new MediaQuery('(max-width: 40rem)');
   const painting = $derived.by(() => {
     void run.situation;
     const isPicture = isCanvas(simulation.header) && view === null && staging === null;
@@ -71,8 +68,7 @@
           situation={run.situation}
           {...painting}
           isHidden={reader().hiddenPictures.includes(painting.picture.number)}
-          beside={narrow.current ? 'totals' : 'both'}
-          children={narrow.current ? undefined : controls}
+          children={controls}
         />
       {/if}
     </div>

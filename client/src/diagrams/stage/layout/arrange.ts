@@ -1,5 +1,4 @@
 import type { NodeId } from '#shared/sim/operation.ts';
-import { obstaclesOf } from '../../map/layout.ts';
 import { nodesAtEnds, type Elements, type Trail } from '../elements.ts';
 import { lengthOf } from '../motion/frame.ts';
 import { bordersOf, coversCut, cutsAround, cutsOf, isOnSideOf, type Border } from './borders.ts';
@@ -18,7 +17,6 @@ import {
   pathUpTo,
   pointAt,
   reach,
-  scaledBox,
   type Box,
   type Path,
   type Point,
@@ -105,7 +103,6 @@ class Arrangement {
       elements.regions,
       { width: size.width * growth, height: size.height * growth },
       true,
-      elements.map,
     );
     const positions = scaledPositions(unenlarged, 1 / growth);
     this.#positions = positions;
@@ -113,9 +110,7 @@ class Arrangement {
     this.#bounds = { ...positions.bounds, y: (size.height - footer) / 2, height: size.height - footer };
     const borders = elements.networks.map((network) => bordersOf(network, positions));
     this.#cuts = cutsOf(borders.flat());
-    const grounds = positions.isFramed
-      ? positions.tiles
-      : positions.tiles.map((tile) => this.#groundOf(tile, REGION_GAP / growth));
+    const grounds = positions.tiles.map((tile) => this.#groundOf(tile, REGION_GAP / growth));
     this.layout = {
       ...positions,
       scale,
@@ -128,9 +123,6 @@ class Arrangement {
     };
 
     for (const [node, point] of positions.nodes) this.#placeNode(node, point);
-    const { map } = elements;
-    if (map !== undefined)
-      this.#solids.push(...obstaclesOf(map).map((box) => scaledBox(box, size.width / map.board.width)));
     const fixed = this.#fixedLines(borders.flat());
     const messages = elements.trails.filter(({ from, to }) => this.#boxes.has(from) && this.#boxes.has(to));
     // The clients avoid the routes that the messages would like, and then the routes avoid the clients.

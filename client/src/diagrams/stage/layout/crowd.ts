@@ -1,6 +1,5 @@
 import type { SceneLink } from '#shared/scene/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { obstaclesOf } from '../../map/layout.ts';
 import { isAcknowledgement, type Elements } from '../elements.ts';
 import type { Layout } from './arrange.ts';
 import { bordersOf, type Border } from './borders.ts';
@@ -8,7 +7,6 @@ import {
   between,
   centreOf,
   cheapest,
-  contains,
   distance,
   fitInto,
   grown,
@@ -20,7 +18,7 @@ import {
   type Size,
 } from '../../base/geometry.ts';
 import { marginsOf, positionsOf, REGION_GAP, split, type Positions } from './positions.ts';
-import { routeAlong, routeBetween, stopOn } from './routes.ts';
+import { routeBetween, stopOn } from './routes.ts';
 
 /** The width that a client needs, if it has two lines and if it has one. */
 const CLIENT_WIDTH = { tall: 9, flat: 14 };
@@ -55,19 +53,18 @@ export function arrangeCrowd(
     sides.map((side) => [...side].sort()),
     links,
   ]);
-  const signature = JSON.stringify([size.width, floor, elements.regions, networks, elements.map?.areas]);
+  const signature = JSON.stringify([size.width, floor, elements.regions, networks]);
   const known = previous?.signature === signature ? previous : null;
-  const positions: Positions =
-    known ?? positionsOf(elements.regions, { ...size, height: floor }, false, elements.map);
+  const positions: Positions = known ?? positionsOf(elements.regions, { ...size, height: floor }, false);
   const borders = known?.borders ?? elements.networks.map((network) => bordersOf(network, positions));
-  const { diameter, nodes, bounds, isFramed } = positions;
-  const grounds = isFramed ? positions.tiles : positions.tiles.map((tile) => groundOf(tile, bounds));
+  const { diameter, nodes, bounds } = positions;
+  const grounds = positions.tiles.map((tile) => groundOf(tile, bounds));
   const boxes = new Map<string, Box>(
     [...nodes].map(([node, { x, y }]) => [node, { x, y, width: diameter, height: diameter }]),
   );
   const rooms = new Map<string, Room>();
   /** Other labels keep out of the strips even while those are empty, so that they never have to give way. */
-  const reserved = elements.map === undefined ? [] : obstaclesOf(elements.map);
+  const reserved: Box[] = [];
   const sizeOf = (key: string): Size => sizes.get(key) ?? NO_SIZE;
   const put = (key: string, room: Box): void => {
     const { width, height } = sizeOf(key);
@@ -87,7 +84,7 @@ export function arrangeCrowd(
     const title = `#title ${region}`;
     const strips = stripsOf(
       ground,
-      marginsOf(positions.tiles[region] ?? ground, isFramed),
+      marginsOf(positions.tiles[region] ?? ground),
       sizeOf(title),
       ground.x > bounds.x + 1,
     );
@@ -210,7 +207,7 @@ function stripsOf(
 }
 
 function routesOf(
-  { trails, map }: Elements,
+  { trails }: Elements,
   boxes: ReadonlyMap<string, Box>,
   borders: readonly (readonly Border[])[],
   bounds: Box,
@@ -219,13 +216,6 @@ function routesOf(
     trails.flatMap(({ key, from, to, lane }) => {
       const [start, end] = [boxes.get(from), boxes.get(to)];
       if (start === undefined || end === undefined) return [];
-      const [sender = -1, receiver = -1] = [start, end].map((box) =>
-        map?.areas?.findIndex((area) => contains(area, box)),
-      );
-      if (sender !== receiver) {
-        const route = routeAlong(map?.cables ?? [], [sender, receiver], start, end);
-        return route === null ? [] : [[key, route] as const];
-      }
       const path = routeBetween(start, end, lane * 0.6, [], grown(bounds, 1));
       return [[key, { path, stop: stopOn(path, borders) }] as const];
     }),

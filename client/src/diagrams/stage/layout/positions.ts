@@ -9,7 +9,6 @@ import {
   type Point,
   type Size,
 } from '../../base/geometry.ts';
-import type { MapLayout } from '../../map/layout.ts';
 
 const CARDS_MAX = 7;
 const DISCS_MAX = 40;
@@ -23,10 +22,8 @@ export type Positions = {
   readonly detail: Detail;
   /** The whole stage. */
   readonly bounds: Box;
-  /** One for each region. Together they cover the stage, unless they are framed. */
+  /** One for each region. Together they cover the stage. */
   readonly tiles: readonly Box[];
-  /** The tiles are the insides of a map's groups. */
-  readonly isFramed: boolean;
   readonly nodes: ReadonlyMap<NodeId, Point & { readonly region: number }>;
   /** Of a disc or dot. */
   readonly diameter: number;
@@ -43,21 +40,12 @@ export function isPortrait({ width, height }: Size): boolean {
 }
 
 /** Where everything stands. It depends on the regions and the size alone, so nothing else can move a node. */
-export function positionsOf(
-  regions: readonly SceneRegion[],
-  size: Size,
-  allowsCards = true,
-  map?: MapLayout,
-): Positions {
+export function positionsOf(regions: readonly SceneRegion[], size: Size, allowsCards = true): Positions {
   const count = regions.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const detail = detailOf(allowsCards ? count : Math.max(count, CARDS_MAX + 1));
   const bounds = { x: size.width / 2, y: size.height / 2, ...size };
   const isUpright = isPortrait(size);
-  // The map's lengths are in em of the surrounding text.
-  const areas = map?.areas?.map((area) => scaledBox(area, size.width / map.board.width));
-  const isFramed = areas !== undefined;
-  const tiles =
-    areas ?? (isUpright ? tilesOf(regions, transposed(bounds)).map(transposed) : tilesOf(regions, bounds));
+  const tiles = isUpright ? tilesOf(regions, transposed(bounds)).map(transposed) : tilesOf(regions, bounds);
   const nodes = new Map<NodeId, Point & { region: number }>();
   let spacing = Infinity;
   for (const [region, tile] of tiles.entries()) {
@@ -65,7 +53,7 @@ export function positionsOf(
     const points =
       detail === 'card'
         ? cardPoints(members.length, tile, bounds)
-        : crowdPoints(members.length, isFramed ? framedRoomIn(tile) : roomIn(tile, bounds), detail);
+        : crowdPoints(members.length, roomIn(tile, bounds), detail);
     const [first, second] = points;
     if (first !== undefined && second !== undefined) spacing = Math.min(spacing, distance(first, second));
     for (const [i, { id, place }] of members.entries()) {
@@ -77,7 +65,7 @@ export function positionsOf(
   // Where there is room for it, a disc leaves a line for its name.
   const disc = Math.min(DISC, spacing * 0.85, Math.max(1.7, spacing - 1.4));
   const diameter = detail === 'dot' ? Math.min(1.2, spacing * 0.68) : disc;
-  return { detail, bounds, tiles, isFramed, nodes, diameter, spacing };
+  return { detail, bounds, tiles, nodes, diameter, spacing };
 }
 
 /** The same places for cards, in other units. */
@@ -89,11 +77,6 @@ export function scaledPositions(positions: Positions, factor: number): Positions
     tiles: positions.tiles.map((tile) => scaledBox(tile, factor)),
     nodes: new Map([...positions.nodes].map(([node, place]) => [node, point(place)])),
   };
-}
-
-/** The share of a landscape stage's width that its first region takes. */
-export function seamOf(regions: readonly SceneRegion[]): number {
-  return tilesOf(regions, { x: 0.5, y: 0.5, width: 1, height: 1 })[0]?.width ?? 0.5;
 }
 
 function transposed({ x, y, width, height }: Box): Box {
@@ -188,11 +171,7 @@ function cardPoints(count: number, tile: Box, bounds: Box): Point[] {
 }
 
 /** The heights of the strips above and below a crowd: for its title and values, and for its clients. */
-export function marginsOf(
-  { width, height }: Size,
-  isFramed: boolean,
-): { top: number; bottom: number; isTitleAbove: boolean } {
-  if (isFramed) return { top: height > 9 ? 2.1 : 1.7, bottom: height > 8 ? 1.5 : 0, isTitleAbove: false };
+export function marginsOf({ width, height }: Size): { top: number; bottom: number; isTitleAbove: boolean } {
   const isTitleAbove = width < 20 && height > 13;
   return {
     top: clamp(height * 0.18, 2, 3.6) + (isTitleAbove ? 1.2 : 0),
@@ -203,7 +182,7 @@ export function marginsOf(
 
 /** What a tile's strips and the gaps to its neighbours leave to a crowd. */
 function roomIn(tile: Box, bounds: Box): Box {
-  const { top, bottom } = marginsOf(tile, false);
+  const { top, bottom } = marginsOf(tile);
   const [above = 0, below = 0] = [-1, 1].map((side) =>
     side * (tile.y - bounds.y) + tile.height / 2 < bounds.height / 2 - 0.1 ? REGION_GAP / 2 : 0,
   );
@@ -212,16 +191,6 @@ function roomIn(tile: Box, bounds: Box): Box {
     y: tile.y + (top + above - bottom - below) / 2,
     width: Math.max(1, tile.width - REGION_GAP - 1.4),
     height: Math.max(1, tile.height - top - above - bottom - below - 0.9),
-  };
-}
-
-function framedRoomIn(tile: Box): Box {
-  const { top, bottom } = marginsOf(tile, true);
-  return {
-    x: tile.x,
-    y: tile.y + (top - bottom) / 2,
-    width: Math.max(1, tile.width - 1),
-    height: Math.max(1, tile.height - top - bottom - 1),
   };
 }
 

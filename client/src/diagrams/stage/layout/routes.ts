@@ -1,4 +1,3 @@
-import type { Cable } from '../../map/layout.ts';
 import { cutsOf, type Border } from './borders.ts';
 import {
   between,
@@ -10,7 +9,6 @@ import {
   grown,
   heading,
   moved,
-  pathThrough,
   reach,
   type Box,
   type Path,
@@ -21,8 +19,6 @@ import {
 const POINTS = 24;
 /** Between an arrow and the box that it leaves or points at. */
 const CLEARANCE = 0.2;
-/** Between a stopped message and the mark on its cable. */
-const STOP_GAP = 2;
 /** More than a route that is hidden all the way: an arrow through a partition would make the picture false. */
 const CROSSING_COST = 100;
 /** How far a route may bow out, as a share of its length. */
@@ -79,30 +75,6 @@ export function routeBetween(
     cheapest(bends, (bend) => hits(bend) + 6 * Math.abs(bend)),
     offset,
   );
-}
-
-/** The way from a box in one group of a map to a box in another, along their cable. Null if they have none. */
-export function routeAlong(
-  cables: readonly Cable[],
-  [sender, receiver]: readonly [number, number],
-  from: Box,
-  to: Box,
-): { path: Path; stop: number } | null {
-  const cable = cables.find(
-    ({ a, b }) => a === Math.min(sender, receiver) && b === Math.max(sender, receiver),
-  );
-  if (cable === undefined) return null;
-  const [entry, exit] = sender < receiver ? [cable.from, cable.to] : [cable.to, cable.from];
-  const edgeOf = (box: Box, towards: Point): Point => {
-    const { ahead } = heading(box, towards);
-    return moved(box, ahead, reach(box, box, ahead) + CLEARANCE);
-  };
-  const [first, last] = [edgeOf(from, entry), edgeOf(to, exit)];
-  const length = distance(first, entry) + distance(entry, exit) + distance(exit, last);
-  return {
-    path: pathThrough([first, entry, exit, last], 3 * POINTS),
-    stop: (distance(first, entry) + Math.max(0, distance(entry, cable.mark) - STOP_GAP)) / length,
-  };
 }
 
 /** The share of a path at which a stopped message ends: on the latest of the story's partitions that it meets. */

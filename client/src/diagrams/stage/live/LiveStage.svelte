@@ -1,6 +1,6 @@
 <script lang="ts">
   import WifiOff from '@lucide/svelte/icons/wifi-off';
-  import { untrack, type Snippet } from 'svelte';
+  import { type ComponentProps, type Snippet } from 'svelte';
   import { accountOf } from '#shared/analysis/network/account.ts';
   import type { ClusterStatus } from '#shared/analysis/situation.ts';
   import { keysOf, lookUp } from '#shared/base/table.ts';
@@ -10,29 +10,31 @@
   import { isCanvas } from '#shared/workloads/canvas.ts';
   import { canvasNamer, withNames } from '../../../text/canvas-names.ts';
   import { latch } from '../../../ui/latch.svelte.ts';
-  import GroupMap from '../../map/GroupMap.svelte';
-  import type { MapLayout } from '../../map/layout.ts';
-  import { leastServiceOf, mapViewOf, trafficOf } from '../../map/map-view.ts';
-  import { orderedAs } from '../../map/model.ts';
+  import type { EventFeed } from '../../cluster/motion/message-sampler.ts';
   import { t } from '../../status/messages.ts';
+  import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
   import type { Layout } from '../layout/arrange.ts';
-  import { seamOf } from '../layout/positions.ts';
   import PictureStage from '../picture/PictureStage.svelte';
   import { recordedPicture } from '../picture/recorded-picture.ts';
   import Stage from '../Stage.svelte';
+  import { hasNodeCards } from './node-cards.ts';
+  import SingleLink from './SingleLink.svelte';
+  import ValueCluster from './ValueCluster.svelte';
   import type { ViewChoice } from './views.ts';
 
-  /** The stage for a simulation that runs in this browser. */
+  /** A simulation that runs in this browser: a card for each group, or for each of a few nodes. */
   type Props = {
     readonly simulation: Simulation;
-    /** Null draws no messages. */
+    /** For the messages between nodes' cards. */
     readonly trace: Trace | null;
     /** A simulation advances in place, so something else has to change whenever it is worth another look. */
     readonly revision: unknown;
     /** Saves assessing the cluster, if the parent has. */
     readonly situation?: ClusterStatus | null;
-    /** It shows the present of a live class. */
-    readonly isNow?: boolean;
+    readonly networkView?: NetworkView | null;
+    /** For the messages between groups' cards, in the present of a live class. */
+    readonly feed?: EventFeed | null;
+    readonly statusText?: ComponentProps<typeof ValueCluster>['statusText'];
     readonly view?: ViewChoice | null;
     /** What a lesson says about this moment. */
     readonly staging?: Partial<SceneOptions> | null;
@@ -40,7 +42,7 @@
     readonly names?: Readonly<Record<string, string>>;
     readonly children?: Snippet<[Layout]> | undefined;
   };
-  const { children, ...props }: Props = $props();
+  const { children, feed = null, networkView = null, statusText, ...props }: Props = $props();
 
   // Derived, so that a change of another prop does not read the position again.
   const { simulation: latestSimulation, revision } = $derived(props);
@@ -50,18 +52,15 @@
     return `${latestSimulation.seq} ${latestSimulation.now}`;
   });
   const inputs = latch(() => {
-    const { simulation, trace, situation = null, isNow = false, view = null, staging = null } = props;
+    const { simulation, trace, situation = null, view = null, staging = null } = props;
     // Every update of the class brings a new copy of the names, and must not draw the scene again.
     const namesJson = JSON.stringify(props.names ?? {});
-    return { simulation, trace, situation, isNow, view, staging, moment: position, namesJson };
+    return { simulation, trace, situation, view, staging, moment: position, namesJson };
   });
-  const { simulation, trace, situation, isNow, view, staging, moment, namesJson } = $derived(inputs.current);
+  const { simulation, trace, situation, view, staging, moment, namesJson } = $derived(inputs.current);
 
   /** How long a request stays in the picture. Virtual milliseconds. */
   const RECENT = 15_000;
-
-  /** The most room that the stage's summary has needed, so that the groups do not jump. */
-  let footer = $state(0);
 
   const labels = $derived(JSON.parse(namesJson) as Readonly<Record<string, string>>);
   const isLive = $derived(staging?.since === undefined);
@@ -92,37 +91,33 @@
     return { scene: named, away: keysOf(seats).filter(isAway) };
   });
   /** A lesson's moment keeps the picture that the lesson drew. */
-  const map = $derived.by(() => {
+  const account = $derived.by(() => {
     void moment;
-    return isLive && painting === null
-      ? mapViewOf(accountOf(simulation, situation ?? undefined), leastServiceOf(simulation))
-      : null;
+    return isLive && painting === null ? accountOf(simulation, situation ?? undefined) : null;
   });
-  /** Null if the view arranges the nodes otherwise than by group. */
-  const mapOfRegions = $derived(
-    map &&
-      orderedAs(
-        map,
-        (scene.regions ?? []).map(({ name }) => name ?? ''),
-      ),
+  /** A replay traces a cluster of any size, and its messages need the stage. */
+  const hasGroupCards = $derived(
+    account !== null &&
+      view === null &&
+      (account.groups.length > 2 || (trace === null && !hasNodeCards(simulation))),
   );
-  const traffic = $derived.by(() => {
-    void moment;
-    return trafficOf(simulation, isNow);
-  });
 </script>
 
-{#snippet stage(mapLayout: MapLayout | null)}
-  <Stage
+{#if painting !== null}
+  <PictureStage {simulation} revision={moment} {situation} {...painting} names={labels} {children} />
+{:else if account !== null && hasGroupCards}
+  <ValueCluster
+    {simulation}
+    {account}
     {scene}
-    {isLive}
-    map={mapLayout}
-    onsummary={(height) =>
-      (footer = Math.max(
-        untrack(() => footer),
-        height,
-      ))}
-  >
+    network={networkView ?? networkViewOf(simulation)}
+    {feed}
+    {statusText}
+    names={labels}
+    {children}
+  />
+{:else}
+  <Stage {scene} {isLive}>
     {#snippet overlay(layout)}
       {#each away as node (node)}
         {@const box = layout.boxes.get(node)}
@@ -138,26 +133,9 @@
         {/if}
       {/each}
       {@render children?.(layout)}
+      {#if account !== null}<SingleLink {account} {layout} />{/if}
     {/snippet}
   </Stage>
-{/snippet}
-
-{#if painting !== null}
-  <PictureStage {simulation} revision={moment} {situation} {...painting} names={labels} {children} />
-{:else if map === null}
-  {@render stage(null)}
-{:else}
-  <GroupMap
-    map={mapOfRegions ?? map}
-    contents={mapOfRegions === null ? 'shared' : 'per-group'}
-    seam={mapOfRegions === null ? 0.5 : seamOf(scene.regions ?? [])}
-    {traffic}
-    {footer}
-  >
-    {#snippet board(mapLayout)}{@render stage(
-        mapOfRegions !== null && map.groups.length > 1 ? mapLayout : null,
-      )}{/snippet}
-  </GroupMap>
 {/if}
 
 <style>

@@ -2,6 +2,13 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 /** The controls on a live cluster’s picture. */
 export const t = defineMessages({
+  'status.yes': 'Can write',
+  'status.partly': 'Some writes may fail',
+  'status.no': 'Cannot write',
+  'count.answered': 'answered',
+  'count.failed': '{count, plural, one {error} other {errors}}',
+  'count.waiting': 'waiting',
+  noValues: 'Nothing is stored here.',
   title: 'On the picture',
 
   'hint.cut': 'Swipe between nodes to cut.',

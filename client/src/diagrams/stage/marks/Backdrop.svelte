@@ -56,7 +56,7 @@
   style:width="{layout.bounds.width}em"
   style:height="{layout.floor}em"
 >
-  {#each layout.isFramed ? [] : layout.grounds as { x, y, width, height }, i (i)}
+  {#each layout.grounds as { x, y, width, height }, i (i)}
     {@const name = elements.regions[i]?.name ?? null}
     <rect
       data-group={name === null ? undefined : groupStyle(name).hue}

@@ -26,8 +26,6 @@
     return activity.flatMap(({ from, to, fate, start }): Flight[] => {
       const [sender, receiver] = [layout.boxes.get(from), layout.boxes.get(to)];
       if (sender === undefined || receiver === undefined) return [];
-      // Between the groups of a map, the cables show the traffic.
-      if (layout.isFramed && layout.nodes.get(from)?.region !== layout.nodes.get(to)?.region) return [];
       const { ahead } = heading(sender, receiver);
       const origin = moved(sender, ahead, reach(sender, sender, ahead));
       const target = moved(receiver, ahead, -reach(receiver, receiver, ahead));

@@ -2,7 +2,7 @@
   import type { SceneValue } from '#shared/scene/model.ts';
   import { getOwnerColours } from './owner-colours.ts';
   import SceneIcon from './SceneIcon.svelte';
-  import { namedColour } from './value-colours.ts';
+  import { inkOn, namedColour } from './value-colours.ts';
 
   const { value }: { readonly value: Omit<SceneValue, 'tag'> } = $props();
 
@@ -10,14 +10,6 @@
   const ownerColours = getOwnerColours();
   const colour = $derived(namedColour(text) ?? ownerColours?.().get(text));
   const isSwitch = $derived(text === 'on' || text === 'off');
-
-  function inkOn(fill: string): string {
-    const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(
-      (at) => ((parseInt(fill.slice(at, at + 2), 16) / 255 + 0.055) / 1.055) ** 2.4,
-    );
-    // Up to this luminance, white has a contrast of 4.5.
-    return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.183 ? '#000000' : '#ffffff';
-  }
 
   /** "Phone A" is A, "n2" is n2 and "Grace" is G. */
   function initial(name: string): string {

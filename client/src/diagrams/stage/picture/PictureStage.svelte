@@ -1,45 +1,141 @@
 <script lang="ts">
-  import type { ComponentProps } from 'svelte';
+  import type { ComponentProps, Snippet } from 'svelte';
   import { accountOf } from '#shared/analysis/network/account.ts';
   import type { ClusterStatus } from '#shared/analysis/situation.ts';
-  import { groupPanelsOf, panelsOf } from '#shared/boards/canvas/panels.ts';
-  import GroupMap from '../../map/GroupMap.svelte';
-  import { mapViewOf, trafficOf } from '../../map/map-view.ts';
+  import { panelsOf } from '#shared/boards/canvas/panels.ts';
+  import { cellOf, positionOf, type Picture } from '#shared/boards/canvas/picture.ts';
+  import { promisedTwice } from '#shared/boards/canvas/strokes.ts';
+  import { liveCells } from '../../canvas/live-cells.ts';
+  import { statusOf } from '../../canvas/marks.ts';
+  import { t } from '../../canvas/messages.ts';
+  import PictureCopy from '../../canvas/PictureCopy.svelte';
+  import { HARMFUL, sideMarksOf } from '../../canvas/side-marks.ts';
+  import TotalSymbol from '../../canvas/TotalSymbol.svelte';
+  import ClusterView from '../../cluster/ClusterView.svelte';
+  import Counts from '../../cluster/Counts.svelte';
+  import type { LandingFinder } from '../../cluster/motion/sprites.ts';
+  import ResultView from '../../cluster/ResultView.svelte';
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
-  import PictureBoard from './PictureBoard.svelte';
 
-  /** A cluster that paints: its copies of the picture, on the map of its groups. It fills its box. */
-  type Props = Omit<ComponentProps<typeof PictureBoard>, 'pictures' | 'network' | 'leaders' | 'map'> & {
+  /** A cluster that paints: a copy of the picture in each group's card, and at last the result. It fills its box. */
+  type Props = Pick<ComponentProps<typeof ClusterView>, 'simulation' | 'feed' | 'names' | 'children'> & {
+    readonly picture: Picture;
     /** A simulation advances in place, so something else has to change whenever the totals are worth another look. */
     readonly revision: unknown;
     /** Shows what became of the strokes. */
     readonly isRevealed: boolean;
+    readonly isHidden?: boolean;
+    /** Whether the result has its card of counts. */
+    readonly showsCounts?: boolean;
+    /** How many cases of harm the reveal has shown so far; null unless it is playing. */
+    readonly counted?: number | null;
+    /** One more card: beside the groups, or under the result's counts. */
+    readonly aside?: Snippet | undefined;
     /** These save computing them, if the parent has them. */
     readonly networkView?: NetworkView | null;
     readonly situation?: ClusterStatus | null;
   };
-  const { revision, isRevealed, networkView = null, situation = null, ...rest }: Props = $props();
+  const {
+    picture,
+    revision,
+    isRevealed,
+    isHidden = false,
+    showsCounts = true,
+    counted = null,
+    aside,
+    networkView = null,
+    situation = null,
+    ...view
+  }: Props = $props();
 
-  const { map, leaders, pictures, traffic } = $derived.by(() => {
+  const { simulation, feed = null } = $derived(view);
+  const { account, pictures } = $derived.by(() => {
     void revision;
-    const { simulation, picture, isLive = false } = rest;
-    const account = accountOf(simulation, situation ?? undefined);
-    const { groups, links } = mapViewOf(account);
-    // Beside a round's result, “served” would seem to describe the round.
-    const isAllWell = isRevealed && groups.every(({ service }) => service === 'yes');
     return {
-      map: { links, groups: isAllWell ? groups.map((group) => ({ ...group, service: null })) : groups },
-      leaders: account.leaders,
-      pictures: (account.groups.length > 2 ? groupPanelsOf : panelsOf)(simulation, picture, isRevealed),
-      traffic: trafficOf(simulation, isLive),
+      account: accountOf(simulation, situation ?? undefined),
+      pictures: panelsOf(simulation, picture, isRevealed),
     };
   });
   const network = $derived.by(() => {
     void revision;
-    return networkView ?? networkViewOf(rest.simulation);
+    return networkView ?? networkViewOf(simulation);
   });
+  const copies = $derived.by(() => {
+    const { panels, strokes } = pictures;
+    // After the reveal, only cells whose promises are both still open.
+    const twice = promisedTwice(strokes.filter((stroke) => statusOf({ ...stroke, waitedMs: 0 }) === 'yours'));
+    return panels.map((panel, i) => ({
+      panel,
+      ...sideMarksOf(pictures, panel, twice, counted),
+      rival: panels[(i + 1) % panels.length]?.name ?? '',
+      readCells: feed === null ? undefined : liveCells(simulation.world, panel, picture),
+    }));
+  });
+
+  const findLanding: LandingFinder = (group, { key, value }) => {
+    const cell = cellOf(key, picture);
+    const versions = cell === null || isHidden ? undefined : copies[group]?.readCells?.()[cell];
+    if (cell === null || versions?.length !== 1 || versions[0] !== value) return null;
+    const { row, column } = positionOf(cell, picture.size);
+    const side = 1 / picture.size;
+    return { x: (column + 0.5) * side, y: (row + 0.5) * side, width: side, height: side };
+  };
 </script>
 
-<GroupMap {map} contents={pictures.state === 'whole' ? 'both' : 'per-group'} {traffic}>
-  {#snippet board(layout)}<PictureBoard {...rest} {pictures} {network} {leaders} map={layout} />{/snippet}
-</GroupMap>
+{#snippet copy(group: number)}
+  {@const own = copies[group]}
+  {#if own !== undefined}
+    {@const { panel, marks, readCells } = own}
+    <PictureCopy {pictures} {panel} size={picture.size} {marks} {readCells} {counted} {isHidden} />
+  {/if}
+{/snippet}
+
+{#snippet counts(group: number)}
+  {@const own = copies[group]}
+  {#if own !== undefined}
+    {@const { panel, totals, rival } = own}
+    <Counts
+      group={panel.name}
+      counts={totals.map(({ kind, count }) => ({
+        kind,
+        count,
+        label: t(`total.${kind}`),
+        isHarm: HARMFUL.includes(kind),
+      }))}
+    >
+      {#snippet symbol({ kind })}<TotalSymbol {kind} {panel} {rival} />{/snippet}
+    </Counts>
+  {/if}
+{/snippet}
+
+{#if pictures.isResult}
+  <ResultView groups={showsCounts ? pictures.panels.map(({ name }) => name) : []} {counts} {aside}
+    >{@render copy(0)}</ResultView
+  >
+{:else}
+  <div class={{ divided: aside !== undefined }}>
+    <ClusterView
+      {...view}
+      {account}
+      {network}
+      statusText={(service) => (isRevealed && service === 'yes' ? null : t(`status.${service}`))}
+      copyShape="square"
+      {copy}
+      {counts}
+      {findLanding}
+    />
+    {@render aside?.()}
+  </div>
+{/if}
+
+<style>
+  div {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.7em;
+    height: 100%;
+  }
+  .divided {
+    grid-template-columns: minmax(0, 1fr) 14em;
+  }
+</style>

@@ -7,7 +7,10 @@
   import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 
   /** A class's picture as it is now, or at the past moment that the teacher shows. */
-  type Props = Pick<ComponentProps<typeof PictureStage>, 'names' | 'beside' | 'counted' | 'children'> & {
+  type Props = Pick<
+    ComponentProps<typeof PictureStage>,
+    'names' | 'aside' | 'showsCounts' | 'counted' | 'children'
+  > & {
     readonly live: LiveCluster;
     readonly round: CanvasRound;
   };
@@ -32,7 +35,7 @@
     picture={shown.picture}
     isRevealed={shown.isRevealed}
     isHidden={isPictureHidden(round, shown.picture.number)}
-    isLive={pastView === null}
+    feed={pastView === null ? live.feed : null}
     networkView={pastView?.networkView ?? live.networkView}
     {...rest}
   />

@@ -40,7 +40,7 @@
           canvas.phase === 'compare' || wall.live.pastView !== null ? RoundScreen : PhaseScreen}
         <Screen {wall} {canvas} {join} {taskHeadline} />
       {/snippet}
-      {#snippet picture(live)}<RoundStage {live} round={canvas} beside="totals" />{/snippet}
+      {#snippet picture(live)}<RoundStage {live} round={canvas} />{/snippet}
     </ClusterViews>
   {/if}
 {/if}

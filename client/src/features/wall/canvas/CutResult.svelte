@@ -15,10 +15,10 @@
 <style>
   section {
     display: grid;
-    gap: 0.4em;
+    grid-auto-flow: column;
+    gap: 1em;
     place-content: center;
-    border-radius: 0.6em;
-    background: var(--surface);
+    align-items: center;
     text-align: center;
   }
 
@@ -28,6 +28,6 @@
   }
 
   div {
-    font-size: 0.92em;
+    font-size: 0.74em;
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComponentProps, Snippet } from 'svelte';
+  import type { ComponentProps } from 'svelte';
   import type { HeadlineText } from '../../round/headline.ts';
   import RoundStage from '../../boards/canvas/RoundStage.svelte';
   import { useGestures } from '../state/gestures.ts';
@@ -8,20 +8,10 @@
 
   /** The picture, as large as it can be, under a phase's headline. */
   type Props = PhaseProps &
-    Pick<ComponentProps<typeof RoundStage>, 'beside' | 'counted'> & {
+    Pick<ComponentProps<typeof RoundStage>, 'aside' | 'counted' | 'showsCounts'> & {
       readonly headline: HeadlineText;
-      /** A panel beside the picture, 16em wide and about 25em high. */
-      readonly aside?: Snippet | undefined;
     };
-  const {
-    wall,
-    canvas,
-    join,
-    headline,
-    aside,
-    beside = aside === undefined ? 'both' : 'totals',
-    counted = null,
-  }: Props = $props();
+  const { wall, canvas, join, headline, aside, showsCounts = true, counted = null }: Props = $props();
 
   const gestures = useGestures();
 </script>
@@ -31,17 +21,9 @@
     live={wall.live}
     round={canvas}
     names={wall.live.names}
-    {beside}
+    {aside}
+    {showsCounts}
     {counted}
     children={gestures()}
   />
-  {#if aside !== undefined}<div>{@render aside()}</div>{/if}
 </RoundFrame>
-
-<style>
-  div {
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    width: 16em;
-  }
-</style>

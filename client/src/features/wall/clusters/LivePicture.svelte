@@ -17,7 +17,8 @@
     trace={live.pastView === null && showsMessages ? live.trace : null}
     revision={live.situation}
     situation={(live.pastView ?? live).situation}
-    isNow={live.pastView === null}
+    feed={live.pastView === null ? live.feed : null}
+    networkView={(live.pastView ?? live).networkView}
     names={live.names}
     children={gestures()}
   />

@@ -28,7 +28,8 @@
         trace={live.pastView === null && showsMessages(classroom, live) ? live.trace : null}
         revision={situation}
         {situation}
-        isNow={live.pastView === null}
+        feed={live.pastView === null ? live.feed : null}
+        networkView={(live.pastView ?? live).networkView}
         names={labels}
         children={gestures}
       />

@@ -3,11 +3,19 @@
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
 
-  const { clusterConsole }: PictureProps = $props();
+  const { clusterConsole, labels, gestures }: PictureProps = $props();
 
   const round = $derived(clusterConsole.classroom.roundOn('shop'));
 </script>
 
 {#if round !== null}
-  <ClusterFrame {clusterConsole}><ShopStage live={clusterConsole.live} {round} showsVotes /></ClusterFrame>
+  <ClusterFrame {clusterConsole}
+    ><ShopStage
+      live={clusterConsole.live}
+      {round}
+      showsVotes
+      names={labels}
+      children={gestures}
+    /></ClusterFrame
+  >
 {/if}

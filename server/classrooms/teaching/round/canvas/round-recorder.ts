@@ -75,7 +75,7 @@ export class RoundRecorder {
       const faults = simulation.world.faults.map(({ id }) => id).join();
       if (!this.#isNew(cluster, `${picture.number}: ${faults}: ${simulation.world.leaders.length}`))
         return null;
-      const cut = roundCutOf(simulation, picture);
+      const cut = roundCutOf(simulation);
       // A partition that is healed link by link keeps the sides that it had.
       const isLesser = stored !== undefined && cut.sides.length < stored.cut.sides.length;
       if (isLesser) return null;

@@ -45,7 +45,9 @@
         revision={situation}
         staging={{ outsideSender: bidderOf }}
         {situation}
-        {isNow}
+        feed={isNow ? live.feed : null}
+        networkView={(live.pastView ?? live).networkView}
+        statusText={(service) => t(`status.${service}`)}
         {names}
         {children}
       />

@@ -3,6 +3,9 @@ import { defineMessages } from '../../../../text/define-messages.ts';
 /** What only the wall and console show of the auction. */
 export const t = defineMessages({
   currentPrice: 'Current price',
+  'status.yes': 'Answers all reads',
+  'status.partly': 'Some reads fail',
+  'status.no': 'Answers no reads',
   answers: '{answers, plural, one {# answer} other {# answers}}',
   errors: '{errors, plural, one {# error} other {# errors}}',
   'warm-up.headline': 'What does the last concert ticket cost now?',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Feature } from '#shared/boards/shop/design.ts';
   import type { ShopSide } from '#shared/boards/shop/sides.ts';
   import { CARD_COINS, LIST_PRICE } from '#shared/boards/shop/trip.ts';
@@ -11,7 +12,7 @@
   import ShopIcon from '../ShopIcon.svelte';
   import { t } from './messages.ts';
 
-  /** One feature on one side: its copy, and what its shoppers were told. */
+  /** One feature in one group: its copy, and what its shoppers were told. */
   type Props = {
     readonly side: ShopSide;
     readonly feature: Feature;
@@ -20,9 +21,9 @@
     readonly showsAnswers: boolean;
     /** The most reviews on any side. */
     readonly reviewsMax: number;
-    readonly isNarrow: boolean;
+    readonly title: Snippet;
   };
-  const { side, feature, isBlocked, showsAnswers, reviewsMax, isNarrow }: Props = $props();
+  const { side, feature, isBlocked, showsAnswers, reviewsMax, title }: Props = $props();
 
   const CARDS = { rowsMax: 3, columnsMax: 6 };
 
@@ -41,7 +42,8 @@
   });
 </script>
 
-<div class={['cell', { isBlocked, isNarrow }]}>
+<div class={['cell', { isBlocked }]}>
+  <div class="heading">{@render title()}</div>
   <div class={['copy', { isLabelled: feature === 'price' || feature === 'review' }]}>
     {#if feature === 'price'}
       <span class="lamp"><ShopIcon shape="lamp" /></span><PriceTag price={side.price} before={LIST_PRICE} />
@@ -89,13 +91,22 @@
 <style>
   .cell {
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr) 8.4em;
-    gap: 0 0.5em;
-    padding: 0.25em 0.3em 0.25em 0.5em;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 7.2em;
+    gap: 0.1em 0.4em;
+    padding: 0.2em 0.4em 0.25em;
     overflow: hidden;
     border: 0.12em solid transparent;
     border-radius: 0.5em;
-    background: var(--group-tint, var(--surface));
+    background: var(--surface);
+  }
+  .heading {
+    display: flex;
+    grid-column: 1 / -1;
+    gap: 0.6em;
+    align-items: center;
+    justify-content: space-between;
+    overflow: hidden;
+    white-space: nowrap;
   }
   .isBlocked {
     border: 0.12em dashed var(--fail);
@@ -123,25 +134,13 @@
     display: flex;
     flex-direction: column;
     justify-content: center;
-    padding-left: 0.5em;
-    border-left: 0.1em solid var(--line);
+    font-size: var(--type-s);
+    text-align: end;
     font-weight: 600;
     line-height: 1;
   }
   ul :global(strong) {
-    font-size: var(--type-xl);
+    font-size: var(--type-m);
     font-weight: 850;
-  }
-  .isNarrow {
-    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
-    font-size: var(--type-xs);
-  }
-  .isNarrow ul {
-    flex-flow: row wrap;
-    gap: 0 0.6em;
-    justify-content: start;
-    min-height: 1.5em;
-    padding: 0;
-    border: 0;
   }
 </style>

@@ -15,7 +15,7 @@
 </script>
 
 {#if count !== null}
-  <PictureScreen {...props} headline={dropOutHeadline(count)} beside="nodes">
+  <PictureScreen {...props} headline={dropOutHeadline(count)}>
     {#snippet aside()}<QuorumMeter {count} />{/snippet}
   </PictureScreen>
 {/if}

@@ -29,7 +29,7 @@
 {:else}
   {@const { step, ruling } = canvas.cellMerge}
   <!-- The totals include what was lost in pairs, so they would seem to contradict the rule's cost. -->
-  <PictureScreen {...props} {headline} beside={ruling === null ? 'totals' : 'nodes'}>
+  <PictureScreen {...props} {headline} showsCounts={ruling === null}>
     {#snippet aside()}
       <Fitted
         ><section>
@@ -63,10 +63,6 @@
     display: flex;
     flex-direction: column;
     gap: 0.7em;
-    padding: 0.6em 0.7em;
-    border: 1px solid var(--line);
-    border-radius: 0.75em;
-    background: var(--surface);
     line-height: 1.15;
   }
 </style>

@@ -40,10 +40,6 @@
     display: grid;
     grid-template-rows: auto 1fr auto;
     gap: 0.3em;
-    padding: 0.7em 0.4em;
-    border: 1px solid var(--line);
-    border-radius: 0.75em;
-    background: var(--surface);
   }
   h2,
   p {

@@ -1,5 +1,5 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
-import { AnswerWatcher } from '../../../../diagrams/canvas/answer-watcher.ts';
+import { AnswerWatcher } from './answer-watcher.ts';
 import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
 import { everyFrame } from '../../../../ui/frames.ts';
 import { sounds } from './sounds.svelte.ts';

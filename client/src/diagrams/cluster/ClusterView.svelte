@@ -1,0 +1,241 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { hubsIn } from '#shared/analysis/hubs.ts';
+  import type { NetworkAccount } from '#shared/analysis/network/account.ts';
+  import type { NamedGroup } from '#shared/analysis/sides.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
+  import { everyFrame } from '../../ui/frames.ts';
+  import { boxStyle, svgPoints, zigzag, type Segment } from '../base/geometry.ts';
+  import { Measurements } from '../base/measurements.svelte.ts';
+  import { useLinkControls } from '../map/controls.ts';
+  import Links from '../map/Links.svelte';
+  import { mapViewOf } from '../map/map-view.ts';
+  import type { Service } from '../map/model.ts';
+  import { RING_WIDTH } from '../map/ring.ts';
+  import SmallMap from '../map/SmallMap.svelte';
+  import type { Layout } from '../stage/layout/arrange.ts';
+  import { prefersStillness } from '../stage/motion/stepper.svelte.ts';
+  import type { NetworkView } from '../status/network-view.ts';
+  import type { CopyShape } from './card-layout.ts';
+  import { gestureLayoutOf } from './gesture-layout.ts';
+  import { groupStatesOf } from './group-state.ts';
+  import GroupCard from './GroupCard.svelte';
+  import Hall from './Hall.svelte';
+  import { arrangeCluster } from './layout.ts';
+  import ActingName from './motion/ActingName.svelte';
+  import Flashes from './motion/Flashes.svelte';
+  import Messages from './motion/Messages.svelte';
+  import { NodeFlashes } from './motion/node-flashes.ts';
+  import type { LandingFinder } from './motion/sprites.ts';
+  import type { EventFeed } from './motion/message-sampler.ts';
+  import { seatGroups } from './seats.ts';
+
+  /** A cluster at work: a card for each group, its nodes, the cables and the messages on them. It fills its box. */
+  type Props = {
+    readonly simulation: Simulation;
+    /** A simulation advances in place, so a new account says that it is worth another look. */
+    readonly account: NetworkAccount;
+    readonly network: NetworkView;
+    /** The events of a cluster that is running now. Without them, nothing moves. */
+    readonly feed?: EventFeed | null | undefined;
+    /** Students' names by node, where they may be shown. */
+    readonly names?: Readonly<Record<NodeId, string>> | undefined;
+    /** What a group can do, in the board's words. Null says nothing. */
+    readonly statusText: (service: Service) => string | null;
+    /** The service that any running node gives on this board. */
+    readonly leastService?: Service;
+    readonly copyShape: CopyShape;
+    /** These take the group's index in the account. */
+    readonly copy?: Snippet<[number]>;
+    readonly counts?: Snippet<[number]>;
+    readonly findLanding?: LandingFinder | undefined;
+    /** The colours of the values that nodes hold. */
+    readonly fills?: ReadonlyMap<NodeId, readonly string[]> | undefined;
+    /** Nodes that stay lit, in a picture in which nothing moves. */
+    readonly highlighted?: readonly NodeId[];
+    /** Drawn on top, such as controls. */
+    readonly children?: Snippet<[Layout]> | undefined;
+  };
+  const {
+    simulation,
+    account,
+    network,
+    feed = null,
+    names = {},
+    statusText,
+    leastService = 'no',
+    copyShape,
+    copy: copyOf,
+    counts: countsOf,
+    findLanding,
+    fills,
+    highlighted = [],
+    children,
+  }: Props = $props();
+
+  /** In its own em: the small map with a caption of five lines. */
+  const SMALL_MAP_HEIGHT = 23;
+
+  let field = $state<HTMLElement>();
+  const measured = new Measurements(
+    () => field,
+    () => null,
+  );
+  const controls = useLinkControls();
+
+  // Derived, so that a change of another prop restarts no motion.
+  const { world, header } = $derived(simulation);
+  const events = $derived(feed);
+  const map = $derived(mapViewOf(account, leastService));
+  const states = $derived(groupStatesOf(simulation, account));
+  const hubs = $derived(hubsIn(simulation));
+  const nodes = $derived(new Map(network.nodes.map((node) => [node.id, node])));
+
+  // Equal text costs no new layout, which equal arrays would.
+  const membersJson = $derived(JSON.stringify(account.groups.map(({ name, nodes }) => ({ name, nodes }))));
+  const partsJson = $derived(JSON.stringify(states.map(({ parts }) => parts)));
+  const leadersJson = $derived(JSON.stringify(account.leaders));
+  const groups = $derived(JSON.parse(membersJson) as NamedGroup[]);
+  const leaders = $derived(JSON.parse(leadersJson) as NodeId[]);
+
+  const layout = $derived(arrangeCluster(groups.length, measured.box, copyShape));
+  const { size, cables, smallMap } = $derived(layout);
+  const seated = $derived.by(() => {
+    const allParts = JSON.parse(partsJson) as NodeId[][][];
+    const placed = layout.cards.flatMap((card, i) => {
+      const [group, parts] = [groups[i], allParts[i]];
+      return group === undefined || parts === undefined ? [] : { ...group, parts, card, hall: card.hall };
+    });
+    return seatGroups(placed, hubs?.nodes ?? []);
+  });
+  const seats = $derived(
+    new Map(seated.flatMap((own, group) => [...own.seats].map(([node, seat]) => [node, { ...seat, group }]))),
+  );
+  const isTorn = $derived(groups.length === 2 && map.links[0]?.state === 'cut');
+  const tear = $derived.by((): Segment | null => {
+    const x = size.width / 2;
+    return isTorn
+      ? [
+          { x, y: 0.2 },
+          { x, y: size.height - 0.2 },
+        ]
+      : null;
+  });
+
+  const activity = $derived(events === null ? null : new NodeFlashes(world));
+  const flashes = $derived(
+    activity?.flashes ?? new Map(highlighted.map((node) => [node, 'active'] as const)),
+  );
+  $effect(() => {
+    const current = activity;
+    return current === null ? undefined : everyFrame((realNow) => current.update(realNow));
+  });
+</script>
+
+<div class="cluster" class:ready={measured.isReady} data-stage data-map>
+  <div class="field" bind:this={field}>
+    {#each seated as { name, nodes: members, card }, i (name)}
+      {@const group = map.groups[i]}
+      {#if group !== undefined}
+        <GroupCard
+          {group}
+          nodeCount={members.length}
+          status={group.service && statusText(group.service)}
+          mechanism={copyShape === 'none' ? null : (states[i]?.mechanism ?? null)}
+          layout={card}
+        >
+          {#snippet copy()}{@render copyOf?.(i)}{/snippet}
+          {#snippet counts()}{@render countsOf?.(i)}{/snippet}
+        </GroupCard>
+      {/if}
+    {/each}
+    <Links {map} {cables} {size} markSize={0.9} {isTorn} controls={controls()} />
+    <svg viewBox="0 0 {size.width} {size.height}" role="presentation">
+      {#if tear !== null}<polyline points={svgPoints(zigzag(tear))} data-partition />{/if}
+      {#each seated as group, i (group.name)}
+        <Hall
+          name={group.name}
+          hall={group.hall}
+          seating={group}
+          {nodes}
+          leaders={leaders.filter((leader) => group.seats.has(leader))}
+          {hubs}
+          {fills}
+          queued={states[i]?.queued ?? 0}
+        />
+      {/each}
+    </svg>
+    {#if flashes.size > 0 || activity !== null}
+      <!-- A layer of its own, so that a flash does not repaint the halls. -->
+      <svg class="flashes" viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
+        {#each seated as group (group.name)}
+          <Flashes group={group.name} seating={group} {flashes} isRing={fills !== undefined} />
+        {/each}
+      </svg>
+      {#each seated as group (group.name)}
+        <ActingName group={group.name} hall={group.hall} seating={group} {flashes} {names} />
+      {/each}
+    {/if}
+    {#if events !== null && !prefersStillness()}
+      <Messages
+        {header}
+        {groups}
+        feed={events}
+        places={{ layout, seats, hasHubs: hubs !== null, findLanding }}
+      />
+    {/if}
+    {@render children?.(gestureLayoutOf(layout, seated, tear))}
+    {#if smallMap !== null}
+      {@const scale = Math.min(smallMap.width / RING_WIDTH, smallMap.height / SMALL_MAP_HEIGHT)}
+      <div class="small" style={boxStyle(smallMap)}>
+        <div style:font-size="{scale}em"><SmallMap {map} controls={controls()} isCaptioned /></div>
+      </div>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .cluster {
+    display: grid;
+    width: 100%;
+    height: 100%;
+    color: var(--ink);
+    line-height: 1.15;
+    isolation: isolate;
+  }
+  .ready {
+    --glide: var(--gentle);
+  }
+  .field {
+    position: relative;
+    contain: size layout;
+  }
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+    pointer-events: none;
+  }
+  .flashes {
+    will-change: transform;
+  }
+  polyline {
+    fill: none;
+    stroke: var(--fail);
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    stroke-width: 0.22;
+  }
+  .small {
+    position: absolute;
+    top: 0;
+    left: 0;
+    display: grid;
+    z-index: 4;
+    place-content: center;
+    pointer-events: none;
+  }
+</style>

@@ -1,0 +1,121 @@
+<script lang="ts" module>
+  export type Count = {
+    readonly kind: string;
+    readonly count: number;
+    readonly label: string;
+    readonly isHarm: boolean;
+  };
+</script>
+
+<script lang="ts" generics="T extends Count">
+  import type { Snippet } from 'svelte';
+
+  /** What became of a group's requests. It fills its box, in a row or as a list. */
+  type Props = {
+    readonly group: string;
+    readonly counts: readonly T[];
+    /** The symbol that the copy uses for such requests. */
+    readonly symbol?: Snippet<[T]>;
+  };
+  const { group, counts, symbol }: Props = $props();
+</script>
+
+<div class="room" data-totals={group}>
+  <div class={['counts', { many: counts.length > 2 }]} style:--figures={Math.max(1, counts.length)}>
+    {#each counts as figure (figure.kind)}
+      <p class={figure.isHarm ? 'text-fail' : ''} data-total={figure.kind}>
+        <b class="tabular">{@render symbol?.(figure)}{figure.count}</b>
+        <span>{figure.label}</span>
+      </p>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .room {
+    height: 100%;
+    container-type: size;
+  }
+  .counts {
+    display: flex;
+    flex-direction: column;
+    gap: 0.25em 1.1em;
+    height: 100%;
+    overflow: clip;
+    font-size: clamp(0.6em, 100cqh / (2.5 * var(--figures)), 1em);
+    line-height: 1.05;
+  }
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.3em;
+    align-items: center;
+    min-width: 0;
+  }
+  b {
+    display: flex;
+    gap: 0.16em;
+    align-items: center;
+    font-size: var(--type-xl);
+    font-weight: 800;
+  }
+  b :global(svg) {
+    flex: none;
+    width: 0.68em;
+    height: 0.68em;
+  }
+  span {
+    font-size: var(--type-s);
+    font-weight: 620;
+    overflow-wrap: anywhere;
+  }
+  p:not(.text-fail) span {
+    color: var(--ink-soft);
+  }
+  .many b {
+    font-size: var(--type-m);
+  }
+  .many span {
+    font-size: var(--type-xs);
+  }
+
+  @container (aspect-ratio > 2.2) {
+    .counts {
+      flex-direction: row;
+      font-size: clamp(0.6em, min(100cqw / (5 * var(--figures)), 27cqh), 1em);
+      align-items: center;
+      justify-content: safe var(--counts-side, start);
+    }
+    .many {
+      column-gap: 0.6em;
+    }
+    p {
+      display: block;
+    }
+    b {
+      font-size: var(--type-3xl);
+    }
+    .many b {
+      font-size: var(--type-xl);
+    }
+    span {
+      display: block;
+    }
+  }
+
+  @container (aspect-ratio > 6) {
+    .counts {
+      font-size: clamp(0.6em, min(100cqw / (6 * var(--figures)), 46cqh), 1em);
+    }
+    p {
+      display: flex;
+      flex-wrap: nowrap;
+    }
+    b {
+      font-size: var(--type-xl);
+    }
+    .many b {
+      font-size: var(--type-m);
+    }
+  }
+</style>

@@ -1,0 +1,176 @@
+import { boxAt, clamp, type Box, type Point } from '../base/geometry.ts';
+
+/* The parts of one group's card. All lengths are in em. */
+
+/** The edge of a card at which its cables end. */
+export type Facing = 'left' | 'right' | 'up';
+
+/** The half circle of a group's nodes. `port` is its centre, where the cables end. */
+export type Hall = { readonly port: Point; readonly facing: Facing; readonly radius: number };
+
+export type CardLayout = {
+  readonly frame: Box;
+  readonly header: Box;
+  readonly copy: Box;
+  readonly counts: Box;
+  /** Under the nodes, or else under the counts. */
+  readonly mechanism: Box;
+  readonly hall: Hall;
+  /** The size of its text, relative to the surrounding text. */
+  readonly scale: number;
+  /** The header has two lines. */
+  readonly isNarrow: boolean;
+};
+
+/**
+ * What a board puts into a card. `square`: a square copy, and counts. `wide`: a copy of any shape, and counts. `full`: a
+ * copy without counts. `none`: nothing, so the nodes have all the room.
+ */
+export type CopyShape = 'square' | 'wide' | 'full' | 'none';
+
+const PADDING = 0.7;
+const GAP = 0.45;
+const HEADER = { line: 2.3, twoLines: 3.3, widthMin: 17 };
+const FOOTER = 4.3;
+/** A lower card has its counts beside the copy. */
+const TALL_MIN = 15;
+const HALL_SHARE = 0.3;
+
+export function arrangeCard(frame: Box, facing: Facing, shape: CopyShape): CardLayout {
+  const { width, height } = frame;
+  const isUpright = width < 0.8 * height;
+  const arrange = facing === 'up' ? belowPort : isUpright ? stacked : height < TALL_MIN ? low : tall;
+  const { port, radius, ...parts } =
+    shape === 'none' ? nodesOnly(width, height, facing) : arrange(width, height, shape);
+  const [left, top] = [frame.x - width / 2, frame.y - height / 2];
+  const place = <T extends Point>(part: T): T => ({
+    ...part,
+    x: left + (facing === 'left' ? width - part.x : part.x),
+    y: top + part.y,
+  });
+  const copy = shape === 'square' ? squareIn(parts.copy) : parts.copy;
+  return {
+    ...parts,
+    frame,
+    header: place(parts.header),
+    copy: place(copy),
+    counts: place(parts.counts),
+    mechanism: place(parts.mechanism),
+    hall: { port: place(port), facing, radius },
+  };
+}
+
+/** Measured from the top left corner of a card that faces right or up. */
+type Parts = Omit<CardLayout, 'frame' | 'hall'> & Omit<Hall, 'facing'>;
+
+/** The copy beside the nodes, with the counts under the one and the mechanism under the other. */
+function tall(width: number, height: number, shape: CopyShape): Parts {
+  const { header, scale, isNarrow } = headerOf(width, clamp(width / 21, 0.75, 1));
+  const footer = FOOTER * scale;
+  const body = height - header.height - footer;
+  const copyMax = shape === 'square' ? body : Infinity;
+  const radius = Math.min(body / 2, Math.max(HALL_SHARE * width, width - PADDING - GAP - copyMax));
+  const column = width - PADDING - GAP - radius;
+  const footerTop = header.height + (shape === 'square' ? (body + Math.min(body, column)) / 2 : body);
+  const footerHeight = height - footerTop - PADDING / 2;
+  return {
+    header,
+    copy: boxAt(PADDING, header.height, column, shape === 'full' ? body + footer - PADDING : body),
+    counts: boxAt(PADDING, footerTop, column, footerHeight),
+    mechanism: boxAt(PADDING + column + GAP, height - footer - 0.3, radius - PADDING / 2, footer),
+    port: { x: width, y: header.height + body / 2 },
+    radius,
+    scale,
+    isNarrow,
+  };
+}
+
+/** The copy, the counts above the mechanism, and the nodes, side by side. */
+function low(width: number, height: number, shape: CopyShape): Parts {
+  const { header, scale, isNarrow } = headerOf(width, clamp(Math.min(width / 22, height / 12.5), 0.7, 0.9));
+  const body = height - header.height - PADDING * scale;
+  const radius = Math.min(body / 2 + 0.2, 0.22 * width);
+  const room = width - PADDING - GAP - radius;
+  const copy = { square: Math.min(body, 0.58 * room), wide: 0.6 * room, full: 0.68 * room }[shape];
+  const [left, column] = [PADDING + copy + GAP, room - copy - GAP];
+  const mechanism = Math.min(0.42 * body, 3.6 * scale);
+  return {
+    header,
+    copy: boxAt(PADDING, header.height, copy, body),
+    counts: boxAt(left, header.height, column, body - mechanism),
+    mechanism: boxAt(left, header.height + body - mechanism, column, mechanism),
+    port: { x: width, y: header.height + body / 2 },
+    radius,
+    scale,
+    isNarrow,
+  };
+}
+
+/** The copy above the nodes, which have the counts and the mechanism beside them. */
+function stacked(width: number, height: number, shape: CopyShape): Parts {
+  const { header, scale, isNarrow } = headerOf(width, clamp(width / 17, 0.7, 1));
+  const inner = width - 2 * PADDING;
+  const body = height - header.height - PADDING;
+  const copy = Math.min(shape === 'square' ? inner : Infinity, 0.58 * body);
+  const [top, below] = [header.height + copy + GAP, body - copy - GAP];
+  const radius = Math.min(below / 2 + 0.3, 0.42 * width);
+  const column = width - PADDING - GAP - radius;
+  const mechanism = Math.min(0.42 * below, 3.6 * scale);
+  return {
+    header,
+    copy: boxAt(PADDING, header.height, inner, copy),
+    counts: boxAt(PADDING, top, column, below - mechanism),
+    mechanism: boxAt(PADDING, top + below - mechanism, column, mechanism),
+    port: { x: width, y: top + below / 2 },
+    radius,
+    scale,
+    isNarrow,
+  };
+}
+
+/** The nodes in the middle, the name and counts on their left, and the copy on their right. */
+function belowPort(width: number, height: number, shape: CopyShape): Parts {
+  const scale = clamp(Math.min(width / 32, height / 12.5), 0.7, 0.9);
+  const radius = Math.min(0.15 * width, height - 3.6 * scale);
+  const column = width / 2 - radius - PADDING - GAP;
+  const header = HEADER.twoLines * scale;
+  const copy = shape === 'square' ? Math.min(column, height - 2 * PADDING) : column;
+  return {
+    header: boxAt(PADDING, 0.2, column, header),
+    copy: boxAt(width - PADDING - copy, PADDING, copy, height - 2 * PADDING),
+    counts: boxAt(PADDING, header + GAP, column, height - header - GAP - PADDING),
+    mechanism: boxAt(width / 2 - radius, radius, 2 * radius, height - radius - PADDING),
+    port: { x: width / 2, y: 0 },
+    radius,
+    scale,
+    isNarrow: true,
+  };
+}
+
+function nodesOnly(width: number, height: number, facing: Facing): Parts {
+  const { header, scale, isNarrow } = headerOf(width, clamp(width / 11, 0.7, 1));
+  const body = height - header.height - PADDING;
+  const isUp = facing === 'up';
+  const nothing = boxAt(0, 0, 0, 0);
+  return {
+    header: isUp ? { ...header, y: height - header.height / 2 } : header,
+    copy: nothing,
+    counts: nothing,
+    mechanism: nothing,
+    port: isUp ? { x: width / 2, y: 0 } : { x: width, y: header.height + body / 2 },
+    radius: isUp ? Math.min(width / 2 - PADDING, body) : Math.min(width - PADDING, body / 2),
+    scale,
+    isNarrow,
+  };
+}
+
+function headerOf(width: number, scale: number): Pick<Parts, 'header' | 'scale' | 'isNarrow'> {
+  const isNarrow = width < HEADER.widthMin * scale;
+  const height = (isNarrow ? HEADER.twoLines : HEADER.line) * scale;
+  return { header: boxAt(PADDING, 0, width - 2 * PADDING, height), scale, isNarrow };
+}
+
+function squareIn(box: Box): Box {
+  const side = Math.min(box.width, box.height);
+  return { ...box, width: side, height: side };
+}

@@ -1,0 +1,27 @@
+import type { Hubs } from '#shared/analysis/hubs.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { formatList } from '../../text/lists.ts';
+import type { NodeView } from '../status/network-view.ts';
+import { t } from './messages.ts';
+
+/** `A: 10 nodes, 2 bots, leader n3` */
+export function describeHall(
+  name: string,
+  nodes: readonly NodeView[],
+  leaders: readonly NodeId[],
+  hubs: Hubs | null,
+): string {
+  const hubCount = nodes.filter(({ id }) => hubs?.nodes.includes(id)).length;
+  const bots = nodes.filter(({ seat }) => seat === 'bot').length;
+  const stopped = nodes.filter(({ state }) => state !== 'up').length;
+  return formatList(
+    [
+      name === '' ? t('nodes', { count: nodes.length }) : t('section', { title: name, count: nodes.length }),
+      ...(hubs === null ? [] : [t(`hubs.${hubs.kind}`, { count: hubCount })]),
+      ...(bots > 0 ? [t('bots', { count: bots })] : []),
+      ...(stopped > 0 ? [t('stopped', { count: stopped })] : []),
+      ...leaders.map((node) => t('leader', { node })),
+    ],
+    'commas',
+  );
+}

@@ -1,0 +1,53 @@
+import type { NamedGroup } from '#shared/analysis/sides.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { boxAt, type Segment } from '../base/geometry.ts';
+import type { Layout } from '../stage/layout/arrange.ts';
+import type { Border } from '../stage/layout/borders.ts';
+import type { ClusterLayout } from './layout.ts';
+import type { Seating } from './seats.ts';
+
+/** A smaller dot cannot be hit, so it gets no button. A swipe still cuts it off. In em. */
+const CONTROL_SIZE_MIN = 0.55;
+
+export type SeatedGroup = NamedGroup & Seating & { readonly parts: readonly (readonly NodeId[])[] };
+
+/** The cards as controls see any stage. `tear`: the partition between two groups. */
+export function gestureLayoutOf(
+  { size, cards }: ClusterLayout,
+  groups: readonly SeatedGroup[],
+  tear: Segment | null,
+): Layout {
+  const seats = groups.flatMap((group, region) =>
+    [...group.seats].map(([node, seat]) => ({ node, region, ...seat })),
+  );
+  const borders = groups.flatMap(({ parts, dividers }) =>
+    dividers.map((divider, i) => borderOf(divider, parts[i] ?? [], parts[i + 1] ?? [])),
+  );
+  const between = tear === null ? [] : [borderOf(tear, groups[0]?.nodes ?? [], groups[1]?.nodes ?? [])];
+  const frames = cards.map(({ frame }) => frame);
+  const diameter = 2 * (seats[0]?.radius ?? 0);
+  return {
+    detail: 'disc',
+    bounds: boxAt(0, 0, size.width, size.height),
+    tiles: frames,
+    nodes: new Map(seats.map(({ node, x, y, region }) => [node, { x, y, region }])),
+    diameter,
+    spacing: diameter,
+    scale: 1,
+    floor: size.height,
+    regionNames: groups.map(({ name }) => (name === '' ? null : name)),
+    grounds: frames,
+    boxes: new Map(
+      seats
+        .filter(({ radius }) => 2 * radius >= CONTROL_SIZE_MIN)
+        .map(({ node, x, y, radius }) => [node, { x, y, width: 2 * radius, height: 2 * radius }]),
+    ),
+    borders: [[...between, ...borders]],
+    routes: new Map(),
+  };
+}
+
+function borderOf(segment: Segment, one: readonly NodeId[], other: readonly NodeId[]): Border {
+  const link = { from: 0, to: 1, cut: 'both', isSlow: false, isPlanned: false, label: null } as const;
+  return { link, sides: [one, other], segments: [segment], bridge: null };
+}

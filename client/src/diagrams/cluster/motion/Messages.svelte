@@ -1,0 +1,63 @@
+<script lang="ts">
+  import type { NamedGroup } from '#shared/analysis/sides.ts';
+  import type { Header } from '#shared/engine/header.ts';
+  import { everyFrame } from '../../../ui/frames.ts';
+  import { SpritePainter } from './sprite-painter.ts';
+  import { spritesAt, type Places } from './sprites.ts';
+  import { MessageSampler, type EventFeed } from './message-sampler.ts';
+
+  /** A running cluster's messages, in motion above its cards. */
+  type Props = {
+    readonly header: Header;
+    readonly groups: readonly NamedGroup[];
+    readonly feed: EventFeed;
+    readonly places: Places;
+  };
+  const { header, groups, feed, places }: Props = $props();
+
+  let canvas = $state<HTMLCanvasElement>();
+  let clientWidth = $state(0);
+  let clientHeight = $state(0);
+
+  $effect(() => {
+    const context = canvas?.getContext('2d');
+    if (context === undefined || context === null) return;
+    const painter = new SpritePainter(
+      context,
+      groups.map(({ name }) => name),
+    );
+    const sampler = new MessageSampler(
+      header,
+      groups.map(({ nodes }) => nodes),
+    );
+    const unsubscribe = feed(sampler.observe);
+    const stop = everyFrame((realNow) => {
+      sampler.advance(realNow);
+      painter.paint(spritesAt(sampler, places, realNow), places.layout.size);
+    });
+    return () => {
+      unsubscribe();
+      stop();
+    };
+  });
+</script>
+
+<div bind:clientWidth bind:clientHeight aria-hidden="true">
+  <canvas
+    bind:this={canvas}
+    width={Math.round(clientWidth * devicePixelRatio)}
+    height={Math.round(clientHeight * devicePixelRatio)}
+    data-layer="messages"
+  ></canvas>
+</div>
+
+<style>
+  div,
+  canvas {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+  }
+</style>

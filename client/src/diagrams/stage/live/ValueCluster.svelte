@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { nodesOf } from '#shared/scene/contents.ts';
+  import type { Scene } from '#shared/scene/model.ts';
+  import ClusterView from '../../cluster/ClusterView.svelte';
+  import Counts from '../../cluster/Counts.svelte';
+  import { leastServiceOf } from '../../map/map-view.ts';
+  import { swatchesOf, textsOf, type Swatches } from '../marks/crowd-values.ts';
+  import { ownerColoursOf, provideOwnerColours } from '../parts/owner-colours.ts';
+  import { t } from './messages.ts';
+  import { countRequests } from './request-counts.ts';
+  import ValueCopy from './ValueCopy.svelte';
+
+  /** Any workload on the groups' cards. A node has the colour of the value that it holds. */
+  type ViewProps = ComponentProps<typeof ClusterView>;
+  type Props = Pick<ViewProps, 'simulation' | 'account' | 'network' | 'feed' | 'names' | 'children'> & {
+    readonly scene: Scene;
+    readonly statusText?: ViewProps['statusText'] | undefined;
+  };
+  const { scene, statusText = (service) => t(`status.${service}`), ...view }: Props = $props();
+
+  /** A value keeps its colour while it is on screen. */
+  let shownSwatches: Swatches = new Map();
+
+  const { simulation, account } = $derived(view);
+  const nodes = $derived(new Map(nodesOf(scene).map((node) => [node.ids[0] ?? '', node])));
+  const swatches = $derived.by(() => (shownSwatches = swatchesOf([...nodes.values()], shownSwatches)));
+  const fills = $derived(
+    new Map(
+      [...nodes].map(([id, node]) => [id, textsOf(node).flatMap((text) => swatches.get(text)?.colour ?? [])]),
+    ),
+  );
+  const requests = $derived(countRequests(simulation.world.operations, account.groups, simulation.now));
+  const ownerColours = $derived(ownerColoursOf(scene));
+  provideOwnerColours(() => ownerColours);
+</script>
+
+<ClusterView {...view} {statusText} {fills} leastService={leastServiceOf(simulation)} copyShape="wide">
+  {#snippet copy(group)}
+    <ValueCopy nodes={account.groups[group]?.nodes.flatMap((id) => nodes.get(id) ?? []) ?? []} {swatches} />
+  {/snippet}
+  {#snippet counts(group)}
+    {@const figures = (['answered', 'failed', 'waiting'] as const).map((kind) => {
+      const count = requests[group]?.[kind] ?? 0;
+      return { kind, count, label: t(`count.${kind}`, { count }), isHarm: kind !== 'answered' };
+    })}
+    <Counts group={account.groups[group]?.name ?? ''} counts={figures.filter(({ count }) => count > 0)} />
+  {/snippet}
+</ClusterView>

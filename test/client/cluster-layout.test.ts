@@ -1,0 +1,89 @@
+import { describe, expect, test } from 'vitest';
+import { boxAt, contains, distance, grown, meets, overlap } from '#client/src/diagrams/base/geometry.ts';
+import { arrangeCluster } from '#client/src/diagrams/cluster/layout.ts';
+import { isNumbered } from '#client/src/diagrams/cluster/node-art.ts';
+import { seatGroups } from '#client/src/diagrams/cluster/seats.ts';
+
+/** In em: a wall, a wall with a card beside the groups, a 4:3 projector, and a phone. */
+const WALL = { width: 50.6, height: 23 };
+const SIZES = [WALL, { width: 36, height: 23 }, { width: 50.6, height: 33 }, { width: 26, height: 32 }];
+const pairsOf = <T>(items: readonly T[]) =>
+  items.flatMap((one, i) => items.slice(i + 1).map((other) => [one, other] as const));
+const nodesFrom = (first: number, count: number) => Array.from({ length: count }, (_, i) => `n${first + i}`);
+const isInside = (inner, outer) => Math.abs(overlap(inner, outer) - inner.width * inner.height) < 0.01;
+const boxOf = ({ x, y, radius }) => ({ x, y, width: 2 * radius, height: 2 * radius });
+
+function seat(size, counts: readonly number[], hubs: readonly string[] = []) {
+  const { cards } = arrangeCluster(counts.length, size, 'square');
+  const groups = cards.map((card, i) => ({ card, hall: card.hall, parts: [nodesFrom(1000 * i, counts[i])] }));
+  return seatGroups(groups, hubs);
+}
+
+describe.each(SIZES)('on a stage of $width × $height', (size) => {
+  const stage = boxAt(0, 0, size.width, size.height);
+
+  test.each([1, 2, 3, 4, 5, 6, 9])('%i groups have a card each, and every link has a place', (groups) => {
+    const { cards, cables, smallMap } = arrangeCluster(groups, size, 'square');
+    const boxes = [...cards.map(({ frame }) => frame), ...(smallMap === null ? [] : [smallMap])];
+    expect(cards).toHaveLength(groups);
+    expect(cables).toHaveLength(smallMap === null ? pairsOf(cards).length : 0);
+    expect(boxes.filter((box) => !isInside(box, stage))).toEqual([]);
+    for (const [one, other] of pairsOf(boxes)) expect(overlap(one, other)).toBeCloseTo(0);
+    for (const { a, b, from, to } of cables) {
+      expect([from, to]).toEqual([cards[a].hall.port, cards[b].hall.port]);
+      expect(cards.filter(({ frame }) => meets(grown(frame, -0.1), [from, to]))).toEqual([]);
+    }
+    for (const [one, other] of pairsOf(cables)) expect(distance(one.mark, other.mark)).toBeGreaterThan(2.2);
+  });
+
+  test.each(['square', 'wide', 'full'] as const)('a card with a %s copy keeps its parts apart', (shape) => {
+    for (const groups of [1, 2, 3, 4, 5, 6])
+      for (const card of arrangeCluster(groups, size, shape).cards) {
+        const [{ seats }] = seatGroups([{ hall: card.hall, parts: [nodesFrom(1, 20)] }], []);
+        const parts = [card.header, card.copy, card.mechanism, ...(shape === 'full' ? [] : [card.counts])];
+        const nodes = [...seats.values()].map(boxOf);
+        expect([...parts, ...nodes].filter((part) => !isInside(part, card.frame))).toEqual([]);
+        for (const [one, other] of pairsOf(parts)) expect(overlap(one, other)).toBeCloseTo(0);
+        for (const part of parts) expect(nodes.filter((node) => contains(part, node))).toEqual([]);
+      }
+  });
+});
+
+test.each([
+  [[1, 1], true],
+  [[10, 14], true],
+  [[12, 18], true],
+  [[8, 8, 8], true],
+  [[40, 60], false],
+  [[200, 300], false],
+])('groups of %j nodes have equal seats that do not touch, numbered: %s', (counts, hasNumbers) => {
+  const groups = seat(WALL, counts);
+  const all = groups.flatMap(({ seats }) => [...seats.values()]);
+  expect(groups.map(({ seats }) => seats.size)).toEqual(counts);
+  expect(new Set(all.map(({ radius }) => radius)).size).toBe(1);
+  expect(all.every(isNumbered)).toBe(hasNumbers);
+  expect(pairsOf(all).filter(([one, other]) => distance(one, other) < 2 * one.radius)).toEqual([]);
+});
+
+test('in a hall of 1,000, the hubs are nearest to the port, and keep their numbers', () => {
+  const hubs = ['n0', 'n1', 'n1000', 'n1001', 'n1002'];
+  for (const { seats, hall, parts } of seat(WALL, [402, 603], hubs)) {
+    const own = hubs.filter((hub) => seats.has(hub));
+    const byDistance = [...seats].sort(([, a], [, b]) => distance(a, hall.port) - distance(b, hall.port));
+    const nearest = byDistance.slice(0, own.length);
+    expect(seats.size).toBe(parts[0].length);
+    expect(nearest.map(([node]) => node).sort()).toEqual(own);
+    expect(nearest.every(([, place]) => isNumbered(place))).toBe(true);
+  }
+});
+
+test('a partition inside a group runs between its parts, and through no node', () => {
+  const [{ hall }] = arrangeCluster(2, WALL, 'square').cards;
+  const [{ seats, dividers }] = seatGroups([{ hall, parts: [nodesFrom(1, 11), ['n12']] }], []);
+  const [[from, to]] = dividers;
+  const offsetOf = ({ x, y }) =>
+    ((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x)) / distance(from, to);
+  const side = Math.sign(offsetOf(seats.get('n12')));
+  expect([...seats].filter(([, place]) => Math.sign(offsetOf(place)) === side)).toHaveLength(1);
+  expect([...seats.values()].filter((place) => Math.abs(offsetOf(place)) < place.radius)).toEqual([]);
+});

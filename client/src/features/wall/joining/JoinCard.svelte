@@ -5,8 +5,9 @@
   import { t } from '../messages.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import WallFrame from '../round/WallFrame.svelte';
+  import LobbyCluster from './LobbyCluster.svelte';
 
-  /** How to join, and beside it the names of those who have. */
+  /** How to join, and beside it the names of those who have, or else their nodes. */
   const { wall, join }: WallModeProps = $props();
 
   /** More could not be read from the last row. */
@@ -17,6 +18,7 @@
     wall.students > byNode.length ? byNode.flatMap((shared) => shared.split(', ')) : byNode,
   );
   const chips = $derived(names.length > CHIPS_MAX ? names.slice(0, CHIPS_MAX - 1) : names);
+  const showsCluster = $derived(!wall.classroom.isMany && wall.classroom.slide === null);
   const headline = $derived({ text: t('joinTitle'), detail: slideText('joined', { count: wall.students }) });
 </script>
 
@@ -34,6 +36,8 @@
             </li>{/if}
         </ul>
       </Fitted>
+    {:else if showsCluster}
+      <LobbyCluster live={wall.live} />
     {/if}
   </div>
 </WallFrame>

@@ -6,16 +6,22 @@
   import { RING_WIDTH } from './ring.ts';
   import SmallMap from './SmallMap.svelte';
 
-  /** The small map for a side column, with its tools. Without `ontap`, it only shows the links. */
-  type Props = { readonly map: MapView; readonly ontap: LinkControls['ontap'] | undefined; tool: LinkTool };
-  let { map, ontap, tool = $bindable() }: Props = $props();
+  /** The tools for links, in a side column. Without `ontap`, it only shows the links. */
+  type Props = {
+    readonly map: MapView;
+    readonly ontap: LinkControls['ontap'] | undefined;
+    /** False where the picture beside it has the links. */
+    readonly showsMap?: boolean;
+    tool: LinkTool;
+  };
+  let { map, ontap, showsMap = true, tool = $bindable() }: Props = $props();
 </script>
 
 {#if map.groups.length > 1}
   <div class="panel" data-map>
-    <div style:font-size="min({100 / RING_WIDTH}cqw, {map.groups.length > 4 ? 1.1 : 1}rem)">
-      <SmallMap {map} controls={ontap && { tool, ontap }} />
-    </div>
+    {#if showsMap}<div style:font-size="min({100 / RING_WIDTH}cqw, {map.groups.length > 4 ? 1.1 : 1}rem)">
+        <SmallMap {map} controls={ontap && { tool, ontap }} />
+      </div>{/if}
     {#if ontap !== undefined}
       <p class="text-xs text-soft">{t(`hint.${tool}`)}</p>
       <LinkTools bind:tool />

@@ -24,9 +24,8 @@
   const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
 
   provideLinkControls(() => {
-    const { controls } = clusterConsole.links;
-    // The side column has the same links, unless a drawer has taken its place.
-    return controls && { ...controls, isDuplicate: classroom.drawer.panel === null };
+    const { links } = clusterConsole;
+    return links.controls && { ...links.controls, onshow: () => links.countInPicture() };
   });
 </script>
 

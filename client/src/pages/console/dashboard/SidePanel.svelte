@@ -26,7 +26,12 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="v-stack gap-4 break-anywhere" aria-label={t('guide')} tabindex="0" data-scrolls>
   <!-- It comes first, so that nothing above it moves a link under a finger. -->
-  {#if map !== null}<LinkPanel {map} ontap={links.controls?.ontap} bind:tool={links.tool} />{/if}
+  {#if map !== null}<LinkPanel
+      {map}
+      ontap={links.controls?.ontap}
+      showsMap={!links.isInPicture}
+      bind:tool={links.tool}
+    />{/if}
   {#if clusterConsole.isNodeTapped}
     {#key clusterConsole.selected}<TappedNode {clusterConsole} />{/key}
   {/if}
@@ -35,7 +40,7 @@
   <mode.Guide {clusterConsole} {joinUrl} />
   {#if classroom.showsAllControls}
     <mode.Controls {clusterConsole} />
-    {#if !mode.hidesNodes}<GestureHints />{/if}
+    <GestureHints />
   {/if}
 </section>
 

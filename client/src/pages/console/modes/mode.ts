@@ -34,8 +34,6 @@ export type ConsoleMode = {
   /** The wall's headline; null where the picture has its own. */
   readonly headlineOf: (clusterConsole: ClusterConsole) => HeadlineText | null;
   readonly Picture: Component<PictureProps>;
-  /** The picture draws no nodes, so it has no gestures. */
-  readonly hidesNodes?: true;
   /** The column beside the picture. */
   readonly Guide: Component<GuideProps>;
   /** The activity's own part of “All controls”. */

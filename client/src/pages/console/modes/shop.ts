@@ -12,7 +12,6 @@ export const mode: ConsoleMode = {
     return round && headlineOf(live, round);
   },
   Picture: ShopPicture,
-  hidesNodes: true,
   Guide: ShopGuide,
   Controls: ShopControls,
   Bots: BotsSwitch,

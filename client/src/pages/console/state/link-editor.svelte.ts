@@ -1,3 +1,4 @@
+import { untrack } from 'svelte';
 import type { ClusterCommand } from '#shared/sim/command.ts';
 import type { LinkControls, LinkTool } from '../../../diagrams/map/controls.ts';
 import { linkCommands } from '../../../diagrams/map/link-commands.ts';
@@ -17,6 +18,7 @@ type EditedCluster = {
 /** Turns taps on a map's links into commands. */
 export class LinkEditor {
   tool: LinkTool = $state('cut');
+  #linksInPicture = $state(0);
   readonly #console: EditedCluster;
 
   constructor(clusterConsole: EditedCluster) {
@@ -27,6 +29,17 @@ export class LinkEditor {
   get controls(): LinkControls | undefined {
     if (this.#console.live.pastView !== null) return undefined;
     return { tool: this.tool, ontap: (link, tool) => this.tap(link, tool) };
+  }
+
+  /** Otherwise the side column offers the links on a small map. */
+  get isInPicture(): boolean {
+    return this.#linksInPicture > 0;
+  }
+
+  /** Notes that the picture has a link's control, until the returned function is called. */
+  countInPicture(): () => void {
+    this.#linksInPicture++;
+    return () => void untrack(() => this.#linksInPicture--);
   }
 
   /** Resolves to whether the class accepted it. If not, the console says why. */

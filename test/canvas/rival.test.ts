@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { guideStepOf } from '#client/src/pages/solo/live-class/boards/canvas/steps.ts';
+import { expect, test, vi } from 'vitest';
+import { guide } from '#client/src/pages/solo/live-class/boards/canvas/guide.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import { stencilCells } from '#shared/boards/canvas/stencils.ts';
 import { CUT } from '../support/guided-run.ts';
@@ -50,32 +50,39 @@ test('without a rival, bots do not wait for ever', async () => {
 
 test('the guide offers the heal only once the student has an answer, and repeats a round without harm', async () => {
   const painting = await PaintingClass.open('etcd', 1);
+  const startSetup = vi.fn();
+  const cues = { canvas: (move: string) => painting.move(move) };
   const step = () => {
     const { round: canvas, simulation } = painting;
-    return guideStepOf({
-      canvas,
-      simulation,
-      situation: assess(simulation),
-      node: 'n1',
-      hasPredicted: false,
-    });
+    const classroom = { canvas, cues, startSetup, question: null, lesson: null };
+    const live = { simulation, situation: assess(simulation) };
+    const { prompt, next } = guide({ classroom, live, groups: [] } as never, 'n1');
+    return { prompt: prompt.map(({ text }) => text).join(''), next };
   };
+  const waiting = (prompt: string) => ({ prompt: expect.stringContaining(prompt), next: 'player' });
+  const offering = (prompt: string, label: string) => ({
+    prompt: expect.stringContaining(prompt),
+    next: { label, perform: expect.any(Function) },
+  });
   for (const move of ['add-rival', 'predict']) await painting.move(move);
-  expect(step()).toEqual({ prompt: 'predict', action: null });
+  expect(step()).toEqual(waiting('Predict on your phone'));
   await painting.room.pass(5000);
   await painting.command(CUT);
   await painting.healAndReveal();
-  expect(step()).toEqual({ prompt: 'harmless', action: { kind: 'predict' } });
+  expect(step()).toEqual(offering('did no harm', 'Next: predict'));
 
-  await painting.move('predict');
+  await step().next.perform();
+  expect(painting.round.phase).toBe('predict');
   await painting.command(CUT);
   await painting.room.pass(12_000);
-  expect(step()).toEqual({ prompt: 'paint', action: null });
+  expect(step()).toEqual(waiting('Paint a few cells'));
   await painting.paint(painting.room.students[0], 24);
   await painting.room.pass(1000);
-  expect(step()).toEqual({ prompt: 'keepPainting', action: null });
+  expect(step()).toEqual(waiting('Keep painting'));
   await painting.room.pass(7500);
-  expect(step()).toEqual({ prompt: 'heal', action: { kind: 'heal' } });
+  expect(step()).toEqual(offering('network partition', 'Heal the network'));
   await painting.healAndReveal();
-  expect(step()).toMatchObject({ prompt: 'turnedAway', action: { setup: { id: 'split-brain' } } });
+  expect(step()).toEqual(offering('turned away', 'Next round'));
+  await step().next.perform();
+  expect(startSetup).toHaveBeenCalledWith(expect.objectContaining({ id: 'split-brain' }), 2);
 });

@@ -1,13 +1,9 @@
-import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { allowsDropOut, quorumCountOf } from '#shared/boards/canvas/drop-out.ts';
-import { catchUpOf, resultOf } from '#shared/boards/canvas/results.ts';
 import { closingVotesOf, USES } from '#shared/boards/canvas/votes.ts';
-import { nextSetupAfter } from '#shared/boards/canvas/setups.ts';
-import type { Simulation } from '#shared/engine/api.ts';
-import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
+import type { CanvasView } from '#shared/wire/canvas.ts';
 import { roundName } from '../../../features/round/round-title.ts';
 import { t as savingText } from '../../../features/story/saving/messages.ts';
-import { groupsMove, startInSameGroups } from '../groups/group-count.ts';
+import { groupsMove } from '../groups/group-count.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
@@ -15,6 +11,13 @@ import { growCluster, lessonStep, loadingStep, networkStep, retryStep, revealSte
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { mergeStepOf } from './merge/merge-step.ts';
 import { t } from './messages.ts';
+import {
+  canvasContextOf,
+  canvasSequence,
+  nextRoundAction,
+  type CanvasContext,
+  type NextRound,
+} from './sequence.ts';
 import { wordsAlone } from './words-alone.ts';
 
 type StepName = Parameters<typeof t>[0] extends infer Key
@@ -23,78 +26,86 @@ type StepName = Parameters<typeof t>[0] extends infer Key
     : never
   : never;
 
-type Context = {
-  readonly clusterConsole: ClusterConsole;
-  readonly canvas: CanvasView;
-  readonly simulation: Simulation;
-  /** Returns a function that sends the cue. */
-  readonly cue: (move: CanvasCue['move']) => () => unknown;
-};
-
 /** In these phases, the choice of groups is offered beside the large button. The menu has it too. */
 const BETWEEN_ROUNDS: readonly CanvasView['phase'][] = ['lobby', 'warm-up', 'predict', 'reveal'];
 
 export function roundStepOf(clusterConsole: ClusterConsole): RoundStep {
   const { summary, canvas } = clusterConsole.classroom;
-  const found = classStepOf(clusterConsole);
+  const context = canvasContextOf(clusterConsole);
+  const found = context === null ? loadingStep() : classStepOf(context);
   if (summary?.students === 0) return { ...found, ...wordsAlone(clusterConsole) };
   return canvas !== null && BETWEEN_ROUNDS.includes(canvas.phase)
     ? { ...found, options: [...(found.options ?? []), groupsMove(clusterConsole)] }
     : found;
 }
 
-function classStepOf(clusterConsole: ClusterConsole): RoundStep {
-  const { classroom, live } = clusterConsole;
-  const { canvas, poll, cues } = classroom;
-  const { simulation, situation } = live;
-  if (canvas === null || simulation === null || situation === null) return loadingStep();
-  const cue: Context['cue'] = (move) => () => cues.canvas(move, canvas.picture.number);
-  const context = { clusterConsole, canvas, simulation, cue };
-  const heal = networkStep(clusterConsole, 'heal', t('step.heal.hint'));
-  if (isPartitioned(simulation.world)) return heal;
-
-  switch (canvas.phase) {
-    case 'lobby':
-    case 'warm-up':
-      return openingStep(context);
-    case 'drop-out':
-      return dropOutStep(context);
+function classStepOf(context: CanvasContext): RoundStep {
+  const { clusterConsole, canvas, cue } = context;
+  const { summary, poll, cues } = clusterConsole.classroom;
+  const step = canvasSequence(context);
+  switch (step.name) {
+    case 'start': {
+      const name = (summary?.students ?? 0) === 0 && canvas.hasBots ? 'startAlone' : 'start';
+      // The new act opens with the same next phase.
+      return labelled(name, growCluster(clusterConsole) ?? step.perform);
+    }
     case 'predict':
+      return canvas.phase === 'drop-out'
+        ? dropOutStep(context, labelled('predict', step.perform))
+        : labelled('predict', growCluster(clusterConsole) ?? step.perform);
+    case 'cut':
       return canvas.isPredictionShown && poll?.is === 'open'
-        ? step('showPrediction', () => cues.question('reveal'))
-        : networkStep(clusterConsole, 'cut', t('step.cut.hint'));
-    case 'paint':
-      return heal;
-    case 'catch-up':
-      return revealStep(
-        clusterConsole,
-        catchUpOf(simulation, situation, canvas.picture).state,
-        t('step.reveal.hint'),
-        cue('reveal'),
-      );
+        ? labelled('showPrediction', () => cues.question('reveal'))
+        : networkStep(step, t('step.cut.hint'));
+    case 'heal':
+      return networkStep(step, t('step.heal.hint'));
+    case 'catching-up':
     case 'reveal':
+      return revealStep(clusterConsole, step, t('step.reveal.hint'));
+    case 'again':
+      return { label: roundText('again'), hint: t('step.again.hint'), press: step.perform };
     case 'merge':
+    case 'vote-rule':
     case 'auto-merge':
-      return resultStep(context);
+    case 'merging':
+      return mergeStepOf(context, step);
+    case 'next-round':
+      return canvas.phase === 'drop-out'
+        ? dropOutStep(context, nextRoundStep(step))
+        : {
+            ...nextRoundStep(step),
+            options: [...dropOutMoves(context), labelled('compare', cue('compare'))],
+          };
     case 'compare':
-      return comparisonStep(context);
+      return { ...labelled('compare', step.perform), options: dropOutMoves(context) };
+    case 'comparing':
+      return { label: roundText('comparing'), hint: t('step.comparing.hint') };
+    case 'retry-comparison':
+      return retryStep(step.perform);
+    case 'finished':
+      return closingStep(context);
   }
 }
 
-function step(name: StepName, press?: Move['press']): RoundStep {
-  return { label: t(`step.${name}.label`), hint: t(`step.${name}.hint`), ...(press && { press }) };
+function labelled(name: StepName, press: () => unknown): RoundStep {
+  return { label: t(`step.${name}.label`), hint: t(`step.${name}.hint`), press };
 }
 
-function openingStep({ clusterConsole, canvas, cue }: Context): RoundStep {
-  const students = clusterConsole.classroom.summary?.students ?? 0;
-  // The new act opens with the same next phase.
-  const grow = growCluster(clusterConsole);
-  if (canvas.phase === 'warm-up') return step('predict', grow ?? cue('predict'));
-  return step(students === 0 && canvas.hasBots ? 'startAlone' : 'start', grow ?? cue('clear'));
+function nextRoundStep({ setup, perform }: NextRound): RoundStep {
+  return {
+    label: guideText('nextSetup', { title: roundName(setup.id) }),
+    hint: t('discuss'),
+    press: perform,
+  };
 }
 
-function dropOutStep(context: Context): RoundStep {
-  const { simulation, cue } = context;
+/** The optional step in which students switch their nodes off, if the system has it. */
+function dropOutMoves({ clusterConsole, simulation, cue }: CanvasContext): Move[] {
+  const label = t(clusterConsole.classroom.summary?.students === 0 ? 'alone.dropOut' : 'dropOut');
+  return allowsDropOut(simulation) ? [{ label, press: cue('drop-out') }] : [];
+}
+
+function dropOutStep({ simulation, cue }: CanvasContext, onward: Move): RoundStep {
   const { world, class: state } = simulation;
   const bots = world.nodes.filter((node) => state.seats[node]?.by === 'bot').map((node) => world.node(node));
   const options: Move[] = [
@@ -102,60 +113,30 @@ function dropOutStep(context: Context): RoundStep {
     { label: t('botOn'), ...(bots.some(({ up }) => !up) && { press: cue('switch-bot-on') }) },
   ];
   return {
-    ...(nextRound(context) ?? step('predict', cue('predict'))),
+    ...onward,
     hint: t(`dropOut.${quorumCountOf(simulation).state}`),
     options: bots.length > 0 ? options : [],
   };
 }
 
-function resultStep(context: Context): RoundStep {
-  const { canvas, simulation, cue } = context;
-  const { strokes, conflicts } = resultOf(simulation, canvas.picture);
-  if (strokes.length === 0)
-    return { label: roundText('again'), hint: t('step.again.hint'), press: cue('predict') };
-  const merging = mergeStepOf({
-    canvas,
-    cue,
-    hasConflicts: conflicts.length > 0 && simulation.plan.system.canMerge === true,
-    hasStudents: context.clusterConsole.classroom.summary?.students !== 0,
-  });
-  if (merging !== null) return merging;
-  const compare = step('compare', cue('compare'));
-  const label = t(context.clusterConsole.classroom.summary?.students === 0 ? 'alone.dropOut' : 'dropOut');
-  const dropOut = allowsDropOut(simulation) ? [{ label, press: cue('drop-out') }] : [];
-  const next = nextRound(context);
-  return next === null ? { ...compare, options: dropOut } : { ...next, options: [...dropOut, compare] };
-}
-
-function comparisonStep(context: Context): RoundStep {
+/** After the comparison, a class votes on which system suits each use, and goes on to the lesson. */
+function closingStep(context: CanvasContext): RoundStep {
   const { clusterConsole, canvas, cue } = context;
   const { classroom } = clusterConsole;
-  if (canvas.comparison === null) return { label: roundText('comparing'), hint: t('step.comparing.hint') };
-  if (canvas.comparison === 'failed') return retryStep(cue('compare'));
   if (closingVotesOf(canvas.votes).openVote !== null)
-    return step('showChoice', () => classroom.cues.question('reveal'));
+    return labelled('showChoice', () => classroom.cues.question('reveal'));
   const unasked = USES.filter((use) => !canvas.votes.some(({ about }) => about === use));
   const [use] = classroom.summary?.students === 0 ? [] : unasked;
   const closing =
     use === undefined
       ? lessonStep(clusterConsole, t('lesson.hint', { button: savingText('save') }))
-      : step(use, cue(`vote-${use}`));
+      : labelled(use, cue(`vote-${use}`));
   const end = use === undefined ? [{ label: t('end'), press: () => (classroom.overlay = 'end') }] : [];
-  const next = nextRound(context);
-  if (next === null) return { ...closing, options: end };
+  const nextRound = nextRoundAction(context);
+  if (nextRound === null) return { ...closing, options: end };
+  const next = nextRoundStep(nextRound);
   // After an early comparison, the class may go on or finish.
   return unasked.length === USES.length
     ? { ...next, options: [closing, ...end] }
     : { ...closing, options: [next, ...end] };
-}
-
-/** Null after the last round, and outside the ready set-ups. */
-function nextRound({ clusterConsole, simulation }: Context): RoundStep | null {
-  const next = nextSetupAfter(simulation.header);
-  if (next === null) return null;
-  return {
-    label: guideText('nextSetup', { title: roundName(next.id) }),
-    hint: t('discuss'),
-    press: () => startInSameGroups(clusterConsole, next),
-  };
 }

@@ -34,9 +34,26 @@ export type Controls = {
   ]: () => void;
 };
 
+/** Cuts between two groups, or else lets the instructor choose a cut. Resolves to whether it has cut. */
+export async function cutNetwork(clusterConsole: ClusterConsole): Promise<boolean> {
+  const { classroom, commands, live } = clusterConsole;
+  const groups = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0);
+  const [a, b] = groups;
+  const world = live.simulation?.world;
+  if (a === undefined || b === undefined || world === undefined) classroom.drawer.panel = 'cut';
+  else if (groups.length > 2) classroom.overlay = 'cut';
+  // The two groups are already partitioned, so let the instructor choose a different cut.
+  else if (pairState(world, a, b) === 'cut') classroom.drawer.panel = 'cut';
+  else return commands.send(CONTROL, ...cutPairs([[a.name, b.name]], false));
+  return false;
+}
+
+export function healNetwork(clusterConsole: ClusterConsole): Promise<boolean> {
+  return clusterConsole.perform(CONTROL, { kind: 'heal', between: null });
+}
+
 /** `getConsole` returns the cluster in view. */
 export function controlsOf(getConsole: () => ClusterConsole): Controls {
-  const chooseGroups = (): void => void (getConsole().classroom.drawer.panel = 'cut');
   const send = (...commands: readonly InstructorCommand[]): void =>
     void getConsole().commands.send(CONTROL, ...commands);
   /** The unacknowledged pace, so that a quick second press continues from it. */
@@ -59,18 +76,8 @@ export function controlsOf(getConsole: () => ClusterConsole): Controls {
     },
     slower: () => void setPace(slower(pace())),
     faster: () => void setPace(faster(pace())),
-    cut: () => {
-      const clusterConsole = getConsole();
-      const groups = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0);
-      const [a, b] = groups;
-      const world = clusterConsole.live.simulation?.world;
-      if (a === undefined || b === undefined || world === undefined) return chooseGroups();
-      if (groups.length > 2) clusterConsole.classroom.overlay = 'cut';
-      // The two groups are already partitioned, so let the instructor choose a different cut.
-      else if (pairState(world, a, b) === 'cut') chooseGroups();
-      else send(...cutPairs([[a.name, b.name]], false));
-    },
-    heal: () => void getConsole().perform(CONTROL, { kind: 'heal', between: null }),
+    cut: () => void cutNetwork(getConsole()),
+    heal: () => void healNetwork(getConsole()),
     undo: () => void getConsole().undo(CONTROL),
     join: () => toggle('join'),
     names: () =>

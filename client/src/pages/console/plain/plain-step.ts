@@ -11,6 +11,7 @@ import { nextStepOf } from '../guidance/next-step.ts';
 import { askedIn, questionMoveOf } from '../guidance/suggested-question.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
+import { catchUpStep, cutAction, healAction } from '../round/sequence.ts';
 import { networkStep, retryStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { t } from './messages.ts';
@@ -37,7 +38,7 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
   const round = classroom.roundOn('plain');
   const hint = nextStepOf(clusterConsole)?.hint ?? '';
   if (simulation !== null && isPartitioned(simulation.world))
-    return networkStep(clusterConsole, 'heal', hint);
+    return networkStep(healAction(clusterConsole), hint);
   if (merge?.phase === 'open') {
     const isReady = merge.proposed > 0 || merge.students === 0;
     return {
@@ -46,7 +47,7 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
       ...(isReady && { press: () => endMerge(clusterConsole, 'class') }),
     };
   }
-  const cut = networkStep(clusterConsole, 'cut', hint);
+  const cut = networkStep(cutAction(clusterConsole), hint);
   const key = mergeableKey(clusterConsole);
   const merging =
     key === null
@@ -65,7 +66,8 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
   if (isRevealed(round.phase)) return resultStep(clusterConsole, round, merging);
   if (round.phase === 'catch-up') {
     const state = catchUpState(simulation, situation);
-    const step = revealStep(clusterConsole, state, t('reveal'), () => cues.round('reveal', round.number));
+    const reveal = (): Promise<boolean> => cues.round('reveal', round.number);
+    const step = revealStep(clusterConsole, catchUpStep(state, reveal), t('reveal'));
     return { ...step, ...(state !== 'done' && hint !== '' && { hint }), options: [...merging, cut] };
   }
   // A drawer covers the question's text.

@@ -1,26 +1,17 @@
 import { findSetup } from '#shared/boards/setups.ts';
 import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX, studentNodesOf } from '#shared/round/class-size.ts';
-import { CONTROL, controlsOf } from '../controls/controls.ts';
 import { startInSameGroups } from '../groups/group-count.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { startLabel } from '../state/course-progress.svelte.ts';
 import { t } from './messages.ts';
+import type { Action, CatchUpStep, Cut } from './sequence.ts';
 
 /* The large button's steps that every board has. A board says what to ask the class, as `hint`. */
 
-export function networkStep(clusterConsole: ClusterConsole, move: 'cut' | 'heal', hint: string): RoundStep {
-  const [first, ...others] = clusterConsole.groups.filter(({ nodes }) => nodes.length > 0);
-  if (move === 'heal' || first === undefined || others.length < 2)
-    return { label: t(move), hint, press: controlsOf(() => clusterConsole)[move] };
-  // This is the cut that predictions describe. It is one command, so that no other partition comes before it.
-  const to = { nodes: others.flatMap(({ nodes }) => nodes.filter((node) => !first.nodes.includes(node))) };
-  const cut = { kind: 'cut', from: { group: first.name }, to, oneWay: false } as const;
-  return {
-    label: t('cutOff', { group: first.name }),
-    hint,
-    press: () => clusterConsole.commands.send(CONTROL, cut),
-  };
+export function networkStep(step: Cut | Action<'heal'>, hint: string): RoundStep {
+  const group = step.name === 'cut' ? step.isolated : null;
+  return { label: group === null ? t(step.name) : t('cutOff', { group }), hint, press: step.perform };
 }
 
 /** While the class's state is on its way. */
@@ -28,14 +19,8 @@ export function loadingStep(): RoundStep {
   return { label: t('catchingUp'), hint: t('catchingUp.hint') };
 }
 
-/** `overdue`: the copies still differ, but the class has waited long enough. */
-export function revealStep(
-  clusterConsole: ClusterConsole,
-  state: 'running' | 'done' | 'overdue',
-  hint = '',
-  press?: Move['press'],
-): RoundStep {
-  if (state === 'running')
+export function revealStep(clusterConsole: ClusterConsole, step: CatchUpStep, hint = ''): RoundStep {
+  if (step.name === 'catching-up')
     return clusterConsole.class?.held === true
       ? loadingStep()
       : {
@@ -43,9 +28,9 @@ export function revealStep(
           hint: t('skipWait.hint'),
           press: () => clusterConsole.classroom.cues.skipWait(),
         };
-  return state === 'done'
-    ? { label: t('reveal'), hint, press }
-    : { label: t('revealAnyway'), hint: t('revealAnyway.hint'), press };
+  return step.isOverdue
+    ? { label: t('revealAnyway'), hint: t('revealAnyway.hint'), press: step.perform }
+    : { label: t('reveal'), hint, press: step.perform };
 }
 
 /** Crashes alone start no phase and need no heal, so on every board their reveal is offered beside the large button. */

@@ -6,7 +6,10 @@ import type { MapLink } from '../../../diagrams/map/model.ts';
 import { LINK_CONTROL } from '../../console/state/link-editor.svelte.ts';
 import { connectConsole, type ConnectedConsole } from '../../console/state/connect.svelte.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';
-import { CONTROL, type Guide, type GuideStep } from './guide.ts';
+import type { Guide, GuideStep } from './guide.ts';
+
+/** Identifies this page's requests to the console's state. */
+const CONTROL = 'guide';
 
 const GUIDES = import.meta.glob<Guide>('./boards/*/guide.ts', { eager: true, import: 'guide' });
 
@@ -34,12 +37,12 @@ export class LiveClassDriver {
   readonly step: GuideStep | null = $derived.by(() => {
     const { cluster, node } = this;
     if (cluster === null || node === null) return null;
-    const { simulation, situation, catchingUp, now, entries } = cluster.live;
+    const { catchingUp, now, entries } = cluster.live;
     // The simulation changes in place.
     void [now, entries];
-    if (simulation === null || situation === null || catchingUp) return null;
+    if (catchingUp) return null;
     const guide = GUIDES[`./boards/${cluster.classroom.roundMode}/guide.ts`];
-    return guide?.({ cluster, simulation, situation, node }) ?? null;
+    return guide?.(cluster, node) ?? null;
   });
 
   /** The prompt's text, which changes only from step to step. */

@@ -7,12 +7,8 @@ import { cutPairs } from '../../groups/groups.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 
 /** Cuts a plan's links, as taps on the map would. Resolves to whether the class accepted that. */
-export async function playPlan(
-  { commands }: ClusterConsole,
-  plan: number,
-  control = CONTROL,
-): Promise<boolean> {
-  return !commands.isPending(control) && commands.send(control, ...cutPairs(cutsOf(plan).map(endsOf), false));
+export async function playPlan({ commands }: ClusterConsole, plan: number): Promise<boolean> {
+  return !commands.isPending(CONTROL) && commands.send(CONTROL, ...cutPairs(cutsOf(plan).map(endsOf), false));
 }
 
 /** The class's favourite. Without one: a link of the leader's in the first task, and after that both of them. */

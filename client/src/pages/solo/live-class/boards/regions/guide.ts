@@ -1,137 +1,97 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
-import type { RegionsView, TaskProgress } from '#shared/boards/canvas/regions/model.ts';
 import { isolationOf, rankPlans } from '#shared/boards/canvas/regions/plans.ts';
-import { REGIONS, REGIONS_SETUPS, taskNumber } from '#shared/boards/canvas/regions/setups.ts';
+import { REGIONS } from '#shared/boards/canvas/regions/setups.ts';
 import { isRevealed } from '#shared/round/phases.ts';
-import type { CanvasCue, CanvasView } from '#shared/wire/canvas.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
 import { planText } from '../../../../../features/boards/canvas/regions/plan-text.ts';
-import { playPlan } from '../../../../console/canvas/regions/play-plan.ts';
 import {
-  CONTROL,
-  networkAction,
-  type Guide,
-  type GuideAction,
-  type GuideContext,
-  type GuideStep,
-} from '../../guide.ts';
+  cutFreelyAction,
+  nextTaskAction,
+  planAction,
+  regionsContextOf,
+  regionsSequence,
+  type NextTask,
+  type RegionsContext,
+  type RegionsStep,
+} from '../../../../console/canvas/regions/sequence.ts';
+import { offer, preceded, type Guide, type GuideAction, type GuideStep } from '../../guide.ts';
 import { t as common } from '../../messages.ts';
 import { t as canvasText } from '../canvas/messages.ts';
-import { guideStepOf, isPlayersTurn } from '../canvas/steps.ts';
+import { waitBeforeHeal } from '../canvas/painting.ts';
 import { t } from './messages.ts';
 
-type Context = GuideContext & { readonly canvas: CanvasView; readonly regions: RegionsView };
-
-export const guide: Guide = (facts) => {
-  const { canvas } = facts.cluster.classroom;
-  if (canvas?.regions === undefined) return null;
-  const context = { ...facts, canvas, regions: canvas.regions };
-  const { task, phase } = canvas;
-  if (task === undefined) return untaskedStep(context);
-  if (phase === 'predict') return planningStep(context);
-  if (isCutOrHealing(context)) return paintingStep(context);
-  return phase === 'compare' ? comparisonStep(context) : resultStep(context, task);
+export const guide: Guide = (clusterConsole, node) => {
+  const context = regionsContextOf(clusterConsole);
+  if (context === null) return null;
+  const step = regionsSequence(context);
+  const isPlayedOut = context.canvas.task === undefined && nextTaskAction(context) === null;
+  return isPlayedOut ? freeStep(context, step) : taskStep(context, step, node);
 };
 
-/** Before the first task, or after the last. */
-function untaskedStep(context: Context): GuideStep {
-  const { cluster, canvas, node, simulation } = context;
-  const next = nextTask(context);
-  if (next !== null)
-    return isCutOrHealing(context)
-      ? paintingStep(context)
-      : { prompt: t.parts('welcome', { node, nodes: cluster.nodes.length }), next };
-  const finished = { prompt: t.parts('free'), next: 'finished' } as const;
-  if (isPartitioned(simulation.world)) return { ...finished, further: networkAction(cluster, 'heal') };
-  if (isRevealed(canvas.phase)) return { ...finished, further: moves(context, t('action.free'), 'clear') };
-  if (isCutOrHealing(context)) {
-    const { next: reveal } = paintingStep(context);
-    return typeof reveal === 'object' ? { ...finished, further: reveal } : finished;
+function taskStep(context: RegionsContext, step: RegionsStep, node: NodeId): GuideStep | null {
+  const { canvas, regions } = context;
+  switch (step.name) {
+    // One player skips the warm-up, and cuts freely only after the tasks.
+    case 'start':
+    case 'cut':
+    case 'cut-freely':
+      return welcomeStep(context, node);
+    case 'task':
+      return canvas.task === undefined
+        ? welcomeStep(context, node)
+        : offerTask(context, step, t.parts('checked'));
+    case 'play-plan':
+      return rankPlans(regions.counts).length === 0
+        ? { prompt: t.parts('plan'), next: 'player' }
+        : offer(step, planText(step.plan), t.parts('planned'));
+    case 'settling':
+      return { prompt: t.parts('settling'), next: 'nodes' };
+    case 'heal': {
+      // After the reveal, no stroke is taken, so a second cut can only be healed.
+      const wait = isRevealed(canvas.phase) ? null : waitBeforeHeal(context, node, t.parts('paint'));
+      return wait ?? offer(step, common('heal'), t.parts('heal'));
+    }
+    case 'catching-up':
+      return { prompt: common.parts('catchUp'), next: 'nodes' };
+    case 'reveal':
+      return offer(step, common('reveal'), canvasText.parts('prompt.reveal'));
+    case 'check-plans':
+      return offer(step, t('action.check'), t.parts('result'));
+    case 'again':
+      return offer(step, t('action.again'), t.parts('missed'));
+    case 'compare':
+      return offer(step, t('action.compare'), t.parts('checked'));
+    case 'comparing':
+      return { prompt: t.parts('comparing'), next: 'nodes' };
+    case 'retry-comparison':
+      return offer(step, t('action.compare'), canvasText.parts('prompt.comparisonFailed'));
+    case 'finished':
+      return { prompt: t.parts('finished'), next: 'finished', further: cutFreely(context) };
   }
-  return { ...finished, further: planAction(context, isolationOf(REGIONS[0])) };
 }
 
-function planningStep(context: Context): GuideStep {
-  const [plan] = rankPlans(context.regions.counts);
-  return plan === undefined
-    ? { prompt: t.parts('plan'), next: 'player' }
-    : { prompt: t.parts('planned'), next: planAction(context, plan) };
+function welcomeStep(context: RegionsContext, node: NodeId): GuideStep | null {
+  const task = nextTaskAction(context);
+  const prompt = t.parts('welcome', { node, nodes: context.clusterConsole.nodes.length });
+  return task && offerTask(context, task, prompt);
 }
 
-/** The canvas's guide knows when a heal or a reveal is due. */
-function paintingStep(context: Context): GuideStep {
-  const { cluster, canvas } = context;
-  if (canvas.phase === 'paint' && canvas.task?.isSettling === true)
-    return { prompt: t.parts('settling'), next: 'nodes' };
-  const { prompt } = guideStepOf({ ...context, hasPredicted: false });
-  // After the reveal, no stroke is taken, so a second cut can only be healed.
-  if (prompt === 'heal' || isRevealed(canvas.phase))
-    return { prompt: t.parts('heal'), next: networkAction(cluster, 'heal') };
-  if (prompt === 'reveal')
-    return { prompt: canvasText.parts('prompt.reveal'), next: moves(context, common('reveal'), 'reveal') };
-  if (!isPlayersTurn(prompt)) return { prompt: common.parts('catchUp'), next: 'nodes' };
-  return {
-    prompt: prompt === 'paint' ? t.parts('paint') : canvasText.parts('prompt.keepPainting'),
-    next: 'player',
-  };
+function offerTask({ cue }: RegionsContext, task: NextTask, prompt: GuideStep['prompt']): GuideStep {
+  return offer(preceded(task, cue('add-rival')), t('action.task', { number: task.number }), prompt);
 }
 
-function resultStep(context: Context, task: TaskProgress): GuideStep {
-  const { canvas, simulation } = context;
-  if (task.showsPlans !== true)
-    return { prompt: t.parts('result'), next: moves(context, t('action.check'), 'show-plans') };
-  const finding = canvas.findings?.[simulation.header.id];
-  if (task.id === 'two-leaders' && finding !== undefined && finding.leaders.length < 2)
-    return { prompt: t.parts('missed'), next: moves(context, t('action.again'), 'predict') };
-  return {
-    prompt: t.parts('checked'),
-    next: nextTask(context) ?? moves(context, t('action.compare'), 'compare'),
-  };
+/** After the last task, the round stays finished while the player cuts, and waits for nothing. */
+function freeStep(context: RegionsContext, step: RegionsStep): GuideStep {
+  const finished = { prompt: t.parts('free'), next: 'finished' } as const;
+  if (step.name === 'catching-up') return finished;
+  if (step.name === 'heal' && !isPartitioned(context.simulation.world)) return finished;
+  if (step.name === 'heal' || step.name === 'reveal')
+    return { ...finished, further: { label: common(step.name), perform: step.perform } };
+  if (isRevealed(context.canvas.phase)) return { ...finished, further: cutFreely(context) };
+  const { plan, perform } = planAction(context, isolationOf(REGIONS[0]));
+  return { ...finished, further: { label: planText(plan), perform } };
 }
 
-function comparisonStep(context: Context): GuideStep {
-  const { comparison } = context.canvas;
-  if (comparison === null) return { prompt: t.parts('comparing'), next: 'nodes' };
-  return comparison === 'failed'
-    ? {
-        prompt: canvasText.parts('prompt.comparisonFailed'),
-        next: moves(context, t('action.compare'), 'compare'),
-      }
-    : { prompt: t.parts('finished'), next: 'finished', further: moves(context, t('action.free'), 'clear') };
-}
-
-function isCutOrHealing({ canvas: { phase }, simulation }: Context): boolean {
-  return isPartitioned(simulation.world) || phase === 'paint' || phase === 'catch-up';
-}
-
-/** Null after the last task. */
-function nextTask(context: Context): GuideAction | null {
-  const { cluster, regions } = context;
-  if (regions.nextTask !== null)
-    return moves(
-      context,
-      t('action.task', { number: taskNumber(regions.nextTask) }),
-      'add-rival',
-      'next-task',
-    );
-  const setup = REGIONS_SETUPS[REGIONS_SETUPS.findIndex(({ id }) => id === regions.setup) + 1];
-  if (setup === undefined) return null;
-  const label = t('action.task', { number: taskNumber(setup.tasks[0]) });
-  return { label, perform: () => cluster.classroom.startSetup(setup) };
-}
-
-function planAction({ cluster }: Context, plan: number): GuideAction {
-  return { label: planText(plan), perform: () => playPlan(cluster, plan, CONTROL) };
-}
-
-function moves(
-  { cluster, canvas }: Context,
-  label: string,
-  ...all: readonly CanvasCue['move'][]
-): GuideAction {
-  const perform = async (): Promise<boolean> => {
-    for (const move of all)
-      if (!(await cluster.classroom.cues.canvas(move, canvas.picture.number))) return false;
-    return true;
-  };
-  return { label, perform };
+function cutFreely(context: RegionsContext): GuideAction {
+  return { label: t('action.free'), perform: cutFreelyAction(context).perform };
 }

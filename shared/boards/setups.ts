@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import { failInvariant } from '../base/assert.ts';
 import type { GroupCount } from '../round/groups.ts';
 import { readyForm, type NodeLimits, type ReadyForm } from '../round/ready-form.ts';
-import { READY_SETUPS, type ReadySetup, type SetupId } from './boards.ts';
-import { regionsForm } from './canvas/regions/layout.ts';
-import { findRegionsSetup } from './canvas/regions/setups.ts';
+import { isCanvas } from '../workloads/canvas.ts';
+import type { BoardLayout } from './board.ts';
+import { BOARDS, READY_SETUPS, type BoardId, type ReadySetup, type SetupId } from './boards.ts';
 
 export const SetupIdSchema = v.picklist(READY_SETUPS.map(({ id }) => id));
 
@@ -16,9 +16,23 @@ export function setupOf(id: SetupId): ReadySetup {
   return findSetup(id) ?? failInvariant('every ID names a set-up');
 }
 
-/** The live class's three rounds are known by their system and workload. Any other set-up decides the groups too. */
-export function isNamedSetup({ id, board }: Pick<ReadySetup, 'id' | 'board'>): boolean {
-  return board !== undefined || findRegionsSetup(id) !== null;
+/** The board that an act plays outside a lesson. Without a set-up, its clusters' workload decides. */
+export function boardOf(
+  setup: SetupId | undefined,
+  clusters: readonly { readonly workload: string }[],
+): BoardId {
+  return findSetup(setup)?.board ?? (clusters.every(isCanvas) ? 'canvas' : 'plain');
+}
+
+/** Null unless the set-up's board builds its own cluster. */
+export function layoutOf(id: SetupId | null | undefined): BoardLayout | null {
+  const setup = findSetup(id);
+  return setup && (BOARDS[setup.board].layout ?? null);
+}
+
+/** Whether an act stores the set-up's ID. The live class's three rounds are known by their system and workload. */
+export function isNamedSetup({ board }: Pick<ReadySetup, 'board'>): boolean {
+  return BOARDS[board].hasFixedGroups;
 }
 
 /** The form that starts a ready set-up. */
@@ -28,11 +42,9 @@ export function setupForm(
   limits?: NodeLimits,
   groups?: GroupCount,
 ): ReadyForm & { readonly setup?: SetupId } {
-  const regions = findRegionsSetup(setup.id);
+  const { layout } = BOARDS[setup.board];
   return {
-    ...(regions === null
-      ? readyForm(setup, students, limits, groups)
-      : regionsForm(regions, students, limits)),
+    ...(layout?.formOf(setup, students, limits) ?? readyForm(setup, students, limits, groups)),
     ...(isNamedSetup(setup) && { setup: setup.id }),
   };
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { keysOf } from '../base/table.ts';
 import type { Phase } from '../round/phases.ts';
-import { BOARDS, type Boards, type RoundBoardId } from './boards.ts';
+import { ROUND_BOARDS, type Boards, type RoundBoardId } from './boards.ts';
 
 /** Where a class is on a board, as it is stored with the act. The requests themselves are in the recordings. */
 export type Round<B extends RoundBoardId = RoundBoardId> = {
@@ -17,14 +17,14 @@ export type Round<B extends RoundBoardId = RoundBoardId> = {
 };
 
 export const StoredRound: v.GenericSchema<unknown, Round> = v.union(
-  (keysOf(BOARDS) as RoundBoardId[]).map((board) =>
+  (keysOf(ROUND_BOARDS) as RoundBoardId[]).map((board) =>
     v.strictObject({
       board: v.literal(board),
       number: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
-      phase: v.picklist(BOARDS[board].phases),
+      phase: v.picklist(ROUND_BOARDS[board].phases),
       hasBots: v.boolean(),
       hadCrash: v.optional(v.boolean()),
-      state: BOARDS[board].State,
+      state: ROUND_BOARDS[board].State,
     }),
   ),
 );

@@ -1,4 +1,5 @@
 import type { BoardId, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
+import { canvasBoardOf } from '#shared/boards/canvas/board-of-view.ts';
 import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import type { Plot } from '#shared/challenges/class/round.ts';
 import type { Phase } from '#shared/round/phases.ts';
@@ -60,14 +61,14 @@ export class ClassroomState {
     this.#round?.act === this.summary?.act ? (this.#round?.round ?? null) : null,
   );
   /** Outside a lesson, the board that the class plays. */
-  readonly board: BoardId = $derived(this.canvas === null ? (this.round?.board ?? 'plain') : 'canvas');
-  /** The name of the screens for it. Three regions adds to the canvas's. */
-  readonly roundMode: BoardId | 'regions' = $derived(
-    this.canvas?.regions === undefined ? this.board : 'regions',
+  readonly roundMode: BoardId = $derived(
+    this.canvas === null ? (this.round?.board ?? 'plain') : canvasBoardOf(this.canvas),
   );
-
-  /** Of the round, on any board. */
-  readonly phase: Phase | null = $derived((this.canvas ?? this.round)?.phase ?? null);
+  /** What every board's round has, whichever event it came in. Null in a lesson. */
+  readonly progress: Pick<CanvasView | RoundView, 'phase' | 'hasBots' | 'hadCrash'> | null = $derived(
+    this.canvas ?? this.round,
+  );
+  readonly phase: Phase | null = $derived(this.progress?.phase ?? null);
   /** The ready set-up that every cluster plays, if any. */
   readonly setup: SetupId | null = $derived.by(() => {
     const [first = null, ...others] = this.summary?.clusters.map(canvasSetupOf) ?? [];

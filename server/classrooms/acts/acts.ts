@@ -1,5 +1,5 @@
-import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
-import { findSetup } from '#shared/boards/setups.ts';
+import { BOARDS } from '#shared/boards/boards.ts';
+import { boardOf, findSetup, layoutOf } from '#shared/boards/setups.ts';
 import { studentNodesOf } from '#shared/round/class-size.ts';
 import { linkCommandsOf } from '#shared/round/network.ts';
 import type { NodeLimits } from '#shared/round/ready-form.ts';
@@ -10,7 +10,6 @@ import { hasHadFault } from '#shared/teaching/grading/grading.ts';
 import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
 import { CLUSTERS_MAX, type Overflow } from '#shared/wire/classroom.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
-import { isCanvas } from '#shared/workloads/canvas.ts';
 import { isoTime, type Clock } from '../../base/clock.ts';
 import { createRecording, type ResumedRecording } from '../../clusters/opening.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
@@ -271,11 +270,9 @@ export class Acts {
 
   get #hasMinority(): boolean {
     const { history, seated } = this.#deps;
-    return (
-      history.current.setup !== undefined ||
-      (history.current.lesson === null &&
-        seated().every(({ cluster }) => isCanvas(cluster.sequencer.simulation.header)))
-    );
+    const { lesson, setup } = history.current;
+    const headers = seated().map(({ cluster }) => cluster.sequencer.simulation.header);
+    return lesson === null && BOARDS[boardOf(setup, headers)].hasMinority;
   }
 
   #guests(): Guest[] {
@@ -314,8 +311,8 @@ export class Acts {
       forms.every((form) => hasMinority(form) && typeof form.groups !== 'object')
     ) {
       const hasSameGroups = this.#hasMinority && groupNamesOf(before) === groupNamesOf(headers);
-      // In Three regions, a region's first node takes over as leader, so it goes to a student who is there.
-      const keepsNodes = findRegionsSetup(forms[0]?.setup) === null;
+      // In a board's own layout, a group's first node may take over as leader, so it goes to a student who is there.
+      const keepsNodes = layoutOf(forms[0]?.setup) === null;
       dealt = dealInGroups(guests, tables, keepsNodes ? before.length : 0, !hasSameGroups);
     } else dealt = deal(guests, tables, before.length);
     return new Map(

@@ -2,10 +2,15 @@ import * as v from 'valibot';
 import { formatIssues } from '#shared/base/format-issues.ts';
 import { canonical } from '#shared/base/json.ts';
 import { keysOf } from '#shared/base/table.ts';
-import type { SetupId } from '#shared/boards/boards.ts';
-import { fitsRegions, regionsOf } from '#shared/boards/canvas/regions/layout.ts';
-import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
-import { findSetup, isNamedSetup, setupForm, SetupIdSchema } from '#shared/boards/setups.ts';
+import { BOARDS, type SetupId } from '#shared/boards/boards.ts';
+import {
+  boardOf,
+  findSetup,
+  isNamedSetup,
+  layoutOf,
+  setupForm,
+  SetupIdSchema,
+} from '#shared/boards/setups.ts';
 import type { NodeLimits } from '#shared/round/ready-form.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
 import { DEFAULT_NETWORK, Header, HeaderError } from '#shared/engine/header.ts';
@@ -15,7 +20,6 @@ import { membersOf } from '#shared/sim/members.ts';
 import { hubGroups, hubsOf } from '#shared/systems/common/hubs/layout.ts';
 import { KnobError, resolveKnobs, type Knobs } from '#shared/systems/system.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
-import { isCanvas } from '#shared/workloads/canvas.ts';
 import { initialGroups } from '#shared/workloads/initial-groups.ts';
 import { Overflow } from '#shared/wire/classroom.ts';
 import { isoTime } from '../../base/clock.ts';
@@ -48,20 +52,11 @@ export function setupFrom(body: unknown, limits: NodeLimits, wall: number): Clas
   const ready = findSetup(form.setup);
   if (ready !== null && kindOf(setupForm(ready, 0)) !== kindOf(form))
     throw new SetupError(`setup: ${ready.id} needs its own system, workload and stores`);
-  checkRegions(form);
+  const problem = ready && BOARDS[ready.board].layout?.problemIn(form, ready);
+  if (typeof problem === 'string') throw new SetupError(problem);
   const isNamed = ready !== null && isNamedSetup(ready);
   const classOptions = { overflow, ...(isNamed && { setup: ready.id, commands: ready.commands ?? [] }) };
   return { header: firstHeader(form, nodesMaxFor(form, limits), wall), classOptions };
-}
-
-/** Throws SetupError. */
-function checkRegions({ setup: id, knobs, nodes, spares, groups }: ActForm): void {
-  const setup = findRegionsSetup(id);
-  if (setup === null) return;
-  if (groups !== 3 || spares > 0 || !fitsRegions(nodes))
-    throw new SetupError(`setup: ${setup.id} needs 3 groups, no spares, and 3 nodes or at least 5`);
-  if (canonical(knobs) !== canonical(setup.knobs))
-    throw new SetupError(`knobs: ${setup.id} needs exactly ${canonical(setup.knobs)}`);
 }
 
 function kindOf({ system, workload, stores = {} }: ClusterSetup): string {
@@ -70,7 +65,7 @@ function kindOf({ system, workload, stores = {} }: ClusterSetup): string {
 
 /** Whether a cluster gets the live class's groups: a clear minority A, and a majority B. */
 export function hasMinority(form: ActForm): boolean {
-  return isCanvas(form) || form.setup !== undefined;
+  return BOARDS[boardOf(form.setup, [form])].hasMinority;
 }
 
 /** Throws SetupError. */
@@ -178,7 +173,8 @@ function settingsOf(place: string, id: string, knobs: unknown, nodes: number): K
 function groupsFrom(form: ActForm, header: Header, students: GroupSizes): Header['groups'] {
   const given = form.groups;
   if (given !== undefined && typeof given !== 'number') return given;
-  if (findRegionsSetup(form.setup) !== null) return named(regionsOf(header.nodes));
+  const layout = layoutOf(form.setup);
+  if (layout !== null) return named(layout.groupsOf(header.nodes));
   const hubs = hubsOf(header.nodes, header.knobs).length;
   if (given !== undefined)
     return named(hubs >= given ? splitByHub(header, given) : split(header.nodes, given));

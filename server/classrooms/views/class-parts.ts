@@ -1,5 +1,5 @@
-import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+import { findSetup } from '#shared/boards/setups.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { topicOf } from '#shared/teaching/guidance/topic.ts';
 import type { ClassPart } from '#shared/wire/gradebook.ts';
@@ -20,8 +20,7 @@ export function partOfAct(act: Act): Part {
   if (lesson !== null) return { id: `lesson ${lessonKey(lesson)}`, kind: 'lesson', title: lesson.title };
   // Older releases stored the system only once an act was over.
   const played = act.played ?? act.results?.[0];
-  // The two acts of Three regions are one round.
-  const named = findRegionsSetup(act.setup) === null ? act.setup : 'regions';
+  const named = findSetup(act.setup)?.continues ?? act.setup;
   const setup = named ?? (played && canvasSetupOf(played)?.id);
   if (setup !== undefined) return { id: `round ${setup}`, kind: 'round', setup };
   if (played === undefined) return { id: `round ${clusters[0]}`, kind: 'round' };

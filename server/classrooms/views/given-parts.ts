@@ -1,5 +1,6 @@
 import { liveRoundOf } from '#shared/lessons/courses.ts';
 import { isRevealed } from '#shared/round/phases.ts';
+import { phaseOf } from '../state/act-phase.ts';
 import type { Act } from '../state/classroom-state.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { boardStoryOf } from './story/sources.ts';
@@ -19,8 +20,8 @@ export function givenParts({ history, questions }: StoredClassroom): string[] {
 
 /** The class may have begun another round since. */
 function hasHadReveal(act: Act): boolean {
-  const { canvas, rounds = [], round } = act;
-  if (isRevealed((canvas ?? round)?.phase ?? 'lobby')) return true;
+  const { rounds = [], round } = act;
+  if (isRevealed(phaseOf(act) ?? 'lobby')) return true;
   if (round === undefined) return rounds.some(({ result }) => result !== undefined);
   return (boardStoryOf(act)?.chapters(round).length ?? 0) > 0;
 }

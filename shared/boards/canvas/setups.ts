@@ -3,9 +3,9 @@ import { findRegionsSetup } from './regions/setups.ts';
 
 /** The live class's three rounds. In each of these systems every node holds the data, so every student has a part. */
 export const CANVAS_SETUPS = [
-  { id: 'quorum-loss', system: 'etcd', workload: 'canvas' },
-  { id: 'split-brain', system: 'last-write-wins', workload: 'canvas' },
-  { id: 'merge', system: 'vector-clock', workload: 'canvas' },
+  { id: 'quorum-loss', board: 'canvas', system: 'etcd', workload: 'canvas' },
+  { id: 'split-brain', board: 'canvas', system: 'last-write-wins', workload: 'canvas' },
+  { id: 'merge', board: 'canvas', system: 'vector-clock', workload: 'canvas' },
 ] as const;
 export type CanvasSetup = (typeof CANVAS_SETUPS)[number];
 

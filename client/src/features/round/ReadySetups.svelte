@@ -1,6 +1,6 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { READY_SETUPS, type ReadySetup } from '#shared/boards/boards.ts';
+  import { OFFERED_SETUPS, type ReadySetup } from '#shared/boards/boards.ts';
   import { t } from '../cluster-setup/messages.ts';
   import { roundName } from './round-title.ts';
 
@@ -10,11 +10,6 @@
     readonly onstart: (setup: ReadySetup) => Promise<string | null>;
   };
   let { onstart }: Props = $props();
-
-  /** The last task of Three regions is reached from the first two. */
-  const OFFERED = READY_SETUPS.flatMap(({ id, ...setup }) =>
-    id === 'regions-failover' ? [] : { id, ...setup },
-  );
 
   const id = $props.id();
   let isStarting = $state(false);
@@ -30,7 +25,7 @@
 </script>
 
 <ul class="v-stack">
-  {#each OFFERED as setup (setup.id)}
+  {#each OFFERED_SETUPS as setup (setup.id)}
     <li>
       <button
         class="v-stack gap-1"

@@ -1,5 +1,5 @@
-import { BOARDS, type RoundBoardId } from '#shared/boards/boards.ts';
-import { findSetup } from '#shared/boards/setups.ts';
+import { isRoundBoard, ROUND_BOARDS, type RoundBoardId } from '#shared/boards/boards.ts';
+import { boardOf } from '#shared/boards/setups.ts';
 import type { Round } from '#shared/boards/stored-round.ts';
 import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
 import { isRevealed, PHASE_ORDER, type Phase } from '#shared/round/phases.ts';
@@ -8,7 +8,6 @@ import type { ClientPayload } from '#shared/wire/events.ts';
 import type { OwnRoundView, RoundInfo } from '#shared/wire/own-round.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
 import type { RoundCue, RoundView } from '#shared/wire/round.ts';
-import { isCanvas } from '#shared/workloads/canvas.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../clusters/recording/request-result.ts';
 import { Cancelled } from '../../../jobs/errors.ts';
@@ -17,6 +16,7 @@ import { BackgroundCheck } from '../background-check.ts';
 import type { BoardDeps, ServerBoard, Student } from './board.ts';
 import { moduleOf } from './boards.ts';
 import { OTHER_ACT, OTHER_ROUND, OTHER_STEP } from './refusals.ts';
+import type { RoundHost } from './round-host.ts';
 import { Rounds } from './rounds.ts';
 
 /** Returns the current act's rounds, or null in a lesson, on the canvas, and while one act replaces another. */
@@ -26,14 +26,16 @@ export function actRounds(deps: BoardDeps): () => ActRound | null {
     const { number, current } = deps.stored.history;
     if (last?.act === number) return last.round;
     if (!current.clusters.includes(deps.act.first.cluster.id)) return null;
-    const isOnCanvas = deps.act.clusters.every(({ sequencer }) => isCanvas(sequencer.simulation.header));
-    last = { act: number, round: current.lesson !== null || isOnCanvas ? null : new ActRound(deps) };
+    const headers = deps.act.clusters.map(({ sequencer }) => sequencer.simulation.header);
+    const board = boardOf(current.setup, headers);
+    const round = current.lesson === null && isRoundBoard(board) ? new ActRound(deps, board) : null;
+    last = { act: number, round };
     return last.round;
   };
 }
 
 /** Connects one act's board to the phases, cues and requests of its rounds. Asynchronous methods throw StoreError. */
-export class ActRound {
+export class ActRound implements RoundHost {
   readonly #deps: BoardDeps;
   readonly #act: number;
   readonly #setup: RoundInfo['setup'];
@@ -42,12 +44,11 @@ export class ActRound {
   readonly #rounds: Rounds<Round>;
   readonly #reconciliation: BackgroundCheck;
 
-  constructor(deps: BoardDeps) {
+  constructor(deps: BoardDeps, id: RoundBoardId) {
     const { history, roster } = deps.stored;
     this.#deps = deps;
     this.#act = history.number;
     this.#setup = history.current.setup ?? null;
-    const id = findSetup(this.#setup)?.board ?? 'plain';
     const board = moduleOf(id).create({
       ...deps,
       setup: this.#setup,
@@ -57,7 +58,7 @@ export class ActRound {
           return isRefusal(state) ? state : { ...round, state };
         }),
     });
-    const [first, second = first] = BOARDS[id].phases;
+    const [first, second = first] = ROUND_BOARDS[id].phases;
     this.#board = board;
     this.#opening = {
       board: id,
@@ -116,7 +117,7 @@ export class ActRound {
       return number === round.number ? (this.#board.move?.(round, move) ?? OTHER_STEP) : OTHER_ROUND;
     if (move === 'add-bots' || move === 'remove-bots')
       return this.#change(number, (now) => ({ ...now, hasBots: move === 'add-bots' }));
-    if (!BOARDS[round.board].phases.includes(move)) return OTHER_STEP;
+    if (!ROUND_BOARDS[round.board].phases.includes(move)) return OTHER_STEP;
     return this.#rounds.change((now) => {
       if (number === now.number) return now.phase === move ? now : this.#rounds.afterMove(now, move);
       // The cue that began this round may come again.
@@ -139,7 +140,6 @@ export class ActRound {
     return this.#rounds.reconcile(this.#setup !== null && this.#round === this.#opening);
   }
 
-  /** `now`: real milliseconds. */
   tick(cluster: Cluster, now: number): void {
     if (cluster.ended) return;
     // Repeats a change of phase that the store refused.

@@ -1,4 +1,4 @@
-import type { RoundBoardId } from '#shared/boards/boards.ts';
+import { isRoundBoard, type RoundBoardId } from '#shared/boards/boards.ts';
 import { findSetup } from '#shared/boards/setups.ts';
 import { isPictureHidden, LOBBY } from '#shared/boards/canvas/round.ts';
 import { isRevealed } from '#shared/round/phases.ts';
@@ -27,7 +27,7 @@ export function shownRecordings({ clusters, canvas, lesson, results }: Act): rea
 /** Null unless the act's board tells its own story. */
 export function boardStoryOf({ setup }: Act): BoardStory<RoundBoardId> | null {
   const board = findSetup(setup)?.board;
-  return board === undefined ? null : (moduleOf(board).story ?? null);
+  return board !== undefined && isRoundBoard(board) ? (moduleOf(board).story ?? null) : null;
 }
 
 /** Whether a recording has to be replayed for its chapters. `isRunning`: its act can still go on. */

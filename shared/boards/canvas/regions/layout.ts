@@ -1,11 +1,21 @@
+import { canonical } from '../../../base/json.ts';
+import type { ClusterSetup } from '../../../recording/cluster-setup.ts';
 import { FULL_MEMBERS_MAX } from '../../../round/class-size.ts';
 import { nodesFor, type NodeLimits, type ReadyForm } from '../../../round/ready-form.ts';
 import type { NodeId } from '../../../sim/operation.ts';
-import { REGIONS, type RegionsSetup } from './setups.ts';
+import type { BoardLayout, Setup } from '../../board.ts';
+import { REGIONS } from './setups.ts';
 
-/** The failover system has no hubs, so in a larger class some students share a node. */
-export function regionsForm(
-  { system, workload, knobs }: RegionsSetup,
+export const regionsLayout: BoardLayout = {
+  // The failover system has no hubs.
+  nodesMax: FULL_MEMBERS_MAX,
+  formOf: regionsForm,
+  problemIn,
+  groupsOf: regionsOf,
+};
+
+function regionsForm(
+  { system, workload, knobs = {} }: Setup<string, string>,
   students: number,
   limits?: NodeLimits,
 ): ReadyForm {
@@ -25,8 +35,18 @@ export function regionsForm(
   };
 }
 
+function problemIn(
+  { knobs, nodes, spares, groups }: ClusterSetup,
+  setup: Setup<string, string>,
+): string | null {
+  if (groups !== REGIONS.length || spares > 0 || !fitsRegions(nodes))
+    return `setup: ${setup.id} needs 3 groups, no spares, and 3 nodes or at least 5`;
+  const needed = canonical(setup.knobs ?? {});
+  return canonical(knobs) === needed ? null : `knobs: ${setup.id} needs exactly ${needed}`;
+}
+
 /** Whether any two regions are a majority of this many nodes. */
-export function fitsRegions(nodes: number): boolean {
+function fitsRegions(nodes: number): boolean {
   return 2 * Math.ceil(nodes / REGIONS.length) < nodes;
 }
 
@@ -34,6 +54,6 @@ export function fitsRegions(nodes: number): boolean {
  * Deals the nodes in turn. A replica's failover timeout grows with its position in the cluster, so each region needs a
  * node near the front.
  */
-export function regionsOf(nodes: readonly NodeId[]): NodeId[][] {
+function regionsOf(nodes: readonly NodeId[]): NodeId[][] {
   return REGIONS.map((_, region) => nodes.filter((_node, index) => index % REGIONS.length === region));
 }

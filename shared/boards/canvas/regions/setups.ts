@@ -6,9 +6,18 @@ export type TaskId = (typeof TASK_IDS)[number];
 
 /** The round changes its system for the last task, so it takes two acts. */
 export const REGIONS_SETUPS = [
-  { id: 'regions', system: 'etcd', workload: 'canvas', knobs: {}, tasks: ['stop-one', 'stop-all'] },
+  {
+    id: 'regions',
+    board: 'regions',
+    system: 'etcd',
+    workload: 'canvas',
+    knobs: {},
+    tasks: ['stop-one', 'stop-all'],
+  },
   {
     id: 'regions-failover',
+    board: 'regions',
+    continues: 'regions',
     system: 'primary-replica',
     workload: 'canvas',
     knobs: { mode: 'asynchronous', failover: 'automatic', majority: false, failoverAfter: 3000 },

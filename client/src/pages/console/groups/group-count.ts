@@ -1,4 +1,4 @@
-import type { ReadySetup } from '#shared/boards/boards.ts';
+import { BOARDS, type ReadySetup } from '#shared/boards/boards.ts';
 import { isNamedSetup } from '#shared/boards/setups.ts';
 import { GROUP_COUNTS, groupCountOf } from '#shared/round/groups.ts';
 import { membersOf } from '#shared/sim/members.ts';
@@ -22,7 +22,7 @@ export function startInSameGroups(
   if (
     simulation === null ||
     classroom.lesson !== null ||
-    classroom.roundMode === 'regions' ||
+    BOARDS[classroom.roundMode].layout !== undefined ||
     isNamedSetup(setup)
   )
     return classroom.startSetup(setup);

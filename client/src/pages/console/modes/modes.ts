@@ -5,7 +5,7 @@ import { page as lessonPage } from './lesson.ts';
 import type { ConsoleMode, ConsolePage } from './mode.ts';
 
 /** One module for each board. A lesson's cluster is steered on the plain one. */
-const MODES = new LazyTable<BoardId | 'regions', ConsoleMode>({
+const MODES = new LazyTable<BoardId, ConsoleMode>({
   reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
   regions: async () => (await import('./regions.ts')).mode,

@@ -1,19 +1,18 @@
 <script lang="ts">
   import type { ModeProps } from '../modes/mode.ts';
   import { t } from './messages.ts';
+  import { sendMove } from './send-move.ts';
 
   const { clusterConsole }: ModeProps = $props();
 
-  const { canvas, round, cues } = $derived(clusterConsole.classroom);
+  const { classroom } = $derived(clusterConsole);
 
   function setBots(hasBots: boolean): void {
-    const move = hasBots ? 'add-bots' : 'remove-bots';
-    if (canvas !== null) void cues.canvas(move, canvas.picture.number);
-    else if (round !== null) void cues.round(move, round.number);
+    void sendMove(classroom, hasBots ? 'add-bots' : 'remove-bots');
   }
 </script>
 
 <label>
-  <input type="checkbox" bind:checked={() => (canvas ?? round)?.hasBots ?? false, setBots} />
+  <input type="checkbox" bind:checked={() => classroom.progress?.hasBots ?? false, setBots} />
   {t('bots')}
 </label>

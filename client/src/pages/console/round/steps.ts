@@ -1,10 +1,11 @@
-import { findSetup } from '#shared/boards/setups.ts';
-import { FULL_MEMBERS_MAX, STUDENT_NODES_MAX, studentNodesOf } from '#shared/round/class-size.ts';
+import { findSetup, layoutOf } from '#shared/boards/setups.ts';
+import { STUDENT_NODES_MAX, studentNodesOf } from '#shared/round/class-size.ts';
 import { startInSameGroups } from '../groups/group-count.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 import { startLabel } from '../state/course-progress.svelte.ts';
 import { t } from './messages.ts';
+import { sendMove } from './send-move.ts';
 import type { Action, CatchUpStep, Cut } from './sequence.ts';
 
 /* The large button's steps that every board has. A board says what to ask the class, as `hint`. */
@@ -35,11 +36,9 @@ export function revealStep(clusterConsole: ClusterConsole, step: CatchUpStep, hi
 
 /** Crashes alone start no phase and need no heal, so on every board their reveal is offered beside the large button. */
 export function withCrashReveal(step: RoundStep, { classroom }: ClusterConsole): RoundStep {
-  const { canvas, round, cues } = classroom;
-  const { phase, hadCrash } = canvas ?? round ?? {};
+  const { phase, hadCrash } = classroom.progress ?? {};
   if (phase !== 'warm-up' || hadCrash !== true) return step;
-  const press = (): unknown =>
-    canvas === null ? cues.round('reveal', round?.number ?? 0) : cues.canvas('reveal', canvas.picture.number);
+  const press = (): unknown => sendMove(classroom, 'reveal');
   return { ...step, options: [{ label: t('revealCrashes'), press }, ...(step.options ?? [])] };
 }
 
@@ -64,7 +63,7 @@ export function growCluster(clusterConsole: ClusterConsole): (() => unknown) | n
   const nodes = studentNodesOf(live.simulation.header).length;
   // Somebody may have left a node to a bot, while others still share one.
   const isUneven = summary.students <= nodes && summary.sharing.length > 0;
-  const nodesMax = classroom.roundMode === 'regions' ? FULL_MEMBERS_MAX : STUDENT_NODES_MAX;
+  const nodesMax = layoutOf(setup.id)?.nodesMax ?? STUDENT_NODES_MAX;
   return isUneven || Math.min(summary.students, nodesMax) > nodes
     ? () => startInSameGroups(clusterConsole, setup)
     : null;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { BOARDS } from '#shared/boards/boards.ts';
   import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { storyPath } from '../../../features/story/story-path.ts';
   import Button from '../../../ui/Button.svelte';
@@ -25,7 +26,7 @@
   const { code, lesson, isPresenting } = $derived(classroom);
   const hasTimeLimits = $derived(lesson !== null || classroom.deciding !== null);
   const canRegroup = $derived(
-    (classroom.roundMode === 'canvas' || classroom.board === 'plain') && classroom.challengePlot === null,
+    !BOARDS[classroom.roundMode].hasFixedGroups && classroom.challengePlot === null,
   );
 
   function leave(move: 'restart' | 'free-play'): void {

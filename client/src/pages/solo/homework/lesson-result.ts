@@ -1,7 +1,4 @@
-import { digest } from '#shared/base/digest.ts';
-import { setupOf } from '#shared/boards/setups.ts';
-import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
-import { LIVE_ROUNDS, type LiveRound } from '#shared/lessons/courses.ts';
+import type { LiveRound } from '#shared/lessons/courses.ts';
 import { LIVE_ROUND_TITLES } from '#shared/lessons/english/courses.ts';
 import type { Section, Slide } from '#shared/teaching/slide.ts';
 import type { PastQuestion } from '#shared/wire/past-question.ts';
@@ -9,6 +6,14 @@ import { ownAnswerText } from '../../../text/questions.ts';
 import type { LessonResult, Question } from './result-file.ts';
 
 const AFTER_GRADING: readonly Section[] = ['result', 'fix', 'apply', 'summary'];
+
+/** Result files have these, and marks of different versions are kept apart. Change one only with the round's questions. */
+const ROUND_VERSIONS: Readonly<Record<LiveRound['id'], string>> = {
+  'live-class': '84605c210f3a48ca',
+  'live-regions': '4014865ca9da5a42',
+  'live-reads': 'a24f36d36ba934d7',
+  'live-shop': '8cfe606faccd0e64',
+};
 
 /** How far a student has come at `slide`. `questions`: as the class reports them to that student. */
 export function lessonResultOf(slide: Slide, questions: readonly PastQuestion[]): LessonResult {
@@ -30,7 +35,7 @@ export function liveRoundResultOf(
   return {
     id: round.id,
     title: LIVE_ROUND_TITLES[round.id],
-    version: digest(JSON.stringify(round === LIVE_ROUNDS[0] ? CANVAS_SETUPS : setupOf(round.setup))),
+    version: ROUND_VERSIONS[round.id],
     isFinished,
     questions: questions.filter(({ gradable, isRight }) => gradable && isRight !== null).map(markOf),
   };

@@ -1,10 +1,11 @@
 import type { BoardId } from '#shared/boards/boards.ts';
+import { canvasBoardOf } from '#shared/boards/canvas/board-of-view.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { withTranslation } from '../../../net/with-translation.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
 import type { PhoneMode } from './mode.ts';
 
-export type ModeName = BoardId | 'regions' | 'challenge' | 'lesson';
+export type ModeName = BoardId | 'challenge' | 'lesson';
 
 /** One module for each board and each other activity. A phone fetches only those that its class plays. */
 export const MODES = new LazyTable<ModeName, PhoneMode>({
@@ -20,8 +21,7 @@ export const MODES = new LazyTable<ModeName, PhoneMode>({
 export function modeNameOf({ foreground, lesson, painting, round }: StudentState): ModeName {
   if (foreground === 'challenge') return 'challenge';
   if (lesson.activity !== null) return 'lesson';
-  if (painting.view === null) return round.view?.board ?? 'plain';
-  return painting.view.regions === undefined ? 'canvas' : 'regions';
+  return painting.view === null ? (round.view?.board ?? 'plain') : canvasBoardOf(painting.view);
 }
 
 /** Null while it loads. Reactive. */

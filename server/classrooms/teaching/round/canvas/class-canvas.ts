@@ -14,6 +14,7 @@ import { Cancelled } from '../../../../jobs/errors.ts';
 import { describeError, type Log } from '../../../../monitoring/log.ts';
 import { BackgroundCheck } from '../../background-check.ts';
 import type { Student } from '../board.ts';
+import type { RoundHost } from '../round-host.ts';
 import { CanvasRounds, type CanvasRoundDeps } from './canvas-rounds.ts';
 import { ClusterPicture } from './cluster-picture.ts';
 import { Comparisons, type ComparisonDeps } from './comparisons.ts';
@@ -36,7 +37,7 @@ export interface ClassCanvasDeps extends CanvasRoundDeps, ComparisonDeps {
 const STARTUP_MS = 5000;
 
 /** The shared canvas: admits students' strokes by the round's phase, and does its background work. */
-export class ClassCanvas {
+export class ClassCanvas implements RoundHost {
   readonly rounds: CanvasRounds;
   readonly comparisons: Comparisons;
   readonly reviews: RoundReviews;
@@ -65,6 +66,14 @@ export class ClassCanvas {
       resultIn: (cluster, round) => this.pictureIn(cluster, round).result,
     });
     this.#reconciliation = new BackgroundCheck(deps.clock);
+  }
+
+  get isCatchingUp(): boolean {
+    return this.rounds.current !== null && this.rounds.isCatchingUp;
+  }
+
+  reconcile(): Promise<void> {
+    return this.rounds.reconcile();
   }
 
   /** Throws StoreError and OutcomeUnknown. */
@@ -126,7 +135,6 @@ export class ClassCanvas {
     return kind === 'read' ? null : refusal('refused', 'kind: on the canvas, write by painting a cell');
   }
 
-  /** `now`: real milliseconds. */
   tick(cluster: Cluster, now: number): void {
     const round = this.rounds.current;
     if (round === null || cluster.ended) return;

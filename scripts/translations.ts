@@ -6,6 +6,7 @@ import {
   entriesOf,
   formatTranslation,
   isTranslated,
+  languageTagOf,
   readTranslation,
   translatedLanguages,
   translationPath,
@@ -26,11 +27,9 @@ for (const language of new Set([...existing, ...process.argv.slice(2).map(parseL
   process.stdout.write(`${path.relative(process.cwd(), file)}: ${missing.length} to translate or review\n`);
 }
 
-function parseLanguageTag(tag: string): string {
-  try {
-    return new Intl.Locale(tag).toString();
-  } catch {
-    process.stderr.write(`"${tag}" is not a language tag. Use one such as fr or pt-BR.\n`);
-    process.exit(2);
-  }
+function parseLanguageTag(name: string): string {
+  const tag = languageTagOf(name);
+  if (tag !== null) return tag;
+  process.stderr.write(`"${name}" is not a language tag. Use one such as fr or pt-BR.\n`);
+  process.exit(2);
 }

@@ -9,13 +9,34 @@ export type TranslationFile = GetTextTranslations;
 const FOLDER = 'translations';
 
 export function translatedLanguages(client: string): string[] {
-  return readdirSync(path.join(client, FOLDER))
-    .flatMap((name) => /^([\w-]+)\.po$/.exec(name)?.[1] ?? [])
-    .sort();
+  return [...filesByLanguage(client).keys()].sort();
 }
 
 export function translationPath(client: string, language: string): string {
-  return path.join(client, FOLDER, `${language}.po`);
+  return filesByLanguage(client).get(language) ?? path.join(client, FOLDER, `${language}.po`);
+}
+
+/** Also accepts gettext's spelling, such as `pt_BR`. Null if the name is neither. */
+export function languageTagOf(name: string): string | null {
+  try {
+    return new Intl.Locale(name.replaceAll('_', '-')).toString();
+  } catch {
+    return null;
+  }
+}
+
+function filesByLanguage(client: string): Map<string, string> {
+  const files = new Map<string, string>();
+  for (const name of readdirSync(path.join(client, FOLDER))) {
+    if (!name.endsWith('.po') || name.startsWith('.')) continue;
+    const file = path.join(client, FOLDER, name);
+    const tag = languageTagOf(path.basename(name, '.po'));
+    if (tag === null)
+      throw new Error(`${file} is not named after a language. Use a name such as fr.po or pt-BR.po.`);
+    if (files.has(tag)) throw new Error(`${files.get(tag)} and ${file} are both for ${tag}. Keep only one.`);
+    files.set(tag, file);
+  }
+  return files;
 }
 
 export function readTranslation(file: string): TranslationFile {

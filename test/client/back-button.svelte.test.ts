@@ -5,16 +5,17 @@ import { closeOnBack } from '#client/src/ui/back-button.svelte.ts';
 /** A page with two inner screens, in a browser that came to it from another page. */
 function openPage() {
   const entries: unknown[] = ['another page', null];
-  const back = (): void => {
-    entries.pop();
+  const go = (delta: number): void => {
+    entries.length += delta;
     if (entries.length > 1) dispatchEvent(new Event('popstate'));
   };
+  const pushState = vi.fn((state) => entries.push(state));
   vi.stubGlobal('history', {
     get state() {
       return entries.at(-1);
     },
-    pushState: (state) => entries.push(state),
-    back,
+    pushState,
+    go,
   });
   const open = $state({ node: false, dialog: false });
   const stop = $effect.root(() => {
@@ -28,7 +29,10 @@ function openPage() {
   return {
     set: (name: string, isOpen: boolean) => flushSync(() => (open[name] = isOpen)),
     afterBack() {
-      flushSync(back);
+      pushState.mockClear();
+      flushSync(() => go(-1));
+      // Chromium would skip an entry that was added without a tap.
+      expect(pushState).not.toHaveBeenCalled();
       return entries.length === 1 ? 'left' : Object.keys(open).filter((name) => open[name]);
     },
   };
@@ -45,4 +49,16 @@ test('screens that were closed by their own buttons cost no further press', () =
   const { set, afterBack } = openPage();
   for (const isOpen of [true, false, true, false]) set('node', isOpen);
   expect(afterBack()).toBe('left');
+});
+
+test.each([
+  [['dialog'], [[], 'left']],
+  [['node'], [[], 'left']],
+  [['dialog', 'node'], ['left']],
+])('of two screens, %j closed by their own buttons: each press still has one effect', (closed, presses) => {
+  const { set, afterBack } = openPage();
+  set('node', true);
+  set('dialog', true);
+  for (const name of closed) set(name, false);
+  expect(presses.map(afterBack)).toEqual(presses);
 });

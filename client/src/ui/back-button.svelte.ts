@@ -1,33 +1,37 @@
 /*
- * Inner screens share one extra entry in the browser's history. It stays when they are closed by their own buttons,
- * because `history.back()` is asynchronous and would race with the next screen or link.
+ * Each inner screen gets an entry in the browser's history as it opens. Adding one after Back instead, without a tap,
+ * would make Chromium's own Back button skip the whole page. An entry stays when its screen is closed by its own button,
+ * because `history.back()` is asynchronous and would race with the next screen or link. The next screen reuses it.
  */
 
 /** What closes each open screen, the innermost last. */
 const closers = new Set<() => void>();
-/** The page's address while the extra entry is the current one. */
-let entryAddress: string | null = null;
+/** The current entry. */
+let entry = { address: '', depth: 0 };
 
-function isOnEntry(): boolean {
+/** How many entries of inner screens lead up to the current one. */
+function currentDepth(): number {
   const state: unknown = history.state;
-  return typeof state === 'object' && state !== null && 'isInnerScreen' in state;
+  const isInner = typeof state === 'object' && state !== null && 'innerScreens' in state;
+  return isInner ? Number(state.innerScreens) : 0;
 }
 
 function addEntry(): void {
-  if (!isOnEntry()) history.pushState({ isInnerScreen: true }, '');
-  entryAddress = location.href;
+  if (currentDepth() < closers.size) history.pushState({ innerScreens: currentDepth() + 1 }, '');
+  entry = { address: location.href, depth: currentDepth() };
 }
 
 function onPopState(): void {
-  const hasLeftEntry = entryAddress === location.href && !isOnEntry();
-  entryAddress = isOnEntry() ? location.href : null;
-  if (!hasLeftEntry) return;
-  const innermost = [...closers].at(-1);
-  // With nothing to close, the press was meant for the page itself.
-  if (innermost === undefined) return history.back();
-  closers.delete(innermost);
-  innermost();
-  if (closers.size > 0) addEntry();
+  const depth = currentDepth();
+  const hasGoneBack = entry.address === location.href && depth < entry.depth;
+  entry = { address: location.href, depth };
+  if (!hasGoneBack) return;
+  // The press left an unused entry. It was meant for the innermost open screen, or else for the page itself.
+  if (closers.size <= depth) return history.go(closers.size - 1 - depth);
+  for (const close of [...closers].slice(depth).reverse()) {
+    closers.delete(close);
+    close();
+  }
 }
 
 /** Lets the browser's Back button close an inner screen instead of leaving the page. Call it as a component starts. */
@@ -36,8 +40,8 @@ export function closeOnBack(isOpen: () => boolean, close: () => void): void {
   $effect(() => {
     if (!isShown) return;
     addEventListener('popstate', onPopState);
-    addEntry();
     closers.add(close);
+    addEntry();
     return () => closers.delete(close);
   });
 }

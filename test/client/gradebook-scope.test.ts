@@ -23,6 +23,7 @@ afterEach(() => {
 
 test('days and weeks are those of the teacher’s time zone', () => {
   vi.stubEnv('TZ', 'America/New_York');
+  vi.stubGlobal('navigator', { language: 'en-GB' });
   const days = daysOf(WHOLE);
   expect([...days, ...weeksOf(days)].map(({ id, from, until }) => [id, (until - from) / 3600_000])).toEqual([
     ['2027-03-14', 23],
@@ -31,6 +32,19 @@ test('days and weeks are those of the teacher’s time zone', () => {
     ['week-2027-03-15', 168],
   ]);
   expect(partChoices(WHOLE, days[0]).map(({ parts }) => parts.join())).toEqual(['a,b', 'a', 'b']);
+});
+
+test.each([
+  ['he-IL', 'week-2027-03-14'],
+  ['ar-EG', 'week-2027-03-13'],
+  ['de-DE', 'week-2027-03-15'],
+  ['en-US@posix', 'week-2027-03-15'],
+])('with classes on Sunday, Tuesday and the next Sunday, %s offers %s', (language, week) => {
+  vi.stubEnv('TZ', 'UTC');
+  vi.stubGlobal('navigator', { language });
+  const times = at('2027-03-14T09:00Z', '2027-03-16T09:00Z', '2027-03-21T09:00Z');
+  const days = daysOf({ ...WHOLE, parts: [{ ...WHOLE.parts[0], times }] });
+  expect(weeksOf(days).map(({ id }) => id)).toEqual([week]);
 });
 
 test('a choice says what it covers, and nothing can be saved until its marks have come', async () => {

@@ -13,6 +13,12 @@ export type Period = {
 };
 export type PartChoice = { readonly label: string; readonly parts: readonly string[] };
 
+type WeekInfo = { readonly firstDay: number };
+/** Older browsers have the property instead of the method, or neither. */
+type LocaleWithWeek = { readonly getWeekInfo?: () => WeekInfo; readonly weekInfo?: WeekInfo };
+
+const MONDAY = 1;
+
 export function partTitle({ kind, title, setup, system, workload }: ClassPart): string {
   if (kind === 'polls') return t.ownQuestions;
   return title ?? (setup === undefined ? t.freePlay(system, workload) : roundTitle(setup));
@@ -26,12 +32,13 @@ export function daysOf({ parts = [] }: Gradebook): Period[] {
     .map((from) => ({ id: isoDate(from), label: dateText(from), from, until: midnight(from, 1) }));
 }
 
-/** The weeks, from Monday, that have several of these days but not all. */
+/** The weeks that have several of these days but not all. */
 export function weeksOf(days: readonly Period[]): Period[] {
-  const mondays = days.map(({ from }) => midnight(from, -((new Date(from).getDay() + 6) % 7)));
-  return [...new Set(mondays)]
-    .filter((monday) => {
-      const { length } = mondays.filter((other) => other === monday);
+  const firstDay = firstDayOfWeek();
+  const starts = days.map(({ from }) => midnight(from, -((new Date(from).getDay() + 7 - firstDay) % 7)));
+  return [...new Set(starts)]
+    .filter((start) => {
+      const { length } = starts.filter((other) => other === start);
       return length > 1 && length < days.length;
     })
     .map((from) => ({
@@ -58,6 +65,17 @@ export function coverageText(gradebook: Gradebook): string {
   const { parts = [] } = gradebook;
   const days = daysOf(gradebook).map(({ label }) => label);
   return parts.length === 0 ? t.nothing : t.covers(days, parts.map(partTitle));
+}
+
+/** In the browser's locale, from 1 for Monday to 7 for Sunday. Monday if the browser does not say. */
+function firstDayOfWeek(): number {
+  try {
+    const locale = new Intl.Locale(navigator.language) as LocaleWithWeek;
+    return (locale.getWeekInfo?.() ?? locale.weekInfo)?.firstDay ?? MONDAY;
+  } catch {
+    // Some Linux browsers report a POSIX locale, which is no language tag.
+    return MONDAY;
+  }
 }
 
 /** By the calendar, because a day does not always have 24 hours. */

@@ -31,13 +31,21 @@ export function scopeIn(query: URLSearchParams): { scope: GradebookScope; warnin
   };
   const warnings = (['from', 'until'] as const)
     .filter((name) => query.has(name) && scope[name] === undefined)
-    .map((name) => `${name} was ignored: give a time with its zone, such as 2027-01-11T00:00-05:00.`);
+    .map(
+      (name) =>
+        `${name} was ignored: give a valid date and time with its zone, such as 2027-01-11T00:00-05:00.`,
+    );
   return { scope, warnings };
 }
 
 function instantOf(parameter: string | null): number | undefined {
   // An unescaped plus sign arrives as a space.
   const text = parameter?.replace(' ', '+') ?? '';
-  const instant = INSTANT.test(text) ? Date.parse(text) : NaN;
+  const instant = INSTANT.test(text) && isRealDay(text.slice(0, 10)) ? Date.parse(text) : NaN;
   return Number.isNaN(instant) ? undefined : instant;
+}
+
+/** `Date` takes 30 February for a day in March. */
+function isRealDay(day: string): boolean {
+  return new Date(`${day}T00:00Z`).getUTCDate() === Number(day.slice(-2));
 }

@@ -112,6 +112,11 @@ test('the gradebook covers the times and parts that are asked for', async () => 
 
   const whole = await read('');
   expect(whole.body).not.toHaveProperty('warnings');
+  const ignored = async (time: string) => (await read(`from=${time}`)).body.warnings !== undefined;
+  for (const day of ['2027-02-29', '2027-02-30', '2027-04-31', '2027-13-01'])
+    expect(await ignored(`${day}T00:00Z`), day).toBe(true);
+  for (const time of ['2028-02-29T00:00Z', '2027-02-28T24:00Z', '2027-03-01T00:00+09:00'])
+    expect(await ignored(time), time).toBe(false);
   const malformed = await read('from=2999-01-11&until=');
   expect(malformed.status).toBe(200);
   expect(malformed.body).toEqual({

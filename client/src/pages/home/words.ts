@@ -37,7 +37,7 @@ export const home = {
   noServerText:
     'This site is a static copy of Quorum Call, so it cannot host a live class. To join one, use the address that your teacher shows. Everything else works here.',
   open: 'Open a classroom',
-  rounds: 'Start at a round of the live class',
+  rounds: 'Live rounds',
   custom: 'Or choose any system and workload',
   lessons: 'Give a lesson',
   lessonsAlone: 'Lessons',

@@ -78,6 +78,15 @@ test('the reveal tells a student what they were told and what was true, and so d
   expect(outcome.map(({ text }) => text)).toEqual(['Own copy: 1 stale answer. Majority: 1 error.', heading]);
 });
 
+test('a read that waited until the heal is neither fresh nor an error message', () => {
+  const reads: JudgedRead[] = [['cut', 'majority', 'error', 50, 50, 8200, true]];
+  const waited = summarize(reads, ['fresh'], []);
+  render(ResultScreen, { result: { reads, prediction: null, summary: waited }, inside: undefined });
+  expect(rows()).toContain('Majority · waited until the heal | €50 | €50 | 8.2 s');
+  expect(screen.getByRole('heading').textContent).toContain('1 read went unanswered');
+  expect(resultHeadline(waited).text).toContain('Majority: 1 unanswered during the partition.');
+});
+
 test('the wall counts each choice, and names the trade-off only if the partition caused it', () => {
   render(ResultTable, { summary });
   expect(rows()).toEqual(

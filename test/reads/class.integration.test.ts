@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { readsModule } from '#server/classrooms/teaching/round/reads/reads-board.ts';
 import { currentPrice } from '#shared/boards/reads/auction.ts';
-import { READS_MAX, READS_SETUP, rightPredictionOf, stageOf } from '#shared/boards/reads/model.ts';
+import {
+  hasWaitedForHeal,
+  READS_MAX,
+  READS_SETUP,
+  rightPredictionOf,
+  stageOf,
+} from '#shared/boards/reads/model.ts';
 import { setupForm } from '#shared/boards/setups.ts';
 import { CUT, HEAL } from '../support/guided-run.ts';
 import { sweepCases } from '../support/sweep.ts';
@@ -247,3 +253,35 @@ test('a teacher who overwrites the price or crashes a node does not upset the re
     majority: { fresh: 1, stale: 0, errors: 1 },
   });
 });
+
+test.each([
+  [4, 4000, 1],
+  [4, 0, 1],
+  [4, 2000, 2],
+  [30, 4000, 1],
+])(
+  'of %i students, those who are cut off and ask a majority %i ms before heal 1 of %i go unanswered',
+  async (students, beforeHealMs, heals) => {
+    const auction = await openAuction(students);
+    const { room } = auction;
+    const [inA, inB] = [auction.on('A'), auction.on('B')];
+    await auction.command(CUT);
+    await room.pass(9000);
+    const request = { kind: 'read', stage: 'cut', choice: 'majority', number: 1 };
+    const read = (student: Screen) => student.send('round-request', { act: 1, round: 1, request });
+    await room.settle(Promise.all(room.students.map(read)));
+    await room.pass(beforeHealMs);
+    if (heals === 2) {
+      await auction.command(HEAL);
+      await room.pass(8000);
+      await auction.command(CUT);
+    }
+    const summary = await auction.reveal();
+    expect(summary.cut.majority).toMatchObject({ fresh: inB.length, errors: inA.length, waited: inA.length });
+    expect(summary.blamed.errors).toBe(inA.length);
+    expect(ownOf(inA[0]).result.reads.map(hasWaitedForHeal)).toEqual([true]);
+    expect(ownOf(inA[0]).result.reasons).toMatchObject([{ kind: 'no-majority' }]);
+    const inRowOfErrors = auction.round().content.plot.dots.filter(([, , , price]) => price === null);
+    expect(new Set(inRowOfErrors.map(([, group]) => group))).toEqual(new Set(['A']));
+  },
+);

@@ -112,6 +112,22 @@ export function isFaulty({ fault }: FaultPeriod): boolean {
   return fault.partition !== null || fault.hasCrashes;
 }
 
+/** Whether a partition kept `node` from being served until a repair between two moments. */
+export function wasCutOffUntilHeal(
+  { periods }: FaultLog,
+  node: NodeId,
+  from: number,
+  until: number,
+): boolean {
+  return periods.some(({ fault, brokenLinks, sides }, index) => {
+    const next = periods[index + 1];
+    if (next === undefined || next.from < from || next.from >= until || fault.partition === null)
+      return false;
+    const isRepaired = next.fault.partition === null || next.brokenLinks.length < brokenLinks.length;
+    return isRepaired && sides.some(({ nodes, obstacle }) => obstacle !== null && nodes.includes(node));
+  });
+}
+
 /** The periods between two moments, each with how long it lasted between them, and at least 1. */
 export function periodsBetween(
   { periods, end }: FaultLog,

@@ -54,7 +54,14 @@ export type JudgedRead = [
 ];
 
 const Harm = v.strictObject({ stale: Count, errors: Count });
-const Tally = v.strictObject({ fresh: Count, ...Harm.entries, medianMs: Count, longestMs: Count });
+const Tally = v.strictObject({
+  fresh: Count,
+  ...Harm.entries,
+  /** Those of the errors that were answered after the heal. Missing if there were none. */
+  waited: v.optional(Count),
+  medianMs: Count,
+  longestMs: Count,
+});
 export type Tally = v.InferOutput<typeof Tally>;
 const Tallies = v.strictObject({ own: Tally, majority: Tally });
 
@@ -164,6 +171,11 @@ export const READS_SETUP = {
 
 export function stageOf(phase: Phase): Stage {
   return phase === 'lobby' || phase === 'warm-up' || phase === 'predict' ? 'healthy' : 'cut';
+}
+
+/** A read that the partition left unanswered counts as an error, even if the heal then brought it a price. */
+export function hasWaitedForHeal([, , verdict, told]: JudgedRead): boolean {
+  return verdict === 'error' && told !== null;
 }
 
 /** Null unless the round has shown both halves of the trade-off. */

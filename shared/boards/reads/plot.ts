@@ -13,6 +13,7 @@ export function plotOf(
   { world, now }: Simulation,
   reads: readonly { readonly operation: OperationRecord; readonly choice: Choice }[],
   cutAt: number,
+  heldUp?: ReadonlySet<OperationRecord>,
 ): Plot | null {
   if (reads.length === 0) return null;
   const healedAt = world.wholeSince !== null && world.wholeSince > cutAt ? world.wholeSince : now;
@@ -32,7 +33,7 @@ export function plotOf(
       nodes.map((node) => [node, name] as const),
     ),
   );
-  const judge = judgeOf(world.operations, now);
+  const judge = judgeOf(world.operations, now, heldUp);
   const dots = new Map<string, Plot['dots'][number]>();
   for (const { operation, choice } of reads) {
     const { verdict, told } = judge(operation);
@@ -40,7 +41,8 @@ export function plotOf(
     if (verdict !== 'error' && told === null) continue;
     // A fresh answer may include a bid that was confirmed while the read was under way.
     const at = verdict === 'fresh' ? (operation.returned ?? now) : operation.invoked;
-    const place = [choice, groupOf.get(operation.node) ?? '', columnOf(Math.min(at, until)), told] as const;
+    const price = verdict === 'error' ? null : told;
+    const place = [choice, groupOf.get(operation.node) ?? '', columnOf(Math.min(at, until)), price] as const;
     dots.set(place.join(), [...place, (dots.get(place.join())?.[4] ?? 0) + 1]);
   }
   return {

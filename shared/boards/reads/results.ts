@@ -1,6 +1,7 @@
 import type { OperationRecord } from '../../sim/operation.ts';
 import { isConfirmedBid, priceToldBy } from './auction.ts';
 import {
+  hasWaitedForHeal,
   PREDICTIONS,
   type JudgedRead,
   type Prediction,
@@ -25,11 +26,13 @@ const REPLICATION_MS = 1500;
 
 /**
  * Judges reads of the price. One is stale if it lacks a bid that was confirmed before it began: a bid that is
- * confirmed while it is under way does not count. A read that has no answer by `now` is an error.
+ * confirmed while it is under way does not count. A read that has no answer by `now` is an error, and so
+ * is one of `heldUp`, whose answer came only after the heal.
  */
 export function judgeOf(
   operations: readonly OperationRecord[],
   now: number,
+  heldUp: ReadonlySet<OperationRecord> = new Set(),
 ): (read: OperationRecord) => Judgement {
   const bids = operations
     .filter(isConfirmedBid)
@@ -45,6 +48,7 @@ export function judgeOf(
     if (read.returned === null || read.class !== 'ok')
       return { verdict: 'error', told: null, truth, waitMs, behindMs: 0 };
     const told = priceToldBy(read);
+    if (heldUp.has(read)) return { verdict: 'error', told, truth: told, waitMs, behindMs: 0 };
     const missed = bids.find(
       ({ at, revision }) => at < read.invoked && revision > (read.result?.revision ?? 0),
     );
@@ -110,7 +114,9 @@ function talliesOf(reads: readonly JudgedRead[]): Summary[Stage] {
 function tally(reads: readonly JudgedRead[]): Tally {
   const verdicts = reads.map(([, , verdict]) => verdict);
   const waits = reads.map(([, , , , , waitMs]) => waitMs);
+  const waited = reads.filter(hasWaitedForHeal).length;
   return {
+    ...(waited > 0 && { waited }),
     fresh: count(verdicts, 'fresh'),
     stale: count(verdicts, 'stale'),
     errors: count(verdicts, 'error'),

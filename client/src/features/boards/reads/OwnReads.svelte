@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { JudgedRead, Summary } from '#shared/boards/reads/model.ts';
   import { t } from './messages.ts';
-  import { priceText, stageText, waitText } from './texts.ts';
+  import { priceText, stageText, verdictText, waitText } from './texts.ts';
 
   /** What one student was told, beside what was true. */
   const { reads, summary }: { readonly reads: readonly JudgedRead[]; readonly summary: Summary } = $props();
@@ -21,13 +21,14 @@
             >{t(`column.${column}`)}</th
           >{/each}
       </tr>
-      {#each reads.filter(([stage]) => stage === shown) as [, choice, verdict, told, truth, waitMs, isBlamed], index (index)}
+      {#each reads.filter(([stage]) => stage === shown) as read, index (index)}
+        {@const [, choice, verdict, told, truth, waitMs] = read}
         <tr class={TINTS[verdict]}>
           <td
             >{t(`choice.${choice}`)} ·
-            <b>{t(`verdict.${verdict === 'stale' && isBlamed ? 'cutOff' : verdict}`)}</b></td
+            <b>{verdictText(read)}</b></td
           >
-          <td>{verdict === 'error' ? '–' : priceText(told)}</td>
+          <td>{verdict === 'error' && told === null ? '–' : priceText(told)}</td>
           <td>{priceText(truth)}</td>
           <td>{waitText(waitMs)}</td>
         </tr>

@@ -29,6 +29,9 @@ export const t = defineMessages({
   'verdict.stale': 'stale',
   'verdict.cutOff': 'stale, cut off',
   'verdict.error': 'error',
+  'verdict.waited': 'waited until the heal',
+  'result.unanswered':
+    'Own copy: {stale, plural, one {# stale answer} other {# stale answers}}. Majority: {errors, number} unanswered during the partition.',
   'result.harm':
     'Own copy: {stale, plural, one {# stale answer} other {# stale answers}}. Majority: {errors, plural, one {# error} other {# errors}}.',
   'result.control':
@@ -45,11 +48,13 @@ export const t = defineMessages({
   'own.fresh': 'During the partition, all your answers were fresh',
   'own.harm':
     'During the partition, you got {stale, plural, one {# stale answer} other {# stale answers}} and {errors, plural, one {# error} other {# errors}}',
+  'own.unanswered':
+    'During the partition, you got {stale, plural, one {# stale answer} other {# stale answers}}, and {errors, plural, one {# read} other {# reads}} went unanswered',
   'own.right': 'Your prediction was right.',
   'own.wrong': 'You predicted something else.',
   wholeClass: 'The whole class',
   takeaway:
-    'Your own copy answers at once, but may be stale (a serializable read). A majority is never stale (a linearizable read), but you wait for it, and a node that is cut off from it gets an error.',
+    'Your own copy answers at once, but may be stale (a serializable read). A majority is never stale (a linearizable read), but you wait for it, and a node that is cut off from it gets an error or waits for the heal.',
   'story.setting':
     'The class followed the rising price in an auction. For each read, a student asked their own copy or a majority.',
   'own.crashes': 'A crash cost you a fresh answer',

@@ -1,7 +1,9 @@
 import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
 import {
+  hasWaitedForHeal,
   PREDICTIONS,
   rightPredictionOf,
+  type JudgedRead,
   type OwnResult,
   type Stage,
   type Summary,
@@ -23,6 +25,12 @@ export function stageText(stage: Stage, { finding }: Summary): string {
   return t(stage === 'cut' && isCrashesAlone ? 'stage.crashes' : `stage.${stage}`);
 }
 
+export function verdictText(read: JudgedRead): string {
+  const [, , verdict, , , , isBlamed] = read;
+  if (hasWaitedForHeal(read)) return t('verdict.waited');
+  return t(`verdict.${verdict === 'stale' && isBlamed ? 'cutOff' : verdict}`);
+}
+
 export function predictionTexts(): string[] {
   return PREDICTIONS.map((prediction) => t(`prediction.${prediction}`));
 }
@@ -33,7 +41,10 @@ export function resultHeadline(summary: Summary): HeadlineText {
   if (harmless !== null && (harmless.tone === 'fail' || finding?.partition !== 'complete')) return harmless;
   if ([cut.own, cut.majority].every(({ fresh, stale, errors }) => fresh + stale + errors === 0))
     return { text: t('result.noReads'), detail: t('result.untested'), tone: 'info' };
-  const text = t('result.harm', { stale: cut.own.stale, errors: cut.majority.errors });
+  const text = t(cut.majority.waited === undefined ? 'result.harm' : 'result.unanswered', {
+    stale: cut.own.stale,
+    errors: cut.majority.errors,
+  });
   if (control === null) return { text, detail: t('result.noControl'), tone: 'info' };
   if (blamed.stale + blamed.errors + (finding?.harmed.cuts ?? 0) === 0)
     return { text: t('result.noHarm'), detail: t('result.untested'), tone: 'info' };
@@ -55,5 +66,8 @@ export function ownHeadline({ reads, reasons = [] }: OwnResult): {
   if (verdicts.length === 0) return { text: t('own.noReads'), tone: 'plain' };
   return stale + errors === 0
     ? { text: t('own.fresh'), tone: 'ok' }
-    : { text: t('own.harm', { stale, errors }), tone: 'fail' };
+    : {
+        text: t(reads.some(hasWaitedForHeal) ? 'own.unanswered' : 'own.harm', { stale, errors }),
+        tone: 'fail',
+      };
 }

@@ -27,7 +27,7 @@ import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.t
 import { CLUSTER_STARTING, OTHER_STEP } from '../refusals.ts';
 import { raisePrice, ReadBots } from './bots.ts';
 import { ReadLog } from './read-log.ts';
-import { judgeReads } from './round-result.ts';
+import { judgeReads, type JudgedRound } from './round-result.ts';
 
 type ReadsRound = Round<'reads'>;
 type State = ReadsData['state'];
@@ -49,7 +49,7 @@ export const readsModule: BoardModule<'reads'> = {
 class ReadsBoard implements ServerBoard<'reads'> {
   readonly #context: BoardContext<'reads'>;
   readonly #clusters = new WeakMap<Cluster, { readonly log: ReadLog; readonly bots: ReadBots }>();
-  #prepared: { readonly basis: string; result: Result | null } | null = null;
+  #prepared: { readonly basis: string; judged: JudgedRound | null } | null = null;
 
   constructor(context: BoardContext<'reads'>) {
     this.#context = context;
@@ -69,9 +69,9 @@ class ReadsBoard implements ServerBoard<'reads'> {
       const predictions = before.phase === 'predict' ? this.#countedPredictions(state) : state.predictions;
       return { ...state, predictions, cutAt: { ...Object.fromEntries(times), ...state.cutAt } };
     }
-    const result = round.phase === 'reveal' ? this.#preparedFor(round) : null;
-    if (result === null) return state;
-    const results = [...state.results, { ...result, plot: this.#plotOf(round) }];
+    const judged = round.phase === 'reveal' ? this.#preparedFor(round) : null;
+    if (judged === null) return state;
+    const results = [...state.results, { ...judged.result, plot: this.#plotOf(round, judged) }];
     return { ...state, results: results.slice(-RESULTS_MAX) };
   }
 
@@ -175,7 +175,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
     return this.#context.act.clusters.map((cluster) => this.#partsOf(round, cluster).log);
   }
 
-  #plotOf(round: ReadsRound): Plot | null {
+  #plotOf(round: ReadsRound, { heldUp }: JudgedRound): Plot | null {
     const { cluster } = this.#context.act.first;
     const { simulation } = cluster.sequencer;
     const { log } = this.#partsOf(round, cluster);
@@ -183,7 +183,7 @@ class ReadsBoard implements ServerBoard<'reads'> {
       const operation = log.operationOf(read);
       return operation === undefined ? [] : [{ operation, choice: read.choice }];
     });
-    return plotOf(simulation, reads, round.state.cutAt[cluster.id] ?? simulation.now);
+    return plotOf(simulation, reads, round.state.cutAt[cluster.id] ?? simulation.now, heldUp);
   }
 
   async #load(log: ReadLog): Promise<void> {
@@ -202,18 +202,18 @@ class ReadsBoard implements ServerBoard<'reads'> {
     ].join();
   }
 
-  #preparedFor(round: ReadsRound): Result | null {
-    return this.#prepared?.basis === this.#basisOf(round) ? this.#prepared.result : null;
+  #preparedFor(round: ReadsRound): JudgedRound | null {
+    return this.#prepared?.basis === this.#basisOf(round) ? this.#prepared.judged : null;
   }
 
   async #prepare(round: ReadsRound): Promise<void> {
     const logs = this.#logsOf(round);
     const basis = this.#basisOf(round);
     if (this.#prepared?.basis === basis || !logs.every(hasSettled)) return;
-    const prepared: { basis: string; result: Result | null } = { basis, result: null };
+    const prepared: { basis: string; judged: JudgedRound | null } = { basis, judged: null };
     this.#prepared = prepared;
     const { log, onChange } = this.#context;
-    prepared.result = await judgeReads(round.number, round.state, logs, this.#context).catch(
+    prepared.judged = await judgeReads(round.number, round.state, logs, this.#context).catch(
       (error: unknown) => {
         if (error instanceof Cancelled) throw error;
         log.warn(describeError(error), 'failed to replay the reads');

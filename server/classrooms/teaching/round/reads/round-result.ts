@@ -6,6 +6,8 @@ import { lookUp, type Table } from '#shared/base/table.ts';
 import { reviewRound, type JudgedRequest } from '#shared/analysis/review/review.ts';
 import { combineFindings, reasonsFor, type Finding } from '#shared/analysis/review/model.ts';
 import { causeOf } from '#shared/analysis/control/controls.ts';
+import { wasCutOffUntilHeal } from '#shared/analysis/network/fault-log.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
 import type { JudgedRead, ReadsData, Result } from '#shared/boards/reads/model.ts';
 import {
   judgeOf,
@@ -19,13 +21,17 @@ import type { ReadLog } from './read-log.ts';
 
 type Deps = Pick<BoardDeps, 'store' | 'jobs'>;
 
+/** `heldUp`: the reads that a partition kept waiting until the heal. */
+export type JudgedRound = { readonly result: Result; readonly heldUp: ReadonlySet<OperationRecord> };
+
 /** Judges a round's reads. Without `deps` there is no replay, and so no blame. Throws what `replayRound` throws. */
 export async function judgeReads(
   round: number,
   { predictions, cutAt }: ReadsData['state'],
   logs: readonly ReadLog[],
   deps: Deps | null,
-): Promise<Result> {
+): Promise<JudgedRound> {
+  const heldUp = new Set<OperationRecord>();
   const all: JudgedRead[] = [];
   const reads: Result['reads'] = {};
   const reasons: Result['reasons'] = {};
@@ -41,7 +47,12 @@ export async function judgeReads(
     const replays = deps && (await replayControls(deps, cluster, from));
     const controls = replays?.controls ?? {};
 
-    const judge = judgeOf(world.operations, now);
+    for (const operation of operations) {
+      const { node, invoked, returned } = operation;
+      if (replays !== null && wasCutOffUntilHeal(replays.log, node, invoked, returned ?? now))
+        heldUp.add(operation);
+    }
+    const judge = judgeOf(world.operations, now, heldUp);
     const requests: JudgedRequest[] = [];
     for (const operation of operations) {
       const read = byOperation.get(operation);
@@ -75,7 +86,8 @@ export async function judgeReads(
   }
   const summary = summarize(all, deps && control, Object.values(predictions));
   const finding = combineFindings(findings);
-  return { round, summary: { ...summary, ...(finding && { finding }) }, reads, predictions, reasons };
+  const result = { round, summary: { ...summary, ...(finding && { finding }) }, reads, predictions, reasons };
+  return { result, heldUp };
 }
 
 function replayControls(deps: Deps, cluster: Cluster, from: number): Promise<RoundReplays<Table<Outcome>>> {

@@ -111,6 +111,8 @@ const Environment = v.object({
   /** Together with the timeout below, determines how soon a silent browser counts as disconnected. */
   PING_INTERVAL_MS: Whole(10_000, 50, 60_000),
   PING_TIMEOUT_MS: Whole(10_000, 50, 60_000),
+  /** How long a connection may stall before its page says so. 0: never. */
+  SLOW_AFTER_MS: Whole(2000, 0, 60_000),
   /** A reload takes a second or two and should go unnoticed. */
   AWAY_AFTER_MS: Whole(2000, 0, 600_000),
   /** How long a disconnected browser's seat is reserved if it has not confirmed storing its token. */

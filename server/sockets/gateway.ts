@@ -28,6 +28,8 @@ export interface Client {
   readonly usesLegacyLessons: boolean;
   /** Whether it asked for the `reason` of refusals. */
   readonly acceptsReasons: boolean;
+  /** How long its connection may stall before it should say so. Missing where there is no network. */
+  readonly slowAfterMs?: number;
 }
 
 /** Where a transport delivers what one client does. */
@@ -91,7 +93,8 @@ export class Gateway {
     }
     const { kind: role, classroom } = admission;
     const person = admission.kind === 'student' ? admission.person : null;
-    const visitor: Visitor = { role, classroom, connection, person, signIn: this.#deps.signIn };
+    const { slowAfterMs = 0 } = client;
+    const visitor: Visitor = { role, classroom, connection, person, slowAfterMs, signIn: this.#deps.signIn };
     const own = new PersonLimits(role === 'student' ? 'newcomer' : role);
     const limits = () => (visitor.person === null ? own : this.#seatLimits.of(classroom, visitor.person));
     const { acceptsReasons } = client;

@@ -147,6 +147,8 @@ export const HANDLERS: Handlers = {
     classroom.screenSessions.selectedCluster(connection).cluster.subscribers.resync(connection);
     return { ok: true };
   },
+
+  ping: ({ slowAfterMs }) => ({ ok: true, slowAfterMs }),
 };
 
 /**

@@ -130,6 +130,7 @@ function serve(listen: Listen, gateway: Gateway, deps: SocketDeps): Server {
       pageAddress: tunnelOf(socket.request) === undefined ? pageAddress(socket.request) : null,
       usesLegacyLessons: socket.handshake.query['lessons'] !== 'slides',
       acceptsReasons: socket.handshake.query['refusals'] === 'reasons',
+      slowAfterMs: config.SLOW_AFTER_MS,
     });
     if (session === null) return;
     socket.onAny((event: unknown, ...args: unknown[]) => session.receive(event, args));

@@ -12,6 +12,8 @@ export interface Visitor {
   readonly connection: ClientConnection;
   /** For events that need the instructor password as well as a role. */
   readonly signIn: SignIn;
+  /** How long the connection may stall before its page should say so. 0: never. */
+  readonly slowAfterMs: number;
   /** The student who has a seat; null for everybody else. */
   person: PersonId | null;
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { WATCHER_EVENTS } from './classroom.ts';
 import { Count, Token, type ClientEvent, type ServerEvent } from './event.ts';
+import { Reply } from './refusals.ts';
 import { STUDENT_EVENTS } from './student.ts';
 
 const EVERY = {
@@ -33,6 +34,13 @@ export type Hello = v.InferOutput<typeof Hello>;
 export const CLIENT_EVENTS = {
   ...STUDENT_EVENTS.client,
   ...WATCHER_EVENTS.client,
+  ping: {
+    roles: ['student', 'instructor', 'screen'],
+    schema: v.strictObject({}),
+    reply: Reply({ slowAfterMs: Count }),
+    limit: { perSecond: 5, burst: 20 },
+    text: 'Changes nothing and is answered at once, so that a page can tell a stalled connection from a quiet class or a slow request. `slowAfterMs` is the setting `SLOW_AFTER_MS`.',
+  },
 } as const satisfies Record<string, ClientEvent>;
 
 export type ClientEventName = keyof typeof CLIENT_EVENTS;

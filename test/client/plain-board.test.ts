@@ -66,7 +66,10 @@ test.each([
     result: { value: 'red' },
   };
   render(ResultScreen, {
-    student: { seat: { fates: [], pendingRequests: { sent: { has: ({ id }) => sent.includes(id) } } } },
+    student: {
+      seat: { fates: [], pendingRequests: { sent: { has: ({ id }) => sent.includes(id) } } },
+      round: { undelivered: () => [] },
+    },
     nodeView: { history: truths.map(({ id }) => ({ ...read, id })) },
     view: { phase: 'reveal', content: { truths, runs: [{ verdict: VERDICT, tally: null }] } },
     buttons: createRawSnippet(() => ({ render: () => '<i></i>' })),

@@ -40,6 +40,7 @@ function payloadOf(event: ClientEventName): object {
     case 'rotate':
     case 'kill':
     case 'resync':
+    case 'ping':
       return {};
     case 'digest':
       return { inputs: 0, digest: '0'.repeat(16) };
@@ -97,7 +98,8 @@ describe('who may say what', () => {
         const answer = (await line.raw(event, payloadOf(event))) as { ok: boolean; code?: string };
         const what = `${event} by ${who}: ${JSON.stringify(answer)}`;
         if (!allowed) expect(answer.code, what).toBe('not-allowed');
-        else if (who === 'seatless' && event !== 'join') expect(answer.code, what).toBe('no-seat');
+        else if (who === 'seatless' && event !== 'join' && event !== 'ping')
+          expect(answer.code, what).toBe('no-seat');
         else if (who === 'student' && event === 'join') expect(answer.code, what).toBe('refused');
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');

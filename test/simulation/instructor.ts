@@ -205,6 +205,7 @@ export class Instructor extends Screen {
     const { chance } = this.world;
     const command = { kind: 'heal', between: null } as const;
     await this.request('everywhere', { ref: this.newRef(), command });
+    await this.request('ping', {});
     await (chance(2) === 0 ? this.request('look', { cluster: null }) : this.request('resync', {}));
     // As buttons offer it, but also when it is not its turn.
     if (this.#point !== null && chance(3) !== 0) return chance(4) === 0 ? this.#press() : this.next();

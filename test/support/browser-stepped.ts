@@ -83,7 +83,7 @@ class SteppedServer implements TestServer {
     });
   }
 
-  /** Digests, and the reconnections of screens, depend on a page's speed. So they do not move the clock. */
+  /** Digests, pings and the reconnections of screens, depend on a page's speed. So they do not move the clock. */
   #observeSockets(): void {
     const { clock } = this;
     const { attach } = Gateway.prototype;
@@ -94,7 +94,7 @@ class SteppedServer implements TestServer {
       return {
         closed: () => session.closed(),
         receive(event, args) {
-          if (event === 'digest') session.receive(event, args);
+          if (event === 'digest' || event === 'ping') session.receive(event, args);
           else clock.onRequest(() => session.receive(event, args));
         },
       };

@@ -49,6 +49,8 @@ export class ServerProcess implements TestServer {
         PING_INTERVAL_MS: '3000',
         // A busy page must not lose its connection, and with it the next command.
         PING_TIMEOUT_MS: '20000',
+        // A busy machine stalls the server, and the notice would move the console's buttons.
+        SLOW_AFTER_MS: '0',
         ...this.#env,
       },
       stdio: ['ignore', 'pipe', 'inherit'],

@@ -11,8 +11,13 @@
   let { connection }: { readonly connection: ConnectionState } = $props();
 </script>
 
-{#if connection.banner === 'lost'}
-  <div class="banner lost h-stack gap-3 text-strong">
+{#if connection.banner === 'slow'}
+  <div class="banner slow real-trouble h-stack gap-3 text-strong">
+    <Icon path={plug} size={22} />
+    <p>{common('connection.slow')}</p>
+  </div>
+{:else if connection.banner === 'lost'}
+  <div class="banner lost real-trouble h-stack gap-3 text-strong">
     <Icon path={plug} size={22} />
     <p>
       {connection.status.kind === 'lost' && connection.status.because === 'draining'
@@ -34,10 +39,6 @@
     z-index: 30;
     padding: var(--space-3) var(--space-4);
     font-size: var(--text-s);
-  }
-  .lost {
-    background: repeating-linear-gradient(-45deg, var(--system) 0 14px, var(--system-stripe) 14px 28px);
-    color: var(--on-system);
   }
   .back {
     border-bottom: 2px solid var(--ok);

@@ -9,19 +9,25 @@ const BACK_BANNER_MS = 4000;
 /** A shorter outage shows only in the status dot, not in the banner. */
 const BANNER_DELAY_MS = 400;
 
+type Watched = Pick<Connection, 'status' | 'onStatus' | 'onSlow'>;
+
 /** The connection's status as reactive state, with the time of its last change and the banner to show. */
 export class ConnectionState {
   #status = $state.raw<ConnectionStatus>({ kind: 'connecting', failed: false });
   #banner = $state.raw<'none' | 'lost' | 'back'>('none');
+  #isSlow = $state(false);
   #since = $state(Date.now());
   #timer: ReturnType<typeof setTimeout> | undefined;
-  readonly #connection: Pick<Connection, 'status' | 'onStatus'>;
-  readonly #stop: () => void;
+  readonly #connection: Watched;
+  readonly #stops: readonly ((() => void) | undefined)[];
 
-  constructor(connection: Pick<Connection, 'status' | 'onStatus'>) {
+  constructor(connection: Watched) {
     this.#connection = connection;
     this.#status = connection.status;
-    this.#stop = connection.onStatus((status) => this.#onStatus(status));
+    this.#stops = [
+      connection.onStatus((status) => this.#onStatus(status)),
+      connection.onSlow?.((isSlow) => this.#onSlow(isSlow)),
+    ];
   }
 
   get status(): ConnectionStatus {
@@ -32,9 +38,14 @@ export class ConnectionState {
     return this.#status.kind === 'online';
   }
 
+  /** Online, but the server's replies are overdue. */
+  get isSlow(): boolean {
+    return this.#isSlow;
+  }
+
   /** The message of the system banner; `back` for a moment after a reconnection. */
-  get banner(): 'none' | 'lost' | 'back' {
-    return this.#banner;
+  get banner(): 'none' | 'slow' | 'lost' | 'back' {
+    return this.#isSlow ? 'slow' : this.#banner;
   }
 
   /** Real time of the last change, as `Date.now()` gives it. */
@@ -48,7 +59,7 @@ export class ConnectionState {
       case 'connecting':
         return common('connection.connecting');
       case 'online':
-        return common('connection.live');
+        return common(this.#isSlow ? 'connection.slowWord' : 'connection.live');
       case 'lost':
         return common('connection.offline');
       case 'refused':
@@ -62,7 +73,17 @@ export class ConnectionState {
 
   stop(): void {
     clearTimeout(this.#timer);
-    this.#stop();
+    for (const stop of this.#stops) stop?.();
+  }
+
+  #onSlow(isSlow: boolean): void {
+    this.#isSlow = isSlow;
+    if (isSlow) announce(common('connection.slow'), 'assertive');
+    // A stall that ends in a disconnection leaves no gap between the two banners.
+    else if (this.#status.kind === 'lost') {
+      clearTimeout(this.#timer);
+      this.#show('lost');
+    }
   }
 
   #onStatus(status: ConnectionStatus): void {

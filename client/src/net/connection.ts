@@ -26,6 +26,8 @@ export interface Connection {
   /** `on` and `onStatus` return a function that unsubscribes. */
   on<E extends ServerEventName>(event: E, handler: (payload: ServerPayload<E>) => void): () => void;
   onStatus(handler: (status: ConnectionStatus) => void): () => void;
+  /** Reports when the connection stalls and recovers while its status stays `online`. Missing without a network. */
+  onSlow?(handler: (isSlow: boolean) => void): () => void;
   request<E extends ClientEventName>(event: E, payload: ClientPayload<E>): Promise<RequestResult<E>>;
   /** Reconnects immediately with a new hello, even after the server has sent `gone`. */
   reconnect(): void;
@@ -78,6 +80,7 @@ export function openConnection(
       return () => set.delete(handler as (payload: unknown) => void);
     },
     onStatus: (handler) => socket.onStatus(handler),
+    ...(socket.onSlow && { onSlow: socket.onSlow.bind(socket) }),
     request: (event, payload) => sendRequest(socket, contract, event, payload),
     reconnect: () => socket.reconnect(),
     close: () => socket.close(),

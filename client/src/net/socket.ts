@@ -1,7 +1,8 @@
 import { io, type Socket } from 'socket.io-client';
 import { CONNECTION_REFUSALS, type ConnectionRefusal } from '#shared/wire/refusals.ts';
-import type { Hello, ServerPayload } from '#shared/wire/events.ts';
+import type { ClientReply, Hello, ServerPayload } from '#shared/wire/events.ts';
 import { expandEvents } from './expand-events.ts';
+import { StallDetector } from './stall-detector.ts';
 import type { ConnectionStatus } from './status.ts';
 import { onPageResume } from './page-resume.ts';
 import type { ClassSocket } from './transport.ts';
@@ -18,6 +19,13 @@ export class ReconnectingSocket implements ClassSocket {
   readonly #room: string;
   readonly #socket: Socket;
   readonly #listeners = new Set<(status: ConnectionStatus) => void>();
+  readonly #slowListeners = new Set<(isSlow: boolean) => void>();
+  readonly #stalls = new StallDetector(
+    () => this.#send('ping', {}) as Promise<ClientReply<'ping'> | null>,
+    (isSlow) => {
+      for (const listener of this.#slowListeners) listener(isSlow);
+    },
+  );
   readonly #stopWatching: () => void;
   #status: ConnectionStatus = { kind: 'connecting', failed: false };
   #reconnectTimer: ReturnType<typeof setTimeout> | undefined;
@@ -58,6 +66,7 @@ export class ReconnectingSocket implements ClassSocket {
     this.#socket.on('disconnect', (reason) => this.#onDisconnect(reason));
     this.#socket.on('connect_error', (error) => this.#onConnectError(error));
     this.#socket.io.on('reconnect_attempt', () => setTimeout(() => this.#watchHandshake()));
+    this.#socket.onAny(() => this.#stalls.onMessage());
     this.#socket.onAny(expandEvents(onEvent, () => this.reconnect()));
     this.#stopWatching = onPageResume((absence) => this.#onPageResume(absence));
   }
@@ -71,17 +80,18 @@ export class ReconnectingSocket implements ClassSocket {
     return () => this.#listeners.delete(listener);
   }
 
+  onSlow(listener: (isSlow: boolean) => void): () => void {
+    this.#slowListeners.add(listener);
+    return () => this.#slowListeners.delete(listener);
+  }
+
   open(): void {
     this.#connect();
   }
 
   /** Resolves to null if the acknowledgement times out or the connection drops. */
-  async emit(event: string, payload: unknown): Promise<unknown> {
-    try {
-      return (await this.#socket.timeout(ACK_TIMEOUT_MS).emitWithAck(event, payload)) as unknown;
-    } catch {
-      return null;
-    }
+  emit(event: string, payload: unknown): Promise<unknown> {
+    return this.#stalls.watch(this.#send(event, payload));
   }
 
   reconnect(): void {
@@ -98,6 +108,7 @@ export class ReconnectingSocket implements ClassSocket {
     this.#socket.disconnect();
     this.#setStatus({ kind: 'closed' });
     this.#listeners.clear();
+    this.#slowListeners.clear();
   }
 
   /** Handles `gone`. The server then closes the socket itself. */
@@ -109,6 +120,14 @@ export class ReconnectingSocket implements ClassSocket {
     }
     this.#setStatus({ kind: 'lost', because: 'draining' });
     this.#scheduleReconnect(retryAfterMs ?? 1000);
+  }
+
+  async #send(event: string, payload: unknown): Promise<unknown> {
+    try {
+      return (await this.#socket.timeout(ACK_TIMEOUT_MS).emitWithAck(event, payload)) as unknown;
+    } catch {
+      return null;
+    }
   }
 
   #connect(): void {
@@ -213,6 +232,8 @@ export class ReconnectingSocket implements ClassSocket {
   #setStatus(status: ConnectionStatus): void {
     this.#status = status;
     for (const listener of this.#listeners) listener(status);
+    if (this.#status.kind === 'online') this.#stalls.start();
+    else this.#stalls.stop();
   }
 }
 

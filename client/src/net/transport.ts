@@ -6,6 +6,8 @@ import type { ConnectionStatus } from './status.ts';
 export interface ClassSocket {
   readonly status: ConnectionStatus;
   onStatus(listener: (status: ConnectionStatus) => void): () => void;
+  /** Reports when the open connection stalls and recovers. Missing where there is no network. */
+  onSlow?(listener: (isSlow: boolean) => void): () => void;
   open(): void;
   /** Resolves to the acknowledgement, or to null if none came. */
   emit(event: string, payload: unknown): Promise<unknown>;

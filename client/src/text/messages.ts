@@ -19,6 +19,8 @@ export const t = defineMessages({
   'connection.connecting': 'connecting',
   'connection.offline': 'offline',
   'connection.stopped': 'stopped',
+  'connection.slowWord': 'slow',
+  'connection.slow': 'Your real connection is slow. This is not part of the exercise.',
   'connection.lost': 'Connection lost. This is not part of the exercise. Reconnecting…',
   'connection.draining': 'The server is restarting. You’ll be back in a moment…',
   'connection.back': 'Reconnected. You’re up to date.',

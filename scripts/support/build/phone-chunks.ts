@@ -13,7 +13,7 @@ export const PHONE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // and the shop must not load the canvas for that.
   {
     name: 'node-panel',
-    test: /(pages.student.(frame.Notices|round.Round(Page|Frame)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))|features.boards.review.(reason-text|Why)|analysis.network.kinds)\.(ts|svelte)$/,
+    test: /(pages.student.(frame.Notices|round.(RoundPage|RoundFrame|UndeliveredNotice)|question.FreePlayQuestion|node.panel.(NodePanel|MessageList|traffic))|features.boards.review.(reason-text|Why)|analysis.network.kinds)\.(ts|svelte)$/,
   },
   {
     name: 'node-screen',

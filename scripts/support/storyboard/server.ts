@@ -34,6 +34,8 @@ export async function startServer(
     // A machine that is busy with other work must not lose its class.
     LAG_MAX_MS: '600000',
     PING_TIMEOUT_MS: '60000',
+    // Inline jobs stall every connection, and a stepped clock does not refill the pings' rate limit.
+    SLOW_AFTER_MS: '0',
     ...env,
   });
   const app = await createApp({

@@ -10,7 +10,7 @@ const STUDENT_ID = 'student-id';
 const SEATS = 'seat:';
 const PROGRAMS = 'challenge:';
 /** What a tab keeps of a student's requests. */
-const TAB_ENTRIES = ['asks', 'sent', 'seen-losses'];
+const TAB_ENTRIES = ['asks', 'sent', 'seen-losses', 'undelivered'];
 /** Gets a new value whenever a student leaves, so that even a tab that was asleep notices. */
 const DEPARTURE = 'departure';
 const NOBODY: Identity = { name: '', studentId: '' };

@@ -8,7 +8,9 @@
   import { announce } from '../../../ui/announce.svelte.ts';
   import Sentence from '../../../ui/Sentence.svelte';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
+  import { t as roundText } from '../round/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
+  import UndeliveredNotice from '../round/UndeliveredNotice.svelte';
   import PredictionResult from './PredictionResult.svelte';
   import type { PhaseScreenProps } from './screen.ts';
 
@@ -20,7 +22,9 @@
   const group = $derived(student.group ?? '');
   const { question } = $derived(student.voting);
   const verdict = $derived(verdictOn(results));
-  const heading = $derived(verdict.text);
+  const { undelivered } = $derived(student.painting);
+  const hasNoneArrived = $derived(results.length === 0 && undelivered.cells.length > 0);
+  const heading = $derived(hasNoneArrived ? roundText('undelivered.heading') : verdict.text);
   // In some systems, the student's node has no copy of their cells.
   const colours = $derived(
     coloursOf(cells.map((held, i) => results.find(({ cell }) => cell === i)?.versions ?? held)),
@@ -30,6 +34,11 @@
     const lines = byStatus(results);
     return lines.length > 1 || results.some(({ rival }) => rival !== null) ? lines : [];
   });
+
+  function cellName(cell: number): string {
+    const { size } = view.picture;
+    return roundText('undelivered.cell', { row: Math.floor(cell / size) + 1, column: (cell % size) + 1 });
+  }
 
   $effect(() => {
     const text = heading;
@@ -47,11 +56,17 @@
     />
   {/snippet}
   <div>
+    <UndeliveredNotice
+      requests={[
+        ...(undelivered.hasPlan ? [roundText('undelivered.plan')] : []),
+        ...undelivered.cells.map(cellName),
+      ]}
+    />
     {#each legend as { status, strokes } (status)}
       <p class={status}><MarkIcon kind={status} /> <Sentence parts={statusText(status, strokes)} /></p>
     {/each}
     {@render children?.()}
-    <Why reasons={view.reasons} />
+    {#if !hasNoneArrived}<Why reasons={view.reasons} />{/if}
     {#if question?.prediction !== undefined && question.is === 'graded'}
       <PredictionResult {question} />
     {:else if !view.votes.some(({ number }) => number === question?.number)}

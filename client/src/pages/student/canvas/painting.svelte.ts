@@ -1,9 +1,14 @@
+import * as v from 'valibot';
 import type { OwnComparison } from '#shared/boards/canvas/comparison.ts';
 import type { ClientEventName, ClientPayload, ServerPayload } from '#shared/wire/events.ts';
 import type { PaintingView } from '#shared/wire/painting.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
+import type { UndeliveredRequests } from '../state/undelivered-requests.svelte.ts';
+
+const Stroke = v.object({ cell: v.number() });
+const Plan = v.object({ cuts: v.array(v.string()) });
 
 /** This student's part in the shared canvas. */
 export class Painting {
@@ -13,8 +18,10 @@ export class Painting {
   #comparison: OwnComparison | null = $state.raw(null);
   readonly #connection: Connection;
   readonly #sync: SyncState;
+  readonly #undelivered: UndeliveredRequests;
 
-  constructor(connection: Connection) {
+  constructor(connection: Connection, undelivered: UndeliveredRequests) {
+    this.#undelivered = undelivered;
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'class');
     connection.on('painting', (state) => {
@@ -37,12 +44,30 @@ export class Painting {
     return this.#comparison?.picture.number === this.view?.picture.number ? this.#comparison : null;
   }
 
+  /** What the student sent for this picture, but its result lacks. */
+  get undelivered(): { readonly cells: readonly number[]; readonly hasPlan: boolean } {
+    const arrived = new Set(this.view?.results?.map(({ cell }) => cell));
+    const cells = this.#undelivered.of(this.#round, Stroke).map(({ cell }) => cell);
+    return {
+      cells: cells.filter((cell) => !arrived.has(cell)),
+      hasPlan: this.#undelivered.of(this.#round, Plan).length > 0,
+    };
+  }
+
+  get #round(): string {
+    return `${this.#state?.act} picture ${this.view?.picture.number}`;
+  }
+
   /** Resolves to null once the stroke is recorded. */
   async paint(stroke: ClientPayload<'paint'>): Promise<SendFailure | null> {
     this.sent = [...this.sent, stroke.cell];
-    const failure = await this.send('paint', stroke);
+    const failure = await this.#deliver('paint', stroke);
     if (failure !== null) this.sent = this.sent.filter((cell) => cell !== stroke.cell);
     return failure;
+  }
+
+  plan(plan: ClientPayload<'plan'>): Promise<SendFailure | null> {
+    return this.#deliver('plan', plan);
   }
 
   stop(): void {
@@ -61,5 +86,9 @@ export class Painting {
         code === 'refused' || code === 'ended' || this.view?.picture.number !== picture,
     });
     return reply.ok ? null : reply;
+  }
+
+  #deliver<E extends 'paint' | 'plan'>(event: E, payload: ClientPayload<E>): Promise<SendFailure | null> {
+    return this.#undelivered.track(this.#round, payload, this.send(event, payload), () => this.view?.phase);
   }
 }

@@ -80,7 +80,12 @@
     </p>
   </div>
   {#if badge?.isLeader}<Icon path={crown} size={28} />{/if}
-  <p class={['line h-stack text-soft text-strong text-xs', { online: connection.online }]}>
+  <p
+    class={[
+      'line h-stack text-soft text-strong text-xs',
+      { online: connection.online && !connection.isSlow },
+    ]}
+  >
     <span class="dot" aria-hidden="true"></span>{word}
   </p>
   <button class="centered" type="button" aria-label={t('menu')} onclick={openMenu}

@@ -8,6 +8,7 @@
   import { failureText, connectionRefusalText } from '../../../text/refusals/refusal-text.ts';
   import { pathOf } from '../../../ui/router.ts';
   import { router } from '../../../ui/router.svelte.ts';
+  import SystemBanner from '../../../live/SystemBanner.svelte';
   import { modeNameOf } from '../modes/modes.ts';
   import { prefetch } from '../prefetch.ts';
   import { StudentState } from '../state/student-state.svelte.ts';
@@ -105,6 +106,10 @@
   }
 </script>
 
+<!-- A seated student's page has its own banner, and the screens below say themselves that the connection is lost. -->
+{#if student?.connection.isSlow && student.phase !== 'seated'}
+  <div class="stall"><SystemBanner connection={student.connection} /></div>
+{/if}
 {#if student === null || student.phase === 'joining'}
   <Page title="{t('join')} · {PRODUCT_NAME}">
     <JoinCard
@@ -137,6 +142,11 @@
 {/if}
 
 <style>
+  .stall {
+    position: fixed;
+    inset: 0 0 auto;
+    z-index: 30;
+  }
   .language {
     padding: var(--space-3) var(--space-4) 0;
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHOICES, READS_MAX, stageOf } from '#shared/boards/reads/model.ts';
+  import { CHOICES, READS_MAX, ReadsRequest, stageOf } from '#shared/boards/reads/model.ts';
   import { takesRequests } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import NodeOverview from '../node/overview/NodeOverview.svelte';
@@ -14,6 +14,14 @@
 
   const view = $derived(student.round.on('reads'));
   const send = (request: object) => student.round.send(request);
+  const undelivered = $derived(
+    student.round.undelivered(ReadsRequest).filter((request) => !hasArrived(request)),
+  );
+
+  function hasArrived(request: ReadsRequest): boolean {
+    if (request.kind === 'predict') return request.prediction === view?.content.prediction;
+    return request.stage === 'cut' && request.number <= (view?.content.sent[request.choice].length ?? 0);
+  }
 </script>
 
 <RoundPage {student} {nodeView} {onnode} {view}>
@@ -21,7 +29,7 @@
     {#if view !== null}
       {@const { phase, number, content } = view}
       {#if content.result !== null}
-        <ResultScreen result={content.result} {inside} />
+        <ResultScreen result={content.result} {undelivered} {inside} />
       {:else if phase === 'predict'}
         <PredictScreen prediction={content.prediction} {send} />
       {:else}

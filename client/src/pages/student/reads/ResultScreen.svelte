@@ -1,24 +1,42 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { rightPredictionOf, type OwnReadsView } from '#shared/boards/reads/model.ts';
+  import { rightPredictionOf, type OwnReadsView, type ReadsRequest } from '#shared/boards/reads/model.ts';
   import { t } from '../../../features/boards/reads/messages.ts';
   import OwnReads from '../../../features/boards/reads/OwnReads.svelte';
   import { ownHeadline, resultHeadline } from '../../../features/boards/reads/texts.ts';
   import Why from '../../../features/boards/review/Why.svelte';
+  import { t as roundText } from '../round/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
+  import UndeliveredNotice from '../round/UndeliveredNotice.svelte';
+  import { t as readsText } from './messages.ts';
 
-  const {
-    result,
-    inside,
-  }: { readonly result: NonNullable<OwnReadsView['result']>; readonly inside: Snippet } = $props();
+  type Props = {
+    readonly result: NonNullable<OwnReadsView['result']>;
+    readonly undelivered?: readonly ReadsRequest[];
+    readonly inside: Snippet;
+  };
+  const { result, undelivered = [], inside }: Props = $props();
 
   const own = $derived(ownHeadline(result));
   const right = $derived(rightPredictionOf(result.summary));
+  const hasNoneArrived = $derived(
+    undelivered.some((request) => request.kind === 'read' && request.stage === 'cut') &&
+      !result.reads.some(([stage]) => stage === 'cut'),
+  );
+
+  function nameOf(request: ReadsRequest): string {
+    return request.kind === 'read' ? readsText(`ask.${request.choice}`) : roundText('undelivered.prediction');
+  }
 </script>
 
-<RoundFrame heading={own.text} tone={own.tone} buttons={inside}>
+<RoundFrame
+  heading={hasNoneArrived ? roundText('undelivered.heading') : own.text}
+  tone={own.tone}
+  buttons={inside}
+>
+  <UndeliveredNotice requests={undelivered.map(nameOf)} />
   {#if result.reads.length > 0}<OwnReads reads={result.reads} summary={result.summary} />{/if}
-  <div class="text-s"><Why reasons={result.reasons} /></div>
+  {#if !hasNoneArrived}<div class="text-s"><Why reasons={result.reasons} /></div>{/if}
   <p class="text-s"><b>{t('wholeClass')}</b><br />{resultHeadline(result.summary).text}</p>
   {#if right !== null && result.prediction !== null}
     <p class="text-s">{t(result.prediction === right ? 'own.right' : 'own.wrong')}</p>

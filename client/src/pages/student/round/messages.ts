@@ -18,6 +18,14 @@ export const t = defineMessages({
   'notice.held': 'Your teacher has paused time',
   'notice.hidden': 'Your teacher has hidden the picture',
   'notice.pace': 'Time runs at {pace} speed',
+  undelivered:
+    '{count, plural, one {# request} other {# requests}} did not reach the server in time: {requests}.',
+  'undelivered.cause': 'The cause was your real connection, not the exercise.',
+  'undelivered.heading': 'Your requests did not arrive in time',
+  'undelivered.cell': 'row {row, number} column {column, number}',
+  'undelivered.plan': 'your plan',
+  'undelivered.prediction': 'your prediction',
+  'undelivered.design': 'your design',
   inside: 'Inside your node',
   freePlay: 'Free play',
 });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { scoresOf } from '#shared/boards/shop/costs.ts';
-  import type { OwnShopView } from '#shared/boards/shop/model.ts';
+  import type { OwnShopView, ShopRequest } from '#shared/boards/shop/model.ts';
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import ComparisonBoard from '../../../features/boards/shop/ComparisonBoard.svelte';
   import { t as shopText } from '../../../features/boards/shop/messages.ts';
@@ -10,18 +10,34 @@
   import { changeHeadline, ownScoreText } from '../../../features/boards/shop/shop-text.ts';
   import Button from '../../../ui/Button.svelte';
   import { t as studentText } from '../messages.ts';
+  import { t as roundText } from '../round/messages.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
+  import UndeliveredNotice from '../round/UndeliveredNotice.svelte';
 
   /** The receipt, and then the student's own design on the class's errands. */
   type Props = {
     readonly content: OwnShopView;
     readonly trip: Trip;
+    /** Sent without an acknowledgement in time. */
+    readonly unconfirmed?: readonly ShopRequest[];
     readonly inside: Snippet;
     readonly onclass: () => void;
   };
-  const { content, trip, inside, onclass }: Props = $props();
+  const { content, trip, unconfirmed = [], inside, onclass }: Props = $props();
 
   const { design, receipt, comparison } = $derived(content);
+  const missedErrands = $derived(
+    unconfirmed.flatMap((request) => {
+      if (request.kind !== 'errand' || request.trip !== trip.number) return [];
+      const { feature } = request.order;
+      return request.attempt > (content.errands[feature]?.attempts ?? 0)
+        ? shopText(`feature.${feature}`)
+        : [];
+    }),
+  );
+  const missedDesign = $derived(
+    unconfirmed.some(({ kind }) => kind !== 'errand') ? [roundText('undelivered.design')] : [],
+  );
 </script>
 
 {#if comparison !== null}
@@ -48,8 +64,14 @@
   <RoundFrame heading={shopText('replaying')} />
 {:else}
   {@const { text, tone } = receiptHeadline(receipt)}
-  <RoundFrame heading={text} tone={tone === 'info' ? 'plain' : tone} buttons={inside}>
-    <div><Receipt {receipt} {trip} reasons={content.reasons} /></div>
+  {@const hasNoneArrived = receipt.length === 0 && missedErrands.length > 0}
+  <RoundFrame
+    heading={hasNoneArrived ? roundText('undelivered.heading') : text}
+    tone={tone === 'info' ? 'plain' : tone}
+    buttons={inside}
+  >
+    <UndeliveredNotice requests={[...missedDesign, ...missedErrands]} />
+    {#if !hasNoneArrived}<div><Receipt {receipt} {trip} reasons={content.reasons} /></div>{/if}
   </RoundFrame>
 {/if}
 

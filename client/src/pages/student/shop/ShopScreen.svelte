@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { ShopRequest } from '#shared/boards/shop/model.ts';
   import { isRevealed } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundFrame from '../round/RoundFrame.svelte';
@@ -29,7 +30,13 @@
           <StorePanel {nodeView} choice="cp" />
         </RoundFrame>
       {:else if isRevealed(phase)}
-        <ResultScreen {content} {trip} {inside} {onclass} />
+        <ResultScreen
+          {content}
+          {trip}
+          unconfirmed={student.round.undelivered(ShopRequest)}
+          {inside}
+          {onclass}
+        />
       {:else}
         {#key trip.number}
           <ErrandScreen

@@ -1,20 +1,35 @@
+import type { GenericSchema } from 'valibot';
 import type { RoundBoardId } from '#shared/boards/boards.ts';
+import { isRevealed } from '#shared/round/phases.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { OwnRoundView } from '#shared/wire/own-round.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { sendWithRetry, type SendFailure } from '../../../net/send-with-retry.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
+import type { LocalNode } from './seat.svelte.ts';
+import type { UndeliveredRequests } from './undelivered-requests.svelte.ts';
 
 /** This student's part in a round on any board but the canvas. */
 export class OwnRound {
   #state = $state.raw<ServerPayload<'own-round'> | null>(null);
   readonly #connection: Connection;
   readonly #sync: SyncState;
+  readonly #undelivered: UndeliveredRequests;
 
-  constructor(connection: Connection) {
+  constructor(connection: Connection, undelivered: UndeliveredRequests, seat: LocalNode) {
+    this.#undelivered = undelivered;
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'class');
-    connection.on('own-round', (state) => (this.#state = state));
+    connection.on('own-round', (state) => {
+      const wasHealed = isHealed(this.view);
+      this.#state = state;
+      if (state.round.board !== 'plain' || wasHealed || !isHealed(state.round)) return;
+      // Free play refuses nothing, so a request that has missed the partition simply runs after it.
+      const round = this.#round;
+      seat.pendingRequests.reportLate(seat.nodeView?.now ?? 0, (ref, request) =>
+        undelivered.add(round, { ref, request }),
+      );
+    });
     connection.on('part', ({ act }) => {
       if (act !== this.#state?.act) this.#state = null;
     });
@@ -29,8 +44,26 @@ export class OwnRound {
     return this.view?.board === board ? (this.view as OwnRoundView<B>) : null;
   }
 
+  /** This round's requests that did not reach the server in time. */
+  undelivered<T>(schema: GenericSchema<unknown, T>): T[] {
+    return this.#undelivered.of(this.#round, schema);
+  }
+
   /** Retries until the server has answered. Resolves to null if the request was accepted. */
-  async send(request: object): Promise<SendFailure | null> {
+  send(request: object): Promise<SendFailure | null> {
+    return this.#undelivered.track(this.#round, request, this.#send(request), () => this.view?.phase);
+  }
+
+  stop(): void {
+    this.#state = null;
+    this.#sync.stop();
+  }
+
+  get #round(): string {
+    return `${this.#state?.act} round ${this.view?.number}`;
+  }
+
+  async #send(request: object): Promise<SendFailure | null> {
     const payload = { act: this.#state?.act ?? 0, round: this.view?.number ?? 0, request };
     const reply = await sendWithRetry(() => this.#connection.request('round-request', payload), {
       sync: this.#sync,
@@ -39,9 +72,8 @@ export class OwnRound {
     });
     return reply.ok ? null : reply;
   }
+}
 
-  stop(): void {
-    this.#state = null;
-    this.#sync.stop();
-  }
+function isHealed(view: OwnRoundView | null): boolean {
+  return view !== null && (view.phase === 'catch-up' || isRevealed(view.phase));
 }

@@ -25,6 +25,8 @@ type Open = {
   /** The id of the node's operation that it became; null until the classroom has said so. */
   operation: string | null;
   readonly end: (record: OperationRecord | null) => void;
+  /** Called if its operation begins at or after this virtual time. */
+  deadline?: { readonly at: number; readonly onMissed: () => void };
 };
 
 /**
@@ -109,11 +111,20 @@ export class PendingRequests {
     this.#keep();
   }
 
+  /** Reports each request that is still on its way at the virtual time `now`, unless only its reply was delayed. */
+  reportLate(now: number, report: (ref: string, request: OperationRequest) => void): void {
+    for (const [ref, open] of this.#open)
+      if (open.operation === null) open.deadline = { at: now, onMissed: () => report(ref, open.request) };
+  }
+
   /** Finds what was asked among the operations that the node has taken. */
   follow(operations: readonly OperationRecord[]): void {
-    for (const [ref, { operation }] of this.#open) {
+    for (const [ref, open] of this.#open) {
+      const { operation, deadline } = open;
       const record = operation === null ? undefined : operations.findLast(({ id }) => id === operation);
       if (record === undefined) continue;
+      if (deadline !== undefined && record.invoked >= deadline.at) deadline.onMissed();
+      delete open.deadline;
       this.sent.add(record);
       this.#hide(ref);
       if (record.returned !== null) this.#end(ref, { ...record });

@@ -16,6 +16,7 @@ import { LocalNode } from './seat.svelte.ts';
 import { PastNodeView } from './past-node-view.svelte.ts';
 import { SeatTab } from './seat-tab.ts';
 import type { SeatToken } from './token.ts';
+import { UndeliveredRequests } from './undelivered-requests.svelte.ts';
 import { Merging } from '../merge/merging.svelte.ts';
 
 /** A student's page is resuming its seat, showing the join form, seated, or disconnected for good. */
@@ -48,6 +49,7 @@ export class StudentState {
   challenge: OwnResult | null = $state.raw(null);
   readonly #connection: Connection;
   readonly #token: Token;
+  readonly #undelivered: UndeliveredRequests;
   readonly #tab: SeatTab | null;
   /** Names what this page asks for when it joins: after a lost answer it is given the same seat. */
   readonly #ref = newRequestId();
@@ -90,8 +92,9 @@ export class StudentState {
     this.voting = new Voting(this.#connection);
     this.lesson = new LessonActivity(this.#connection, this.seat);
     this.merging = new Merging(this.#connection);
-    this.painting = new Painting(this.#connection);
-    this.round = new OwnRound(this.#connection);
+    this.#undelivered = new UndeliveredRequests(code);
+    this.painting = new Painting(this.#connection, this.#undelivered);
+    this.round = new OwnRound(this.#connection, this.#undelivered, this.seat);
     this.turns = new Turns(this.#connection);
     this.#connection.on('challenge', ({ result }) => (this.challenge = result));
     this.#connection.on('seat', () => {
@@ -220,6 +223,7 @@ export class StudentState {
   /** The seat is no more: the next connection asks for a new one. */
   forget(): void {
     this.seat.pendingRequests.sent.clear();
+    this.#undelivered.clear();
     this.#token.value = null;
     this.#isJoining = true;
   }
@@ -251,7 +255,9 @@ export class StudentState {
 
   #expectSeat(): void {
     setTimeout(() => {
-      if (!this.#hasSeat && this.seat.nodeView === null && this.connection.online) this.forget();
+      if (this.#hasSeat || this.seat.nodeView !== null || !this.connection.online) return;
+      if (this.connection.isSlow) this.#expectSeat();
+      else this.forget();
     }, SEAT_MS);
   }
 }

@@ -43,7 +43,7 @@
     failure = null;
     for (let sent = null; failure === null && unsaved !== null && unsaved !== sent;) {
       sent = unsaved;
-      failure = await painting.send('plan', { picture, cuts: [...cutsOf(sent)] });
+      failure = await painting.plan({ picture, cuts: [...cutsOf(sent)] });
     }
     unsaved = null;
   }

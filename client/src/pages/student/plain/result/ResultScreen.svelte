@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { harmOf } from '#shared/boards/plain/verdict.ts';
   import type { OwnRoundView } from '#shared/wire/own-round.ts';
+  import { STUDENT_EVENTS } from '#shared/wire/student.ts';
   import {
     resultHeadline,
     truthText,
@@ -11,7 +12,9 @@
   import { shortTitle } from '../../../../text/format.ts';
   import { operationText, outcomeText } from '../../../../text/operations.ts';
   import type { ScreenProps } from '../../modes/mode.ts';
+  import { t as roundText } from '../../round/messages.ts';
   import RoundFrame from '../../round/RoundFrame.svelte';
+  import UndeliveredNotice from '../../round/UndeliveredNotice.svelte';
   import { t } from './messages.ts';
   import { resultLines, tallyText, worstOf } from './own-result.ts';
 
@@ -38,6 +41,8 @@
   const hadCut = $derived(runs === null || runs === 'failed' || runs[0]?.verdict.finding?.partition !== null);
   // The student may have sent some all the same: from another tab, or beyond the few that are listed.
   const isNodeOnly = $derived(own.length === 0 && truths.length > 0);
+  const undelivered = $derived(student.round.undelivered(STUDENT_EVENTS.client.operate.schema));
+  const hasNoneArrived = $derived(own.length === 0 && undelivered.length > 0);
 </script>
 
 {#if runs === null || runs === 'failed'}
@@ -56,12 +61,15 @@
   </RoundFrame>
 {:else}
   <RoundFrame
-    heading={t(isNodeOnly ? 'atNode' : worst === 'fine' && !hadCut ? 'heading.spared' : `heading.${worst}`)}
+    heading={hasNoneArrived
+      ? roundText('undelivered.heading')
+      : t(isNodeOnly ? 'atNode' : worst === 'fine' && !hadCut ? 'heading.spared' : `heading.${worst}`)}
     tone={worst === 'idle' ? 'plain' : worst === 'fine' ? 'ok' : 'fail'}
     {buttons}
   >
+    <UndeliveredNotice requests={undelivered.map(({ request }) => operationText(request))} />
     {#if runs.length > 0}<p><b>{headline.text}</b> {headline.detail}</p>{/if}
-    <Why {reasons} />
+    {#if !hasNoneArrived}<Why {reasons} />{/if}
     {#each lines.toSorted((a, b) => Number(harmOf(b) !== null) - Number(harmOf(a) !== null)) as line (line.id)}
       {@const { operation } = line}
       <section class="card">

@@ -256,7 +256,7 @@ test('a teacher who overwrites the price or crashes a node does not upset the re
 
 test.each([
   [4, 4000, 1],
-  [4, 0, 1],
+  [4, 100, 1],
   [4, 2000, 2],
   [30, 4000, 1],
 ])(

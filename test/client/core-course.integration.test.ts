@@ -1,6 +1,7 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { relayMove } from '#client/src/features/slides/clicker.ts';
 import { portTransport } from '#client/src/net/port-transport.ts';
 import { useLocalTransport } from '#client/src/net/transport.ts';
 import MainButton from '#client/src/pages/console/dashboard/MainButton.svelte';
@@ -19,16 +20,20 @@ const WEEK_MS = 7 * 24 * 3600_000;
 /** The class needs time to act, and the console to find out what comes next. */
 const PAUSE_MS = { 'warm-up': 4000, paint: 20_000, reveal: 1000, compare: 1000, end: 1000 };
 
+/** `wall`: a clicker on a wall whose tab hides the console. */
+type Input = 'mouse' | 'clicker' | 'wall';
+
 /** A teacher at a console that knows only the private link, with the real service on a virtual clock. */
 class Teacher {
   readonly #console;
 
   constructor(
     readonly tab: SoloTab,
-    readonly hasClicker = false,
+    readonly input: Input = 'mouse',
   ) {
     localStorage.clear();
     sessionStorage.clear();
+    if (input === 'wall') hideTab();
     useLocalTransport(portTransport(tab.post));
     this.#console = connectConsole(tab.keys.code, () => tab.keys.secret);
     render(LessonDialog, { classroom: this.classroom });
@@ -50,7 +55,7 @@ class Teacher {
   }
 
   /** Presses the large button, unless its label matches. Returns the label. */
-  pressUnless(stop: RegExp): string {
+  async pressUnless(stop: RegExp): Promise<string> {
     const { classroom, clusterConsole } = this.#console;
     const mode = clusterConsole && modeOf(clusterConsole);
     if (classroom.lesson === null && mode === null) return '';
@@ -60,10 +65,18 @@ class Teacher {
         : render(StepButtons, { classroom, ...classroom.lesson, variant: 'bar' });
     const button = [...container.querySelectorAll('button')].at(-1);
     const label = button.textContent.trim();
-    const pageDown = new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true });
-    if (!stop.test(label)) void (this.hasClicker ? document.body.dispatchEvent(pageDown) : button.click());
+    if (!stop.test(label)) await this.#press(button);
     unmount();
     return label;
+  }
+
+  async #press(button: HTMLElement): Promise<void> {
+    const pageDown = new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true });
+    if (this.input === 'mouse') return button.click();
+    if (this.input === 'clicker') return void document.body.dispatchEvent(pageDown);
+    expect(await relayMove(this.classroom.code, 'next')).toBe(true);
+    // Messages between tabs keep their order, so the console has had the move once it has answered this one.
+    await relayMove(this.classroom.code, 'none' as never);
   }
 
   /** Returns what the wall has shown: each round, and each lesson with its number of slides. */
@@ -76,7 +89,7 @@ class Teacher {
       await this.pass(PAUSE_MS[this.classroom.phase ?? this.classroom.lessonControls.nextAction] ?? 0);
       shown.set(this.classroom.currentPart, this.classroom.slide?.count);
       expect(this.classroom.overlay, `after “${label}”`).toBeNull();
-      label = this.pressUnless(stop);
+      label = await this.pressUnless(stop);
     }
     shown.delete(null);
     return shown;
@@ -88,6 +101,13 @@ class Teacher {
   }
 }
 
+/** A hidden tab gets no animation frames. */
+function hideTab(): void {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);
+  onTestFinished(() => hidden.mockRestore());
+}
+
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   // One frame for each step is enough to follow a class.
@@ -96,15 +116,18 @@ beforeEach(() => {
   onTestFinished(() => void vi.unstubAllGlobals().useRealTimers());
 });
 
-test('a clicker or the large button alone leads one classroom through three classes, a week apart, into one gradebook', async () => {
+test.each<[string, Input[]]>([
+  ['a clicker or the large button alone', ['clicker', 'mouse', 'clicker']],
+  ['a clicker on a wall that hides the console', ['wall', 'wall', 'wall']],
+])('%s leads one classroom through three classes, a week apart, into one gradebook', async (_, inputs) => {
   const form = setupForm(setupOf('quorum-loss'), 0);
   const shown = new Map();
   let tab: SoloTab | undefined;
-  for (const end of [/^Start class 2: Ask your own copy/, /^Start class 3: .*shop/, /^Another lesson$/]) {
+  const ends = [/^Start class 2: Ask your own copy/, /^Start class 3: .*shop/, /^Another lesson$/];
+  for (const [index, end] of ends.entries()) {
     const date = tab && tab.clock.wall() + WEEK_MS;
     tab = await SoloTab.open(form, tab?.chunks, { date, isRehearsal: true });
-    // The second class is given with the mouse.
-    const teacher = new Teacher(tab, !end.source.includes('class 3'));
+    const teacher = new Teacher(tab, inputs[index]);
     for (const [part, slides] of await teacher.teachUntil(end)) shown.set(part, slides);
     teacher.leave();
     expect(tab.errors).toEqual([]);

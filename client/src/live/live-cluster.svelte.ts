@@ -14,6 +14,7 @@ import type { Connection } from '../net/connection.ts';
 import { loadEngine } from '../net/load-engine.ts';
 import { CostThrottle, OverloadDetector } from '../ui/cost-limits.ts';
 import { everyMeasuredFrame, UPDATE_EVERY_MS, WORK_MS } from '../ui/frames.ts';
+import { HiddenTicker } from './hidden-ticker.ts';
 import { nextShownTime, lagOf, type PlaybackState } from './playback.ts';
 import { LiveNarrative } from './live-narrative.svelte.ts';
 import { LiveSimulation } from './live-simulation.ts';
@@ -121,6 +122,8 @@ export class LiveCluster {
   /** The host's listener, while it is being told of events. */
   #listener: RunListener | undefined;
   #lastResync = -Infinity;
+  /** Null until `start`. */
+  #hiddenTicker: HiddenTicker | null = null;
   /** The last entry that `entries`, and that `situation`, includes. */
   #publishedSeq = -1;
   #assessedSeq = -1;
@@ -157,9 +160,15 @@ export class LiveCluster {
     return () => stops.forEach((stop) => stop());
   }
 
-  /** Advances on every animation frame. Returns a function that stops it. */
+  /** Advances on every animation frame or, in a hidden tab, on the server's updates. Returns a function that stops it. */
   start(): () => void {
-    return everyMeasuredFrame((realNow, frameCost) => this.tick(realNow, frameCost));
+    const stopFrames = everyMeasuredFrame((realNow, frameCost) => this.tick(realNow, frameCost));
+    const ticker = new HiddenTicker(() => this.tick(this.#clock(), 0));
+    this.#hiddenTicker = ticker;
+    return () => {
+      stopFrames();
+      ticker.stop();
+    };
   }
 
   /** Reports to the listener whatever it costs, from this call until the returned function is called. */
@@ -216,6 +225,7 @@ export class LiveCluster {
     this.#leastLag = lagOf(this.#playback(this.#live));
     this.catchingUp = true;
     this.#isOutdated = true;
+    this.#hiddenTicker?.onUpdate();
   }
 
   takeEntries({ entries }: ServerPayload<'entries'>): void {
@@ -225,11 +235,13 @@ export class LiveCluster {
       return;
     }
     if (this.#live !== null && !this.#live.add(entries)) this.#resync();
+    this.#hiddenTicker?.onUpdate();
   }
 
   takeClock({ now, digest }: ServerPayload<'clock'>): void {
     if (this.#pending !== null) this.#pending.payload = { ...this.#pending.payload, now };
     this.#live?.raiseCeiling(now, digest);
+    this.#hiddenTicker?.onUpdate();
   }
 
   takePeople({ people, namesShown, bots, joinUrls, trouble: problem }: ServerPayload<'people'>): void {
@@ -287,7 +299,7 @@ export class LiveCluster {
     const playback = this.#playback(live);
     // Without messages to animate, a buffer would only delay the requests.
     const target =
-      this.trace === null
+      this.trace === null || this.#hiddenTicker?.isHidden === true
         ? live.ceiling
         : Math.max(nextShownTime(playback, elapsed), live.commandDue(playback));
     const isDone = live.advance(Math.floor(target), () => this.#clock() > deadline);

@@ -10,19 +10,23 @@ const PICKERS = 'select, input, [role=tab], [role=slider], [role=application]';
 const PRESSABLE = 'button, a[href], summary, select, input, [role=button], [role=tab]';
 
 /** A control keeps the focus after a click, but only somebody who reached it by Tab means to operate it by keyboard. */
-let isFocusFromPointer = false;
-addEventListener('pointerdown', () => (isFocusFromPointer = true), true);
-addEventListener('keydown', ({ key }) => (isFocusFromPointer &&= key !== 'Tab'), true);
+let focusSource: 'pointer' | 'tab' | null = null;
+addEventListener('pointerdown', () => (focusSource = 'pointer'), true);
+addEventListener('keydown', ({ key }) => (focusSource = key === 'Tab' ? 'tab' : focusSource), true);
 
 export function isFocusFromClick(): boolean {
-  return isFocusFromPointer;
+  return focusSource === 'pointer';
 }
 
 /** Whether the focused element or the page has its own use for the key. */
 function isKeyTaken(key: string, target: Element | null, isDashboard: boolean): boolean {
   const isIn = (selector: string): boolean => target?.closest(selector) != null;
   if (key === 'PageDown' || key === 'PageUp') return false;
-  if (isIn(TEXT_FIELDS) || document.querySelector('dialog[open]') !== null) return true;
+  if (isIn(TEXT_FIELDS)) return true;
+  // Arrows may be a clicker's, unless somebody is working through the dialog by keyboard.
+  if (document.querySelector('dialog[open]') !== null)
+    return !key.startsWith('Arrow') || focusSource === 'tab' || isIn(PICKERS);
+  const isFocusFromPointer = isFocusFromClick();
   if (key === ' ') return isDashboard || (!isFocusFromPointer && isIn(PRESSABLE));
   if (!key.startsWith('Arrow')) return isIn('select');
   if (isIn(PICKERS)) return isDashboard || !isFocusFromPointer;
@@ -44,7 +48,7 @@ export function pressClickerKey(event: KeyboardEvent, controls: ClickerTarget, i
   if (!dismissDialogs()) return;
   event.preventDefault();
   // Otherwise Enter, which some clickers also send, would press the clicked button again.
-  if (isFocusFromPointer && document.activeElement instanceof HTMLElement) document.activeElement.blur();
+  if (isFocusFromClick() && document.activeElement instanceof HTMLElement) document.activeElement.blur();
   if (!event.repeat) controls[move]();
 }
 

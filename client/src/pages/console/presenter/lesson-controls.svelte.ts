@@ -210,12 +210,19 @@ export class LessonControls {
 }
 
 class Cooldown {
-  isActive = $state(false);
+  #isRunning = $state(false);
+  #endsAt = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** A hidden tab's timers fire up to a second late, which would swallow the next press of the wall's clicker. */
+  get isActive(): boolean {
+    return this.#isRunning && !(document.hidden && performance.now() >= this.#endsAt);
+  }
 
   start(ms: number): void {
     clearTimeout(this.#timer);
-    this.isActive = true;
-    this.#timer = setTimeout(() => (this.isActive = false), ms);
+    this.#isRunning = true;
+    this.#endsAt = performance.now() + ms;
+    this.#timer = setTimeout(() => (this.#isRunning = false), ms);
   }
 }

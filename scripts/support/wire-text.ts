@@ -15,6 +15,7 @@ import { RecordingId, Writes } from '#shared/wire/act-result.ts';
 import { Count, Token, WIRE_VERSION, type ClientEvent, type ServerEvent } from '#shared/wire/event.ts';
 import { CLIENT_EVENTS, Hello, SERVER_EVENTS } from '#shared/wire/events.ts';
 import { InstructorCommand, PeopleAction, PersonId } from '#shared/wire/watch.ts';
+import { PRESS_EVENTS, Seen } from '#shared/wire/presses.ts';
 import { REFUSAL_REASONS } from '#shared/wire/refusal-reasons.ts';
 import { CONNECTION_REFUSALS, Refusal } from '#shared/wire/refusals.ts';
 import { cueText } from './cue-text.ts';
@@ -82,6 +83,14 @@ const REASONS =
     .join(', ') +
   '.';
 
+const LATE_PRESSES =
+  `The payloads of ${list(PRESS_EVENTS)} may also have \`seen\`. The request is then refused as \`stale-press\` ` +
+  'if another act has begun, or if another console has changed the same thing since press number `noticed`. ' +
+  'Slides, rounds, questions, merges and faults count as one thing, and each setting or seat as its own. ' +
+  'Students and bots never make a press stale. A retry gets the reply of the first attempt.\n\n' +
+  'Choose one random `console` ID, number your presses in `press`, and copy the latest `revision` event. ' +
+  'A program sets `noticed` to `revision.presses`; the console lets it lag by about a second.';
+
 /** docs/reference/wire.md: the socket contract as a document, out of the table that the server runs on. */
 export function wireText(): string {
   const views = readViewTypes(Object.keys(NAMED), Object.keys({ ...CLIENT_EVENTS, ...SERVER_EVENTS }));
@@ -104,6 +113,9 @@ export function wireText(): string {
       'student once they have a seat, and otherwise per socket.',
     REASONS,
     ...Object.entries(CLIENT_EVENTS).map(([name, event]) => clientEvent(name, event, textOf(name))),
+    '## Late presses',
+    LATE_PRESSES,
+    code(`seen?: ${text.explain(Seen).trimStart()}`),
     '## From the server to a browser',
     ...Object.entries(SERVER_EVENTS).map(([name, event]) => serverEvent(name, event, textOf(name))),
     '`state` is the kernel’s plain data (`SimulationState` in `shared/engine/simulation.ts`), which the client ' +

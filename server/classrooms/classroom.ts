@@ -6,6 +6,7 @@ import type { ResumedRecording } from '../clusters/opening.ts';
 import type { Jobs } from '../jobs/pool.ts';
 import { Cues } from './actions/cues.ts';
 import { InstructorActions } from './actions/instructor-actions.ts';
+import { PressLog } from './actions/press-log.ts';
 import { ScreenSessions } from './actions/screen-sessions.ts';
 import { StudentActions } from './actions/student-actions.ts';
 import { StudentSessions } from './actions/student-sessions.ts';
@@ -60,6 +61,7 @@ export class Classroom {
   readonly screenSessions: ScreenSessions;
   readonly instructorActions: InstructorActions;
   readonly cues: Cues;
+  readonly presses: PressLog;
   readonly challenge: ClassChallenge;
   readonly consoles: Consoles;
   readonly legacyLessons: LegacyLessonAdapter;
@@ -167,6 +169,7 @@ export class Classroom {
     );
     const screenSessions = new ScreenSessions({ act, screenConnections, consoles: this.consoles, screens });
     this.act = act;
+    this.presses = new PressLog({ stored, act, onPress: () => screens.publishRevision() });
     this.screenSessions = screenSessions;
     const merges = new Merges(stored, act);
     const boardDeps = { stored, act, polls, store, jobs: this.#jobs, clock, log, onChange };
@@ -325,6 +328,7 @@ export class Classroom {
       fateNotices: this.#fateNotices,
       onWall: this.screenSessions.wallClusters,
       isPodiumShown: this.screenSessions.isPodiumShown,
+      revision: () => this.presses.revision,
       waiting: () => this.#joinService.waiting,
       joinUrls: () => this.#joinUrls(),
       addressChange: () => this.#addressWatch.change,

@@ -1,8 +1,10 @@
 import * as v from 'valibot';
 import { formatIssues } from '#shared/base/format-issues.ts';
 import { CLIENT_EVENTS, type ClientEventName } from '#shared/wire/events.ts';
+import { isPressEvent, Seen } from '#shared/wire/presses.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
-import { refusal } from '../clusters/recording/request-result.ts';
+import type { Press } from '../classrooms/actions/press-scope.ts';
+import { refusal, type RequestResult } from '../clusters/recording/request-result.ts';
 import { OutcomeUnknown } from '../clusters/recording/health.ts';
 import type { Clock } from '../base/clock.ts';
 import { describeError, type Log } from '../monitoring/log.ts';
@@ -11,6 +13,8 @@ import type { Handlers } from './handlers.ts';
 import type { PersonLimits } from './limits.ts';
 import type { SocketGauge } from './gauge.ts';
 import type { Visitor } from './visitor.ts';
+
+const WithSeen = v.object({ seen: Seen });
 
 export interface DispatchDeps {
   readonly handlers: Handlers;
@@ -65,7 +69,7 @@ export class Dispatcher {
   async #answer(event: unknown, args: readonly unknown[]): Promise<{ readonly ok: boolean } | undefined> {
     const { gauge, clock, log } = this.#deps;
     if (!isClientEvent(event)) return this.#refuse(refusal('malformed', 'unknown event'));
-    const { roles, schema } = CLIENT_EVENTS[event];
+    const { roles } = CLIENT_EVENTS[event];
     if (!(roles as readonly string[]).includes(this.#visitor.role)) {
       return this.#refuse(refusal('not-allowed', `${event} is not allowed for the ${this.#visitor.role}`));
     }
@@ -75,13 +79,11 @@ export class Dispatcher {
     if (args.length > 1) return this.#refuse(refusal('malformed', 'expected a single payload'));
     const began = clock.now();
     try {
-      const parsed = v.safeParse(schema, args[0]);
-      if (!parsed.success)
-        return this.#refuse(refusal('malformed', formatIssues(parsed.issues).slice(0, 200)));
-      const handler = this.#deps.handlers[event] as (visitor: Visitor, payload: unknown) => unknown;
-      const answer = (await handler(this.#visitor, parsed.output)) as { readonly ok: boolean };
+      const request = parseRequest(event, args[0]);
+      if (!request.ok) return this.#refuse(request);
+      const answer = await this.#handle(event, request);
       gauge.asked(event, (clock.now() - began) / 1000);
-      return answer.ok ? answer : this.#refuse(answer as Refusal);
+      return answer.ok ? answer : this.#refuse(answer);
     } catch (error) {
       if (error instanceof OutcomeUnknown) return undefined;
       if (error instanceof StoreError) return this.#refuse(refusal('cannot-record', error.message));
@@ -91,10 +93,42 @@ export class Dispatcher {
     }
   }
 
+  #handle(event: ClientEventName, { payload, seen }: ParsedRequest): Promise<RequestResult<object>> {
+    const handler = this.#deps.handlers[event] as (visitor: Visitor, payload: unknown) => unknown;
+    const perform = async () => (await handler(this.#visitor, payload)) as RequestResult<object>;
+    return isPressEvent(event)
+      ? this.#visitor.classroom.presses.run({ event, payload } as Press, seen, perform)
+      : perform();
+  }
+
   #refuse(answer: Refusal): Refusal {
     this.#deps.gauge.refused(answer.code);
     return this.#visitorState.acceptsReasons ? answer : refusal(answer.code, answer.message);
   }
+}
+
+type ParsedRequest = { readonly payload: unknown; readonly seen: Seen | undefined };
+
+/** Separates a press's `seen` from the event's own fields, and checks both. */
+function parseRequest(event: ClientEventName, given: unknown): RequestResult<ParsedRequest> {
+  const hasSeen = isPressEvent(event) && typeof given === 'object' && given !== null && 'seen' in given;
+  if (!hasSeen) return parsePayload(event, given, undefined);
+  const parsed = v.safeParse(WithSeen, given);
+  const { seen: _, ...payload } = given;
+  return parsed.success ? parsePayload(event, payload, parsed.output.seen) : malformed(parsed.issues);
+}
+
+function parsePayload(
+  event: ClientEventName,
+  payload: unknown,
+  seen: Seen | undefined,
+): RequestResult<ParsedRequest> {
+  const parsed = v.safeParse(CLIENT_EVENTS[event].schema, payload);
+  return parsed.success ? { ok: true, payload: parsed.output, seen } : malformed(parsed.issues);
+}
+
+function malformed(issues: Parameters<typeof formatIssues>[0]): Refusal {
+  return refusal('malformed', formatIssues(issues).slice(0, 200));
 }
 
 function isClientEvent(event: unknown): event is ClientEventName {

@@ -17,6 +17,7 @@ import { DECIDING_EVENT, DECISION_CUES, EXTRA_TIME_EVENT } from './deciding.ts';
 import { ENDING_EVENT } from './ending.ts';
 import { Count, uncheckedSchema, type Contract } from './event.ts';
 import { LESSON_EVENT } from './lesson.ts';
+import { REVISION_EVENT } from './presses.ts';
 import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
 import { ROUND_EVENT, RoundCue } from './round.ts';
@@ -176,6 +177,7 @@ const CLASSROOM_EVENTS = {
     canvas: CANVAS_EVENT,
     round: ROUND_EVENT,
     ending: ENDING_EVENT,
+    revision: REVISION_EVENT,
     language: {
       roles: ['instructor', 'screen'],
       schema: v.strictObject({ language: v.nullable(LanguageTag) }),

@@ -20,6 +20,7 @@ export const REFUSAL_REASONS = {
   'too-many-clusters': ['max'],
   'kill-disabled': [],
   'kill-needs-password': [],
+  'stale-press': [],
 
   // Time
   'not-paused': [],

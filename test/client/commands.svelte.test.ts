@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { RequestResult, Connection } from '#client/src/net/connection.ts';
 import type { ConnectionStatus } from '#client/src/net/status.ts';
 import { Commands } from '#client/src/pages/console/state/commands.svelte.ts';
+import { Presses } from '#client/src/pages/console/state/presses.svelte.ts';
 
 /** A connection whose answers the test writes. */
 class Script implements Pick<Connection, 'request' | 'status' | 'on' | 'onStatus'> {
@@ -49,12 +50,16 @@ let reach: { isEverywhere: boolean };
 beforeEach(() => {
   script = new Script();
   reach = { isEverywhere: false };
-  commands = new Commands(script, {
-    get isEverywhere() {
-      return reach.isEverywhere;
+  commands = new Commands(
+    script,
+    {
+      get isEverywhere() {
+        return reach.isEverywhere;
+      },
+      translate: (command) => (command.kind === 'undo' ? [HEAL] : [command]),
     },
-    translate: (command) => (command.kind === 'undo' ? [HEAL] : [command]),
-  });
+    new Presses(script),
+  );
 });
 
 describe('commands of a console', () => {

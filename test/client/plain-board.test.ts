@@ -2,6 +2,7 @@ import { cleanup, render, screen } from '@testing-library/svelte';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { plainStepOf } from '#client/src/pages/console/plain/plain-step.ts';
+import { Presses } from '#client/src/pages/console/state/presses.svelte.ts';
 import { Commands } from '#client/src/pages/console/state/commands.svelte.ts';
 import ResultScreen from '#client/src/pages/student/plain/result/ResultScreen.svelte';
 
@@ -24,7 +25,11 @@ const VERDICT = {
 function stepIn(phase: string, verdicts: unknown = null) {
   const request = vi.fn(() => Promise.resolve({ ok: true }));
   const connection = { request, on: () => () => undefined, onStatus: () => () => undefined };
-  const commands = new Commands(connection as never, { isEverywhere: false, translate: (one) => [one] });
+  const commands = new Commands(
+    connection as never,
+    { isEverywhere: false, translate: (one) => [one] },
+    new Presses(connection),
+  );
   const cues = { round: vi.fn() };
   const roundOn = () => ({ number: 3, phase, content: { verdicts } });
   const classroom = { lesson: {}, poll: null, merge: null, cues, roundOn };

@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { TAP_GUARD_MS } from '#client/src/ui/tap-guard.ts';
+import { CHANGE_GUARD_MS, TAP_GUARD_MS } from '#client/src/ui/tap-guard.ts';
 import { launchBrowser, limitFrameRate, SHORT_LIVED_PAGES } from './chromium.ts';
 
 /** How long a test waits for a page, in real time. Only a failing test reaches it. */
@@ -12,7 +12,8 @@ const OWN_HOSTS = ['127.0.0.1', 'classroom.test'];
 
 const SKIP_TAP_GUARD = `{
   const { setTimeout } = window;
-  window.setTimeout = (task, ms, ...args) => setTimeout(task, ms === ${TAP_GUARD_MS} ? 0 : ms, ...args);
+  const guards = [${TAP_GUARD_MS}, ${CHANGE_GUARD_MS}];
+  window.setTimeout = (task, ms, ...args) => setTimeout(task, guards.includes(ms) ? 0 : ms, ...args);
 }`;
 
 /**

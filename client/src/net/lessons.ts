@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Seen } from '#shared/wire/presses.ts';
 import { fetchJson } from './http.ts';
 import { newRequestId } from './request-id.ts';
 
@@ -29,10 +30,11 @@ export async function giveLesson(
   secret: string,
   lesson: unknown,
   afterLiveRound = false,
+  seen?: Seen,
 ): Promise<void> {
   await fetchJson(`/api/classrooms/${encodeURIComponent(code)}/lesson`, v.object({ ok: v.literal(true) }), {
     method: 'POST',
     headers: { 'content-type': 'application/json', Authorization: `Bearer ${secret}` },
-    body: JSON.stringify({ lesson, ref: newRequestId(), ...(afterLiveRound && { afterLiveRound }) }),
+    body: JSON.stringify({ lesson, ref: newRequestId(), seen, ...(afterLiveRound && { afterLiveRound }) }),
   });
 }

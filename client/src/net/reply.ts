@@ -1,10 +1,17 @@
 import * as v from 'valibot';
 
-const Failure = v.object({ error: v.object({ message: v.string() }) });
+const Failure = v.object({ error: v.object({ message: v.string(), code: v.optional(v.string()) }) });
 
 /** A failed request. `message` is the server's error text, which names the field, or empty if there is none. */
 export class HttpError extends Error {
   override readonly name = 'HttpError';
+  /** The server's error code, if it gave one. */
+  readonly code: string | undefined;
+
+  constructor(message: string, code?: string) {
+    super(message);
+    this.code = code;
+  }
 }
 
 export function withJson(method: 'POST' | 'PATCH', body: unknown): RequestInit {
@@ -32,5 +39,6 @@ export async function expectOk(request: Promise<Response>): Promise<Blob> {
 
 function errorIn(body: unknown): HttpError {
   const failure = v.safeParse(Failure, body);
-  return new HttpError(failure.success ? failure.output.error.message : '');
+  if (!failure.success) return new HttpError('');
+  return new HttpError(failure.output.error.message, failure.output.error.code);
 }

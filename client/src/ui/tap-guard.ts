@@ -2,6 +2,8 @@ import type { ActionReturn } from 'svelte/action';
 
 /** Longer than it takes to notice a change and stop a finger that is on its way. */
 export const TAP_GUARD_MS = 600;
+/** The same for a change that another teacher makes. It comes unexpectedly, and the new label has to be read. */
+export const CHANGE_GUARD_MS = 1250;
 /** A smaller shift leaves the same control under the finger. CSS pixels. */
 const MOVE_PX = 8;
 

@@ -5,7 +5,7 @@ import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import type { SeatedStudent } from '../../clusters/seats/seats.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { ScreenConnections } from './screen-connections.ts';
-import { Publisher, type Message } from './publisher.ts';
+import { message, Publisher, type Message } from './publisher.ts';
 import { Snapshot, type ViewSources } from './snapshot.ts';
 
 /** Changes that are not urgent are collected for this long, in real milliseconds. */
@@ -100,6 +100,13 @@ export class Screens {
   publishAll(): void {
     const snapshot = this.#beginPublishingAll();
     for (const seated of this.#sources().act.seated) this.publishCluster(seated, snapshot);
+  }
+
+  publishRevision(): void {
+    const view = [message('revision', this.#sources().revision())];
+    this.#screenConnections.notify((connection, role) => {
+      if (role === 'instructor') this.#publisher.publish(connection, view);
+    });
   }
 
   /** Like `publishAll`, but lets other work run in between if a cluster is large. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { AddressChange } from '#shared/wire/address-change.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
+import type { Revision } from '#shared/wire/presses.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
@@ -22,6 +23,7 @@ export interface ViewSources {
   /** The clusters that the instructor has chosen for the wall. */
   readonly onWall: readonly string[];
   readonly isPodiumShown: boolean;
+  readonly revision: () => Revision;
   /** Students who have found no free node. */
   readonly waiting: () => number;
   readonly joinUrls: () => string[];
@@ -76,7 +78,7 @@ export class Snapshot {
   }
 
   consoleView(seated: SeatedCluster): Message[] {
-    const { stored, joinUrls, addressChange } = this.#sources;
+    const { stored, joinUrls, addressChange, revision } = this.#sources;
     const { cluster, clusterRoster } = seated;
     const { health } = cluster.sequencer;
     const people = {
@@ -96,6 +98,8 @@ export class Snapshot {
     ]);
     const key = JSON.stringify([cluster.id, { ...people, people: presences }, readiness]);
     return [
+      // First, so that a console never presses in a new act with the revision of the old one.
+      message('revision', revision()),
       message('people', people, key),
       message('readiness', readiness, key),
       ...(stored.wall.current.usedOrigin === undefined

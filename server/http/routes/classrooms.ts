@@ -1,7 +1,9 @@
 import * as v from 'valibot';
 import { formatRoomCode } from '#shared/classroom/room-code.ts';
 import { RequestId } from '#shared/engine/request-id.ts';
+import { Seen } from '#shared/wire/presses.ts';
 import { linksOf } from '../../access/console-link.ts';
+import { STALE_PRESS } from '../../classrooms/actions/press-log.ts';
 import { SetupError } from '../../classrooms/setup/setup-error.ts';
 import { setupFrom, setupWithLesson } from '../../classrooms/setup/class-setup.ts';
 import { TooManyClassrooms } from '../../registry/not-now.ts';
@@ -65,10 +67,10 @@ export const CLASSROOM_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request:
-        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course).',
+        'Starts another lesson in a running class. Send `{lesson, ref}`, where `lesson` is an ID or a lesson file. `ref` is a request ID of your choice: 8 to 40 letters, digits, `_` or `-`. A retry with the same `ref` does not start the lesson twice. With `"afterLiveRound": true`, a core lesson that is named by its ID leaves out [what the live round before it has covered](../teaching/lessons.md#core-course). The optional `seen` works [as on the socket](wire.md#late-presses).',
       response: 'Returns 201 with `{"ok": true}`.',
       errors:
-        '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 503 `overloaded` (too many lesson files are being checked)',
+        '400 `malformed`, 400 `refused` (an invalid lesson), 400 with another [refusal code](wire.md#refusals) if the class cannot start it, 403 `not-allowed` (a wrong secret or no such running class), 409 `stale-press` (the class has changed since `seen`), 503 `overloaded` (too many lesson files are being checked)',
     },
     handle: startLesson,
   },
@@ -80,6 +82,7 @@ const NextLesson = v.strictObject({
   lesson: v.unknown(),
   ref: RequestId,
   afterLiveRound: v.optional(v.boolean()),
+  seen: v.optional(Seen),
 });
 
 async function openClassroom(context: ApiContext, request: RouteRequest): Promise<ApiResponse> {
@@ -151,7 +154,11 @@ async function startLesson(context: ApiContext, request: RouteRequest): Promise<
   const full = await loadLesson(context, request, given.lesson, classroom.closed);
   const isShortened = given.afterLiveRound === true && typeof given.lesson === 'string';
   const lesson = isShortened ? context.library.afterLiveRound(full.id) : full;
-  const answer = await classroom.instructorActions.startLesson(lesson, given.ref);
+  const { ref, seen } = given;
+  const answer = await classroom.presses.run({ event: 'lesson', payload: { ref, id: lesson.id } }, seen, () =>
+    classroom.instructorActions.startLesson(lesson, ref),
+  );
+  if (answer === STALE_PRESS) throw new ApiError(409, 'stale-press', STALE_PRESS.message);
   if (!answer.ok) throw new ApiError(400, answer.code, answer.message);
   return { status: 201, json: { ok: true } };
 }

@@ -12,6 +12,7 @@
   import Views from './Views.svelte';
   import Gone from './Gone.svelte';
   import PodiumBar from './PodiumBar.svelte';
+  import StalePressNotice from './StalePressNotice.svelte';
 
   /** Connects with a key, and shows the console or the reason for a refusal or disconnection. */
   type Props = {
@@ -74,6 +75,7 @@
 
 <div class={{ fill: status.kind !== 'refused' || (wall !== null && isOver) }}>
   <SystemBanner {connection} />
+  {#if connected.classroom.presses.wasStale}<StalePressNotice />{/if}
   {#if wall !== null && isOver}
     <PresentedEnding classroom={connected.classroom} {wall} />
   {:else if status.kind === 'refused'}

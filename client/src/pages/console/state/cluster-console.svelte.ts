@@ -6,7 +6,7 @@ import type { NetworkView } from '../../../diagrams/status/network-view.ts';
 import { LiveJudge } from '../../../features/analysis/live-judge.svelte.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { LivePast } from '../../../diagrams/spacetime/live-past.ts';
-import { Commands } from './commands.svelte.ts';
+import { Commands, type CommandScope } from './commands.svelte.ts';
 import { forEveryCluster } from '../acts/everywhere.ts';
 import type { ConsoleClassroom } from './console-classroom.svelte.ts';
 import { FaultList, type ActiveFault } from '../../../moments/faults.ts';
@@ -148,13 +148,14 @@ export class ClusterConsole {
     this.classroom = classroom;
     this.recording = recording;
     this.live = new LiveCluster({ resync: () => void connection.request('resync', {}), listener: this.past });
-    this.commands = new Commands(connection, {
+    const reach: CommandScope = {
       get isEverywhere() {
         return classroom.isEverywhere;
       },
       translate: (command) =>
         this.live.simulation === null ? [command] : forEveryCluster(command, this.live.simulation),
-    });
+    };
+    this.commands = new Commands(connection, reach, classroom.presses);
     this.#stops = [this.live.follow(connection), this.live.start()];
   }
 

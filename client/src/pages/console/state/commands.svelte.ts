@@ -7,6 +7,7 @@ import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
 import { ControlStatuses, type ControlOutcome } from './control-statuses.svelte.ts';
+import type { Presses, PressStamp } from './presses.svelte.ts';
 import { partialFailureText } from './refusal-text.ts';
 
 const CLOSED_RESULT = { ok: false, code: 'offline' } as const;
@@ -26,8 +27,12 @@ export class Commands extends ControlStatuses {
   readonly #reach: CommandScope;
   #closed = false;
 
-  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>, reach: CommandScope) {
-    super(connection);
+  constructor(
+    connection: Pick<Connection, 'request' | 'on' | 'onStatus'>,
+    reach: CommandScope,
+    presses: Presses,
+  ) {
+    super(connection, presses);
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'recording');
     this.#reach = reach;
@@ -106,8 +111,8 @@ export class Commands extends ControlStatuses {
     event: E,
     payload: ClientPayload<E>,
   ): Promise<boolean> {
-    return this.track(control, async () =>
-      this.#closed ? CLOSED_RESULT : this.#connection.request(event, payload),
+    return this.track(control, async (stamp) =>
+      this.#closed ? CLOSED_RESULT : this.#connection.request(event, { ...payload, ...stamp }),
     );
   }
 
@@ -116,10 +121,10 @@ export class Commands extends ControlStatuses {
     commands: readonly InstructorCommand[],
     event: 'command' | 'everywhere',
   ): Promise<boolean> {
-    return this.track(control, async () => {
+    return this.track(control, async (stamp) => {
       let outcome: ControlOutcome = { ok: true };
       for (const command of commands) {
-        const reply = await this.#record(event, command);
+        const reply = await this.#record(event, command, stamp);
         if (!reply.ok) return reply;
         if ('refused' in reply && reply.refused.length > 0)
           outcome = { ok: true, note: partialFailureText(reply.refused) };
@@ -131,9 +136,10 @@ export class Commands extends ControlStatuses {
   async #record(
     event: 'command' | 'everywhere',
     command: InstructorCommand,
+    stamp: PressStamp,
   ): Promise<RequestResult<'command' | 'everywhere'>> {
     if (this.#closed) return CLOSED_RESULT;
-    const payload = { ref: instructorRef(newRequestId()), command };
+    const payload = { ref: instructorRef(newRequestId()), command, ...stamp };
     return sendInstructorRequest(() => this.#connection.request(event, payload), {
       sync: this.#sync,
       isObsolete: () => this.#closed,

@@ -10,6 +10,7 @@ import { isSolo } from '../../../ui/site.ts';
 import { CourseProgress, type CoursePart } from './course-progress.svelte.ts';
 import { Cues } from './cues.svelte.ts';
 import { Drawer } from './drawer.svelte.ts';
+import { Presses } from './presses.svelte.ts';
 import { LessonControls } from '../presenter/lesson-controls.svelte.ts';
 
 /** The console's dialogs. */
@@ -37,6 +38,7 @@ export type View = (typeof VIEWS)[number];
 export class ConsoleClassroom extends ClassroomState {
   readonly code: string;
   readonly connection: ConnectionState;
+  readonly presses: Presses;
   readonly cues: Cues;
   readonly course: CourseProgress;
   readonly lessonControls: LessonControls;
@@ -65,8 +67,9 @@ export class ConsoleClassroom extends ClassroomState {
     super();
     this.code = code;
     this.connection = new ConnectionState(connection);
-    this.cues = new Cues(connection);
-    this.course = new CourseProgress(code, connection, secret);
+    this.presses = new Presses(connection);
+    this.cues = new Cues(connection, this.presses);
+    this.course = new CourseProgress(code, connection, secret, this.presses);
     this.lessonControls = new LessonControls(this, this.cues, connection);
     this.#view =
       VIEWS.find((view) => view === readStorage(`view:${code}`, 'tab')) ??

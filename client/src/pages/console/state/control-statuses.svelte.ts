@@ -2,6 +2,7 @@ import type { ClientEventName } from '#shared/wire/events.ts';
 import type { Connection, RequestResult } from '../../../net/connection.ts';
 import { instructorFailureText } from '../../../text/refusals/instructor/refusal-text.ts';
 import { t } from '../messages.ts';
+import type { Presses, PressStamp } from './presses.svelte.ts';
 
 const RECONNECTED_NOTICE_MS = 10_000;
 
@@ -21,9 +22,11 @@ type ControlStatus =
 export class ControlStatuses {
   #statuses: { readonly [control: string]: ControlStatus } = $state.raw({});
   #count = 0;
+  readonly #presses: Presses;
   readonly #unsubscribe: () => void;
 
-  constructor(connection: Pick<Connection, 'onStatus'>) {
+  constructor(connection: Pick<Connection, 'onStatus'>, presses: Presses) {
+    this.#presses = presses;
     this.#unsubscribe = connection.onStatus(({ kind }) => {
       if (kind === 'online') this.#onReconnected();
     });
@@ -47,16 +50,23 @@ export class ControlStatuses {
     this.#set(control, null);
   }
 
-  protected async track(control: string, send: () => Promise<ControlOutcome>): Promise<boolean> {
+  /** `send` adds the stamp to each request that changes the class. */
+  protected async track(
+    control: string,
+    send: (stamp: PressStamp) => Promise<ControlOutcome>,
+  ): Promise<boolean> {
     const number = ++this.#count;
     this.#set(control, { kind: 'asked', number });
-    const reply = await send();
+    this.#presses.dismissNotice();
+    const reply = await send(this.#presses.stamp());
+    const isStale = !reply.ok && 'reason' in reply && reply.reason === 'stale-press';
+    if (isStale) this.#presses.reportStale();
     const status = this.#statuses[control];
     // A late reply must not overwrite the status of a newer request from the same control.
     if (status?.kind === 'asked' && status.number === number) {
       const isOffline = !reply.ok && reply.code === 'offline';
       const text = reply.ok ? reply.note : instructorFailureText(reply);
-      this.#set(control, text === undefined ? null : { kind: 'told', text, isOffline });
+      this.#set(control, text === undefined || isStale ? null : { kind: 'told', text, isOffline });
     }
     return reply.ok;
   }

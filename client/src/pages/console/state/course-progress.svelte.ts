@@ -12,6 +12,7 @@ import { HttpError } from '../../../net/reply.ts';
 import { t as guideText } from '../guidance/messages.ts';
 import { t } from '../presenter/messages.ts';
 import { ControlStatuses } from './control-statuses.svelte.ts';
+import type { Presses } from './presses.svelte.ts';
 
 /** The control whose status says why the next lesson did not start. */
 export const NEXT_LESSON = 'next-lesson';
@@ -35,10 +36,17 @@ export class CourseProgress extends ControlStatuses {
   next: CoursePart | null = $state.raw(null);
   readonly #code: string;
   readonly #secret: () => string;
+  readonly #presses: Presses;
   #refreshes = 0;
 
-  constructor(code: string, connection: Pick<Connection, 'onStatus'>, secret: () => string) {
-    super(connection);
+  constructor(
+    code: string,
+    connection: Pick<Connection, 'onStatus'>,
+    secret: () => string,
+    presses: Presses,
+  ) {
+    super(connection, presses);
+    this.#presses = presses;
     this.#code = code;
     this.#secret = secret;
   }
@@ -69,7 +77,8 @@ export class CourseProgress extends ControlStatuses {
   /** Takes a lesson's ID or the contents of a lesson file. Throws HttpError. */
   async give(lesson: string | object): Promise<void> {
     const round = roundBefore(lesson);
-    await giveLesson(this.#code, this.#secret(), lesson, round !== null && this.given.includes(round.id));
+    const afterLiveRound = round !== null && this.given.includes(round.id);
+    await giveLesson(this.#code, this.#secret(), lesson, afterLiveRound, this.#presses.stamp().seen);
   }
 
   /** Resolves to whether it started. */
@@ -81,7 +90,9 @@ export class CourseProgress extends ControlStatuses {
         return { ok: true };
       } catch (error) {
         const message = error instanceof HttpError ? error.message : '';
-        return message === '' ? { ok: false, code: 'no-answer' } : { ok: false, code: 'refused', message };
+        if (message === '') return { ok: false, code: 'no-answer' };
+        const isStale = error instanceof HttpError && error.code === 'stale-press';
+        return { ok: false, code: 'refused', message, ...(isStale && { reason: 'stale-press' }) };
       }
     });
   }

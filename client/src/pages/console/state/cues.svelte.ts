@@ -10,6 +10,7 @@ import { newRequestId } from '../../../net/request-id.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
 import { sendInstructorRequest } from './send-instructor-request.ts';
 import { ControlStatuses } from './control-statuses.svelte.ts';
+import type { Presses } from './presses.svelte.ts';
 import type { MergeCue } from '#shared/wire/merge.ts';
 
 type ActCue = Extract<Cue, { kind: 'act' }>;
@@ -22,8 +23,8 @@ export class Cues extends ControlStatuses {
   readonly #unacknowledged = new Map<string, { readonly ref: string; readonly text: string }>();
   #currentAct: number | null = null;
 
-  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>) {
-    super(connection);
+  constructor(connection: Pick<Connection, 'request' | 'on' | 'onStatus'>, presses: Presses) {
+    super(connection, presses);
     this.#connection = connection;
     this.#sync = new SyncState(connection, 'classroom');
     connection.on('classroom', ({ act }) => (this.#currentAct = act));
@@ -137,7 +138,7 @@ export class Cues extends ControlStatuses {
    * twice.
    */
   #send(control: string, cue: Cue): Promise<boolean> {
-    return this.track(control, async () => {
+    return this.track(control, async (stamp) => {
       const text = JSON.stringify(cue);
       const before = this.#unacknowledged.get(control);
       const isResend = before?.text === text;
@@ -145,7 +146,8 @@ export class Cues extends ControlStatuses {
       const act = this.#currentAct;
       // These may have started the new act themselves, and only the reply says so.
       const mayStartAct = ['act', 'ready-setup', 'groups', 'slide'].includes(cue.kind);
-      const reply = await sendInstructorRequest(() => this.#connection.request('cue', { ref, cue }), {
+      const payload = { ref, cue, ...stamp };
+      const reply = await sendInstructorRequest(() => this.#connection.request('cue', payload), {
         sync: this.#sync,
         isResend,
         isObsolete: () => !mayStartAct && this.#currentAct !== act,

@@ -9,6 +9,7 @@ export const t = defineMessages({
   'reason.kill-disabled':
     'Killing this server is disabled. Its operator can allow it with the KILLABLE setting.',
   'reason.kill-needs-password': 'Sign in with the instructor password to kill the server.',
+  'reason.stale-press': 'The class had already moved on, so your press changed nothing.',
   'reason.not-paused': 'Pause time first.',
   'reason.future-moment': 'That moment has not happened yet.',
   'reason.cannot-replay': 'The recording can’t be replayed to that point.',

@@ -55,6 +55,21 @@ const BOARD_SCHEMAS: Readonly<Record<string, Readonly<Record<string, GenericSche
   cue: { 'The object that is the `move` of a `round` cue on the board `shop`': ShopMove },
 };
 
+const RETURNING_STUDENTS = [
+  'A `join` without a token may be an earlier student on a new device. If it is, it takes the place of that student, but only once they are offline. The field `returning` decides:',
+  '',
+  '| `returning` | Result |',
+  '|---|---|',
+  '| `true` | The student with this ID or name. If several share a name, send the numbered one, such as `Ana 2`. |',
+  '| `false` | A new student, with a numbered name if theirs is taken. |',
+  '| `"ask"` | The same ID and name count as `true`. Any other match with an offline student is refused with the reason `namesake`, whose `names` has one on each line: ask, and join again with the answer. |',
+  '| missing | The same ID and name mean the same student. The same ID alone takes over the seat. A name alone does so only if it is exactly the same, and the earlier student has not answered a question, prediction, design, plan or merge that is still open. |',
+  '',
+  'After `true`, or with the same ID and name, they are one student. Their earlier answer counts in an open vote until they vote again, but the new token cannot read it. If the earlier token connects again, it takes the seat back: at once after `true`, when the other connection is `superseded`, and otherwise only if the other is offline.',
+  '',
+  'In every other case, if the earlier token connects again, they are two students, each with a seat and their own marks.',
+].join('\n');
+
 const LIVE_CLASS = `Open it with \`POST /api/classrooms\` and \`{"system": "etcd", "workload": "canvas", "overflow": "share"}\`. Each \`ref\` is a random ID, repeated only in a retry.
 
 | Step | The instructor sends | A student sends |
@@ -98,6 +113,8 @@ export function wireText(): string {
     `A refused connection gets \`connect_error\` with one of these messages: ${list(CONNECTION_REFUSALS)}. ${RESUME_ERRORS}`,
     '## Playing the live class',
     LIVE_CLASS,
+    '## Returning students and namesakes',
+    RETURNING_STUDENTS,
     '## From a browser to the server',
     'Each event may request an acknowledgement, which carries a `Refusal` or the reply: `{ ok: true }`, unless another is shown. A refusal ' +
       'always means that nothing was changed. Each heading has the event’s rate limit. It applies per ' +

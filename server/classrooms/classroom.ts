@@ -228,6 +228,7 @@ export class Classroom {
     this.instructorActions = new InstructorActions({
       stored,
       act,
+      attendance,
       lessons,
       polls,
       screenSessions,

@@ -7,6 +7,9 @@ export const REFUSAL_REASONS = {
   'already-seated': [],
   'empty-name': [],
   'reserved-name': [],
+  'fixed-name': [],
+  /** `names`: one on each line. */
+  namesake: ['names'],
   'student-left': [],
   'student-moved': [],
   'empty-node': ['node'],

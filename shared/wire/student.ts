@@ -26,6 +26,10 @@ import { PROPOSAL_EVENTS } from './proposals.ts';
 
 const STUDENT: Limit = { perSecond: 10, burst: 30 };
 
+/** Whether somebody who joins has been in this class before. `ask`: they can be asked, if it matters. */
+const Returning = v.union([v.boolean(), v.literal('ask')]);
+export type Returning = v.InferOutput<typeof Returning>;
+
 const StudentClassSummary = v.strictObject({
   name: v.string(),
   group: v.nullable(Name),
@@ -43,10 +47,11 @@ export const STUDENT_EVENTS = {
         ref: RequestId,
         name: v.nullable(PersonName),
         studentId: v.optional(StudentId),
+        returning: v.optional(Returning),
       }),
       reply: Reply({ token: Token, node: Name, name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat. The optional `studentId` appears only in the instructor's gradebook; without one, a name that is an email address is used.",
+      text: "Takes a seat, replacing a bot at its node. The reply contains the seat's token. If the reply is lost, retry with the same reference to get the same seat. The optional `studentId` appears only in the instructor's gradebook; without one, a name that is an email address is used. `returning` decides whether this is [an earlier student](#returning-students-and-namesakes).",
     },
     confirm: {
       roles: ['student'],
@@ -78,7 +83,7 @@ export const STUDENT_EVENTS = {
       schema: v.strictObject({ name: PersonName }),
       reply: Reply({ name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Changes the student's own name.",
+      text: "Changes the student's own name, unless the instructor has set it.",
     },
     identify: {
       roles: ['student'],

@@ -70,6 +70,15 @@ describe('leaving', () => {
     },
   );
 
+  test('keeps a block, also for an extra seat, until the server has lifted it', () => {
+    new SeatToken(SEAT.code, '').noteBlock();
+    browserStudent.giveUp();
+    const tokens = () => ['', '?seat=new'].map((search) => new SeatToken(SEAT.code, search).value);
+    expect(tokens()).toEqual([SEAT.token, SEAT.token]);
+    new SeatToken(SEAT.code, '').value = null;
+    expect(tokens()).toEqual([null, null]);
+  });
+
   test('does not wait for a server that never answers', async () => {
     vi.useFakeTimers();
     openDialog('clear', () => new Promise(() => {}));

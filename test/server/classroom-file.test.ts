@@ -24,7 +24,7 @@ async function openClass(students: number) {
   const written = () =>
     [...rewrites.mock.calls, ...appends.mock.calls].reduce((sum, [, text]) => sum + text.length, 0);
   const people = seated.map(({ person }) => person);
-  return { medium, store, stored, people, ask, vote, written, appends };
+  return { medium, store, stored, seated, people, ask, vote, written, appends };
 }
 
 const votesIn = async (store) => (await StoredClassroom.load(store, ID)).questions.shown.asked.votes;
@@ -150,4 +150,36 @@ test('a vote that finds the write queue full is not stored', async () => {
   await expect(vote('p2')).rejects.toThrow('too many pending writes');
   await accepted;
   expect(await votesIn(store)).toEqual([{ p1: 1 }]);
+});
+
+test('what a join looks up takes no search of 1,000 students', async () => {
+  const {
+    stored: { roster },
+  } = await openClass(1000);
+  const { token } = await roster.sit({ cluster: ID, node: 'last' }, { name: 'Ana', studentId: '7' }, 'ana');
+  const scans = (['keys', 'values', 'entries', 'forEach', Symbol.iterator] as const).map((method) =>
+    vi.spyOn(Map.prototype, method),
+  );
+  const found = [
+    roster.lookalikesOf({ name: 'Student 500' }),
+    roster.lookalikesOf({ name: 'Anna', studentId: '007' }),
+    roster.findJoin('join-9'),
+    roster.findJoin('unknown'),
+    roster.find(token),
+  ];
+  const scanned = scans.flatMap(({ mock }) => mock.contexts).filter(({ size }) => size >= 1000);
+  vi.restoreAllMocks();
+  expect(found).toMatchObject([[{ person: 'p501' }], [{ person: 'p1001' }], 'p10', null, 'p1001']);
+  expect(scanned.length).toBe(0);
+});
+
+test('a student is found after many others have joined and left', async () => {
+  const {
+    stored: { roster },
+    seated,
+  } = await openClass(1);
+  const visit = async (i: number) =>
+    roster.remove((await roster.sit({ cluster: ID, node: 'n1' }, { name: 'Visitor' }, `visit-${i}`)).person);
+  for (let i = 0; i < 1100; i++) await visit(i);
+  expect([roster.find(seated[0].token), roster.lookalikesOf({ name: 'Visitor' })]).toEqual(['p1', []]);
 });

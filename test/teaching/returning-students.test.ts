@@ -7,7 +7,7 @@ import { setupForm } from '#shared/boards/setups.ts';
 import { ShoppingClass, viewOf } from '../shop/shopping-class.ts';
 import { CUT } from '../support/guided-run.ts';
 import { POLL, STAGED } from './example.ts';
-import { newRef, VirtualClass, type Screen } from './virtual-class.ts';
+import { newRef, VirtualClass, Screen } from './virtual-class.ts';
 
 const open = (nodes = 5) => VirtualClass.open({ form: { system: 'single-copy', nodes } });
 
@@ -15,10 +15,15 @@ function seated({ classroom: { stored } }: VirtualClass): string[] {
   return stored.roster.present.map((person) => `${person} ${stored.roster.nameOf(person)}`);
 }
 
+const tally = (room: VirtualClass): number[] => room.teacher.question.counts[0].slice(0, 2);
+const rowsOf = (room: VirtualClass) => gradebookOf(room.classroom.stored).students.map(({ name }) => name);
+
 describe('somebody who joins again', () => {
   test.each([
     ['the same name and ID', ['Ana', '7'], ['Ana', '007'], ['p2 Ana']],
-    ['the same name', ['Ana'], ['ana'], ['p2 ana']],
+    ['the same name', ['Ana'], ['Ana'], ['p2 Ana']],
+    ['another spelling', ['Ana'], ['ana'], ['p1 Ana', 'p2 ana 2']],
+    ['a name without its number', ['Student 1'], ['Student'], ['p1 Student 1', 'p2 Student']],
     ['an ID that they had not given', ['Ana'], ['Ana', '7'], ['p2 Ana']],
     ['the same ID', ['Ana', '7'], ['Brave Otter', '7'], ['p2 Brave Otter']],
     ['another ID', ['Ana', '7'], ['Ana', '8'], ['p1 Ana', 'p2 Ana 2']],
@@ -54,13 +59,36 @@ describe('somebody who joins again', () => {
     expect(seated(room)).toEqual(['p2 Ana']);
   });
 
-  test('is replaced in turn if they go back to their first browser', async () => {
+  test.each([
+    ['the same ID and name', '7', undefined],
+    ['a yes', undefined, true],
+  ])('is replaced in turn if they go back to their first browser after %s', async (_, id, returning) => {
     const room = await open();
-    const phone = await room.join('Ana');
+    const phone = await room.join('Ana', id);
     phone.disconnect();
-    (await room.join('Ana')).disconnect();
+    (await room.join('Ana', id, returning)).disconnect();
     await room.comeBack(phone);
     expect(seated(room)).toEqual(['p1 Ana']);
+  });
+
+  test.each([
+    ['an answer', undefined, true],
+    ['an ID', '7', undefined],
+  ])('with %s keeps their vote in the tally until they vote again', async (_, id, returning) => {
+    const room = await open();
+    const phone = await room.join('Ana', id);
+    await room.cue({ kind: 'ask', question: POLL });
+    await room.vote(phone, 0);
+    // The server has yet to notice that the phone is dead.
+    const laptop = await room.join('Ana', id, returning);
+    phone.disconnect();
+    await room.pass(300);
+    await room.restart('kill');
+    await room.pass(300);
+    expect([seated(room), tally(room), laptop.question.mine]).toEqual([['p2 Ana'], [1, 0], null]);
+    await room.vote(laptop, 1);
+    await room.cue({ kind: 'close' });
+    expect(tally(room)).toEqual([0, 1]);
   });
 
   test('is one student on the podium, and sees none of the earlier answers', async () => {
@@ -79,7 +107,82 @@ describe('somebody who joins again', () => {
   });
 });
 
-test('a namesake whose phone slept gets back her name, seat and vote, and keeps a row of her own', async () => {
+describe('namesakes', () => {
+  const askToJoin = (room: VirtualClass, name: string, studentId?: string) =>
+    room.settle(
+      new Screen('student')
+        .connect(room.classroom)
+        .send('join', { ref: newRef(), name, studentId, returning: 'ask' }),
+    );
+
+  test('who join, vote and disconnect in turn each have a seat and a vote', async () => {
+    const room = await open();
+    await room.cue({ kind: 'ask', question: POLL });
+    for (const choice of [0, 0, 1]) {
+      const bot = await room.join('Bot');
+      await room.vote(bot, choice);
+      bot.disconnect();
+    }
+    await room.pass(300);
+    expect(seated(room)).toEqual(['p1 Bot', 'p2 Bot 2', 'p3 Bot 3']);
+    expect(tally(room)).toEqual([2, 1]);
+  });
+
+  test('keep their seats if the first votes and falls asleep just after the second has joined', async () => {
+    const room = await open();
+    const [first] = [await room.join('Ana'), await room.join('Ana')];
+    await room.cue({ kind: 'ask', question: POLL });
+    await room.vote(first, 0);
+    first.disconnect();
+    await room.pass(300);
+    expect(seated(room)).toEqual(['p1 Ana', 'p2 Ana 2']);
+  });
+
+  test.each([0, 24])('are two students once the earlier token connects, %i hours later', async (hours) => {
+    const room = await open();
+    const first = await room.join('Ana');
+    first.disconnect();
+    const second = await room.join('Ana');
+    await room.later(hours);
+    await room.comeBack(first);
+    expect([seated(room).length, rowsOf(room).length]).toEqual([hours === 0 ? 2 : 1, 2]);
+    await room.comeBack(second);
+    expect(seated(room)).toEqual(['p1 Ana', 'p2 Ana 2']);
+  });
+
+  test('are asked which offline student they are, and nothing changes until they answer', async () => {
+    const room = await open();
+    const students = [
+      await room.join('Ana'),
+      await room.join('Ana', undefined, 'ask'),
+      await room.join('Ben', '7'),
+    ];
+    await room.join('Ana', undefined, 'ask');
+    for (const student of students) student.disconnect();
+    expect(await askToJoin(room, 'ana')).toMatchObject({
+      reason: 'namesake',
+      values: { names: 'Ana\nAna 2' },
+    });
+    expect(await askToJoin(room, 'Cleo', '7')).toMatchObject({ values: { names: 'Cleo' } });
+    expect(seated(room)).toEqual(['p1 Ana', 'p2 Ana 2', 'p3 Ben', 'p4 Ana 3']);
+    expect(await askToJoin(room, 'Ben', '7')).toMatchObject({ ok: true, name: 'Ben' });
+    await room.join('Ana 2', undefined, true);
+    expect(seated(room)).toEqual(['p1 Ana', 'p4 Ana 3', 'p5 Ben', 'p6 Ana 2']);
+  });
+
+  test.each([undefined, '7'])(
+    'who say no have a row of their own, also a week later, with the ID %s',
+    async (id) => {
+      const room = await open();
+      await room.join('Ana', id);
+      await room.later(7 * 24);
+      await room.join('Ana', id, false);
+      expect(rowsOf(room)).toEqual(['Ana', 'Ana 2']);
+    },
+  );
+});
+
+test('a namesake whose phone slept keeps her name, seat and vote, and a row of her own', async () => {
   const room = await open();
   const first = await room.join('Ana');
   await room.cue({ kind: 'ask', question: POLL });
@@ -88,7 +191,7 @@ test('a namesake whose phone slept gets back her name, seat and vote, and keeps 
   const second = await room.join('Ana');
   await room.vote(second, 1);
   await room.pass(300);
-  expect(room.wall.question.answered).toEqual({ count: 1, of: 1 });
+  expect(room.wall.question.answered).toEqual({ count: 2, of: 2 });
   await room.comeBack(first);
   expect(room.wall.question.answered).toEqual({ count: 2, of: 2 });
   await room.pass(61_000);
@@ -123,7 +226,7 @@ describe.each(['leaves', 'loses their phone'])('someone who %s and votes again c
     const name = room.classroom.stored.roster.nameOf(student.person);
     if (how === 'leaves') await room.settle(student.send('leave', { keepMarks: true }));
     student.disconnect();
-    const again = await room.join(name);
+    const again = await room.join(name, undefined, true);
     await room.pass(300);
     return again;
   }
@@ -152,6 +255,20 @@ describe.each(['leaves', 'loses their phone'])('someone who %s and votes again c
     await room.pass(300);
     expect(room.wall.latest['round'].round).toMatchObject({ phase: 'paint', content: { voters: 2 } });
   });
+});
+
+test.each([
+  ['a namesake', undefined, 3],
+  ['a returning student', true, 2],
+])('no design is lost to %s', async (_, returning, students) => {
+  const shop = await ShoppingClass.open(2, 5);
+  const { room } = shop;
+  for (const student of room.students)
+    await shop.send(student, { kind: 'design', design: byFeature(() => 'ap') });
+  room.students[0].disconnect();
+  await room.join('Student 1', undefined, returning);
+  await shop.move('warm-up');
+  expect([seated(room).length, shop.view.tally.stock.ap]).toEqual([students, 2]);
 });
 
 test('each choice of an unfinished design outlasts a restart and counts, and the class’s choices complete it', async () => {

@@ -8,6 +8,7 @@ import { Registry } from '#server/registry/registry.ts';
 import { HANDLERS } from '#server/sockets/handlers.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import { CLIENT_EVENTS, SERVER_EVENTS } from '#shared/wire/events.ts';
+import type { Returning } from '#shared/wire/student.ts';
 import { FakeClock } from '../support/clock.ts';
 import { startTestThread } from '../support/threads.ts';
 import { Medium, openMemoryStore } from './memory-store.ts';
@@ -181,10 +182,14 @@ export class VirtualClass {
     return room;
   }
 
-  async join(name = `Student ${this.students.length + 1}`, studentId?: string): Promise<Screen> {
+  async join(
+    name = `Student ${this.students.length + 1}`,
+    studentId?: string,
+    returning?: Returning,
+  ): Promise<Screen> {
     const student = new Screen('student').connect(this.classroom);
     student.obeys = true;
-    const answer = await this.settle(student.send('join', { ref: newRef(), name, studentId }));
+    const answer = await this.settle(student.send('join', { ref: newRef(), name, studentId, returning }));
     if (!answer.ok) throw new Error(answer.message);
     student.token = answer.token;
     await student.send('confirm', {});

@@ -2,6 +2,7 @@ import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { BotLoad, InstructorCommand, PeopleAction } from '#shared/wire/watch.ts';
 import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection } from '../../clusters/seats/connection.ts';
+import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
@@ -14,6 +15,7 @@ import type { ScreenSessions } from './screen-sessions.ts';
 export interface InstructorActionsDeps {
   readonly stored: Pick<StoredClassroom, 'roster' | 'wall'>;
   readonly act: CurrentAct;
+  readonly attendance: Attendance;
   readonly lessons: LessonControl;
   readonly polls: Polls;
   readonly screenSessions: ScreenSessions;
@@ -70,8 +72,9 @@ export class InstructorActions {
 
   /** An action on one student refers to the cluster that the console shows. Throws StoreError. */
   async managePeople(connection: Connection, action: PeopleAction): Promise<RequestResult<object>> {
-    const { stored, screenSessions, screens, joinUrls } = this.#deps;
-    const result = await actOnPeople(stored, screenSessions.selectedCluster(connection), joinUrls(), action);
+    const { stored, attendance, screenSessions, screens, joinUrls } = this.#deps;
+    const deps = { roster: stored.roster, wall: stored.wall, attendance };
+    const result = await actOnPeople(deps, screenSessions.selectedCluster(connection), joinUrls(), action);
     screens.publishAll();
     return result;
   }

@@ -1,15 +1,16 @@
 import { unreachable } from '#shared/base/assert.ts';
 import type { PeopleAction } from '#shared/wire/watch.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
+import type { Attendance } from '../acts/attendance.ts';
 import type { SeatedCluster } from '../acts/seated-cluster.ts';
 import type { Roster } from '../state/roster.ts';
 import type { WallSettings } from '../state/wall-settings.ts';
 
-type Sections = { readonly roster: Roster; readonly wall: WallSettings };
+type PeopleDeps = { readonly roster: Roster; readonly wall: WallSettings; readonly attendance: Attendance };
 
-/** What an instructor does to the people of the cluster that their console looks at. Throws StoreError. */
+/** What an instructor does to people. A node is one of the cluster that their console looks at. Throws StoreError. */
 export async function actOnPeople(
-  { roster, wall }: Sections,
+  { roster, wall, attendance }: PeopleDeps,
   seated: SeatedCluster,
   joinUrls: readonly string[],
   action: PeopleAction,
@@ -17,6 +18,9 @@ export async function actOnPeople(
   switch (action.kind) {
     case 'names':
       await wall.set({ namesShown: action.shown });
+      return { ok: true };
+    case 'remove-offline':
+      await attendance.releaseOffline();
       return { ok: true };
     case 'admit':
       await roster.unblockAll();
@@ -48,7 +52,8 @@ async function actOnStudent(
   }
   switch (action.kind) {
     case 'rename': {
-      const renamed = await clusterRoster.rename(person, action.name);
+      const by = action.mayChange === true ? 'instructor-for-student' : 'instructor';
+      const renamed = await clusterRoster.rename(person, action.name, by);
       return renamed.ok ? { ok: true } : renamed;
     }
     case 'remove':

@@ -102,7 +102,7 @@ export class StudentActions {
   }
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {
-    return this.#publishAfter(seat, seat.seated.clusterRoster.rename(seat.person, name));
+    return this.#publishAfter(seat, seat.seated.clusterRoster.rename(seat.person, name, 'student'));
   }
 
   /** Returns the student's ID, after changing it if one is given. */

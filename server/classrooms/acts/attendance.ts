@@ -1,12 +1,15 @@
 import { withoutNumber } from '#shared/classroom/person-name.ts';
 import type { Clock } from '../../base/clock.ts';
+import { refusal } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { describeError, type Log } from '../../monitoring/log.ts';
 import { StoreError } from '../../stores/store.ts';
-import type { Lookalike, Roster } from '../state/roster.ts';
+import type { Lineage } from '../state/records.ts';
+import type { Arrival, Identity, Lookalike, Roster } from '../state/roster.ts';
 import type { Acts } from './acts.ts';
 import type { CurrentAct } from './current-act.ts';
 import { identityOf, type Applicant, type Joined, type JoinService } from './join-service.ts';
+import { maySucceed, recognise, type Candidate, type Evidence } from './recognition.ts';
 
 const MINUTE_MS = 60_000;
 /** Longer than a phone sleeps during one lecture, and shorter than the time until the next. */
@@ -14,9 +17,16 @@ const ABSENT_AFTER_MS = 180 * MINUTE_MS;
 const CHECK_EVERY_MS = 5 * MINUTE_MS;
 /** The server may take this long to notice that a phone has died. */
 const HALF_OPEN_MS = MINUTE_MS;
+/** How many namesakes a student is asked to choose from. */
+const NAMESAKES_MAX = 5;
 
-/** A student who joined while their lookalike still seemed to be connected. `until`: real milliseconds. */
-type Successor = { readonly person: PersonId; readonly until: number };
+/** A student who joined while an earlier one, who they may be, still seemed to be connected. `until`: real milliseconds. */
+type Successor = {
+  readonly person: PersonId;
+  readonly earlier: Lookalike;
+  readonly evidence: Evidence;
+  readonly until: number;
+};
 
 export interface AttendanceDeps {
   readonly roster: Roster;
@@ -29,7 +39,8 @@ export interface AttendanceDeps {
 
 /**
  * Frees the seats of students who have not come today, or who have joined again without their token. They keep their
- * marks, and get a seat if their token returns. A connected student's seat is never freed.
+ * marks, and get a seat if their token returns. A connected student loses their seat only to another browser that
+ * is said to be their own.
  */
 export class Attendance {
   readonly #deps: AttendanceDeps;
@@ -50,36 +61,45 @@ export class Attendance {
     });
   }
 
-  /** Seats a browser that has no token, in place of an offline student with its name or ID. Throws StoreError. */
+  /** Seats a browser that has no token, in place of an offline student if it is theirs. Throws StoreError. */
   async join(connection: Connection, ref: string, applicant: Applicant): Promise<Joined> {
     const { roster, act, joinService, clock } = this.#deps;
+    const { returning } = applicant;
     const identity = identityOf(applicant);
     const isLocked = act.clusters.every(({ ended, sequencer }) => ended || sequencer.simulation.class.locked);
     const lookalikes = isLocked || roster.findJoin(ref) !== null ? [] : roster.lookalikesOf(identity);
-    const offline = this.#findOffline(lookalikes);
-    if (offline !== undefined) await this.#replace(offline);
-    const joined = await joinService.join(connection, ref, identity);
-    const [connected] = lookalikes;
-    if (joined.ok && offline === undefined && connected !== undefined) {
-      const until = connected.likeness === 'id' ? Infinity : clock.now() + HALF_OPEN_MS;
-      this.#successors.set(connected.person, { person: joined.person, until });
+    const candidates = lookalikes.map((lookalike) => this.#candidateOf(lookalike, returning !== undefined));
+    const recognition = recognise(candidates, returning);
+    if (recognition.kind === 'unsure') return this.#askWhich(recognition.candidates, identity);
+    if (recognition.kind === 'new')
+      return joinService.join(
+        connection,
+        ref,
+        returning === false ? { ...identity, isReturning: false } : identity,
+      );
+
+    const { earlier, evidence } = recognition;
+    if (earlier.isOffline) {
+      await this.#replace(earlier.person);
+      // Their phone may have woken while the seat was being freed.
+      if (!roster.isPresent(earlier.person))
+        return joinService.join(connection, ref, this.#arrivalAfter(earlier.person, identity, evidence));
     }
+    const joined = await joinService.join(connection, ref, identity);
+    const isByNameAlone = evidence === 'guess' && earlier.likeness !== 'id';
+    const until = isByNameAlone ? clock.now() + HALF_OPEN_MS : Infinity;
+    if (joined.ok) this.#successors.set(earlier.person, { person: joined.person, earlier, evidence, until });
     return joined;
   }
 
   /** A student is connecting. Returns false if they have no seat and cannot be given one right now. */
   async arrive(person: PersonId): Promise<boolean> {
-    const { roster, act, joinService, clock } = this.#deps;
+    const { act, joinService, clock } = this.#deps;
     this.#arrived.add(person);
     // A check that is under way may be about to free this seat.
     if (this.#isOverdue(person)) await this.#checking;
-    // Two students with one name have different names as long as both are present.
-    const lookalikes = roster
-      .lookalikesOf(roster.identityOf(person))
-      .filter((other) => other.person !== person && other.likeness !== 'numbered-name');
-    const offline = this.#findOffline(lookalikes);
     try {
-      if (offline !== undefined) await this.#replace(offline);
+      await this.#freeOtherSeats(person);
       return act.seatOf(person) !== null || (await joinService.readmit(person, Math.round(clock.wall())));
     } catch (error) {
       if (error instanceof StoreError) return false;
@@ -95,7 +115,7 @@ export class Attendance {
     const { roster, clock } = this.#deps;
     const isSeated = this.#isConnected(successor.person) && !roster.isUnconfirmed(successor.person);
     if (!isSeated || clock.now() > successor.until) return;
-    this.#handOver(person, successor.person).catch((error: unknown) => this.#warn(error));
+    this.#handOver(successor).catch((error: unknown) => this.#warn(error));
   }
 
   /** Frees the seat of everybody who is not connected. Throws StoreError. */
@@ -110,28 +130,82 @@ export class Attendance {
     this.#successors.clear();
   }
 
-  #findOffline(lookalikes: readonly Lookalike[]): PersonId | undefined {
-    return lookalikes.find(({ person }) => this.#isOffline(person) && !this.#replaced.has(person))?.person;
+  /** `canAnswer`: the joining student can say who they are. Without that, a seat that is not confirmed is left to time out. */
+  #candidateOf(lookalike: Lookalike, canAnswer: boolean): Candidate {
+    const { roster } = this.#deps;
+    const { person } = lookalike;
+    const hasSeat = roster.isPresent(person);
+    const isFree =
+      this.#isOffline(person) && !this.#replaced.has(person) && (canAnswer || !roster.isUnconfirmed(person));
+    return { ...lookalike, hasSeat, isOffline: !hasSeat || isFree, hasOpenVote: roster.hasOpenVote(person) };
   }
 
-  async #replace(person: PersonId): Promise<void> {
+  #askWhich(candidates: readonly Candidate[], { name }: Identity): Joined {
+    const { roster } = this.#deps;
+    // An ID must not reveal whose it is.
+    const names = candidates.map(({ person, likeness }) =>
+      likeness === 'id' ? name : roster.identityOf(person).name,
+    );
+    return refusal(
+      'refused',
+      'returning: an offline student has this name or ID; join again with true or false',
+      'namesake',
+      { names: [...new Set(names)].slice(0, NAMESAKES_MAX).join('\n') },
+    );
+  }
+
+  /** A name that the instructor has set passes on with the seat. */
+  #arrivalAfter(earlier: PersonId, identity: Identity, evidence: Evidence): Arrival {
+    const { roster } = this.#deps;
+    const arrival = { ...identity, ...this.#lineageAfter(earlier, evidence) };
+    if (!roster.isNameFixed(earlier)) return arrival;
+    return { ...arrival, name: roster.identityOf(earlier).name, isNameFixed: true };
+  }
+
+  #lineageAfter(earlier: PersonId, evidence: Evidence): Lineage {
+    if (evidence === 'guess') return {};
+    const sameAs = this.#deps.roster.studentOf(earlier);
+    return evidence === 'answer' ? { sameAs, isReturning: true } : { sameAs };
+  }
+
+  /** A student has one seat: that of the browser which connected last. */
+  async #freeOtherSeats(person: PersonId): Promise<void> {
+    const { roster } = this.#deps;
+    const answersOf = (other: PersonId) => [roster.isReturning(person), roster.isReturning(other)];
+    for (const { person: other, likeness } of roster.lookalikesOf(roster.identityOf(person))) {
+      const isSame = likeness === 'id-and-name' && !answersOf(other).includes(false);
+      const isLinked = roster.studentOf(other) === roster.studentOf(person);
+      if (isSame && !isLinked && this.#isOffline(other))
+        await roster.link(person, this.#lineageAfter(other, 'id-and-name'));
+    }
+    for (const other of roster.recordsOf(person)) {
+      if (other === person || !roster.isPresent(other)) continue;
+      await this.#replace(other, { evenIfConnected: answersOf(other).includes(true) });
+    }
+  }
+
+  async #replace(person: PersonId, { evenIfConnected = false } = {}): Promise<void> {
     const { acts } = this.#deps;
     this.#replaced.add(person);
     try {
       while (acts.isChanging) await acts.settled();
-      if (this.#isOffline(person)) await acts.seat(() => this.#release([person]));
+      if (evenIfConnected) await acts.seat(() => this.#release([person], 'superseded'));
+      else if (this.#isOffline(person)) await acts.seat(() => this.#release([person]));
     } finally {
       this.#replaced.delete(person);
     }
   }
 
-  /** The successor was numbered only because the name seemed to be in use. */
-  async #handOver(person: PersonId, successor: PersonId): Promise<void> {
+  async #handOver({ person, earlier, evidence }: Successor): Promise<void> {
     const { roster } = this.#deps;
-    await this.#replace(person);
-    const { name } = roster.identityOf(person);
-    if (!roster.isPresent(person) && withoutNumber(roster.identityOf(successor).name) === name)
-      await roster.rename(successor, name);
+    const candidate = this.#candidateOf(earlier, evidence === 'answer');
+    if (!candidate.isOffline || (evidence === 'guess' && !maySucceed(candidate))) return;
+    await this.#replace(earlier.person);
+    if (roster.isPresent(earlier.person)) return;
+    if (evidence !== 'guess') await roster.link(person, this.#lineageAfter(earlier.person, evidence));
+    // The successor was numbered only because the name seemed to be in use.
+    const { name } = roster.identityOf(earlier.person);
+    if (withoutNumber(roster.identityOf(person).name) === name) await roster.rename(person, name);
   }
 
   /** The next act must not be dealt while seats are being freed. Whatever is skipped or fails is done by the next check. */
@@ -158,13 +232,13 @@ export class Attendance {
     return this.#release(present.filter((person) => this.#isOverdue(person) && !this.#isHere(person)));
   }
 
-  async #release(absent: readonly PersonId[]): Promise<void> {
+  async #release(absent: readonly PersonId[], reason?: 'superseded'): Promise<void> {
     const { roster, act } = this.#deps;
     if (absent.length === 0) return;
     const seats = absent.map((person) => ({ person, seat: act.seatOf(person) }));
     await roster.markAbsent(absent);
     await Promise.all(
-      seats.map(async ({ person, seat }) => seat?.seated.clusterRoster.release(person, seat.node)),
+      seats.map(async ({ person, seat }) => seat?.seated.clusterRoster.release(person, seat.node, reason)),
     );
   }
 
@@ -176,10 +250,10 @@ export class Attendance {
     return this.#deps.act.seatOf(person)?.seated.cluster.seats.has(person) === true;
   }
 
-  /** An unconfirmed student may still be joining, and otherwise times out. */
   #isOffline(person: PersonId): boolean {
-    const { roster } = this.#deps;
-    return roster.isPresent(person) && !roster.isUnconfirmed(person) && !this.#isConnected(person);
+    const { roster, act } = this.#deps;
+    const isJoining = roster.isUnconfirmed(person) && act.seatOf(person) === null;
+    return roster.isPresent(person) && !isJoining && !this.#isConnected(person);
   }
 
   #isOverdue(person: PersonId): boolean {

@@ -5,6 +5,7 @@ import { cleanName, cleanStudentId } from '../state/names.ts';
 import { offerName } from '#shared/classroom/names-offered.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
+import type { Returning } from '#shared/wire/student.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, PersonId } from '../../clusters/seats/connection.ts';
 import { drawBelow } from '../../base/secrets.ts';
@@ -13,12 +14,16 @@ import { nextGroup } from '../seating/dealing.ts';
 import type { Acts } from './acts.ts';
 import type { SeatedCluster } from './seated-cluster.ts';
 import type { ActHistory } from '../state/act-history.ts';
-import type { Identity, Roster } from '../state/roster.ts';
+import type { Arrival, Identity, Roster } from '../state/roster.ts';
 
 export type Joined = RequestResult<{ person: PersonId; token: string; node: NodeId; name: string }>;
 
 /** The join form, as typed. */
-export type Applicant = { readonly name: string | null; readonly studentId?: string | undefined };
+export type Applicant = {
+  readonly name: string | null;
+  readonly studentId?: string | undefined;
+  readonly returning?: Returning | undefined;
+};
 
 /** A seat that was found for somebody. `shares`: others sit there as well. */
 type Seat = { readonly part: SeatedCluster; readonly node: NodeId; readonly shares: boolean };
@@ -54,7 +59,7 @@ export class JoinService {
   }
 
   /** Gives a student a seat. A retry with the same request ID, after a lost reply, gets the same seat. */
-  join(connection: Connection, ref: string, wanted: Identity): Promise<Joined> {
+  join(connection: Connection, ref: string, wanted: Arrival): Promise<Joined> {
     return this.#inTurn(ref, () => {
       const own = this.#findJoin(ref);
       return own === null ? this.#seat(connection, ref, wanted) : this.#seatAgain(own, connection);
@@ -107,7 +112,7 @@ export class JoinService {
     }
   }
 
-  async #seat(connection: Connection, ref: string, wanted: Identity): Promise<Joined> {
+  async #seat(connection: Connection, ref: string, wanted: Arrival): Promise<Joined> {
     for (;;) {
       this.#queued++;
       while (this.#acts.isChanging) await this.#acts.settled();
@@ -138,7 +143,7 @@ export class JoinService {
     }
   }
 
-  async #give(seat: Seat, connection: Connection, ref: string, wanted: Identity): Promise<Joined> {
+  async #give(seat: Seat, connection: Connection, ref: string, wanted: Arrival): Promise<Joined> {
     const { part, node, shares } = seat;
     this.#giving.add(seat);
     try {

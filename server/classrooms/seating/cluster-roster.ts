@@ -7,7 +7,7 @@ import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Connection, GoneReason, PersonId } from '../../clusters/seats/connection.ts';
 import type { Resume } from '../../clusters/seats/seats.ts';
-import type { Departure, Roster } from '../state/roster.ts';
+import type { Departure, Renamer, Roster } from '../state/roster.ts';
 import type { SeatGrants } from './seat-grants.ts';
 import { Unconfirmed } from './unconfirmed.ts';
 
@@ -83,7 +83,7 @@ export class ClusterRoster {
     if (!seats.isAttended(node)) presence.departed(node);
   }
 
-  async rename(person: PersonId, asked: string): Promise<RequestResult<{ name: string }>> {
+  async rename(person: PersonId, asked: string, by: Renamer): Promise<RequestResult<{ name: string }>> {
     const wanted = cleanName(asked);
     if (wanted === '')
       return refusal('refused', 'name: enter a name with at least one visible character', 'empty-name');
@@ -93,7 +93,13 @@ export class ClusterRoster {
         "name: this name could be mistaken for the instructor's; choose another",
         'reserved-name',
       );
-    const name = await this.#roster.rename(person, wanted);
+    const name = await this.#roster.rename(person, wanted, by);
+    if (name === null && this.#roster.isNameFixed(person))
+      return refusal(
+        'refused',
+        'name: the instructor has set this name; ask them to change it',
+        'fixed-name',
+      );
     if (name === null)
       return refusal('refused', 'node: that student is no longer at this node', 'student-moved');
     return { ok: true, name };
@@ -115,9 +121,13 @@ export class ClusterRoster {
     return taken;
   }
 
-  /** Frees the seat of someone whom the roster no longer has here. If they connected meanwhile, they must reconnect. */
-  async release(person: PersonId, node: NodeId): Promise<void> {
-    this.#clear(person, node, 'draining', 0);
+  /** Frees the seat of someone whom the roster no longer has here. A connected browser reconnects, unless it is `superseded`. */
+  async release(
+    person: PersonId,
+    node: NodeId,
+    reason: 'draining' | 'superseded' = 'draining',
+  ): Promise<void> {
+    this.#clear(person, node, reason, reason === 'draining' ? 0 : undefined);
     await this.#grants.free(node);
   }
 

@@ -4,7 +4,7 @@ import { Reconciler } from '../../clusters/reconciler.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
 import type { Sequencer } from '../../clusters/recording/sequencer.ts';
-import type { Departure, Identity, Roster } from '../state/roster.ts';
+import type { Arrival, Departure, Roster } from '../state/roster.ts';
 
 /**
  * Whose seat is whose in one cluster. The recording says which seats are students', the list of people says whose they
@@ -33,11 +33,11 @@ export class SeatGrants {
   /** Grants a seat to the request with ID `ref`. `shares`: others may sit there too. Throws StoreError. */
   async give(
     node: NodeId,
-    identity: Identity,
+    arrival: Arrival,
     ref: string,
     shares: boolean,
   ): Promise<RequestResult<{ person: PersonId; token: string }>> {
-    const given = await this.#roster.sit({ cluster: this.#cluster, node }, identity, ref, shares);
+    const given = await this.#roster.sit({ cluster: this.#cluster, node }, arrival, ref, shares);
     const seat = { kind: 'seat', node, by: 'student' } as const;
     const answer = await this.#sequencer.submit(seat, { ref: null, durable: true });
     if (answer.ok) return { ok: true, ...given };

@@ -41,12 +41,18 @@ export type Student = {
   readonly absent?: true | undefined;
   /** The instructor has given them more time for decisions and cards. */
   readonly extraTime?: true | undefined;
+  /** The instructor chose their name, so they cannot change it. */
+  readonly isNameFixed?: true | undefined;
+  /** Another record of the same student, by their answer or by their ID and name. All of theirs name the same one. */
+  readonly sameAs?: PersonId | undefined;
+  /** Whether they had been in the class before: their answer, or false once an earlier namesake's token has returned. */
+  readonly isReturning?: boolean | undefined;
 };
 
 /** Someone who has left, and whose marks are kept. They have no token, so no browser can change those marks. */
 export type FormerStudent = Pick<
   Student,
-  'name' | 'studentId' | 'places' | 'storyKey' | 'questionsBefore'
+  'name' | 'studentId' | 'places' | 'storyKey' | 'questionsBefore' | 'sameAs' | 'isReturning'
 > & {
   /** How many questions had been asked when they left. */
   readonly questionsAsked: number;

@@ -11,7 +11,7 @@ export function withdrawStudent(state: ClassroomState, person: PersonId): Classr
   const student = state.students.get(person);
   if (student === undefined) return state;
   const { asked } = state.questions;
-  const { name, studentId, places, storyKey, questionsBefore } = student;
+  const { name, studentId, places, storyKey, questionsBefore, sameAs, isReturning } = student;
   const isKept =
     storyKey !== undefined ||
     asked.some((one) => tookPart(one, person, student)) ||
@@ -22,6 +22,8 @@ export function withdrawStudent(state: ClassroomState, person: PersonId): Classr
     ...(studentId === undefined ? {} : { studentId }),
     ...(storyKey === undefined ? {} : { storyKey }),
     ...(questionsBefore === undefined ? {} : { questionsBefore }),
+    ...(sameAs === undefined ? {} : { sameAs }),
+    ...(isReturning === undefined ? {} : { isReturning }),
     places,
     questionsAsked: asked.length,
   };

@@ -130,6 +130,9 @@ function contentOf(state: ClassroomState): Version3 {
           seenAt,
           absent,
           extraTime,
+          isNameFixed,
+          sameAs,
+          isReturning,
         },
       ]) => ({
         id,
@@ -144,6 +147,9 @@ function contentOf(state: ClassroomState): Version3 {
         ...(seenAt === undefined ? {} : { seenAt }),
         ...(absent === undefined ? {} : { absent }),
         ...(extraTime === undefined ? {} : { extraTime }),
+        ...(isNameFixed === undefined ? {} : { isNameFixed }),
+        ...(sameAs === undefined ? {} : { sameAs }),
+        ...(isReturning === undefined ? {} : { isReturning }),
       }),
     ),
     ...(state.former.size === 0

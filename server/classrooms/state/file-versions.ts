@@ -89,6 +89,8 @@ const STUDENT_DETAILS = {
   studentId: v.optional(v.string()),
   storyKey: v.optional(Hash),
   questionsBefore: v.optional(Count),
+  sameAs: v.optional(PersonId),
+  isReturning: v.optional(v.boolean()),
 };
 
 /** The version that is written: a lesson by its slides, with questions of its own. */
@@ -134,6 +136,7 @@ const Version3 = v.strictObject({
       seenAt: v.optional(Count),
       absent: v.optional(v.literal(true)),
       extraTime: v.optional(v.literal(true)),
+      isNameFixed: v.optional(v.literal(true)),
     }),
   ),
   former: v.optional(

@@ -1,37 +1,51 @@
 import { skeletonOf } from '#shared/classroom/lookalikes.ts';
 import { isOfferedName } from '#shared/classroom/names-offered.ts';
-import { withoutNumber } from '#shared/classroom/person-name.ts';
+import { PersonName, withoutNumber } from '#shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import type { Student } from './classroom-state.ts';
 
 /** What a student says about themselves when they join. */
 export type Identity = Pick<Student, 'name' | 'studentId'>;
 
-/** Why two identities may be one student, the strongest reason first. `numbered-name`: as "Ana" is to "Ana 2". */
-export const LIKENESSES = ['id', 'name', 'numbered-name'] as const;
+/**
+ * Why two identities may be one student, the strongest reason first. `similar-name`: as "ana" is to "Ana".
+ * `numbered-name`: as "Ana" is to "Ana 2".
+ */
+export const LIKENESSES = ['id-and-name', 'id', 'exact-name', 'similar-name', 'numbered-name'] as const;
 export type Likeness = (typeof LIKENESSES)[number];
 
-type Keys = { readonly id: string | null; readonly name: string | null; readonly baseName: string };
+/** The forms in which identities are compared. */
+type Forms = { readonly id: string | null; readonly name: string; readonly baseName: string };
 
-/** Every arrival is compared with the whole class. */
-const knownKeys = new WeakMap<Identity, Keys>();
+const knownForms = new WeakMap<Identity, Forms>();
 
 /** Null if nothing suggests that they are one student. Anybody can type a name or an ID, so a likeness proves nothing. */
 export function likenessOf(arriving: Identity, other: Identity): Likeness | null {
-  const [own, theirs] = [keysOf(arriving), keysOf(other)];
-  if (own.id !== null && theirs.id !== null) return own.id === theirs.id ? 'id' : null;
-  if (own.name === null) return null;
-  if (own.name === theirs.name) return 'name';
+  const [own, theirs] = [formsOf(arriving), formsOf(other)];
+  if (own.id !== null && theirs.id !== null) {
+    if (own.id !== theirs.id) return null;
+    return haveSimilarNames(arriving, other) ? 'id-and-name' : 'id';
+  }
+  if (isOfferedName(arriving.name)) return null;
+  if (arriving.name === other.name) return 'exact-name';
+  if (own.name === theirs.name) return 'similar-name';
   return own.name === theirs.baseName ? 'numbered-name' : null;
 }
 
-function keysOf(identity: Identity): Keys {
+/** Whether one name is the other, spelled or shortened in any way. Initials alone say too little, unless they are the same. */
+export function haveSimilarNames(one: Identity, other: Identity): boolean {
+  if (withoutNumber(one.name).toLowerCase() === withoutNumber(other.name).toLowerCase()) return true;
+  const [first, second] = [new PersonName(one.name), new PersonName(other.name)];
+  return first.countSharedParts(second) > 0 && first.isSimilarTo(second);
+}
+
+export function formsOf(identity: Identity): Forms {
   const { name, studentId = '' } = identity;
-  const keys = knownKeys.get(identity) ?? {
+  const forms = knownForms.get(identity) ?? {
     id: isPlaceholderId(studentId) ? null : idKey(studentId),
-    name: isOfferedName(name) ? null : skeletonOf(name),
+    name: skeletonOf(name),
     baseName: skeletonOf(withoutNumber(name)),
   };
-  knownKeys.set(identity, keys);
-  return keys;
+  knownForms.set(identity, forms);
+  return forms;
 }

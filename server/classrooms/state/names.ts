@@ -51,7 +51,7 @@ export function cleanStudentId(text: string): string | undefined {
  * A name that nobody of the class has, nor one that looks like it: `Ana`, or else `Ana 2`. `taken`: the
  * skeletons of the others' names.
  */
-export function uniqueName(name: string, taken: ReadonlySet<string>): string {
+export function uniqueName(name: string, taken: Pick<ReadonlySet<string>, 'has'>): string {
   if (!taken.has(skeletonOf(name))) return name;
   for (let count = 2; ; count++) {
     const suffix = ` ${count}`;

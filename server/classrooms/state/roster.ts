@@ -2,26 +2,36 @@ import type { Table } from '#shared/base/table.ts';
 import { skeletonOf } from '#shared/classroom/lookalikes.ts';
 import { uniqueName } from './names.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { votesOfPresent } from '#shared/teaching/questions/question-events.ts';
+import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
+import { countedVotes, votesOfPresent } from '#shared/teaching/questions/question-events.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
-import { LIKENESSES, likenessOf, type Identity, type Likeness } from './likeness.ts';
+import { formsOf, LIKENESSES, likenessOf, type Identity, type Likeness } from './likeness.ts';
+import { hasOpenVote } from './open-votes.ts';
 import { participantsOf } from './participants.ts';
-import { presenceIn } from './presence.ts';
+import { hasSeat, presenceIn, votersOf } from './presence.ts';
+import { numberOf, recordIn, studentOf, withLineage, type Lineage, type People } from './records.ts';
+import { StudentIndex } from './student-index.ts';
 
 /** How many browsers can be blocked. A class that needs more should be locked. */
 const BLOCKED_MAX = 1000;
 
 export type { Identity };
 
-/** A present student whom an arriving one resembles. */
+/** Someone who is about to be seated. */
+export type Arrival = Identity & Lineage & Pick<Student, 'isNameFixed'>;
+
+/** A current or former student whom an arriving one resembles. */
 export type Lookalike = { readonly person: PersonId; readonly likeness: Likeness };
 
 /** `blocks`: their browser cannot join again. */
 export type Departure = { readonly keepsMarks: boolean; readonly blocks?: boolean };
+
+/** A name that the `instructor` sets is fixed. With `instructor-for-student`, the student may change it again. */
+export type Renamer = 'student' | 'instructor' | 'instructor-for-student';
 
 type Students = ClassroomState['students'];
 
@@ -37,8 +47,7 @@ export class Roster {
   /** The highest person number so far. The number of someone who has left is never reused. */
   #count: number;
   #index: { readonly of: Students; readonly byPlace: PlaceIndex } | null = null;
-  /** The students by the hash of their token. */
-  #tokens: { readonly of: Students; readonly people: ReadonlyMap<string, PersonId> } | null = null;
+  readonly #lookup = new StudentIndex(() => this.#file.state);
 
   constructor(file: ClassroomFile) {
     this.#file = file;
@@ -80,7 +89,7 @@ export class Roster {
   }
 
   isPresent(person: PersonId): boolean {
-    return presenceIn(this.#file.state)(person);
+    return hasSeat(this.#file.state, person);
   }
 
   /** The entries of an open vote that count. */
@@ -88,14 +97,59 @@ export class Roster {
     return votesOfPresent(byPerson, presenceIn(this.#file.state));
   }
 
-  /** The present students who may be this one on another device, the likeliest first. */
+  /** The votes of a question that count, round by round. */
+  countedVotes(asked: AskedQuestion): AskedQuestion['votes'] {
+    return countedVotes(asked, presenceIn(this.#file.state));
+  }
+
+  /** The entries of a vote that speak for these students. */
+  votersOf(students: readonly PersonId[], votes: Readonly<Table<unknown>>): PersonId[] {
+    return votersOf(this.#file.state, students, votes);
+  }
+
+  /** Whether an open vote would lose an answer if this student lost their seat. */
+  hasOpenVote(person: PersonId): boolean {
+    return this.recordsOf(person).some((record) => hasOpenVote(this.#file.state, record));
+  }
+
+  /** The students who may be this one on another device, each by their current record, the likeliest first. */
   lookalikesOf(identity: Identity): Lookalike[] {
-    const found: Lookalike[] = [];
-    for (const [person, student] of this.#students) {
-      const likeness = student.absent === true ? null : likenessOf(identity, student);
-      if (likeness !== null) found.push({ person, likeness });
-    }
-    return found.sort((a, b) => LIKENESSES.indexOf(a.likeness) - LIKENESSES.indexOf(b.likeness));
+    const { id, name } = formsOf(identity);
+    const people = new Set([
+      ...(id === null ? [] : this.#lookup.find('id', id)),
+      ...this.#lookup.find('name', name),
+      ...this.#lookup.find('baseName', name),
+    ]);
+    const found = [...people].flatMap((person) => {
+      const record = this.#recordOf(person);
+      const likeness = record !== undefined && this.#isCurrent(person) ? likenessOf(identity, record) : null;
+      return likeness === null ? [] : [{ person, likeness }];
+    });
+    return found.sort(
+      (a, b) =>
+        LIKENESSES.indexOf(a.likeness) - LIKENESSES.indexOf(b.likeness) ||
+        Number(this.isPresent(b.person)) - Number(this.isPresent(a.person)) ||
+        numberOf(b.person) - numberOf(a.person),
+    );
+  }
+
+  /** The same for all records that are known to be one student's. */
+  studentOf(person: PersonId): PersonId {
+    return studentOf(person, this.#recordOf(person));
+  }
+
+  /** The records that are known to be of the same student as this one, which is among them. */
+  recordsOf(person: PersonId): PersonId[] {
+    return this.#lookup.find('student', this.studentOf(person));
+  }
+
+  /** Whether someone had been in the class before; undefined if they were never asked. */
+  isReturning(person: PersonId): boolean | undefined {
+    return this.#recordOf(person)?.isReturning;
+  }
+
+  isNameFixed(person: PersonId): boolean {
+    return this.#students.get(person)?.isNameFixed === true;
   }
 
   identityOf(person: PersonId): Identity {
@@ -158,11 +212,7 @@ export class Roster {
 
   /** Whose browser has this token. */
   find(token: string): PersonId | null {
-    if (this.#tokens?.of !== this.#students) {
-      const people = new Map([...this.#students].map(([person, student]) => [student.token, person]));
-      this.#tokens = { of: this.#students, people };
-    }
-    return this.#tokens.people.get(hashSecret(token)) ?? null;
+    return this.#lookup.find('token', hashSecret(token))[0] ?? null;
   }
 
   /** Whose story this key opens, even if they have left. */
@@ -203,9 +253,7 @@ export class Roster {
 
   /** Who joined with this request ID, as long as their browser has not confirmed the seat. */
   findJoin(ref: string): PersonId | null {
-    const hash = hashSecret(ref);
-    for (const [person, student] of this.#students) if (student.ref === hash) return person;
-    return null;
+    return this.#lookup.find('ref', hashSecret(ref))[0] ?? null;
   }
 
   /** Whether their browser has yet to say that it has stored its token. */
@@ -216,7 +264,7 @@ export class Roster {
   /** Seats someone under the name they want, or a similar free one. `shares`: others may sit there as well. */
   async sit(
     place: NodeAddress,
-    { name, studentId }: Identity,
+    arrival: Arrival,
     ref: string,
     shares = false,
   ): Promise<{ person: PersonId; token: string }> {
@@ -224,22 +272,21 @@ export class Roster {
     const token = newSecret(16);
     const hashes = { token: hashSecret(token), ref: hashSecret(ref) };
     await this.#file.append((before) => {
-      let state = before;
       // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
-      before.students.forEach((other, id) => {
-        if (other.ref === hashes.ref || (!shares && other.ref !== null && isAt(other, place)))
-          state = withdrawStudent(state, id);
-      });
-      const students = this.#draftOf(state);
-      const questionsBefore = state.questions.asked.length || undefined;
-      students.set(person, {
-        ...freeName(name, students),
-        studentId,
+      const leftBehind = [
+        ...this.#lookup.find('ref', hashes.ref, before),
+        ...(shares ? [] : this.at(place.cluster, place.node)).filter((other) =>
+          isUnconfirmedAt(before.students.get(other), place),
+        ),
+      ];
+      const state = leftBehind.reduce(withdrawStudent, before);
+      return this.#put(state, person, {
+        ...arrival,
+        ...this.#freeName(state, person, arrival),
         ...hashes,
-        questionsBefore,
+        questionsBefore: state.questions.asked.length || undefined,
         places: [place],
       });
-      return { ...state, students };
     });
     return { person, token };
   }
@@ -269,24 +316,42 @@ export class Roster {
 
   /** Seats someone who was absent. If their name was taken meanwhile, whoever joined later gets a numbered one. */
   seatAgain(person: PersonId, place: NodeAddress, seenAt: number): Promise<void> {
-    return this.#file.append((state) => {
-      const student = state.students.get(person);
-      if (student === undefined) return state;
+    return this.#file.append((before) => {
+      const student = before.students.get(person);
+      if (student === undefined) return before;
       const places = [...student.places.filter(({ cluster }) => cluster !== place.cluster), place];
-      const students = this.#draftOf(state).set(person, { ...student, places, seenAt, absent: undefined });
-      const [, later] = [...students].filter(([, other]) => holdsName(other, student.skeleton));
-      if (later !== undefined) students.set(later[0], { ...later[1], ...freeName(later[1].name, students) });
-      return { ...state, students };
+      const seated = this.#put(before, person, { ...student, places, seenAt, absent: undefined });
+      const namesakes = this.#lookup.find('name', student.skeleton, seated);
+      // This token is still in use, so those who have only its name in common were not this student on a new phone.
+      const strangers = namesakes.filter(
+        (other) => numberOf(other) > numberOf(person) && isUnrelated(seated, other, namesakes),
+      );
+      const state = withLineage(seated, strangers, { isReturning: false });
+      const [, later = ''] = namesakes.filter((other) => hasSeat(state, other));
+      const renamed = state.students.get(later);
+      if (renamed === undefined) return state;
+      return this.#put(state, later, { ...renamed, ...this.#freeName(state, later, renamed) });
     });
   }
 
-  /** Returns the new name: the wanted one, or a similar free one. Null if they have left. */
-  async rename(person: PersonId, wanted: string): Promise<string | null> {
+  /** Stores that someone who already has a seat is an earlier student. */
+  link(person: PersonId, lineage: Lineage): Promise<void> {
+    return this.#file.append((state) => {
+      const records = this.#lookup.find('student', studentOf(person, recordIn(state, person)), state);
+      const next = withLineage(state, records, lineage);
+      for (const record of records) this.#lookup.note(record, next);
+      return next;
+    });
+  }
+
+  /** Returns the new name: the wanted one, or a similar free one. Null if they have left, or may not change it. */
+  async rename(person: PersonId, wanted: string, by: Renamer = 'student'): Promise<string | null> {
     let name = wanted;
-    const renamed = await this.#edit(person, (student, others) => {
-      const free = freeName(wanted, others);
+    const renamed = await this.#edit(person, (student, state) => {
+      if (by === 'student' && student.isNameFixed === true) return student;
+      const free = this.#freeName(state, person, { name: wanted });
       name = free.name;
-      return { ...student, ...free };
+      return { ...student, ...free, isNameFixed: by === 'instructor' ? true : undefined };
     });
     return renamed ? name : null;
   }
@@ -349,7 +414,34 @@ export class Roster {
   }
 
   #recordOf(person: PersonId): Student | FormerStudent | undefined {
-    return this.#students.get(person) ?? this.#file.state.former.get(person);
+    return recordIn(this.#file.state, person);
+  }
+
+  /** Whether a record stands for its student: it has their seat or, if they have none, is their latest. */
+  #isCurrent(person: PersonId): boolean {
+    if (this.isPresent(person)) return true;
+    const records = this.recordsOf(person);
+    return records.at(-1) === person && !records.some((record) => this.isPresent(record));
+  }
+
+  /**
+   * The wanted name, or a similar one that neither is nor looks like another student's. Someone without a seat may be
+   * the one who asks for their name, so they hold it only against a student who is known to be new.
+   */
+  #freeName(people: People, person: PersonId, wanted: Arrival): Pick<Student, 'name' | 'skeleton'> {
+    const holdsName = (other: PersonId): boolean =>
+      other !== person && (wanted.isReturning === false || hasSeat(people, other));
+    const name = uniqueName(wanted.name, {
+      has: (skeleton) => this.#lookup.find('name', skeleton, people).some(holdsName),
+    });
+    return { name, skeleton: skeletonOf(name) };
+  }
+
+  /** Adds or replaces a student, and keeps them findable. */
+  #put(state: ClassroomState, person: PersonId, student: Student): ClassroomState {
+    const next = { ...state, students: this.#draftOf(state).set(person, student) };
+    this.#lookup.note(person, next);
+    return next;
   }
 
   async #update(people: readonly PersonId[], update: (student: Student) => Student): Promise<void> {
@@ -370,23 +462,16 @@ export class Roster {
   }
 
   /** Replaces a student. False if that changes nothing. */
-  async #edit(person: PersonId, edit: (student: Student, others: Students) => Student): Promise<boolean> {
+  async #edit(person: PersonId, edit: (student: Student, state: People) => Student): Promise<boolean> {
     let changed = false;
     await this.#file.change((state) => {
       const student = state.students.get(person);
-      const others = new Map(state.students);
-      others.delete(person);
-      const edited = student === undefined ? undefined : edit(student, others);
+      const edited = student === undefined ? undefined : edit(student, state);
       changed = edited !== student;
-      if (edited === undefined || !changed) return state;
-      return { ...state, students: new Map(state.students).set(person, edited) };
+      return edited === undefined || !changed ? state : this.#put(state, person, edited);
     });
     return changed;
   }
-}
-
-function numberOf(person: PersonId): number {
-  return Number(person.slice(1));
 }
 
 function indexOf(students: Students): PlaceIndex {
@@ -405,21 +490,17 @@ function indexOf(students: Students): PlaceIndex {
   return index;
 }
 
-function isAt({ places }: Student, { cluster, node }: NodeAddress): boolean {
-  const last = places.at(-1);
-  return last?.cluster === cluster && last.node === node;
+function isUnconfirmedAt(student: Student | undefined, { cluster, node }: NodeAddress): boolean {
+  const last = student?.places.at(-1);
+  return typeof student?.ref === 'string' && last?.cluster === cluster && last.node === node;
 }
 
-/** An absent student does not block their name, because they may be the one who asks for it. */
-function holdsName(student: Student, skeleton: string): boolean {
-  return student.skeleton === skeleton && student.absent !== true;
-}
-
-/** The wanted name, or a similar one that neither is nor looks like that of anyone who is present. */
-function freeName(wanted: string, others: Students): Pick<Student, 'name' | 'skeleton'> {
-  const skeleton = skeletonOf(wanted);
-  if (![...others.values()].some((other) => holdsName(other, skeleton))) return { name: wanted, skeleton };
-  const present = [...others.values()].filter(({ absent }) => absent !== true);
-  const name = uniqueName(wanted, new Set(present.map((other) => other.skeleton)));
-  return { name, skeleton: skeletonOf(name) };
+/** Whether nothing but the name connects a record with the earlier ones of its namesakes. */
+function isUnrelated(people: People, person: PersonId, namesakes: readonly PersonId[]): boolean {
+  const own = recordIn(people, person);
+  if (own === undefined || own.sameAs !== undefined) return false;
+  const earlier = namesakes
+    .filter((other) => numberOf(other) < numberOf(person))
+    .flatMap((other) => recordIn(people, other) ?? []);
+  return !earlier.some((other) => other.sameAs === person || likenessOf(own, other) === 'id-and-name');
 }

@@ -61,7 +61,14 @@ export class TeamBallots {
       .filter(({ invoked }) => invoked >= start)
       .map(({ options }) => ballot.values.findIndex((value) => value === options?.[ballot.option]))
       .find((index) => index !== -1);
-    const team = world.nodes.flatMap((node) => this.#deps.roster.at(cluster.id, node));
-    return applied ?? teamChoice(ballot, this.askedAt(ballot.slide)?.votes ?? [], team);
+    if (applied !== undefined) return applied;
+    const { roster } = this.#deps;
+    const team = world.nodes.flatMap((node) => roster.at(cluster.id, node));
+    const votes = this.askedAt(ballot.slide)?.votes ?? [];
+    return teamChoice(
+      ballot,
+      votes,
+      roster.votersOf(team, Object.fromEntries(votes.flatMap((round) => Object.entries(round)))),
+    );
   }
 }

@@ -4,7 +4,7 @@ import { PersonName, withoutNumber } from '#shared/classroom/person-name.ts';
 import { idKey, isPlaceholderId } from '#shared/classroom/student-id.ts';
 import type { Gradebook, Mark } from '#shared/wire/gradebook.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { Identity } from '../state/roster.ts';
+import { haveSimilarNames, type Identity } from '../state/likeness.ts';
 import type { Attempt } from './marks.ts';
 
 /** A mark, with what tells the later of two answers to a question. `attempt`: its question's number. */
@@ -12,6 +12,10 @@ export type RankedMark = { readonly mark: Mark; readonly attempt: number; readon
 
 /** What one browser has earned. */
 type Row = Identity & {
+  /** The same in rows that are known to be one student's. */
+  readonly student?: PersonId;
+  /** Known not to belong to any earlier row's student. */
+  readonly isNew?: boolean;
   readonly marks: readonly (RankedMark | null)[];
   readonly unmarked?: readonly number[];
   readonly tookPart?: readonly string[];
@@ -41,24 +45,26 @@ export function combineRows(rows: readonly Row[]): Gradebook['students'] {
   });
 }
 
-/** Rows with one ID, and one name that is spelled or shortened in any way. */
+/** Rows that are known to be one student's, or have one ID and one name that is spelled or shortened in any way. */
 function groupById(rows: readonly Row[]): Group[] {
-  const groups: Row[][] = [];
-  const groupsById = new Map<string, Row[][]>();
+  const groups = new Set<Row[]>();
+  const groupsById = new Map<string, Set<Row[]>>();
+  const groupsByStudent = new Map<PersonId | undefined, Row[]>();
   for (const row of rows) {
     const key = idKey(row.studentId ?? '');
-    const sameId = hasId(row) ? (groupsById.get(key) ?? []) : [];
-    const earlier = sameId.find((group) => group.every((other) => haveSimilarNames(row, other)));
-    if (earlier === undefined) {
-      const group = [row];
-      groups.push(group);
-      groupsById.set(key, [...sameId, group]);
-    } else earlier.push(row);
+    const sameId = groupsById.get(key) ?? new Set<Row[]>();
+    const fits = (group: Group): boolean =>
+      row.isNew !== true && group.every((other) => haveSimilarNames(row, other));
+    const group = groupsByStudent.get(row.student) ?? [...sameId].find(fits) ?? [];
+    group.push(row);
+    groups.add(group);
+    if (hasId(row)) groupsById.set(key, sameId.add(group));
+    if (row.student !== undefined) groupsByStudent.set(row.student, group);
   }
-  return groups;
+  return [...groups];
 }
 
-/** Rows without an ID join those with exactly their name, unless a second ID or an "Ana 2" shows that two students have it. */
+/** Rows without an ID join those with exactly their name, unless an answer, a second ID or an "Ana 2" shows that two students have it. */
 function joinNamesakes(groups: readonly Group[]): Group[] {
   const entries = groups.flatMap((group) => group.map(({ name }) => ({ name: name.toLowerCase(), group })));
   const byName = groupBy(entries, ({ name }) => name);
@@ -70,6 +76,7 @@ function joinNamesakes(groups: readonly Group[]): Group[] {
     const rows = namesakes.flat();
     const isUnambiguous =
       name !== '' &&
+      !namesakes.slice(1).some((group) => group.some(({ isNew }) => isNew === true)) &&
       !rows.some((row) => isOfferedName(row.name)) &&
       namesakes.filter((group) => group.some(hasId)).length <= 1 &&
       (byBaseName.get(name) ?? []).every(({ group }) => namesakes.includes(group));
@@ -81,13 +88,6 @@ function joinNamesakes(groups: readonly Group[]): Group[] {
 
 function hasId({ studentId = '' }: Row): boolean {
   return !isPlaceholderId(studentId);
-}
-
-/** Initials alone say too little, unless they are the same. */
-function haveSimilarNames(one: Row, other: Row): boolean {
-  if (withoutNumber(one.name).toLowerCase() === withoutNumber(other.name).toLowerCase()) return true;
-  const [first, second] = [new PersonName(one.name), new PersonName(other.name)];
-  return first.countSharedParts(second) > 0 && first.isSimilarTo(second);
 }
 
 /** Whether each mark equals the one that counts, or was put right later. */

@@ -36,7 +36,8 @@ export function gradebookOf(
       .filter(({ attempts }) => attempts.some(({ asked }) => answerOf(asked, person) !== null))
       .map(({ number }) => number);
     const tookPart = parts.flatMap(({ part, people }) => (people.has(person) ? part.id : []));
-    return { ...roster.identityOf(person), marks, unmarked, tookPart };
+    const lineage = { student: roster.studentOf(person), isNew: roster.isReturning(person) === false };
+    return { ...roster.identityOf(person), ...lineage, marks, unmarked, tookPart };
   });
   return {
     questions: columns.map(({ number, asked, isSuperseded }) => ({

@@ -1,5 +1,4 @@
 import type { AskedQuestion, ClusterGrade } from '#shared/teaching/questions/asked-question.ts';
-import { countedVotes } from '#shared/teaching/questions/question-events.ts';
 import {
   allGrades,
   answerOf,
@@ -31,7 +30,7 @@ export function turnout(
   asked: AskedQuestion,
   roster: Roster,
 ): { votes: AskedQuestion['votes']; count: number; of: number } {
-  const votes = countedVotes(asked, (person) => roster.isPresent(person));
+  const votes = roster.countedVotes(asked);
   const count = Object.keys(votes.at(-1) ?? {}).length;
   return { votes, count, of: Math.max(count, roster.size) };
 }

@@ -54,7 +54,8 @@ export type Refused = {
   /** For the refusals that a page can meet. */
   readonly reason?: 'vote-closed' | 'vote-open' | 'second-vote-taken' | 'too-many-questions';
 };
-export type IsPresent = (person: string) => boolean;
+/** Whether a person's entry in `votes` is that of a student who is present, perhaps in another browser by now. */
+export type IsPresent = (person: string, votes: Readonly<Table<unknown>>) => boolean;
 
 /** The only way in which questions change. Returns the same object if nothing does. */
 export function applyQuestionEvent(
@@ -117,7 +118,8 @@ export function countedVotes({ is, votes }: AskedQuestion, isPresent: IsPresent)
 /** What any open vote counts. Someone who has left or is absent may have joined again, and must not count twice. */
 export function votesOfPresent<T>(byPerson: Readonly<Table<T>>, isPresent: IsPresent): Table<T> {
   const counted: Table<T> = {};
-  for (const person of keysOf(byPerson)) if (isPresent(person)) counted[person] = byPerson[person] as T;
+  for (const person of keysOf(byPerson))
+    if (isPresent(person, byPerson)) counted[person] = byPerson[person] as T;
   return counted;
 }
 
@@ -219,7 +221,7 @@ function withVoters(asked: AskedQuestion, at: number, added: number): AskedQuest
 function close(asked: AskedQuestion, isPresent: IsPresent): AskedQuestion {
   if (asked.is !== 'open') return asked;
   const closed: AskedQuestion = { ...asked, is: 'closed', votes: countedVotes(asked, isPresent) };
-  const departed = countedVotes(asked, (person) => !isPresent(person));
+  const departed = countedVotes(asked, (person, votes) => !isPresent(person, votes));
   if (departed.every((round) => keysOf(round).length === 0)) return closed;
   return { ...closed, untallied: departed.map((round, i) => ({ ...asked.untallied?.[i], ...round })) };
 }

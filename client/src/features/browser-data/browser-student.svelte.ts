@@ -9,6 +9,8 @@ const NAME = 'name';
 const STUDENT_ID = 'student-id';
 const SEATS = 'seat:';
 const PROGRAMS = 'challenge:';
+/** A block is on the browser, so it outlasts its student. A blocked token opens nothing. */
+const BLOCKS = 'blocked:';
 /** What a tab keeps of a student's requests. */
 const TAB_ENTRIES = ['asks', 'sent', 'seen-losses'];
 /** Gets a new value whenever a student leaves, so that even a tab that was asleep notices. */
@@ -57,6 +59,15 @@ class BrowserStudent {
     const { name, studentId } = { ...this.identity, ...changes };
     writeStorage(NAME, name.trim() || null);
     writeStorage(STUDENT_ID, studentId.trim() || null);
+  }
+
+  /** The token with which this browser was blocked from a class. */
+  blockedTokenOf(code: string): string | null {
+    return readStorage(BLOCKS + code);
+  }
+
+  setBlockedToken(code: string, token: string | null): void {
+    writeStorage(BLOCKS + code, token);
   }
 
   /** Forgets the name, the ID and one class. */

@@ -35,4 +35,9 @@ export const t = defineMessages({
     'If that was somebody else, their student ID, classes, programs and homework are removed from it.',
   'takeover.same': 'That was me',
   'takeover.other': 'That was somebody else',
+  'namesake.title': 'Have you joined this class before?',
+  'namesake.text':
+    'A student with this name or ID joined earlier and is offline. If that was you, you keep your votes and marks.',
+  'namesake.yes': 'Yes, as <name>{name}</name>',
+  'namesake.no': 'No, this is my first time',
 });

@@ -148,6 +148,8 @@ export const t = defineMessages({
   'absent.title': '{away} of {students} students have lost their connection.',
   'absent.text': 'This is real, not a simulated partition.',
   'absent.pause': 'Pause until they’re back',
+  'absent.remove': 'Remove offline students',
+  'absent.removed': 'Offline students were removed. They keep their marks, and get a seat if they reconnect.',
 
   'drawer.faults': 'More faults',
   'drawer.people': 'People',

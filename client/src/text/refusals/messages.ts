@@ -46,6 +46,8 @@ export const t = defineMessages({
   'reason.already-seated': 'You already have a seat.',
   'reason.empty-name': 'Enter a name with at least one visible character.',
   'reason.reserved-name': 'This name could be mistaken for the instructor’s. Choose another.',
+  'reason.fixed-name': 'Your instructor set this name. Ask them to change it.',
+  'reason.namesake': 'Already in this class: {names}',
   'reason.student-left': 'That student has left the class.',
 
   'reason.class-closed': 'The lesson or the class has been closed.',

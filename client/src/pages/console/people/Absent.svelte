@@ -4,6 +4,7 @@
   import AddressNotice from '../connection-help/AddressNotice.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import Refused from '../shell/Refused.svelte';
+  import RemoveOffline from './RemoveOffline.svelte';
   import { areManyAway } from './words.ts';
   import { t } from '../messages.ts';
 
@@ -32,6 +33,7 @@
       {t('absent.pause')}
     </Button>
     <Refused commands={clusterConsole.commands} control="missed" />
+    <RemoveOffline {clusterConsole} control="remove missing" />
   </div>
 {/if}
 

@@ -6,6 +6,7 @@
   import Button from '../../../ui/Button.svelte';
   import Refused from '../shell/Refused.svelte';
   import Readiness from './Readiness.svelte';
+  import RemoveOffline from './RemoveOffline.svelte';
   import RosterRow from './RosterRow.svelte';
 
   /** Every seat: who has it, whether their browser is here, and what the node did last. */
@@ -16,6 +17,10 @@
   const ROWS_MAX = 150;
 
   const mode = $derived(modeOf(clusterConsole));
+  /** The console cannot tell who is offline in another cluster, or at a shared node. */
+  const mayBeOffline = $derived(
+    clusterConsole.attendance.away > 0 || clusterConsole.classroom.isMany || clusterConsole.sharers.size > 0,
+  );
   let sought = $state('');
   let open: string | null = $state(null);
   /** Real time, updated every second while anybody is away, for the absence timers. */
@@ -38,6 +43,7 @@
 
 <div class="v-stack">
   <Readiness {clusterConsole} />
+  {#if mayBeOffline}<div class="h-wrap"><RemoveOffline {clusterConsole} control="remove offline" /></div>{/if}
   {#if clusterConsole.nodes.length > MANY}
     <input
       type="search"
@@ -72,8 +78,14 @@
       <Button size="s" onclick={() => clusterConsole.commands.people('admit', { kind: 'admit' })}
         >{rosterWords.admit}</Button
       >
+      {#if clusterConsole.class?.locked === false}
+        <Button size="s" onclick={() => clusterConsole.commands.send('lock', { kind: 'lock', locked: true })}
+          >{lockWords.lock}</Button
+        >
+      {/if}
     </p>
     <Refused commands={clusterConsole.commands} control="admit" />
+    <Refused commands={clusterConsole.commands} control="lock" />
   {/if}
   {#if mode !== null && mode !== 'failed'}<mode.Bots {clusterConsole} />{/if}
   <PolicyChoice {clusterConsole} />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { rosterWords } from './words.ts';
+  import { lockWords, rosterWords } from './words.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import type { RosterRow } from './roster.ts';
   import Button from '../../../ui/Button.svelte';
@@ -45,7 +45,12 @@
         : {
             label: rosterWords.renameBack,
             run: () =>
-              void clusterConsole.commands.people(control, { kind: 'rename', ...person, name: before }),
+              void clusterConsole.commands.people(control, {
+                kind: 'rename',
+                ...person,
+                name: before,
+                mayChange: true,
+              }),
           };
     toasts.show(rosterWords.renamed(name), 'plain', back, name);
     onclose();
@@ -55,8 +60,20 @@
     const [called, isShared] = [ownName ?? row.node, sharer !== null];
     if (!(await clusterConsole.commands.people(control, { kind, ...who, keepMarks: true }))) return;
     const removed = isShared ? rosterWords.removedOne : rosterWords.removed;
-    toasts.show(kind === 'remove' ? removed(called) : rosterWords.blocked(called), 'plain', null, called);
+    if (kind === 'remove') toasts.show(removed(called), 'plain', null, called);
+    else reportBlock(called);
     onclose();
+  }
+
+  function reportBlock(called: string): void {
+    const { commands, class: state } = clusterConsole;
+    const text = rosterWords.blocked(called);
+    if (state?.locked === true) return toasts.show(text, 'plain', null, called);
+    const lock = {
+      label: lockWords.lock,
+      run: () => void commands.send('lock', { kind: 'lock', locked: true }),
+    };
+    toasts.show(`${text} ${rosterWords.lockAdvice}`, 'plain', lock, called);
   }
 
   async function erase(): Promise<void> {

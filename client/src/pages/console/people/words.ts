@@ -45,7 +45,8 @@ export const rosterWords = {
   removed: (who: string): string => `${who} was removed and can join again. A bot has taken over the node.`,
   removedOne: (who: string): string =>
     `${who} was removed and can join again. The other students keep the node.`,
-  blocked: (who: string): string => `${who} was blocked. This browser cannot join again.`,
+  blocked: (who: string): string => `${who} was blocked in this browser.`,
+  lockAdvice: 'Lock the classroom to keep out other browsers too.',
   blockedCount: (browsers: number): string =>
     browsers === 1 ? 'One browser is blocked.' : `${browsers} browsers are blocked.`,
   admit: 'Let them join again',
@@ -58,6 +59,7 @@ export const rosterWords = {
 } as const;
 
 export const lockWords = {
+  lock: 'Lock the classroom',
   locked: 'This classroom is locked.',
   text: 'Locking keeps new students out. Students who have already joined can stay and reconnect.',
 } as const;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { formatRoomCode, parseRoomCode } from '#shared/classroom/room-code.ts';
+  import type { Returning } from '#shared/wire/student.ts';
   import { t } from '../../../text/join/messages.ts';
   import { t as common } from '../../../text/messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
@@ -30,6 +31,13 @@
   let student = $state.raw<StudentState | null>(null);
   let joining = $state(false);
   let refused = $state<string | null>(null);
+  /** A join that waits for its student to say whether they are one of these offline `namesakes`. */
+  let undecided = $state.raw<{
+    readonly typed: string;
+    readonly name: string;
+    readonly studentId: string;
+    readonly namesakes: readonly string[];
+  } | null>(null);
 
   // A classroom is entered when its code is known: the connection is up before the name is typed.
   $effect(() => {
@@ -37,6 +45,7 @@
     untrack(() => {
       if (student?.code === entered) return;
       student?.stop();
+      undecided = null;
       student = entered === null ? null : new StudentState(entered, new SeatToken(entered, location.search));
     });
   });
@@ -75,7 +84,12 @@
     return status.kind === 'lost' ? t('offline') : null;
   }
 
-  async function enter(typed: string, name: string, studentId: string): Promise<void> {
+  async function enter(
+    typed: string,
+    name: string,
+    studentId: string,
+    returning: Returning = 'ask',
+  ): Promise<void> {
     const wanted = parseRoomCode(typed);
     if (wanted === null || joining) return;
     joining = true;
@@ -88,14 +102,23 @@
     const current = student;
     // A student who returns to the join page with a code already has a seat.
     if (current.phase === 'joining') {
-      const answer = await current.join(name.trim() === '' ? null : name, studentId);
+      const answer = await current.join(name.trim() === '' ? null : name, studentId, returning);
       // Somebody who waited for a free node has gone to another classroom.
       if (student !== current) return;
       if (answer.ok) announce(t('joinedAs', { name: answer.name, node: answer.node }));
       else if (answer.code === 'no-answer') refused = t('noAnswer');
+      else if ('reason' in answer && answer.reason === 'namesake')
+        undecided = { typed, name, studentId, namesakes: String(answer.values?.['names']).split('\n') };
       else if (answer.code !== 'offline') refused = failureText(answer);
     }
     joining = false;
+  }
+
+  function decide(earlierName: string | null): void {
+    if (undecided === null) return;
+    const { typed, name, studentId } = undecided;
+    undecided = null;
+    void enter(typed, earlierName ?? name, studentId, earlierName !== null);
   }
 
   function changeCode(): void {
@@ -118,6 +141,14 @@
       onjoin={enter}
       onchange={changeCode}
     />
+    {#if undecided !== null}
+      {@const { namesakes } = undecided}
+      {#await sharedBrowser() then { NamesakeDialog }}
+        <NamesakeDialog names={namesakes} onanswer={decide} onclose={() => (undecided = null)} />
+      {:catch}
+        <p class="text-s text-fail text-strong" role="alert">{common('loadFailed')}</p>
+      {/await}
+    {/if}
     <div class="language"><LanguageChooser /></div>
   </Page>
 {:else if student.phase === 'gone'}

@@ -1,7 +1,7 @@
 import type { OwnResult } from '#shared/challenges/class/round.ts';
 import { foregroundOf, type Foreground } from '#shared/teaching/foreground.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
-import { STUDENT_EVENTS } from '#shared/wire/student.ts';
+import { STUDENT_EVENTS, type Returning } from '#shared/wire/student.ts';
 import { openConnection, type RequestResult, type Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import type { StoredSeat } from '../../../net/seat-tokens.ts';
@@ -21,7 +21,7 @@ import { Merging } from '../merge/merging.svelte.ts';
 /** A student's page is resuming its seat, showing the join form, seated, or disconnected for good. */
 type StudentPhase = 'resuming' | 'joining' | 'seated' | 'gone';
 
-type Token = Pick<SeatToken, 'value' | 'isShared'> & Partial<Pick<SeatToken, 'isVolatile'>>;
+type Token = Pick<SeatToken, 'value' | 'isShared'> & Partial<Pick<SeatToken, 'isVolatile' | 'noteBlock'>>;
 
 /** A server that knows the token answers with the seat at once; silence means that the seat is no more. */
 const SEAT_MS = 4000;
@@ -102,6 +102,7 @@ export class StudentState {
       if (status.kind !== 'online') this.#hasSeat = false;
       if (token.value === null) return;
       if (status.kind === 'online') this.#expectSeat();
+      if (status.kind === 'gone' && status.reason === 'blocked') token.noteBlock?.();
       // Nobody's token any more: the seat was given up while this browser was away.
       if (status.kind === 'refused' && status.reason === 'not-allowed') {
         this.forget();
@@ -166,8 +167,12 @@ export class StudentState {
    * Takes a seat under a name, or under one that the server picks. Where every node has its student it goes on asking:
    * somebody leaves, the instructor has students share, or the next act has more nodes.
    */
-  async join(name: string | null, studentId = ''): Promise<RequestResult<'join'>> {
-    const answer = await sendWithRetry(() => this.#join(name, studentId), {
+  async join(
+    name: string | null,
+    studentId = '',
+    returning: Returning = 'ask',
+  ): Promise<RequestResult<'join'>> {
+    const answer = await sendWithRetry(() => this.#join(name, studentId, returning), {
       delayMs: WAIT_MS,
       shouldGiveUp: ({ code }) => {
         // A student who is already waiting does not lose their turn to a broken connection.
@@ -185,10 +190,10 @@ export class StudentState {
     return kind !== 'refused' && kind !== 'gone' && kind !== 'closed';
   }
 
-  async #join(name: string | null, studentId: string): Promise<RequestResult<'join'>> {
+  async #join(name: string | null, studentId: string, returning: Returning): Promise<RequestResult<'join'>> {
     if (!(await this.#comesOnline())) return { ok: false, code: 'offline' };
     const identity = studentId === '' ? { name } : { name, studentId };
-    const answer = await this.#connection.request('join', { ref: this.#ref, ...identity });
+    const answer = await this.#connection.request('join', { ref: this.#ref, ...identity, returning });
     if (!answer.ok) return answer;
     this.#token.value = answer.token;
     this.#tab?.take();

@@ -30,14 +30,26 @@ export class SeatToken {
     return unstored.has(this.#name);
   }
 
+  /** A blocked browser presents the blocked token until the server no longer knows it. */
   get value(): string | null {
-    return unstored.get(this.#name) ?? readStorage(this.#name, this.#scope);
+    return this.#ownValue ?? browserStudent.blockedTokenOf(this.#code);
   }
 
   set value(token: string | null) {
+    if (this.value === browserStudent.blockedTokenOf(this.#code))
+      browserStudent.setBlockedToken(this.#code, null);
     writeStorage(this.#name, token, this.#scope);
     if (token !== null && this.isShared) rememberLatestSeat(this.#code);
     unstored.delete(this.#name);
-    if (token !== null && this.value !== token) unstored.set(this.#name, token);
+    if (token !== null && this.#ownValue !== token) unstored.set(this.#name, token);
+  }
+
+  /** The server has said that this token is blocked. */
+  noteBlock(): void {
+    browserStudent.setBlockedToken(this.#code, this.value);
+  }
+
+  get #ownValue(): string | null {
+    return unstored.get(this.#name) ?? readStorage(this.#name, this.#scope);
   }
 }

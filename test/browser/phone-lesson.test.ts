@@ -69,3 +69,17 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   await operate(phone, 'Write', 'gold');
   await latestOperation(phone, /gold.*OK/s);
 });
+
+test('a small phone draws a prediction’s timeline from left to right, with an unconfirmed write left open', async () => {
+  const room = await stage.open({ lesson: '36-could-one-copy' });
+  const phone = await room.student('Mia', { ...PHONE, viewport: { width: 320, height: 568 } });
+  const teacher = await teach(stage, room);
+  await teacher.nextUntil(() => teacher.view().slide.section === 'predict');
+  const edges = () =>
+    phone.locator('.lanes > .bar', { hasText: 'waiting' }).evaluate((bar) => {
+      const { borderTopColor, borderRightWidth } = getComputedStyle(bar);
+      const page = getComputedStyle(document.querySelector('main')).backgroundColor;
+      return { isOutlined: borderTopColor !== page, borderRightWidth };
+    });
+  await expect.poll(edges).toEqual({ isOutlined: true, borderRightWidth: '0px' });
+});

@@ -11,13 +11,23 @@
   import { timelineWords as words } from './words.ts';
 
   /** A timeline with time running to the right. `box` is in em. */
-  const { timeline, box }: { readonly timeline: Timeline; readonly box: Size } = $props();
+  type Props = {
+    readonly timeline: Timeline;
+    readonly box: Size;
+    /** Reports the size of its text, relative to the surrounding text. */
+    readonly onscale?: (scale: number) => void;
+  };
+  const { timeline, box, onscale }: Props = $props();
 
   let element = $state<HTMLElement>();
   let layout = $state.raw<Layout | null>(null);
 
   $effect(() => {
     if (element !== undefined) layout = layOut(timeline, measureTexts(element), box);
+  });
+
+  $effect(() => {
+    if (layout !== null) onscale?.(layout.scale);
   });
 
   const styleOf = ({ x, y, width, height }: Box): string =>
@@ -144,6 +154,12 @@
   .bar {
     justify-content: center;
     animation: appear var(--move) ease-out;
+  }
+  /* Its request has not ended. */
+  .lanes > .bar.open {
+    border-right: 0;
+    border-top-right-radius: 0;
+    border-bottom-right-radius: 0;
   }
   .tick {
     color: var(--fail);

@@ -10,21 +10,27 @@
     readonly timeline: Timeline;
     /** Time runs down, and the box takes the height that it needs. */
     readonly isList?: boolean;
+    /** Time runs to the right even in a narrow box, as long as the text stays legible. */
+    readonly prefersLanes?: boolean;
     /** Makes each request of a list a button that goes to its moment. */
     readonly onseek?: ((at: number) => void) | null;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { timeline, isList = false, onseek = null, onmotion }: Props = $props();
+  const { timeline, isList = false, prefersLanes = false, onseek = null, onmotion }: Props = $props();
 
   /** In a narrower box, time runs down. In em. */
   const WIDE = 30;
   /** A narrow box that is flatter than this has no room for a sequence chart to run down. */
   const UPRIGHT_RATIO = 2;
+  /** Lanes in a narrow box may shrink their text this far. */
+  const LEGIBLE_SCALE = 0.75;
   const SHRINK = { step: 0.95, min: 0.3 };
 
   let element = $state<HTMLElement>();
   let rows = $state<HTMLElement | null>(null);
   let box = $state.raw({ width: 0, height: 0 });
+  /** The box in which lanes turned out too small. */
+  let crampedBox = $state.raw<typeof box | null>(null);
 
   $effect(() => {
     const root = element;
@@ -75,6 +81,14 @@
     />
   {:else if box.width >= WIDE && box.height > 0}
     <Lanes {timeline} {box} />
+  {:else if prefersLanes && box.height > 0 && crampedBox !== box}
+    <Lanes
+      {timeline}
+      {box}
+      onscale={(scale) => {
+        if (scale < LEGIBLE_SCALE) crampedBox = box;
+      }}
+    />
   {:else}
     <div class="narrow" bind:this={rows}><Rows {timeline} {onseek} isFilled={!isList} /></div>
   {/if}
@@ -83,6 +97,8 @@
 <style>
   .timeline {
     --move: 450ms;
+    /* A page's own tone must not colour the bars. */
+    --tone: initial;
     color: var(--ink);
     line-height: 1.2;
     text-align: left;

@@ -7,9 +7,10 @@
   /** A scene in a grid cell. It takes the cell's size and never adds to it. */
   type Props = {
     readonly scene: Scene | null;
+    readonly prefersLanes?: boolean;
     readonly onmotion?: (isMoving: boolean) => void;
   };
-  const { scene, onmotion }: Props = $props();
+  const { scene, prefersLanes = false, onmotion }: Props = $props();
 
   $effect(() => {
     if (scene === null) onmotion?.(false);
@@ -22,6 +23,7 @@
         {t('loadingPicture')}
       </p>{:else if scene.timeline !== undefined}<Timeline
         timeline={scene.timeline}
+        {prefersLanes}
         onmotion={(isMoving) => onmotion?.(isMoving)}
       />{:else}<Stage {scene} isSlide onmotion={(isMoving) => onmotion?.(isMoving)} />{/if}
   </div>

@@ -24,7 +24,7 @@
 </script>
 
 {#if isPremise && figure.kind === 'scene'}
-  <Picture scene={figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene} />
+  <Picture scene={figure.hasOwnNode ? markNode(figure.scene, node) : figure.scene} prefersLanes />
 {:else}
   <div class="figure">
     <Canvas>

@@ -49,13 +49,14 @@ export function textOf(values: readonly SceneValue[]): string {
   return values.map(({ text }) => text).join(' | ');
 }
 
-/** Null if several nodes have sent the same text. */
+/** The name of the sending node's client, or else of the node. Null if several nodes have sent the same text. */
 function senderOf(subject: SceneContext, key: string, text: string): string | null {
   const sent = subject.history.filter(
     (one) => one.key === key && one.kind !== 'read' && shorten(String(one.value)) === text,
   );
   const [sender, ...others] = new Set(sent.map(({ node }) => node));
-  return sender === undefined || others.length > 0 ? null : subject.label(sender);
+  if (sender === undefined || others.length > 0) return null;
+  return subject.storyName(`${sender}/client`) ?? subject.label(sender);
 }
 
 function shownValue(value: StoredValue, isSet: boolean): SceneValue {

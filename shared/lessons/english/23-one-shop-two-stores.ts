@@ -46,6 +46,8 @@ export const oneShopTwoStores: LessonWords = {
   labels: {
     riak: 'AP',
     etcd: 'CP',
+    'n1/client': 'Ada',
+    'n2/client': 'Ben',
     card: 'gift card',
     'cart/basket': 'cart',
     'stock/lamp': 'lamps',

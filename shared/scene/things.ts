@@ -30,7 +30,9 @@ export function resurrectedIn(subject: SceneContext, key: string): OperationReco
     ({ kind, class: outcome, returned }) => kind === 'remove' && outcome === 'ok' && returned !== null,
   );
   if (removals.length === 0) return [];
-  const carts = [...subject.copies(key).values()].flatMap(({ values }) => values);
+  const carts = [...subject.copies(key).values()].flatMap(({ values }) =>
+    values.length === 0 ? [null] : values,
+  );
   return removals
     .filter(({ value }) => carts.every((cart) => [cart].flat().includes(value)))
     .filter(({ value, invoked }) =>

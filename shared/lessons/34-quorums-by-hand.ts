@@ -1,7 +1,7 @@
 import type { View } from '../scene/view.ts';
 import { attackScript, READ_AT, WRITE_AT } from '../teaching/exercises/quorum-script.ts';
 import type { RunPredicate } from '../teaching/grading/fact.ts';
-import type { LessonDefinition } from '../teaching/lesson.ts';
+import type { Lesson, LessonDefinition } from '../teaching/lesson.ts';
 import { couldOneCopy } from './36-could-one-copy.ts';
 
 const key = 'colour';
@@ -111,3 +111,34 @@ export const quorumsByHand: LessonDefinition = {
     },
   },
 };
+
+/** In class, students send their own requests in the partition, in place of the prediction and its cards. */
+export function failedReadGoal({ script, slides = [] }: Lesson): Partial<Lesson> {
+  return {
+    goal: { all: [{ ops: { kind: 'write', class: 'ok' } }, { ops: { kind: 'read', class: 'fail' } }] },
+    choices: undefined,
+    expected: undefined,
+    script: {
+      ...script,
+      // Students write without reading first, and siblings are the subject of a later lesson.
+      knobs: { ...script.knobs, resolver: 'last-write-wins' },
+      until: 6000,
+      steps: [...script.steps, { at: 5500, do: 'heal' }],
+    },
+    slides: [
+      ...slides.slice(
+        0,
+        slides.findIndex(({ kind }) => kind === 'question'),
+      ),
+      { kind: 'question', until: 1001, preview: [], view: { ...copies, requests: 2 } },
+      {
+        kind: 'scene',
+        id: 'heal',
+        until: 6000,
+        closesGoal: true,
+        view: { ...copies, requests: 0, messages: { hide: ['all'] } },
+      },
+      { kind: 'result', picture: { from: 1000, until: 5000, view: { kind: 'timeline', from: 1000 } } },
+    ],
+  };
+}

@@ -1,6 +1,6 @@
 import type { View } from '../scene/view.ts';
 import type { RunPredicate } from '../teaching/grading/fact.ts';
-import type { LessonDefinition } from '../teaching/lesson.ts';
+import type { Lesson, LessonDefinition } from '../teaching/lesson.ts';
 import type { SlideSpec } from '../teaching/slide-spec.ts';
 
 type Script = LessonDefinition['script'];
@@ -165,3 +165,39 @@ export const mergingByHand: LessonDefinition = {
   choices: [holds(), holds('apples #2'), holds('apples #1', 'apples #2'), { held: 'cart', distinct: 2 }],
   expected: 1,
 };
+
+/** In class, students find the order of the add and the remove themselves, in place of the prediction and its cards. */
+export function survivingAddGoal({ script, slides = [] }: Lesson): Partial<Lesson> {
+  return {
+    goal: { survives: 'apples', key: 'cart' },
+    choices: undefined,
+    expected: undefined,
+    // These links have no jitter, which would let a remove overtake its own add and leave the carts different.
+    script: { ...script, distances: 'one-region' },
+    slides: [
+      ...slides.slice(
+        0,
+        slides.findIndex(({ kind }) => kind === 'question'),
+      ),
+      {
+        kind: 'question',
+        until: CUT_AT + 1,
+        // It takes two, and an odd number of students leaves one alone.
+        standIns: {
+          n1: { kind: 'add', key: 'cart', value: 'apples #3' },
+          n2: { kind: 'add', key: 'cart', value: 'apples #2' },
+        },
+        preview: [],
+        view: { ...carts, requests: 1 },
+      },
+      {
+        kind: 'scene',
+        id: 'heal',
+        until: 12000,
+        closesGoal: true,
+        view: { ...merging, messages: { hide: ['all'] } },
+      },
+      { kind: 'result', picture: { from: CUT_AT, view: { kind: 'timeline', from: CUT_AT } } },
+    ],
+  };
+}

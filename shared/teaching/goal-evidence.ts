@@ -13,8 +13,33 @@ import { defaultWords } from './words.ts';
 
 type StaleRead = { readonly write: OperationRecord; readonly read: OperationRecord };
 
-/** Null unless the goal is a stale read of a plain write. */
+/** Null unless it is a stale read of a plain write, a confirmed write beside a failed read, or a surviving add. */
 export function witnessText(lesson: Lesson, witness: readonly OperationRecord[]): string | null {
+  return staleReadText(lesson, witness) ?? failedReadText(lesson, witness) ?? survivorText(lesson, witness);
+}
+
+function failedReadText(lesson: Lesson, witness: readonly OperationRecord[]): string | null {
+  const write = witness.find((one) => one.kind === 'write' && one.class === 'ok');
+  const read = witness.find((one) => one.kind === 'read' && one.class === 'fail');
+  if (witness.length !== 2 || write === undefined || read === undefined) return null;
+  return defaultWords.failedRead(
+    storyName(lesson, write.node),
+    valueText(write.value),
+    storyName(lesson, read.node),
+  );
+}
+
+function survivorText(lesson: Lesson, [add, remove]: readonly OperationRecord[]): string | null {
+  const { goal } = lesson;
+  if (goal === undefined || !('survives' in goal) || add === undefined || remove === undefined) return null;
+  return defaultWords.survivor(
+    storyName(lesson, add.node),
+    valueText(add.value),
+    storyName(lesson, remove.node),
+  );
+}
+
+function staleReadText(lesson: Lesson, witness: readonly OperationRecord[]): string | null {
   const stale = staleReadIn(lesson, witness);
   if (stale === null) return null;
   const { write, read } = stale;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { DAMAGE_KINDS } from '../analysis/damage.ts';
 import { View } from '../scene/view.ts';
-import { Name } from '../sim/operation.ts';
+import { Name, Request } from '../sim/operation.ts';
 import { ExerciseSpec } from './exercises/specs.ts';
 import { RunPredicate } from './grading/fact.ts';
 import { CHOICE_MAX, CHOICES_MAX, EXPLAINS_MAX, TEXT_MAX, words } from './questions/question.ts';
@@ -117,7 +117,14 @@ const SlideSpec = v.variant('kind', [
     /** Shows a table of points instead: those of the teams, or those of `runs`. */
     points: v.optional(v.picklist(['teams', 'runs'])),
   }),
-  v.strictObject({ kind: v.literal('question'), ...QUESTION_PICTURE }),
+  v.strictObject({
+    kind: v.literal('question'),
+    /** In a lesson with a goal: the script's faults before this time are played as the goal opens. */
+    until: v.optional(Time),
+    /** In a lesson with a goal, by node: the request that a bot sends once if no student is there. */
+    standIns: v.optional(v.record(Name, Request)),
+    ...QUESTION_PICTURE,
+  }),
   v.strictObject({
     kind: v.literal('result'),
     /** The picture that decides the question, above the votes. The other fields are then not used. */

@@ -323,6 +323,8 @@ export type PresenterNotes = {
   readonly waitingFor: readonly { readonly name: string; readonly node: NodeId; readonly button: string }[];
   /** The sections of this lesson. */
   readonly sections: readonly Section[];
+  /** Only if the section `predict` sets a goal instead of a vote. */
+  readonly hasGoal?: true;
   /**
    * What Next does. `slide`: shows the next one, of kind `to`. `skip-cards`: bots play the waiting cards and make the open decisions. `wait`: nothing
    * until the scene is over. `resume`: releases paused clusters. `end`: nothing, the lesson is over.
@@ -332,6 +334,8 @@ export type PresenterNotes = {
         readonly does: 'slide';
         readonly to: SlideContent['kind'] /** Only if the next slide introduces the term. */;
         readonly beat?: 'term';
+        /** Only if the press opens or closes the lesson's goal. `close-and-heal`: the next slide also ends a partition. */
+        readonly goal?: 'open' | 'close' | 'close-and-heal';
         readonly closesSparseVote: boolean;
       }
     | { readonly does: 'skip-cards' | 'wait' | 'resume' | 'end' };
@@ -388,9 +392,14 @@ export type PhoneStep = {
   readonly goal?: OwnGoal;
 };
 
+/** The few buttons that are enough to reach a goal: to write and read a key, or to add and remove a tagged item. */
+export type GoalButtons =
+  | { readonly kind: 'values'; readonly key: string }
+  | { readonly kind: 'tags'; readonly key: string; readonly item: string };
+
 /** A student's part in a goal. */
 export type OwnGoal = {
-  /** Some of the other students in their cluster, with names if the wall shows names. */
+  /** Some of the other students in their cluster. */
   readonly partners: readonly {
     readonly name: string | null;
     readonly node: string;
@@ -398,6 +407,10 @@ export type OwnGoal = {
   }[];
   /** How their cluster has reached the goal; null until it has. */
   readonly reached: string | null;
+  /** Absent if the goal needs the whole request form. */
+  readonly buttons?: GoalButtons;
+  /** Only if bots play the part of missing students. */
+  readonly hasStandIns?: true;
 };
 
 /** What a student's phone shows. The `question` event has the open question and the student's own answer. */

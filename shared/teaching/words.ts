@@ -24,6 +24,10 @@ export const defaultWords = {
   goalReached: 'The goal was reached.',
   staleRead: (writer: string, written: string, reader: string, returned: string): string =>
     `${writer} wrote ${written}. Then ${reader} read ${returned}: a stale read.`,
+  failedRead: (writer: string, written: string, reader: string): string =>
+    `${writer}’s write of ${written} was confirmed, but ${reader}’s read failed.`,
+  survivor: (adder: string, item: string, remover: string): string =>
+    `${adder}’s ${item} survived: ${remover}’s later remove had not seen that tag.`,
   cluster: (number: number): string => `Cluster ${number}`,
   botsSolution: 'One way, played by bots',
   goalMissed: 'The goal was not reached.',

@@ -294,6 +294,42 @@ test('a goal comes with partners and the request form, and says at once when it 
   expect(screen.queryByRole('heading', { name: 'Get a stale read.' })).toBeNull();
 });
 
+test('a plain goal has four colours and Read, and no outcome from before it was set', async () => {
+  const phone = await openPhone('last-write-wins');
+  phone.cluster.command({ kind: 'operate', node: 'n2', operation: write('grey') });
+  await phone.runUntil(4000);
+  const goal = { partners: [], reached: null, buttons: { kind: 'values', key: 'motto' } } as const;
+  await phone.activity({ task: 'goal', step: stepOf({ goal, nodeSince: 4000 }) });
+  expect(text()).not.toContain('was saved');
+  expect([button('Delete'), screen.queryByRole('combobox')]).toEqual([null, null]);
+  await tap('Write gold');
+  await tap('Read');
+  expect(phone.sent('operate').map(({ payload }) => payload.request)).toEqual([
+    { kind: 'write', key: 'motto', value: 'gold' },
+    { kind: 'read', key: 'motto' },
+  ]);
+});
+
+test('an add gets a tag that no other node makes, and a remove names every tag that the node has seen', async () => {
+  const phone = await openPhone('outbox');
+  const apples = (kind: 'add' | 'remove', tag: number) => ({ kind, key: 'cart', value: `apples #${tag}` });
+  const buttons = { kind: 'tags', key: 'cart', item: 'apples' } as const;
+  await phone.activity({ task: 'goal', step: stepOf({ goal: { partners: [], reached: null, buttons } }) });
+  expect(button('Remove apples')).toHaveProperty('disabled', true);
+  for (const operation of [apples('add', 1), apples('add', 2), apples('add', 5), apples('remove', 5)])
+    phone.cluster.command({ kind: 'operate', node: 'n2', operation });
+  await phone.runUntil(4000);
+  await tap('Add apples');
+  await tap('Add apples');
+  await tap('Remove apples');
+  // Of three nodes, n2 has 2, 5, 8 and so on.
+  expect(phone.sent('operate').map(({ payload }) => payload.request)).toEqual([
+    apples('add', 8),
+    apples('remove', 1),
+    apples('remove', 2),
+  ]);
+});
+
 test('a node uses the wall’s names for nodes, keys and the primary', async () => {
   const phone = await openPhone('primary-replica');
   await phone.activity({ labels: { n1: 'Ada', n2: 'Ben', n3: 'Cleo', colour: 'paint' } });

@@ -185,6 +185,15 @@ describe('Next and Back', () => {
     expect(sent()).toEqual(['next', 'skip-cards']);
   });
 
+  test('a goal is called a goal, and Next says that it closes it', async () => {
+    const next = { does: 'slide', to: 'scene', goal: 'close-and-heal', closesSparseVote: false } as const;
+    show(voting({ kind: 'goal', choices: [], isOpen: false }), { hasGoal: true, next });
+    await press('Close the goal and heal');
+    expect(sent()).toEqual(['next']);
+    expect(pageText()).toContain('Goal');
+    expect(pageText()).not.toContain('Predict');
+  });
+
   test('a nearly empty vote is closed only after a question, which a clicker can answer', async () => {
     show(voting({ answered: 1 }), { next: { does: 'slide', to: 'scene', closesSparseVote: true } });
     await press('Close the vote and run it');

@@ -8,12 +8,14 @@ import {
   initialProgress,
   paceRef,
   botRef,
+  standInRef,
   trackEntry,
   type ClusterProgress,
   type Track,
 } from '#shared/teaching/progress/cluster-progress.ts';
 import type { LessonPosition, Timeline } from '#shared/teaching/progress/lesson-progress.ts';
 import { CARD_TIMEOUT_MS, nextAction, type Action } from '#shared/teaching/progress/next-action.ts';
+import { isGoalOpen, standInsOf } from '#shared/teaching/planning/node-slides.ts';
 import type { Card, LessonPlan } from '#shared/teaching/planning/plan.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -57,6 +59,8 @@ export class ScriptPlayer {
   #waiting: { readonly step: number; readonly since: number; isSkipped: boolean } | null = null;
   /** Steps that a student or the player itself has sent, and that are not recorded yet. */
   readonly #inFlight = new Set<number>();
+  /** The nodes whose stand-in has been sent. After a restart, its request ID keeps it from counting twice. */
+  readonly #stoodIn = new Set<NodeId>();
   #isBusy = false;
   #retryAt = -Infinity;
   #isStopped = false;
@@ -157,8 +161,7 @@ export class ScriptPlayer {
         : nextAction(this.#track, slide, firstCard, {
             now: simulation.now,
             progress,
-            isAttended: (node) =>
-              simulation.class.seats[node]?.by === 'student' && simulation.class.seats[node].is === 'here',
+            isAttended: (node) => this.#isAttended(node),
             waitedMs: this.#waitedMs(batch),
           });
     if (action.kind === 'wait' && this.#waiting?.step !== batch)
@@ -204,7 +207,37 @@ export class ScriptPlayer {
       );
     }
     if (action.kind === 'advance') this.cluster.passUntil(action.until, () => this.update());
-    else if (action.kind === 'done' && action.isFree) this.cluster.passUntil(null);
+    else if (action.kind === 'done' && action.isFree) {
+      this.cluster.passUntil(null);
+      this.#standIn();
+    }
+  }
+
+  #isAttended(node: NodeId): boolean {
+    const seat = this.cluster.sequencer.simulation.class.seats[node];
+    return seat?.by === 'student' && seat.is === 'here';
+  }
+
+  /** Sends the part of a missing student, so that the others in the cluster can still reach the goal. */
+  #standIn(): void {
+    const { plan, position, act } = this.#deps;
+    if (!isGoalOpen(plan, position().reached)) return;
+    const due = Object.entries(standInsOf(plan)).find(
+      ([node]) => !this.#stoodIn.has(node) && !this.#isAttended(node),
+    );
+    const { nodes } = this.cluster.sequencer.simulation.header;
+    if (due === undefined || !nodes.some((node) => this.#isAttended(node))) return;
+    const [node, operation] = due;
+    this.#attempt(async () => {
+      const answer = await this.cluster.submit(
+        { kind: 'operate', node, operation },
+        standInRef(act, node),
+        false,
+      );
+      const isSettled = answer.ok || answer.code === 'refused';
+      if (isSettled) this.#stoodIn.add(node);
+      return isSettled;
+    });
   }
 
   async #load(): Promise<boolean> {

@@ -5,7 +5,7 @@ import type { SceneNode } from '#shared/scene/model.ts';
 import { sceneWords } from '#shared/scene/words.ts';
 import { isAdministration, type NodeId } from '#shared/sim/operation.ts';
 import { cardRef } from '#shared/teaching/progress/cluster-progress.ts';
-import { isGoalOpen } from '#shared/teaching/planning/node-slides.ts';
+import { isGoalOpen, standInsOf } from '#shared/teaching/planning/node-slides.ts';
 import type { LessonPlan } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import {
@@ -63,7 +63,7 @@ export function activityMessages(
 }
 
 function ownStep(
-  { step, answers, isTeamVote, hasGoal }: ClassStep,
+  { step, answers, isTeamVote, hasGoal, goalButtons }: ClassStep,
   driver: LessonDriver,
   stored: Stored,
   student: Participant,
@@ -72,7 +72,9 @@ function ownStep(
     nodeSince: step.nodeSince === null ? null : step.nodeSince + (student.player.timeline?.offset ?? 0),
     result: answers && resultOf(driver, student, [answers]),
     teammates: isTeamVote ? teammatesOf(stored, student) : null,
-    ...(hasGoal && { goal: ownGoal(driver, stored, student) }),
+    ...(hasGoal && {
+      goal: { ...ownGoal(driver, stored, student), ...(goalButtons && { buttons: goalButtons }) },
+    }),
   };
 }
 
@@ -82,7 +84,7 @@ function teammatesOf({ roster, wall }: Stored, { person, player }: Participant):
   return { count: others.length, names: named.flatMap((other) => roster.nameOf(other) ?? []) };
 }
 
-function ownGoal(driver: LessonDriver, { roster, wall }: Stored, { person, player }: Participant): OwnGoal {
+function ownGoal(driver: LessonDriver, { roster }: Stored, { person, player }: Participant): OwnGoal {
   const { lesson } = driver.plan;
   const { id, sequencer } = player.cluster;
   const groups = Object.entries(lesson.script.groups ?? {});
@@ -92,7 +94,7 @@ function ownGoal(driver: LessonDriver, { roster, wall }: Stored, { person, playe
       .at(id, node)
       .filter((other) => other !== person)
       .map((other) => ({
-        name: wall.current.namesShown ? roster.nameOf(other) : null,
+        name: roster.nameOf(other),
         node: storyName(lesson, node),
         group:
           group === undefined ? null : (lookUp(lesson.words.labels ?? {}, group) ?? sceneWords.group(group)),
@@ -102,6 +104,7 @@ function ownGoal(driver: LessonDriver, { roster, wall }: Stored, { person, playe
   return {
     partners: partners.slice(0, TEAMMATES_NAMED_MAX),
     reached: isReached ? (goalHeadline(driver, player) ?? lesson.words.question) : null,
+    ...(Object.keys(standInsOf(driver.plan)).length > 0 && { hasStandIns: true }),
   };
 }
 

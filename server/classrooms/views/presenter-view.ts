@@ -1,7 +1,7 @@
 import { optionsOf } from '#shared/teaching/questions/answers.ts';
 import { kindOf } from '#shared/teaching/exercises/kinds.ts';
 import { applyQuestionOf, predictionOf } from '#shared/teaching/questions/lesson-questions.ts';
-import type { Card } from '#shared/teaching/planning/plan.ts';
+import type { Card, LessonPlan } from '#shared/teaching/planning/plan.ts';
 import { answerText, countsOf } from '#shared/teaching/questions/question-results.ts';
 import type { PresenterNotes } from '#shared/teaching/slide.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
@@ -25,6 +25,7 @@ export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterN
       button,
     })),
     sections: [...new Set(plan.slides.map(({ section }) => section))],
+    ...(plan.lesson.goal && { hasGoal: true }),
     next: nextOf(driver, roster),
     canVoteAgain: driver.canVoteAgain,
   };
@@ -77,7 +78,8 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
     const isWaiting = players.some(({ cards, deciding }) => cards.length + deciding.length > 0);
     return { does: isWaiting ? 'skip-cards' : 'wait' };
   }
-  const next = plan.slides[driver.path.find((slide) => slide > position.shown) ?? -1];
+  const nextIndex = driver.path.find((slide) => slide > position.shown) ?? -1;
+  const next = plan.slides[nextIndex];
   if (next === undefined) return { does: 'end' };
   const asked =
     (driver.fork ?? driver.exerciseAt(position.shown))?.asked ??
@@ -92,6 +94,19 @@ function nextOf(driver: LessonDriver, roster: Roster): PresenterNotes['next'] {
     does: 'slide',
     to: slideKind(next.spec).announces(next.spec),
     ...(next.spec.kind === 'term' ? { beat: 'term' } : {}),
+    ...(!isReview && goalChangeAt(plan, nextIndex)),
     closesSparseVote: vote !== null && 2 * voters < connected,
   };
+}
+
+/** What becomes of the lesson's goal as the class reaches a slide. */
+function goalChangeAt(
+  { lesson, slides, steps, questionSlide, gradingSlide }: LessonPlan,
+  index: number,
+): { readonly goal: 'open' | 'close' | 'close-and-heal' } | null {
+  if (lesson.goal === undefined) return null;
+  if (index === questionSlide) return { goal: 'open' };
+  if (index !== gradingSlide) return null;
+  const coming = steps.slice(slides[index - 1]?.stepsEnd, slides[index]?.stepsEnd);
+  return { goal: coming.some(({ command }) => command.kind === 'heal') ? 'close-and-heal' : 'close' };
 }

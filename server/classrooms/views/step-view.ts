@@ -1,9 +1,10 @@
+import { goalButtonsOf } from '#shared/teaching/planning/goal-buttons.ts';
 import { isGoalOpen, runsNodes } from '#shared/teaching/planning/node-slides.ts';
 import type { PlannedSlide } from '#shared/teaching/planning/plan.ts';
 import { MAIN_RUN } from '#shared/teaching/planning/scripts.ts';
 import { compareContent, stillContent } from '#shared/teaching/rehearsal/rehearsed-content.ts';
 import { headlineOf, termAt } from '#shared/teaching/slide-text.ts';
-import type { PhoneFigure, PhoneStep } from '#shared/teaching/slide.ts';
+import type { GoalButtons, PhoneFigure, PhoneStep } from '#shared/teaching/slide.ts';
 import { isOwnScene } from '#shared/teaching/slides/builder.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import { isVotingSlide } from '#shared/teaching/slides/outline.ts';
@@ -19,6 +20,7 @@ export type ClassStep = {
   readonly answers: 'prediction' | 'apply' | null;
   readonly isTeamVote: boolean;
   readonly hasGoal: boolean;
+  readonly goalButtons: GoalButtons | null;
 };
 
 /** `isAsking`: the furthest slide waits for the students, so phones stay there when the teacher goes back. */
@@ -52,6 +54,7 @@ export function classStep(driver: LessonDriver, roster: Roster, isAsking: boolea
     isTeamVote:
       !isReview && (spec.kind === 'ballot' || (spec.kind === 'exercise' && spec.task.kind === 'team-trial')),
     hasGoal: isGoalOpen(plan, index) && !isReview,
+    goalButtons: goalButtonsOf(plan),
   };
 }
 

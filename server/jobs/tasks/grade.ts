@@ -12,7 +12,7 @@ import {
 import { describeOperation } from '#shared/teaching/questions/deciding-request.ts';
 import { needsIntervals, type Evidence, type Runs } from '#shared/teaching/grading/facts.ts';
 import { explainRequests, faultPeriods, type FaultPeriod } from '#shared/teaching/grading/fault-period.ts';
-import { evidenceOf, faultsAfter, grade, since } from '#shared/teaching/grading/grading.ts';
+import { evidenceOf, faultsAfter, grade, since, witnessOf } from '#shared/teaching/grading/grading.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import { LESSON_LIMITS } from '#shared/teaching/checks/limits.ts';
 import { planOf } from '#shared/teaching/planning/plan.ts';
@@ -150,8 +150,12 @@ function gradeOf(question: Question, runs: Runs): ClusterGrade {
   const own = by.filter((operation) => operations.has(operation));
   const last = own.at(-1);
   if (last === undefined) return { right, by: null };
-  const witness = own.slice(-WITNESS_MAX).map(({ id }) => id);
-  return { right, by: describeOperation(last), ...(question.goal !== undefined && { witness }) };
+  const witness =
+    question.goal &&
+    witnessOf(question.goal, runs)
+      .slice(-WITNESS_MAX)
+      .map(({ id }) => id);
+  return { right, by: describeOperation(last), ...(witness && { witness }) };
 }
 
 /** Whether the answer depends on how the cluster stood over time. */

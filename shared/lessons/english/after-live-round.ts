@@ -18,10 +18,23 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
     },
   },
   '34-quorums-by-hand': {
+    question: 'W = 2 and R = 4. In this partition, get a write confirmed while a read fails.',
+    choices: [],
+    headline: 'Either side can write, but neither can read.',
+    explains:
+      'W and R count, not the majority. Two copies confirm a write, so either side can write. A read that settled for its own side could miss that write. R = 4 prevents that by failing the read: a small W needs a large R.',
+    decides: 'Whether your cluster had both a confirmed write and a failed read during the goal.',
     slides: {
       copies: {
         caption:
           'You asked one copy or a majority. Now, of N copies, a read asks any R, and a write waits for W.',
+      },
+      question: {
+        say: 'Two and four survives every attack. Now pay for it: the partition stays where it is, and you send the requests. Count the copies on your side before you tap. Allow about three minutes. Then ask who could write on the smaller side, and whether anybody could read on the larger one, as they could with etcd.',
+      },
+      heal: {
+        caption: 'The partition heals, so a read can reach four copies again.',
+        say: 'Any four copies include one of the two that confirmed the newest write, so the next read will find it.',
       },
     },
   },
@@ -46,6 +59,23 @@ export const wordsAfterLiveRound: Readonly<Record<string, Partial<LessonWords>>>
       },
       result: {
         say: 'Follow the single copy: once the write is confirmed, it holds the new colour, so it cannot explain the read. A majority system would have avoided that by not serving side A.',
+      },
+    },
+  },
+  '35-merging-by-hand': {
+    question: 'In this partition, make added apples survive a later remove.',
+    choices: [],
+    headline: 'Add on one side, then remove on the other.',
+    explains:
+      'A remove cancels only the adds that its node has seen. The partition hid the new tag from the node that removed apples, so that remove leaves it on both nodes, although it came later.',
+    decides: 'Whether one node added apples, and the other then removed apples without having seen that tag.',
+    slides: {
+      question: {
+        say: 'A remove against an add broke plain replay. Work out with your partner who adds, who removes, and in which order. Removing first does not count: a single copy would keep those apples too. Where a partner is missing, a bot adds apples. Allow about three minutes, and ask a pair what each cart will hold after the heal.',
+      },
+      heal: {
+        caption: 'The partition heals. Watch your cart: a remove cancels only the tags that it names.',
+        say: 'The nodes apply the same changes in opposite orders again. This time the order makes no difference. Ask a pair whether their carts agree.',
       },
     },
   },

@@ -97,8 +97,10 @@ function checkEveryStepIsShown(
 ): void {
   const later = slides.slice(slides.findIndex(({ kind }) => kind === 'question'));
   if (later.some(isOwnScene)) return;
+  const [question] = later;
+  const faultsUntil = goal !== undefined && question?.kind === 'question' ? question.until : undefined;
   const left = script.steps.findIndex(
-    (step) => step.at >= shownUntil && !(goal !== undefined && 'key' in step),
+    (step) => step.at >= (faultsUntil ?? shownUntil) && !(goal !== undefined && 'key' in step),
   );
   if (left !== -1)
     throw new LessonError('slides', `script.steps[${left}] is in no scene: add one after the question`, {

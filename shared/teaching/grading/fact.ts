@@ -61,6 +61,8 @@ export type SimpleFact = Of &
     /** What replicas hold of a key: this value and no other, or so many different ones. */
     | { readonly held: string; readonly is: Value | readonly Value[] }
     | { readonly held: string; readonly distinct: number }
+    /** A tagged item, such as `apples #2`, was added, and outlived a later remove of the item at another node. */
+    | { readonly survives: string; readonly key: string }
     | { readonly verdict: Consistency; readonly is?: 'ok' | 'violated' | undefined }
     /** Something by the name that the judge has for it: "lost acknowledged write". */
     | { readonly mishap: string }
@@ -113,6 +115,7 @@ const AnyFact = byField<RunPredicate>([
   ['mishap', v.strictObject({ ...OF, mishap: v.string() })],
   ['divergence', v.strictObject({ ...OF, divergence: NumberRange })],
   ['split', v.strictObject({ ...OF, split: v.boolean() })],
+  ['survives', v.strictObject({ ...OF, survives: Name, key: Name })],
   ['greater', v.strictObject({ greater: v.tuple([ShareOf, ShareOf]) })],
   ['all', v.strictObject({ all: v.pipe(v.array(Inner), v.minLength(1)) })],
   ['any', v.strictObject({ any: v.pipe(v.array(Inner), v.minLength(1)) })],

@@ -13,6 +13,7 @@ import type {
   OperationFilter,
 } from './fact.ts';
 import type { Examination, ConsistencyVerdict } from '../../analysis/judge.ts';
+import { tagOf } from '../tagged-items.ts';
 
 /** True, false, or null: nobody has tried it. */
 export type Truth = boolean | null;
@@ -94,8 +95,35 @@ function findIn(fact: SimpleFact, run: Evidence | null): PredicateResult {
     const is = 'is' in fact ? isOnly : values.length === fact.distinct;
     return { is, by: run.operations.filter(({ key, kind }) => key === fact.held && kind !== 'read') };
   }
+  if ('survives' in fact) return findSurvivor(fact, run);
   const shown = new Set(shownBy(fact, run));
   return { is: findAnalysed(fact, run), by: run.operations.filter(({ id }) => shown.has(id)) };
+}
+
+/** Finds an add, and a later remove at another node that misses its tag, although nobody had removed that tag before. */
+function findSurvivor(
+  { survives: item, key }: Extract<SimpleFact, { survives: string }>,
+  run: Evidence,
+): PredicateResult {
+  const changes = select(run, { key, kind: ['add', 'remove'] }).filter(
+    (change) => tagOf(item, change.value) !== null && fits(change, { class: 'ok' }, run),
+  );
+  const removes = changes.filter(({ kind }) => kind === 'remove');
+  if (removes.length === 0) return { is: null, by: [] };
+  for (const [index, add] of changes.entries()) {
+    if (add.kind !== 'add') continue;
+    chargeBudget(changes.length / 8);
+    const laterRemoves = changes.slice(index).filter(({ kind }) => kind === 'remove');
+    const hits = laterRemoves.filter(({ value }) => value === add.value);
+    // A node removes tag by tag, so one that names this tag at any time has seen the add.
+    const informed = new Set([add, ...hits].map(({ node }) => node));
+    const miss = laterRemoves.find(({ node }) => !informed.has(node));
+    const [firstHit] = hits;
+    if (miss === undefined) continue;
+    if (firstHit === undefined || laterRemoves.indexOf(miss) < laterRemoves.indexOf(firstHit))
+      return { is: true, by: [add, miss] };
+  }
+  return { is: false, by: removes };
 }
 
 /** The ids of the operations that show what the judge has found. */

@@ -6,6 +6,7 @@ import type { Entry } from '../../engine/command.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
+import type { RunPredicate } from './fact.ts';
 import { find, type Evidence, type Runs } from './facts.ts';
 import { isFault, isRepair } from './fault-commands.ts';
 import { examine, type Examination } from '../../analysis/judge.ts';
@@ -145,6 +146,19 @@ export function grade({ choices = [], number, goal, needs }: Gradable, runs: Run
   const [only] = right;
   if (only === undefined || right.length > 1) return nothing;
   return { right: only, by: found[only]?.by ?? [] };
+}
+
+/** The operations that show a goal that was reached, oldest first. Where any one request would do, it is the latest. */
+export function witnessOf(goal: RunPredicate, runs: Runs): OperationRecord[] {
+  const parts = 'all' in goal ? goal.all : [goal];
+  const shown = new Set(
+    parts.flatMap((part) => {
+      const { by } = find(part, runs);
+      const needsOne = parts.length > 1 && 'ops' in part && !('count' in part) && !('are' in part);
+      return needsOne ? by.slice(-1) : by;
+    }),
+  );
+  return runs.main.operations.filter((operation) => shown.has(operation));
 }
 
 type Gradable = Pick<Question, 'choices' | 'number' | 'goal' | 'needs'>;

@@ -36,6 +36,11 @@ export function botRef(act: number, step: number): string {
   return instructorRef(cardRef(act, step));
 }
 
+/** The request ID under which a bot stands in for a node's student during a goal. */
+export function standInRef(act: number, node: string): string {
+  return instructorRef(`stand-in-${act}-${node}`);
+}
+
 /** The request ID of a pace change by the lesson. `seq`: the recording's latest entry. */
 export function paceRef(seq: number): string {
   return `lesson-pace-${seq}`;

@@ -55,6 +55,13 @@ export class SlideBuilder {
     this.#until = Math.min(this.#askedAt, this.lesson.script.until);
   }
 
+  /** Moves the class's run on without a scene. After a goal is set, its steps are only faults. */
+  playFaults(until: number): void {
+    this.#shownUntil.set(MAIN_RUN, until);
+    this.#stepsEnd = this.#steps.filter(({ at }) => at < until).length;
+    this.#until = until;
+  }
+
   finishRun(): void {
     this.#section = 'fix';
     this.#stepsEnd = this.#steps.length;

@@ -42,6 +42,7 @@
   const section = $derived.by(() => {
     if (slide.isReview) return t('review');
     if (exercise !== undefined || 'deciding' in content) return t('exercise');
+    if (content.kind === 'question' && content.question.kind === 'goal') return t('goal');
     if (fork === undefined) {
       if (content.kind === 'round') return t('exercise');
       const isDebrief = content.kind === 'debrief' || content.kind === 'moment' || content.kind === 'plot';

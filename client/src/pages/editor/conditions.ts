@@ -182,6 +182,7 @@ function describeSimple(
   if ('share' in fact) return t.share(describeWhich(fact.share), describeSpan(fact));
   if ('distinct' in fact) return t.distinct(fact.held, fact.distinct);
   if ('held' in fact) return t.held(fact.held, valueText(fact.is));
+  if ('survives' in fact) return t.survives(fact.survives, fact.key);
   if ('mishap' in fact) return t.mishap(fact.mishap);
   if ('verdict' in fact) return t.verdict(judgeWords.consistencies[fact.verdict], fact.is !== 'violated');
   if ('divergence' in fact) return t.divergence(describeSpan(fact.divergence));

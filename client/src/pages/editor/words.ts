@@ -399,6 +399,7 @@ export const conditionWords = {
   distinct: (key: string, count: number): string =>
     `the nodes end up with ${counted(count, { one: 'value', other: 'different values' })} of ${key}`,
   held: (key: string, value: string): string => `every node ends up with ${key} = ${value}`,
+  survives: (item: string, key: string): string => `an add of ${item} to ${key} survives a later remove`,
   mishap: (kind: string): string => `the anomaly “${kind}” occurs`,
   noMishap: (kind: string): string => `the anomaly “${kind}” does not occur`,
   verdict: (model: string, holds: boolean): string =>

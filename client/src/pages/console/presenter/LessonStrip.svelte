@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { t as slideText } from '../../../features/slides/messages.ts';
   import { t as questionText } from '../../../text/questions/messages.ts';
   import Button from '../../../ui/Button.svelte';
   import PlayAgainButton from './PlayAgainButton.svelte';
@@ -14,6 +15,8 @@
 
   const status = $derived.by(() => {
     const { content } = slide;
+    if (content.kind === 'question' && content.goal !== null)
+      return slideText('goalProgress', { reached: content.goal.reached, of: content.goal.clusters });
     if (content.kind === 'question')
       return questionText('answered', { count: content.question.answered, total: content.question.students });
     const waiting = waitingLines(notes).map(({ card }) => card);
@@ -24,7 +27,9 @@
 
 <section aria-label={t('lesson')}>
   <Button size="s" onclick={() => (classroom.view = 'presenter')}>{t('presenter')}</Button>
-  <p class="truncate" title={status}><b>{sectionTitle(slide.section)}:</b> <bdi>{status}</bdi></p>
+  <p class="truncate" title={status}>
+    <b>{sectionTitle(slide.section, notes.hasGoal)}:</b> <bdi>{status}</bdi>
+  </p>
   <div>
     <StepButtons {classroom} {slide} {notes} variant="compact">
       <PlayAgainButton controls={classroom.lessonControls} size="s" />

@@ -57,7 +57,12 @@
           poll={classroom.foreground === 'poll' ? classroom.poll : null}
         />
       </section>
-      <Progress sections={notes.sections} current={slide.section} isByHand={classroom.deciding !== null} />
+      <Progress
+        sections={notes.sections}
+        current={slide.section}
+        isByHand={classroom.deciding !== null}
+        hasGoal={notes.hasGoal === true}
+      />
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <section

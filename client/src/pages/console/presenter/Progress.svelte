@@ -9,8 +9,9 @@
     readonly current: Section;
     /** Students then play before they predict. */
     readonly isByHand: boolean;
+    readonly hasGoal: boolean;
   };
-  let { sections, current, isByHand }: Props = $props();
+  let { sections, current, isByHand, hasGoal }: Props = $props();
 
   const reached = $derived(sections.indexOf(current));
 </script>
@@ -21,7 +22,7 @@
       class={['text-s text-faint', { reached: index <= reached }]}
       aria-current={index === reached ? 'step' : undefined}
     >
-      <span>{isByHand && section === 'setup' ? t('decisions.section') : sectionTitle(section)}</span>
+      <span>{isByHand && section === 'setup' ? t('decisions.section') : sectionTitle(section, hasGoal)}</span>
     </li>
   {/each}
 </ol>

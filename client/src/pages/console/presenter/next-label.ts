@@ -16,6 +16,7 @@ export function nextLabel(
   if (isReview || next.does !== 'slide') return t('next.review');
   if (display.kind === 'lobby') return t('next.start');
   if (fork?.at === 'fork') return t('next.closeAndPlay', { number: fork.option + 1 });
+  if (next.goal !== undefined) return t(`next.goal.${next.goal}`);
   if (display.kind === 'debrief' && display.content.hidesScore === true) return t('next.seats');
   if (isVoting(display)) return next.to === 'result' ? t('next.closeAndAnswer') : t('next.closeAndRun');
   return next.beat === 'term' ? t('next.term') : t(`next.to.${next.to}`);

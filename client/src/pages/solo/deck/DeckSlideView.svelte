@@ -16,10 +16,11 @@
 
   const { content } = $derived(slide);
   const isExercise = $derived('exercise' in content && content.exercise !== undefined);
+  const isGoal = $derived(content.kind === 'question' && content.question.kind === 'goal');
 </script>
 
 <Frame
-  section={isExercise ? t('exercise') : t(`sections.${slide.section}`)}
+  section={isExercise ? t('exercise') : isGoal ? t('goal') : t(`sections.${slide.section}`)}
   {title}
   run={slide.run}
   progress={null}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { t } from '../messages.ts';
   import type { OwnNodeView } from '../node/own-node-view.ts';
   import type { LocalNode } from '../state/seat.svelte.ts';
@@ -9,8 +10,14 @@
   import { eye } from '../../../ui/icons.ts';
 
   /** The bottom of the screen, in the reach of a thumb: what came of the last thing, and the next one to do. */
-  type Props = { readonly seat: LocalNode; readonly nodeView: OwnNodeView; readonly enabled: boolean };
-  let { seat, nodeView, enabled }: Props = $props();
+  type Props = {
+    readonly seat: LocalNode;
+    readonly nodeView: OwnNodeView;
+    readonly enabled: boolean;
+    /** Takes the place of the request form. */
+    readonly buttons?: Snippet | undefined;
+  };
+  let { seat, nodeView, enabled, buttons }: Props = $props();
 
   const asked = $derived(seat.pendingRequests.list.at(-1));
   const latest = $derived(nodeView.operations[0]);
@@ -26,17 +33,19 @@
   {:else if latest !== undefined}
     <div class="latest"><RequestOutcome record={latest} now={seat.clock.now} form="brief" /></div>
   {/if}
-  <!-- The form stays: what somebody was typing is there when time goes on. -->
-  {#key nodeView.workload.id}
-    <OperationForm
-      workload={nodeView.workload}
-      system={nodeView.system}
-      node={nodeView.id}
-      name={seat.summary?.name ?? ''}
-      {enabled}
-      onperform={(request) => seat.pendingRequests.press(request)}
-    />
-  {/key}
+  {#if buttons !== undefined}{@render buttons()}{:else}
+    <!-- The form stays: what somebody was typing is there when time goes on. -->
+    {#key nodeView.workload.id}
+      <OperationForm
+        workload={nodeView.workload}
+        system={nodeView.system}
+        node={nodeView.id}
+        name={seat.summary?.name ?? ''}
+        {enabled}
+        onperform={(request) => seat.pendingRequests.press(request)}
+      />
+    {/key}
+  {/if}
 </section>
 
 <style>

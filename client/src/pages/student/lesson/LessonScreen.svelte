@@ -1,5 +1,6 @@
 <script lang="ts">
   import { teamName } from '#shared/classroom/teams.ts';
+  import { isInStep } from '#shared/describe/outcome.ts';
   import type { StudentLessonView } from '#shared/teaching/slide.ts';
   import Button from '../../../ui/Button.svelte';
   import { pathOf } from '../../../ui/router.ts';
@@ -14,6 +15,7 @@
   import { verdictOf } from '../question/result.ts';
   import type { StudentState } from '../state/student-state.svelte.ts';
   import CardButton from './CardButton.svelte';
+  import GoalRequests from './GoalRequests.svelte';
   import LessonNode from './LessonNode.svelte';
   import type { Focus } from './focus.ts';
   import { screenWords as t } from './screen-words.ts';
@@ -75,6 +77,17 @@
   <LessonNode {lesson} {nodeView} keys={activity.keys} showsRequest={focus.kind !== 'goal'} />
 {/snippet}
 
+{#snippet goalRequests()}
+  {#if step?.goal?.buttons}
+    <GoalRequests
+      buttons={step.goal.buttons}
+      {nodeView}
+      enabled={student.canOperate}
+      onpress={(request) => seat.pendingRequests.press(request)}
+    />
+  {/if}
+{/snippet}
+
 <main class={[tone, { right: focus.kind === 'goal' && focus.isReached }]} use:guardTaps={focus.id ?? ''}>
   <div class="content v-stack contained gap-3 break-anywhere">
     {#if step?.teammates}
@@ -106,7 +119,7 @@
       {@render heading(voteText(focus.isReached ? 'goalVerdict.right' : 'goal'), focus.text)}
       {#if !focus.isReached}
         {@render given()}
-        {#if step?.goal}<p class="text-s text-soft" dir="auto">{t.partners(step.goal.partners)}</p>{/if}
+        {#if step?.goal}<p class="text-s text-soft" dir="auto">{t.partners(step.goal)}</p>{/if}
       {/if}
       {@render node()}
     {:else if focus.kind === 'watch'}
@@ -157,7 +170,16 @@
     {#if focus.kind === 'turn'}
       <CardButton card={focus.card} {lesson} />
     {:else if focus.kind === 'goal'}
-      <div><Dock {seat} {nodeView} enabled={student.canOperate} /></div>
+      <!-- A request from before the goal does not count towards it. -->
+      {@const operations = nodeView.operations.filter((one) => isInStep(one, step?.nodeSince ?? 0))}
+      <div>
+        <Dock
+          {seat}
+          nodeView={{ ...nodeView, operations }}
+          enabled={student.canOperate}
+          buttons={step?.goal?.buttons && goalRequests}
+        />
+      </div>
     {:else if offersFreePlay}
       <Button size="l" wide onclick={onnode}>{t.freePlay}</Button>
     {/if}
@@ -272,6 +294,9 @@
     }
     .long {
       font-size: var(--text-l);
+    }
+    .goal h2 {
+      font-size: var(--text-m);
     }
     .caption,
     .given {

@@ -41,8 +41,11 @@ export const screenWords = {
   },
 
   /** The others in a student's cluster, group by group. */
-  partners(partners: OwnGoal['partners']): string {
-    if (partners.length === 0) return 'You are the only student in your cluster.';
+  partners({ partners, hasStandIns }: OwnGoal): string {
+    if (partners.length === 0)
+      return hasStandIns
+        ? 'Your partner is a bot, which has made its move.'
+        : 'You are the only student in your cluster.';
     const groups = [...new Set(partners.map(({ group }) => group))].map((group) => {
       const names = partners
         .filter((partner) => partner.group === group)

@@ -1,4 +1,5 @@
 import { canonical } from '../../base/json.ts';
+import { keysOf } from '../../base/table.ts';
 import type { GoalButtons } from '../slide.ts';
 import type { LessonPlan } from './lesson-plan.ts';
 import { compileRun, MAIN_RUN } from './scripts.ts';
@@ -18,7 +19,7 @@ export function goalButtonsOf({ lesson, askedAt }: LessonPlan): GoalButtons | nu
   const goalText = canonical(goal);
   const isPlain = solution.every(({ kind, key, value, options = {} }) => {
     const isAnyWrite = kind === 'write' && !goalText.includes(canonical(value ?? null));
-    return key === first.key && Object.keys(options).length === 0 && (kind === 'read' || isAnyWrite);
+    return key === first.key && keysOf(options).length === 0 && (kind === 'read' || isAnyWrite);
   });
   return isPlain ? { kind: 'values', key: first.key } : null;
 }

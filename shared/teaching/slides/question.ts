@@ -1,3 +1,4 @@
+import { keysOf } from '../../base/table.ts';
 import { BESIDE_PICTURE_WORDS_MAX } from '../checks/legibility.ts';
 import { LessonError } from '../checks/lesson-error.ts';
 import { predictionOf } from '../questions/lesson-questions.ts';
@@ -18,7 +19,7 @@ export const question: SlideKind<SlideOf<'question'>> = {
     const [from, end] = [playedUntil(before), after.find(isOwnScene)?.until ?? lesson.script.until];
     if (until !== undefined && (until <= from || until > end))
       throw new LessonError(`${place}.until`, `must be after ${from} and at most ${end}, not ${until}`);
-    for (const node of Object.keys(standIns)) {
+    for (const node of keysOf(standIns)) {
       const { nodes } = compileRun(lesson, MAIN_RUN).header;
       if (!nodes.includes(node))
         throw new LessonError(`${place}.standIns`, `there is no node ${node}, only ${nodes.join(', ')}`);

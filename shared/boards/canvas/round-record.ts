@@ -6,7 +6,7 @@ import { disjointGroups, sideName } from '../../analysis/sides.ts';
 import { findSides, isRunning } from '../../analysis/situation.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { quorumCountOf } from './drop-out.ts';
-import { authorOf, type Cells, type Picture } from './picture.ts';
+import { authorOf, type Cells } from './picture.ts';
 import type { PictureResult } from './results.ts';
 import { ANSWERS, isDelayed } from './strokes.ts';
 import { RoundVerdict, verdictOn } from './verdict.ts';

@@ -91,7 +91,7 @@ function low(width: number, height: number, shape: CopyShape): Parts {
   const body = height - header.height - PADDING * scale;
   const radius = Math.min(body / 2 + 0.2, 0.22 * width);
   const room = width - PADDING - GAP - radius;
-  const copy = { square: Math.min(body, 0.58 * room), wide: 0.6 * room, full: 0.68 * room }[shape];
+  const copy = shape === 'square' ? Math.min(body, 0.58 * room) : (shape === 'full' ? 0.68 : 0.6) * room;
   const [left, column] = [PADDING + copy + GAP, room - copy - GAP];
   const mechanism = Math.min(0.42 * body, 3.6 * scale);
   return {

@@ -16,6 +16,7 @@
 
   const { content } = $derived(slide);
   const isExercise = $derived('exercise' in content && content.exercise !== undefined);
+  const isGoal = $derived(content.kind === 'question' && content.question.kind === 'goal');
 </script>
 
 {#snippet pageNumber()}<p class="tabular text-faint" style:font-size="var(--type-s)" data-page-number>
@@ -23,7 +24,10 @@
   </p>{/snippet}
 
 <Frame
-  where={[isExercise ? t('exercise') : t(`sections.${slide.section}`), slide.run ?? title]}
+  where={[
+    isExercise ? t('exercise') : isGoal ? t('goal') : t(`sections.${slide.section}`),
+    slide.run ?? title,
+  ]}
   corner={page === null ? undefined : pageNumber}
 >
   {#if content.kind === 'scene'}

@@ -50,7 +50,6 @@
     flex-wrap: wrap;
     gap: 0 0.3em;
     align-items: center;
-    min-width: 0;
   }
   b {
     display: flex;

@@ -67,18 +67,18 @@ type Parts = Omit<CardLayout, 'frame' | 'hall'> & Omit<Hall, 'facing'>;
 function tall(width: number, height: number, shape: CopyShape): Parts {
   const { header, scale, isNarrow } = headerOf(width, clamp(width / 21, 0.75, 1));
   const footer = FOOTER * scale;
-  const body = height - header.height - footer;
-  const copyMax = shape === 'square' ? body : Infinity;
-  const radius = Math.min(body / 2, Math.max(HALL_SHARE * width, width - PADDING - GAP - copyMax));
+  const room = height - header.height - footer;
+  const copyMax = shape === 'square' ? room : Infinity;
+  const radius = Math.min(room / 2, Math.max(HALL_SHARE * width, width - PADDING - GAP - copyMax));
   const column = width - PADDING - GAP - radius;
-  const footerTop = header.height + (shape === 'square' ? (body + Math.min(body, column)) / 2 : body);
-  const footerHeight = height - footerTop - PADDING / 2;
+  const body = shape === 'square' ? Math.min(room, Math.max(column, 2 * radius) + 1) : room;
+  const top = header.height + (room - body) / 2;
   return {
     header,
-    copy: boxAt(PADDING, header.height, column, shape === 'full' ? body + footer - PADDING : body),
-    counts: boxAt(PADDING, footerTop, column, footerHeight),
-    mechanism: boxAt(PADDING + column + GAP, height - footer - 0.3, radius - PADDING / 2, footer),
-    port: { x: width, y: header.height + body / 2 },
+    copy: boxAt(PADDING, top, column, shape === 'full' ? body + footer - PADDING : body),
+    counts: boxAt(PADDING, top + body, column, footer - PADDING / 2),
+    mechanism: boxAt(PADDING + column + GAP, top + body, radius - PADDING / 2, footer - PADDING / 2),
+    port: { x: width, y: top + body / 2 },
     radius,
     scale,
     isNarrow,

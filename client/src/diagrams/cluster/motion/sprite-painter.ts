@@ -54,7 +54,7 @@ export class SpritePainter {
   }
 
   #cover({ cell }: Extract<Sprite, { is: 'cover' }>): void {
-    const side = 0.95 * cell.width;
+    const side = 0.99 * cell.width;
     this.#context.fillStyle = this.#colour('--surface');
     this.#context.fillRect(cell.x - side / 2, cell.y - side / 2, side, side);
   }

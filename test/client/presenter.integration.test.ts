@@ -200,7 +200,7 @@ describe('Next and Back', () => {
     }
   });
 
-  test('keys move, except when held, modified, typed into a field or pressed in a dialog', async () => {
+  test('keys move, except when held, modified, typed into a field or pressed in a dialog that waits for an answer', async () => {
     for (const name of ['ArrowRight', 'ArrowDown', 'PageDown', 'ArrowLeft', 'ArrowUp', 'PageUp']) {
       await key(name);
       await acknowledge();
@@ -215,8 +215,8 @@ describe('Next and Back', () => {
     await fireEvent.keyDown(field, { key: 'ArrowRight' });
     field.remove();
     await press('Menu');
-    await key('ArrowDown');
     await press('End class', dialog());
+    await key('ArrowDown');
     await key('PageDown');
     expect(connection.asked).toHaveLength(6);
   });

@@ -5,6 +5,8 @@ import { MessageSampler } from '#client/src/diagrams/cluster/motion/message-samp
 import { NodeFlashes } from '#client/src/diagrams/cluster/motion/node-flashes.ts';
 import { routeOf, spritesAt } from '#client/src/diagrams/cluster/motion/sprites.ts';
 import { seatGroups } from '#client/src/diagrams/cluster/seats.ts';
+import { mapViewOf } from '#client/src/diagrams/map/map-view.ts';
+import { accountOf } from '#shared/analysis/network/account.ts';
 import { randomAt, randomBelow } from '#shared/base/random.ts';
 import { Simulation } from '#shared/engine/simulation.ts';
 import { HEADER } from './console-support.ts';
@@ -53,6 +55,9 @@ function watch(system: string, sizes: readonly number[]) {
     layout,
     seats,
     hasHubs: false,
+    get map() {
+      return mapViewOf(accountOf(simulation));
+    },
     findLanding: (group, request) => (holds(group, request) ? CELL : null),
   };
   const sampler = new MessageSampler(simulation.header, members);
@@ -72,7 +77,7 @@ function watch(system: string, sizes: readonly number[]) {
       simulation.advance(simulation.now + FRAME_MS);
       sampler.advance(simulation.now);
       for (const hop of sampler.hops) if (hop.startsAt <= simulation.now) hops.add(hop);
-      frames.push(spritesAt(sampler, places, simulation.now));
+      frames.push(spritesAt(sampler, { ...places }, simulation.now));
     }
   }
   const crossing = () =>
@@ -105,11 +110,13 @@ test.each([
   );
   expect(new Set([...hops].map(({ fate }) => fate))).toContain('stopped');
   expect(hops.size).toBeGreaterThan(20);
+  play([cut('A', 'B')], 0);
+  const whileCut = { ...places };
   for (const hop of hops) {
     const { flight, fate, startsAt } = hop;
     expect(startsAt).toBeGreaterThanOrEqual(happened.get(`${idOf(flight)} ${fate}`) - FRAME_MS);
     const [route, sender, receiver] = [
-      routeOf(hop, places),
+      routeOf(hop, whileCut),
       places.seats.get(flight.from),
       places.seats.get(flight.to),
     ];

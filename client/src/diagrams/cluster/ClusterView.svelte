@@ -182,7 +182,7 @@
         {header}
         {groups}
         feed={events}
-        places={{ layout, seats, hasHubs: hubs !== null, findLanding }}
+        places={{ layout, seats, hasHubs: hubs !== null, findLanding, map }}
       />
     {/if}
     {@render children?.(gestureLayoutOf(layout, seated, tear))}

@@ -1,5 +1,6 @@
 import type { NodeId, Operation } from '#shared/sim/operation.ts';
 import { between, heading, moved, pathUpTo, type Box, type Path, type Point } from '../../base/geometry.ts';
+import { linkBetween, type MapView } from '../../map/model.ts';
 import type { ClusterLayout } from '../layout.ts';
 import type { Seat } from '../seats.ts';
 import type { Chain, Hop, HopKind, MessageSampler } from './message-sampler.ts';
@@ -15,6 +16,7 @@ export type Places = {
   /** In a cluster with hubs, a node talks to its hub directly. */
   readonly hasHubs: boolean;
   readonly findLanding: LandingFinder | undefined;
+  readonly map: MapView;
 };
 
 /** `group`: whose colour and shape it has. `trail` ends at the message. */
@@ -55,7 +57,7 @@ function spriteOf(hop: Hop, places: Places, now: number): Sprite | null {
 }
 
 /** From its node through the ports to the other node, or as far as it got. */
-export function routeOf({ flight, fate }: Hop, { layout, seats, hasHubs }: Places): Path {
+export function routeOf({ flight, fate }: Hop, { layout, seats, hasHubs, map }: Places): Path {
   const [from, to] = [seats.get(flight.from), seats.get(flight.to)];
   const [exit, entry] = [from, to].map((seat) => layout.cards[seat?.group ?? -1]?.hall.port);
   if (from === undefined || to === undefined || exit === undefined || entry === undefined) return [];
@@ -68,6 +70,9 @@ export function routeOf({ flight, fate }: Hop, { layout, seats, hasHubs }: Place
   // Five and more groups have their cables on the small map.
   if (cable === undefined) return fate === 'stopped' ? [from, exit] : [entry, to];
   if (fate !== 'stopped') return [from, exit, entry, to];
+  // After a heal, a message still queues behind those that wait for a retry.
+  const link = linkBetween(map, from.group, to.group);
+  if (link?.state === 'up' && link.loss === 0) return [from, exit];
   return [from, exit, moved(cable.mark, heading(cable.mark, exit).ahead, STOP_DISTANCE)];
 }
 
@@ -81,7 +86,7 @@ function landingsOf(chain: Chain, { layout, seats, findLanding }: Places, now: n
       ({ kind, fate, flight }) =>
         kind === 'data' && fate === 'delivered' && seats.get(flight.to)?.group === group,
     );
-    const start = arrival === undefined ? sender : seats.get(arrival.flight.to);
+    const start = arrival === undefined || sender.group === group ? sender : seats.get(arrival.flight.to);
     const elapsed = now - (arrival?.endsAt ?? startsAt);
     if (start?.group !== group || elapsed >= LANDING_MS + ECHO_MS) return [];
     const share = findLanding(group, request);

@@ -9,7 +9,7 @@
   import { arrangeEnlarged, type Layout } from './layout/arrange.ts';
   import { arrangeCrowd, type CrowdLayout } from './layout/crowd.ts';
   import { Measurements } from '../base/measurements.svelte.ts';
-  import { detailOf, isPortrait } from './layout/positions.ts';
+  import { detailOf } from './layout/positions.ts';
   import { arrangeSteadily } from './layout/steady.ts';
   import Backdrop from './marks/Backdrop.svelte';
   import Client from './marks/Client.svelte';

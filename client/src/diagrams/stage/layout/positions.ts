@@ -35,7 +35,7 @@ export function detailOf(nodes: number): Detail {
   return nodes <= CARDS_MAX ? 'card' : nodes <= DISCS_MAX ? 'disc' : 'dot';
 }
 
-export function isPortrait({ width, height }: Size): boolean {
+function isPortrait({ width, height }: Size): boolean {
   return height > width * 0.9;
 }
 

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Gradebook } from '#shared/wire/gradebook.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { connectInstructor, newRef } from '../support/browser-line.ts';
+import { connectInstructor, join as joinBySocket, newRef } from '../support/browser-line.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { join, PHONE, type BrowserClass } from '../support/browser.ts';
 import { fromMenu, openTab } from '../support/dashboard.ts';
@@ -58,7 +58,10 @@ test('students share a computer, the class ends early, and only a confirmation e
   await button(phone, 'Leave the classroom').click();
   await button(phone, 'Leave').click();
   await button(phone, 'Join').waitFor();
-  await join(phone, 'Ben');
+  await phone.getByLabel('Your name').fill('Ben');
+  await button(phone, 'Join').click();
+  await button(phone, 'Yes, as Ben').click();
+  await button(phone, 'Menu').waitFor();
 
   const page = await opened.console();
   // Erasing Ben's second seat leaves the answer from his first.
@@ -116,4 +119,57 @@ test('a poll answered in a browser that blocks site data fills a course gradeboo
     .setInputFiles({ name: 'grades.csv', mimeType: 'text/csv', buffer });
   await page.getByLabel('Column to fill').selectOption({ index: 1 });
   await page.getByRole('row', { name: /joined as Ada 5$/ }).waitFor();
+});
+
+test('the page asks a namesake, and the teacher removes the offline and blocks for good', async () => {
+  const { opened, teacher } = await openWithQuestion([{ text: 'Never' }, { text: 'Certainly' }]);
+  const students = () => teacher.all('classroom').at(-1)?.students;
+  for (const name of ['Ada', 'Ben']) {
+    const { line } = await joinBySocket(opened.origin, opened.room.code, name);
+    await line.request('answer', { question: 1, choice: 0 });
+    line.close();
+  }
+  const away = () =>
+    teacher
+      .all('people')
+      .at(-1)
+      ?.people.filter(({ presence }) => presence === 'away');
+  await stage.clock.until('both to count as away', () => away()?.length === 2);
+  const phone = await opened.page(opened.room.joinUrl);
+  async function joinAs(name: string, answer: string): Promise<void> {
+    await phone.getByLabel('Your name').fill(name);
+    await button(phone, 'Join').click();
+    await phone.getByRole('dialog', { name: 'Have you joined this class before?' }).waitFor();
+    await expectAccessible(phone);
+    await button(phone, answer).click();
+    await button(phone, 'Menu').waitFor();
+  }
+  await joinAs('Ada', 'No, this is my first time');
+  await expect.poll(students).toBe(3);
+
+  const page = await opened.console();
+  const people = await openTab(page, 'Students');
+  await button(people, 'Remove offline students').click();
+  await expect.poll(students).toBe(1);
+  await button(people, 'Actions for Ada 2').click();
+  await button(people, 'Block').click();
+  await button(phone, /^Not Ada/).click();
+  await button(phone, 'Clear this browser').click();
+  await button(phone, 'Not you?').waitFor();
+  await phone.getByText('Your instructor blocked this device.').waitFor();
+
+  await button(people, 'Let them join again').click();
+  await button(people, 'Let them join again').waitFor({ state: 'hidden' });
+  await phone.reload();
+  await joinAs('ben', 'Yes, as Ben');
+  await expect
+    .poll(() => rowsOf(opened))
+    .toMatchObject([
+      { name: 'Ada', unmarked: [1] },
+      { name: 'Ben', unmarked: [1] },
+    ]);
+  await button(people, 'Actions for Ben').click();
+  await button(people, 'Block').click();
+  await button(people, 'Lock the classroom').click();
+  await people.getByText('This classroom is locked.').waitFor();
 });

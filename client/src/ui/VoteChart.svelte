@@ -77,7 +77,7 @@
       {/if}
       <span class="body">
         <span class="choice">
-          <bdi {lang}>{choice}</bdi>
+          <bdi {lang} dir="auto">{choice}</bdi>
           {#if notes[index]}<small>{notes[index]}</small>{/if}
           {#if index === own}<small class="text-accent">{t('ownAnswer')}</small>{/if}
         </span>

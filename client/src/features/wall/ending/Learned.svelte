@@ -97,6 +97,7 @@
   }
   .columns {
     grid-template-columns: repeat(2, minmax(0, 1fr));
+    row-gap: 0.15em;
   }
   li {
     display: grid;
@@ -105,6 +106,10 @@
     border: 1px solid var(--line);
     border-radius: 0.5em;
     background: var(--surface);
+  }
+  .columns li {
+    padding-block: 0.1em;
+    border: 0;
   }
   .topic {
     display: flex;

@@ -41,7 +41,9 @@ export async function expectSameAsWall(oneScreen: Page, wall: Page, screen = '')
           (text, picture) => text.replace(picture.innerText.trim(), () => picture.ariaLabel),
           root.innerText,
         ),
-      );
+      )
+      // The buttons leave one screen less height, so its lines may break elsewhere.
+      .then((text) => text.replace(/\s+/g, ' '));
   const difference = async () => {
     const [own, walls] = await Promise.all([textOf(oneScreen), textOf(wall)]);
     return own === walls && own !== '' ? null : { own, walls };

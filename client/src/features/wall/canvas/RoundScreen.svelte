@@ -55,7 +55,7 @@
       ? question
       : null;
   });
-  /** Three or more groups stand around the revealed picture, which leaves no room for their links. */
+  /** A result has no cables, and with three or more groups it matters which were cut. */
   const cutMap = $derived.by(() => {
     const map =
       'finding' in fact && prediction === null && !isLookingBack ? findingMapOf(fact.finding) : null;
@@ -92,14 +92,11 @@
   {#if cutMap !== null}<CutResult map={cutMap} />{/if}
 {/snippet}
 
-<!-- The reasons of several groups take two lines. -->
-<div style:display="contents" style:--detail-height={cutMap === null ? null : '2.2em'}>
-  <PictureScreen
-    {wall}
-    {canvas}
-    {join}
-    {headline}
-    {counted}
-    aside={showsClocks || prediction !== null || cutMap !== null ? aside : undefined}
-  />
-</div>
+<PictureScreen
+  {wall}
+  {canvas}
+  {join}
+  {headline}
+  {counted}
+  aside={showsClocks || prediction !== null || cutMap !== null ? aside : undefined}
+/>

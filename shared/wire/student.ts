@@ -83,7 +83,7 @@ export const STUDENT_EVENTS = {
       schema: v.strictObject({ name: PersonName }),
       reply: Reply({ name: v.string() }),
       limit: { perSecond: 1, burst: 5 },
-      text: "Changes the student's own name, unless the instructor has set it.",
+      text: "Changes the student's own name, unless the instructor has fixed it.",
     },
     identify: {
       roles: ['student'],

@@ -31,8 +31,8 @@ const WHO = { node: Name, person: v.optional(PersonId) };
 
 /** An instructor's actions on people; none of them is in the recording. */
 export const PeopleAction = v.variant('kind', [
-  /** The student cannot change the name again, unless `mayChange` is true. */
-  v.strictObject({ kind: v.literal('rename'), ...WHO, name: PersonName, mayChange: v.optional(v.boolean()) }),
+  /** With `isFixed`, the student cannot change the name again. */
+  v.strictObject({ kind: v.literal('rename'), ...WHO, name: PersonName, isFixed: v.optional(v.boolean()) }),
   /** The student loses the seat, a bot takes it; the student may join again. */
   v.strictObject({ kind: v.literal('remove'), ...WHO, keepMarks: v.optional(v.boolean()) }),
   /** As remove, and that browser cannot join again. */
@@ -90,7 +90,7 @@ export const WATCH_EVENTS = {
       schema: PeopleAction,
       reply: Reply({}),
       limit: INSTRUCTOR,
-      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join. `remove` and `block` erase the name, student ID and marks, unless `keepMarks` is true. `remove-offline` frees the seats of all offline students, in every cluster; they keep their marks, and get a seat when their token connects again. After `rename`, the student cannot change the name, unless `mayChange` is true.',
+      text: 'Renames, removes or blocks a student; lets blocked browsers join again; shows or hides names on the wall; chooses the address at which students join. `remove` and `block` erase the name, student ID and marks, unless `keepMarks` is true. `remove-offline` frees the seats of all offline students, in every cluster; they keep their marks, and get a seat when their token connects again. After a `rename` with `isFixed`, which the console sends, the student cannot change the name.',
     },
     bots: {
       roles: ['instructor'],

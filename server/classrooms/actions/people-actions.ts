@@ -52,7 +52,7 @@ async function actOnStudent(
   }
   switch (action.kind) {
     case 'rename': {
-      const by = action.mayChange === true ? 'instructor-for-student' : 'instructor';
+      const by = action.isFixed === true ? 'instructor' : 'instructor-for-student';
       const renamed = await clusterRoster.rename(person, action.name, by);
       return renamed.ok ? { ok: true } : renamed;
     }

@@ -37,7 +37,8 @@
   async function rename(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const [before, person] = [ownName, who];
-    if (!(await clusterConsole.commands.people(control, { kind: 'rename', ...person, name }))) return;
+    if (!(await clusterConsole.commands.people(control, { kind: 'rename', ...person, name, isFixed: true })))
+      return;
     renaming = false;
     const back =
       before === null
@@ -49,7 +50,6 @@
                 kind: 'rename',
                 ...person,
                 name: before,
-                mayChange: true,
               }),
           };
     toasts.show(rosterWords.renamed(name), 'plain', back, name);

@@ -14,8 +14,8 @@
   import type { Service } from '../map/model.ts';
   import { RING_WIDTH } from '../map/ring.ts';
   import SmallMap from '../map/SmallMap.svelte';
-  import type { Layout } from '../stage/layout/arrange.ts';
-  import { prefersStillness } from '../stage/motion/stepper.svelte.ts';
+  import type { GestureLayout } from '../base/gesture-layout.ts';
+  import { prefersStillness } from '../../ui/stillness.ts';
   import type { NetworkView } from '../status/network-view.ts';
   import type { CopyShape } from './card-layout.ts';
   import { gestureLayoutOf } from './gesture-layout.ts';
@@ -55,7 +55,7 @@
     /** Nodes that stay lit, in a picture in which nothing moves. */
     readonly highlighted?: readonly NodeId[];
     /** Drawn on top, such as controls. */
-    readonly children?: Snippet<[Layout]> | undefined;
+    readonly children?: Snippet<[GestureLayout]> | undefined;
   };
   const {
     simulation,

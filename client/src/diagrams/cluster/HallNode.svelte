@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { inkOn } from '../stage/parts/value-colours.ts';
+  import { inkOn } from '../../ui/ink.ts';
   import type { NodeView } from '../status/network-view.ts';
   import { crossPath, fontSizeFor, isNumbered, shortNameOf } from './node-art.ts';
   import type { Seat } from './seats.ts';

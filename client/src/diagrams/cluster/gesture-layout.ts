@@ -1,8 +1,7 @@
 import type { NamedGroup } from '#shared/analysis/sides.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { boxAt, type Segment } from '../base/geometry.ts';
-import type { Layout } from '../stage/layout/arrange.ts';
-import type { Border } from '../stage/layout/borders.ts';
+import type { GestureBorder, GestureLayout } from '../base/gesture-layout.ts';
 import type { ClusterLayout } from './layout.ts';
 import type { Seating } from './seats.ts';
 
@@ -16,7 +15,7 @@ export function gestureLayoutOf(
   { size, cards }: ClusterLayout,
   groups: readonly SeatedGroup[],
   tear: Segment | null,
-): Layout {
+): GestureLayout {
   const seats = groups.flatMap((group, region) =>
     [...group.seats].map(([node, seat]) => ({ node, region, ...seat })),
   );
@@ -25,15 +24,11 @@ export function gestureLayoutOf(
   );
   const between = tear === null ? [] : [borderOf(tear, groups[0]?.nodes ?? [], groups[1]?.nodes ?? [])];
   const frames = cards.map(({ frame }) => frame);
-  const diameter = 2 * (seats[0]?.radius ?? 0);
   return {
     detail: 'disc',
     bounds: boxAt(0, 0, size.width, size.height),
     tiles: frames,
     nodes: new Map(seats.map(({ node, x, y, region }) => [node, { x, y, region }])),
-    diameter,
-    spacing: diameter,
-    scale: 1,
     floor: size.height,
     regionNames: groups.map(({ name }) => (name === '' ? null : name)),
     grounds: frames,
@@ -43,11 +38,9 @@ export function gestureLayoutOf(
         .map(({ node, x, y, radius }) => [node, { x, y, width: 2 * radius, height: 2 * radius }]),
     ),
     borders: [[...between, ...borders]],
-    routes: new Map(),
   };
 }
 
-function borderOf(segment: Segment, one: readonly NodeId[], other: readonly NodeId[]): Border {
-  const link = { from: 0, to: 1, cut: 'both', isSlow: false, isPlanned: false, label: null } as const;
-  return { link, sides: [one, other], segments: [segment], bridge: null };
+function borderOf(segment: Segment, one: readonly NodeId[], other: readonly NodeId[]): GestureBorder {
+  return { link: { cut: 'both' }, sides: [one, other], segments: [segment] };
 }

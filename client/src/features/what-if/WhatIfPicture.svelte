@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { accountOf } from '#shared/analysis/network/account.ts';
-  import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
+  import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
   import LiveStage from '../../diagrams/stage/live/LiveStage.svelte';
   import SituationStrip from '../../diagrams/status/SituationStrip.svelte';
   import type { WhatIf } from './what-if.svelte.ts';
   import { whatIfWords as words } from './words.ts';
 
   /** What the teacher's last step did to the copy of the cluster. */
-  type Props = { readonly run: WhatIf['run']; readonly overlay?: Snippet<[Layout]> | undefined };
+  type Props = { readonly run: WhatIf['run']; readonly overlay?: Snippet<[GestureLayout]> | undefined };
   const { run, overlay }: Props = $props();
 </script>
 

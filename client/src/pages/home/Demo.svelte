@@ -2,7 +2,7 @@
   import Cable from '@lucide/svelte/icons/cable';
   import Scissors from '@lucide/svelte/icons/scissors';
   import { onMount } from 'svelte';
-  import { prefersStillness } from '../../diagrams/stage/motion/stepper.svelte.ts';
+  import { prefersStillness } from '../../ui/stillness.ts';
   import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
   import { headlineText } from '../../features/boards/canvas/headline-text.ts';
   import Button from '../../ui/Button.svelte';

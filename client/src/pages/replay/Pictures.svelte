@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isCanvas } from '#shared/workloads/canvas.ts';
-  import type { Layout } from '../../diagrams/stage/layout/arrange.ts';
+  import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
   import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
   import { recordedPicture } from '../../diagrams/stage/picture/recorded-picture.ts';
   import { useReader } from '../../features/analysis/reader.ts';
@@ -46,7 +46,7 @@
     <Diagram {run} history={run.history} />
   {:else if run.networkView !== null && (run.knowledge === null || beside)}
     {@const networkView = run.networkView}
-    {#snippet controls(layout: Layout)}
+    {#snippet controls(layout: GestureLayout)}
       <NodeControls {layout} {networkView} selected={run.seenBy} onselect={(node) => (run.seenBy = node)} />
     {/snippet}
     <div class="picture">

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '#shared/sim/operation.ts';
-  import type { Layout } from '../layout/arrange.ts';
-  import type { Border } from '../layout/borders.ts';
+  import type { GestureBorder, GestureLayout } from '../../base/gesture-layout.ts';
   import { distance, grown, svgPoints, type Point } from '../../base/geometry.ts';
   import { lineOf, nodesCutOff } from './swipe.ts';
   import { t } from './messages.ts';
@@ -9,12 +8,12 @@
 
   /** Turns a swipe across a stage into a cut, and a tap on a partition into a heal. */
   type Props = {
-    readonly layout: Layout;
+    readonly layout: GestureLayout;
     /** Nodes that the keyboard has chosen to cut off. */
     readonly marked: readonly NodeId[];
     readonly oncut: (nodes: readonly NodeId[]) => void;
     /** `isOnly`: there is no other partition. */
-    readonly onheal: (sides: Border['sides'], isOnly: boolean) => void;
+    readonly onheal: (sides: GestureBorder['sides'], isOnly: boolean) => void;
   };
   const { layout, marked, oncut, onheal }: Props = $props();
 
@@ -64,7 +63,7 @@
     stroke = [];
   }
 
-  function heal(event: Event, { sides }: Border): void {
+  function heal(event: Event, { sides }: GestureBorder): void {
     event.preventDefault();
     event.stopPropagation();
     onheal(sides, cuts.length === 1);

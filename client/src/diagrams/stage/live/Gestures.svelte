@@ -3,8 +3,7 @@
   import type { NodeId } from '#shared/sim/operation.ts';
   import Button from '../../../ui/Button.svelte';
   import type { NetworkView } from '../../status/network-view.ts';
-  import type { Layout } from '../layout/arrange.ts';
-  import type { Border } from '../layout/borders.ts';
+  import type { GestureBorder, GestureLayout } from '../../base/gesture-layout.ts';
   import CutControls from './CutControls.svelte';
   import { cutOff, sideOf } from './gesture-commands.ts';
   import NodeControls from './NodeControls.svelte';
@@ -13,7 +12,7 @@
 
   /** Everything that an instructor can do on a stage with a mouse, a finger or the keyboard. */
   type Props = {
-    readonly layout: Layout;
+    readonly layout: GestureLayout;
     readonly networkView: NetworkView;
     readonly names?: Readonly<Record<NodeId, string>>;
     readonly selected: NodeId | null;
@@ -34,7 +33,7 @@
     oncommand(cutOff(nodes, groups));
   }
 
-  function heal([one, other]: Border['sides'], isOnly: boolean): void {
+  function heal([one, other]: GestureBorder['sides'], isOnly: boolean): void {
     const between = { from: sideOf(one, groups), to: sideOf(other, groups), oneWay: false };
     oncommand({ kind: 'heal', between: isOnly ? null : between });
   }

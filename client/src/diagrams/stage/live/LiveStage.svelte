@@ -13,7 +13,7 @@
   import type { EventFeed } from '../../cluster/motion/message-sampler.ts';
   import { t } from '../../status/messages.ts';
   import { networkViewOf, type NetworkView } from '../../status/network-view.ts';
-  import type { Layout } from '../layout/arrange.ts';
+  import type { GestureLayout } from '../../base/gesture-layout.ts';
   import PictureStage from '../picture/PictureStage.svelte';
   import { recordedPicture } from '../picture/recorded-picture.ts';
   import Stage from '../Stage.svelte';
@@ -40,7 +40,7 @@
     readonly staging?: Partial<SceneOptions> | null;
     /** Students' names by node, where they may be shown. */
     readonly names?: Readonly<Record<string, string>>;
-    readonly children?: Snippet<[Layout]> | undefined;
+    readonly children?: Snippet<[GestureLayout]> | undefined;
   };
   const { children, feed = null, networkView = null, statusText, ...props }: Props = $props();
 

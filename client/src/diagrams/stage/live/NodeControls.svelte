@@ -3,14 +3,14 @@
   import { describeNode } from '../../status/describe.ts';
   import type { NetworkView } from '../../status/network-view.ts';
   import { t } from '../../status/messages.ts';
-  import type { Layout } from '../layout/arrange.ts';
+  import type { GestureLayout } from '../../base/gesture-layout.ts';
   import { contains } from '../../base/geometry.ts';
   import { Drag } from './drag.svelte.ts';
   import { directionOfKey, neighbour, nextGroup } from './neighbour.ts';
 
   /** A button over each node of a stage, to select it or to move it to another group. */
   type Props = {
-    readonly layout: Layout;
+    readonly layout: GestureLayout;
     readonly networkView: NetworkView;
     readonly names?: Readonly<Record<NodeId, string>>;
     readonly selected: NodeId | null;

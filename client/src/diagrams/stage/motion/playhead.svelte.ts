@@ -4,7 +4,8 @@ import { CostThrottle } from '../../../ui/cost-limits.ts';
 import { everyFrame } from '../../../ui/frames.ts';
 import { choreograph, HOP_MS, STILL, type Schedule } from './choreograph.ts';
 import { beatAt } from './frame.ts';
-import { prefersStillness, Stepper } from './stepper.svelte.ts';
+import { prefersStillness } from '../../../ui/stillness.ts';
+import { Stepper } from './stepper.svelte.ts';
 
 /** The longest that the stage may take to catch up with its story. */
 const BUDGET_MS = { slide: 5600, live: 2000 };

@@ -1,6 +1,7 @@
 import { getContext, setContext } from 'svelte';
 import { everyFrame } from '../../../ui/frames.ts';
 import { HOP_MS } from './choreograph.ts';
+import { prefersStillness } from '../../../ui/stillness.ts';
 
 type MotionStep = () => number | undefined;
 
@@ -50,9 +51,4 @@ export class Stepper {
     if (progress < 1 && !prefersStillness()) return from + (to - from) * progress;
     return index === count - 1 ? Infinity : to;
   }
-}
-
-/** Where there is no `matchMedia`, there is no screen either. */
-export function prefersStillness(): boolean {
-  return typeof matchMedia !== 'function' || matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -2,7 +2,8 @@
   import type { SceneValue } from '#shared/scene/model.ts';
   import { getOwnerColours } from './owner-colours.ts';
   import SceneIcon from './SceneIcon.svelte';
-  import { inkOn, namedColour } from './value-colours.ts';
+  import { inkOn } from '../../../ui/ink.ts';
+  import { namedColour } from './value-colours.ts';
 
   const { value }: { readonly value: Omit<SceneValue, 'tag'> } = $props();
 

@@ -71,12 +71,3 @@ export function coloursOf(texts: readonly string[]): ReadonlyMap<string, string>
 function hash(text: string): number {
   return [...text].reduce((sum, character) => (sum * 31 + (character.codePointAt(0) ?? 0)) % 65_521, 7);
 }
-
-/** Black or white, whichever can be read on a colour such as `#0e9384`. */
-export function inkOn(fill: string): string {
-  const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(
-    (at) => ((parseInt(fill.slice(at, at + 2), 16) / 255 + 0.055) / 1.055) ** 2.4,
-  );
-  // Up to this luminance, white has a contrast of 4.5.
-  return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.183 ? '#000000' : '#ffffff';
-}

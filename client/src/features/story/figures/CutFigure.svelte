@@ -3,7 +3,7 @@
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
   import Tear from '../../../diagrams/canvas/Tear.svelte';
-  import { prefersStillness } from '../../../diagrams/stage/motion/stepper.svelte.ts';
+  import { prefersStillness } from '../../../ui/stillness.ts';
   import { everyFrame } from '../../../ui/frames.ts';
   import { groupStyle } from '../../../ui/groups.ts';
   import { t } from '../messages.ts';

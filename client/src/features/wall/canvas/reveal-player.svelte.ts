@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
-import { prefersStillness } from '../../../diagrams/stage/motion/stepper.svelte.ts';
+import { prefersStillness } from '../../../ui/stillness.ts';
 import { everyFrame } from '../../../ui/frames.ts';
 import { REVEAL_END, revealMomentAt, type RevealMoment } from './reveal-timeline.ts';
 

@@ -1,8 +1,8 @@
 import { getContext, setContext, type Snippet } from 'svelte';
-import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
 
 /** The teacher's controls on a cluster's picture. Only a wall on the teacher's own screen has them. */
-export type Gestures = Snippet<[Layout]>;
+export type Gestures = Snippet<[GestureLayout]>;
 type ReadGestures = () => Gestures | undefined;
 
 const KEY = Symbol('gestures');

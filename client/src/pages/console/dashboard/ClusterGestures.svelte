@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '#shared/sim/operation.ts';
-  import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+  import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
   import { CONTROL } from '../controls/controls.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -8,7 +8,7 @@
   /** Turns gestures on the live cluster into commands. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
-    readonly layout: Layout;
+    readonly layout: GestureLayout;
     readonly names: Readonly<Record<NodeId, string>>;
   };
   const { clusterConsole, layout, names }: Props = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { formatRoomCode } from '#shared/classroom/room-code.ts';
   import { provideLinkControls } from '../../../diagrams/map/controls.ts';
-  import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+  import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import { detailOf } from '../../../diagrams/stage/layout/positions.ts';
   import { t } from '../messages.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
@@ -29,7 +29,7 @@
   });
 </script>
 
-{#snippet gestures(layout: Layout)}<ClusterGestures {clusterConsole} {layout} {names} />{/snippet}
+{#snippet gestures(layout: GestureLayout)}<ClusterGestures {clusterConsole} {layout} {names} />{/snippet}
 
 <div class="picture v-stack gap-1">
   <div class="headline"><Headline {clusterConsole} {mode} /></div>

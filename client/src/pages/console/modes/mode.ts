@@ -1,5 +1,5 @@
 import type { Component, Snippet } from 'svelte';
-import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
 import type { HeadlineText } from '../../../features/round/headline.ts';
 import type { JoinDetails } from '../../../features/slides/join-details.ts';
 import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
@@ -14,7 +14,7 @@ export type PictureProps = ModeProps & {
   /** The names to draw at the nodes. */
   readonly labels: Readonly<Record<string, string>>;
   /** Turns gestures on the cluster into commands. */
-  readonly gestures: Snippet<[Layout]>;
+  readonly gestures: Snippet<[GestureLayout]>;
 };
 
 /** What a button does. Without `press`, it is disabled. */

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { provideLinkControls } from '../../../diagrams/map/controls.ts';
   import LinkTools from '../../../diagrams/map/LinkTools.svelte';
-  import type { Layout } from '../../../diagrams/stage/layout/arrange.ts';
+  import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import LoadFailed from '../../../ui/LoadFailed.svelte';
   import Crowd from '../acts/Crowd.svelte';
@@ -80,7 +80,11 @@
   });
 </script>
 
-{#snippet gestures(layout: Layout)}<ClusterGestures {clusterConsole} {layout} names={live.names} />{/snippet}
+{#snippet gestures(layout: GestureLayout)}<ClusterGestures
+    {clusterConsole}
+    {layout}
+    names={live.names}
+  />{/snippet}
 
 {#snippet card()}
   {#if drawer.panel !== null}

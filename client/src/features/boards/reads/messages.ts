@@ -19,7 +19,7 @@ export const t = defineMessages({
   predicted: 'The class predicted',
   'column.fresh': 'Fresh',
   'column.stale': 'Stale',
-  'column.errors': 'Errors',
+  'column.errors': 'Unanswered',
   'column.median': 'Typical wait',
   'column.longest': 'Longest wait',
   'column.told': 'Told',

@@ -69,6 +69,7 @@
       'shares replays' auto
       / minmax(0, 1fr) 18em;
     gap: 0.5em 1.2em;
+    line-height: 1.15;
   }
   .hasPodium {
     grid-template-areas: 'lessons podium' 'shares replays';
@@ -97,7 +98,7 @@
   }
   .columns {
     grid-template-columns: repeat(2, minmax(0, 1fr));
-    row-gap: 0.15em;
+    row-gap: 0.1em;
   }
   li {
     display: grid;
@@ -108,7 +109,7 @@
     background: var(--surface);
   }
   .columns li {
-    padding-block: 0.1em;
+    padding-block: 0.05em;
     border: 0;
   }
   .topic {

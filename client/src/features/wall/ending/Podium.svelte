@@ -60,7 +60,7 @@
   .step {
     display: grid;
     align-content: start;
-    height: var(--height);
+    min-height: var(--height);
     padding-top: 0.2em;
     border-radius: 0.5em 0.5em 0 0;
     background: var(--accent);

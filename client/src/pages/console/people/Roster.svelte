@@ -78,11 +78,6 @@
       <Button size="s" onclick={() => clusterConsole.commands.people('admit', { kind: 'admit' })}
         >{rosterWords.admit}</Button
       >
-      {#if clusterConsole.class?.locked === false}
-        <Button size="s" onclick={() => clusterConsole.commands.send('lock', { kind: 'lock', locked: true })}
-          >{lockWords.lock}</Button
-        >
-      {/if}
     </p>
     <Refused commands={clusterConsole.commands} control="admit" />
     <Refused commands={clusterConsole.commands} control="lock" />

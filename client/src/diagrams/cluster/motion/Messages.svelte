@@ -15,6 +15,9 @@
   };
   const { header, groups, feed, places }: Props = $props();
 
+  /** A large cluster needs the time for its replay, so its messages move in fewer steps. Real milliseconds. */
+  const LARGE = { nodesMin: 60, paintEveryMs: 45 };
+
   let canvas = $state<HTMLCanvasElement>();
   let clientWidth = $state(0);
   let clientHeight = $state(0);
@@ -31,8 +34,12 @@
       groups.map(({ nodes }) => nodes),
     );
     const unsubscribe = feed(sampler.observe);
+    const paintEveryMs = header.nodes.length >= LARGE.nodesMin ? LARGE.paintEveryMs : 0;
+    let paintedAt = -Infinity;
     const stop = everyFrame((realNow) => {
       sampler.advance(realNow);
+      if (realNow < paintedAt + paintEveryMs) return;
+      paintedAt = realNow;
       painter.paint(spritesAt(sampler, places, realNow), places.layout.size);
     });
     return () => {

@@ -9,7 +9,7 @@ export type Flash = 'active' | 'failed';
 /** Long enough to look up from a phone. Real milliseconds. */
 const FLASH_MS = 1100;
 /** Flashes change at most this often, so that a large class does not repaint them in every frame. */
-const UPDATE_EVERY_MS = 60;
+const UPDATE_EVERY_MS = 125;
 
 /** The nodes that have just acted. It reads only new and unanswered requests, not the whole history. */
 export class NodeFlashes {

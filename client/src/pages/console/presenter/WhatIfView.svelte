@@ -8,7 +8,7 @@
   import LinkPanel from '../../../diagrams/map/LinkPanel.svelte';
   import { mapViewOf } from '../../../diagrams/map/map-view.ts';
   import type { MapLink } from '../../../diagrams/map/model.ts';
-  import type { Layout as StageLayout } from '../../../diagrams/stage/layout/arrange.ts';
+  import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import { cutOff } from '../../../diagrams/stage/live/gesture-commands.ts';
   import Gestures from '../../../diagrams/stage/live/Gestures.svelte';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
@@ -72,7 +72,7 @@
   {#if isFull}<p role="status">{words.full}</p>{/if}
 {/snippet}
 
-{#snippet gestures(layout: StageLayout)}
+{#snippet gestures(layout: GestureLayout)}
   {#if run !== null}
     <Gestures
       {layout}

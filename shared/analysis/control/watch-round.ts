@@ -1,6 +1,8 @@
 import type { Simulation } from '../../engine/api.ts';
+import { RequestTracer } from '../journey/request-tracer.ts';
 import { accountOf } from '../network/account.ts';
-import { FaultLogger, type FaultLog } from '../network/fault-log.ts';
+import { FaultLogger } from '../network/fault-log.ts';
+import type { RoundEvidence } from '../review/review.ts';
 import { playScript, requestsScript, timesIn, PAUSE_MAX_MS, type RecordedRound } from './script.ts';
 
 /** Shorter than an election. The interval grows to keep a long round within `SAMPLES_MAX`. Virtual milliseconds. */
@@ -13,17 +15,19 @@ export function sampleIntervalOf({ world }: Simulation): number {
   return Math.max(SAMPLE_EVERY_MS, INTERVAL_PER_NODE_MS * world.nodes.length);
 }
 
-/** Replays a round as it was, for the account of its network. */
-export function watchRound(round: RecordedRound): FaultLog {
+/** Replays a round as it was, for the account of its network and the routes of its requests. */
+export function watchRound(round: RecordedRound): RoundEvidence {
   const played = requestsScript(round, PAUSE_MAX_MS);
   const script = { ...played, end: Math.max(played.simulation.now, Math.min(played.end, round.until.now)) };
   const { simulation, end } = script;
   const logger = new FaultLogger(simulation);
+  const tracer = new RequestTracer(simulation);
+  simulation.world.observe = tracer.observe;
   const interval = Math.max(sampleIntervalOf(simulation), Math.ceil((end - simulation.now) / SAMPLES_MAX));
   const times = timesIn(script, interval);
   const sample = (): void => {
     logger.add(accountOf(simulation));
   };
   playScript(script, { control: null, sampling: { times, sample } });
-  return logger.log;
+  return { log: logger.log, trace: tracer.trace };
 }

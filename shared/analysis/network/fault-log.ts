@@ -34,8 +34,6 @@ export type FaultLog = {
   readonly answersAlone: boolean;
   /** Concurrent writes are kept side by side. */
   readonly keepsSiblings: boolean;
-  /** A node that hears the leader ignores calls for votes. */
-  readonly ignoresCandidates: boolean;
 };
 
 export class FaultLogger {
@@ -82,7 +80,6 @@ export class FaultLogger {
         system.isExternal !== true &&
         world.nodes.slice(-2).every(servesAlone),
       keepsSiblings: system.canMerge === true,
-      ignoresCandidates: system.id === 'etcd' && knobs['checkQuorum'] !== false,
     };
   }
 }

@@ -5,27 +5,38 @@ import { LINK_STATES, OBSTACLES, PARTITION_KINDS } from '../network/kinds.ts';
 
 const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/**
- * Why a request came to harm, beyond the account's obstacles. `ignored-votes`: its node reached a majority but not the
- * leader. `interrupted`: its node could be served, but messages were held up. `unsettled`: the copies still differ, in a
- * system that will let one of them win.
- */
-const HARM_REASONS = [
+/** Why a request was not served, beyond the account's obstacles. docs/reference/formats.md explains each kind. */
+const DELAY_REASONS = [
   'ignored-votes',
+  'old-leader',
+  'leader-not-found',
+  'uncovered-slots',
+  'other-replica',
+  'unreachable-server',
   'interrupted',
+  'delayed',
+  'unexplained',
+] as const;
+
+/** The request was answered, but the answer did not hold. */
+const BROKEN_PROMISES = [
   'deposed-leader',
   'overwritten',
+  'vanished',
   'conflict',
   'unsettled',
   'stale',
-  'anyway',
+  'contradicted',
 ] as const;
 
-/** Why a node could go on serving: it led, followed a leader, needed nobody, or reached enough others. */
-const SERVICE_REASONS = ['led', 'followed', 'alone', 'reached'] as const;
+/** How a request got through. `untouched`: it met no fault. */
+const SERVICE_REASONS = ['led', 'followed', 'alone', 'stand-in', 'reached', 'untouched'] as const;
 
-const ReasonKind = v.picklist([...OBSTACLES, ...HARM_REASONS, ...SERVICE_REASONS]);
+const ReasonKind = v.picklist([...OBSTACLES, ...DELAY_REASONS, ...BROKEN_PROMISES, 'anyway', ...SERVICE_REASONS]);
 export type ReasonKind = v.InferOutput<typeof ReasonKind>;
+
+const Votes = v.strictObject({ here: Count, of: Count, areAllNodes: v.boolean() });
+export type Votes = v.InferOutput<typeof Votes>;
 
 export const Reason = v.strictObject({
   kind: ReasonKind,
@@ -37,10 +48,24 @@ export const Reason = v.strictObject({
   hasLed: v.optional(v.literal(true)),
   /** It answered without asking another node. */
   isAlone: v.optional(v.literal(true)),
-  /** The voters that it reached. */
-  votes: v.optional(v.strictObject({ here: Count, of: Count, areAllNodes: v.boolean() })),
+  /** The other node that had the request, or that it could not reach. After `old-leader`, the new one. */
+  server: v.optional(v.string()),
+  /** The voters that the node, or else `server`, reached. */
+  votes: v.optional(Votes),
+  /** How many of the key's replicas were within reach. */
+  replicas: v.optional(v.strictObject({ here: Count, of: Count })),
 });
 export type Reason = v.InferOutput<typeof Reason>;
+
+export type ReasonSpan = { readonly reason: Reason; readonly ms: number };
+
+/** Of the kind that lasted longest, the reason that lasted longest at a stretch. */
+export function longestOf(spans: readonly ReasonSpan[]): Reason | null {
+  const totals = new Map<ReasonKind, number>();
+  for (const { reason, ms } of spans) totals.set(reason.kind, (totals.get(reason.kind) ?? 0) + ms);
+  const totalOf = ({ kind }: Reason): number => totals.get(kind) ?? 0;
+  return spans.toSorted((a, b) => totalOf(b.reason) - totalOf(a.reason) || b.ms - a.ms)[0]?.reason ?? null;
+}
 
 const Direction = v.strictObject({
   state: v.picklist(LINK_STATES),
@@ -101,9 +126,8 @@ export function isServing(kind: ReasonKind): boolean {
   return SERVICE_REASONS.some((serving) => serving === kind);
 }
 
-/** The request was answered, but the answer did not hold. */
 export function isBrokenPromise(kind: ReasonKind): boolean {
-  return ['deposed-leader', 'overwritten', 'conflict', 'unsettled', 'stale'].includes(kind);
+  return BROKEN_PROMISES.some((broken) => broken === kind);
 }
 
 /** One clean cut between two groups and nothing else, which a board's own words describe fully. */

@@ -1,10 +1,13 @@
 import { canonical } from '../../base/json.ts';
+import { lookUp } from '../../base/table.ts';
 import { groupBy } from '../../checker/history.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import type { Cause } from '../control/controls.ts';
+import type { Trace } from '../journey/route.ts';
 import { isFaulty, periodAt, periodsBetween, type FaultLog, type FaultPeriod } from '../network/fault-log.ts';
-import { isServing, isBrokenPromise, type Finding, type Reason, type RoundReview } from './model.ts';
-import { longestOf, reasonForHarm, usualStateOf, type Harm } from './reasons.ts';
+import { usualStateOf } from './idle-nodes.ts';
+import { isBrokenPromise, longestOf, type Finding, type Reason, type RoundReview } from './model.ts';
+import { reasonForHarm, type Harm } from './reasons.ts';
 
 /** A request as its board has judged it. `sender`: a person, or else the request's node. */
 export type JudgedRequest = {
@@ -13,25 +16,26 @@ export type JudgedRequest = {
   readonly harm: { readonly kind: Harm; readonly cause: Cause } | null;
 };
 
-type Explained = JudgedRequest & { readonly reason: Reason | null };
+/** What was observed while a round was played: its network, and its requests' routes. */
+export type RoundEvidence = { readonly log: FaultLog; readonly trace: Trace };
+
+/** `reason`: for its harm, or else how it got through. */
+type Explained = JudgedRequest & { readonly reason: Reason; readonly hasMetFault: boolean };
 
 /** A phone has room for this many reasons. */
 const REASONS_MAX = 2;
 
-/** Explains a round on any board, from its account and its judged requests. */
-export function reviewRound(log: FaultLog, requests: readonly JudgedRequest[]): RoundReview {
-  const explained = requests.map((request): Explained => {
-    const { operation, harm } = request;
-    return { ...request, reason: harm && reasonForHarm(log, operation, harm.kind, harm.cause) };
-  });
+/** Explains a round on any board. */
+export function reviewRound(evidence: RoundEvidence, requests: readonly JudgedRequest[]): RoundReview {
+  const { log } = evidence;
+  const explained = requests.map((request) => explain(evidence, request));
   const usual = new Map(
     log.groups.flatMap(({ nodes }) => nodes).map((node) => [node, usualStateOf(log, node)] as const),
   );
   const bySender = new Map([...usual].map(([node, reason]) => [node, reason === null ? [] : [reason]]));
-  for (const [sender, own] of groupBy(explained, (one) => one.sender)) {
-    const reasons = reasonsOf(log, own);
-    bySender.set(sender, reasons.length > 0 ? reasons : (bySender.get(own[0]?.operation.node ?? '') ?? []));
-  }
+  const hasFaults = log.periods.some(isFaulty);
+  for (const [sender, own] of groupBy(explained, (one) => one.sender))
+    bySender.set(sender, hasFaults || own.some(({ harm }) => harm !== null) ? reasonsOf(own) : []);
   const pairs = [...bySender].flatMap(([id, reasons]) => reasons.map((reason) => ({ id, reason })));
   const reasons = [...groupBy(pairs, ({ reason }) => canonical(reason)).values()].flatMap((alike) =>
     alike[0] === undefined ? [] : { reason: alike[0].reason, who: alike.map(({ id }) => id) },
@@ -39,11 +43,34 @@ export function reviewRound(log: FaultLog, requests: readonly JudgedRequest[]): 
   return { finding: findingOf(log, explained, usual), reasons };
 }
 
-/** The reasons for the harm that one sender suffered, or else why their requests got through. */
-function reasonsOf(log: FaultLog, own: readonly Explained[]): Reason[] {
+function explain({ log, trace }: RoundEvidence, request: JudgedRequest): Explained {
+  const { operation, harm } = request;
+  const periods = periodsBetween(log, operation.invoked, operation.returned ?? Infinity);
+  const hasMetFault = periods.some(({ period }) => isFaulty(period));
+  if (harm === null) {
+    const route = hasMetFault ? lookUp(trace.routes, operation.id) : undefined;
+    return { ...request, hasMetFault, reason: route?.service ?? { kind: 'untouched' } };
+  }
+  const { cause } = harm;
+  if (cause === 'neither') return { ...request, hasMetFault, reason: { kind: 'anyway' } };
+  const reason = reasonForHarm(trace, operation, harm, log.keepsSiblings);
+  return { ...request, hasMetFault: true, reason: { ...reason, cause } };
+}
+
+function commonestOf(reasons: readonly (Reason | null | undefined)[]): Reason | null {
+  return longestOf(reasons.flatMap((reason) => (reason ? { reason, ms: 1 } : [])));
+}
+
+/** How most of these requests got through a fault. */
+function serviceOf(requests: readonly Explained[]): Reason | null {
+  return commonestOf(requests.flatMap((one) => (one.harm === null && one.hasMetFault ? one.reason : [])));
+}
+
+/** The reasons for the harm that one sender suffered, or else how their requests got through. */
+function reasonsOf(own: readonly Explained[]): Reason[] {
   const byKind = [
     ...groupBy(
-      own.flatMap(({ reason }) => reason ?? []),
+      own.flatMap(({ harm, reason }) => (harm === null ? [] : reason)),
       ({ kind }) => (kind === 'ignored-votes' ? 'no-route-to-leader' : kind),
     ).values(),
   ];
@@ -53,13 +80,7 @@ function reasonsOf(log: FaultLog, own: readonly Explained[]): Reason[] {
   const harms = byKind
     .sort((a, b) => rankOf(b) - rankOf(a) || b.length - a.length)
     .flatMap(([first]) => first ?? []);
-  if (harms.length > 0) return harms.slice(0, REASONS_MAX);
-  const states = own.flatMap(({ operation: { node, invoked, returned } }) => {
-    const reason = usualStateOf(log, node, invoked, returned ?? invoked);
-    return reason === null || !isServing(reason.kind) ? [] : { reason, ms: 1 };
-  });
-  const served = longestOf(states);
-  return served === null ? [] : [served];
+  return harms.length > 0 ? harms.slice(0, REASONS_MAX) : [serviceOf(own) ?? { kind: 'untouched' }];
 }
 
 function findingOf(
@@ -69,30 +90,24 @@ function findingOf(
 ): Finding {
   const main = mainPeriodOf(log, requests);
   const countDueTo = (cause: Cause): number => requests.filter(({ harm }) => harm?.cause === cause).length;
-  const commonestOf = (reasons: readonly (Reason | null | undefined)[]): Reason | null =>
-    longestOf(reasons.flatMap((reason) => (reason ? { reason, ms: 1 } : [])));
-  const metFault = ({ operation: { invoked, returned }, reason }: Explained): boolean =>
-    reason?.cause !== undefined ||
-    periodsBetween(log, invoked, returned ?? Infinity).some(({ period }) => isFaulty(period));
   const groups = log.groups.map(({ name, nodes }) => {
     const members = new Set(nodes);
-    const harmed = requests.filter(
-      ({ operation, reason }) => members.has(operation.node) && reason?.cause !== undefined,
-    );
+    const own = requests.filter(({ operation }) => members.has(operation.node));
+    const reasons = own.flatMap(({ reason }) => (reason.cause === undefined ? [] : reason));
     const states = nodes.map((node) => usual.get(node));
-    const reasons = harmed.flatMap((one) => one.reason ?? []);
     // What stood in a group's way says more than that its copies went wrong.
     const reason =
       commonestOf(reasons.filter(({ kind }) => kind === 'deposed-leader' || !isBrokenPromise(kind))) ??
       commonestOf(reasons) ??
+      serviceOf(own) ??
       commonestOf(states.filter((state) => state?.kind !== 'down')) ??
       commonestOf(states);
     const leaders = (main?.leaders ?? []).filter((node) => members.has(node));
     return {
       name,
       reason: reason?.kind ?? 'reached',
-      requests: requests.filter((one) => members.has(one.operation.node) && metFault(one)).length,
-      harmed: harmed.length,
+      requests: own.filter(({ hasMetFault }) => hasMetFault).length,
+      harmed: reasons.length,
       ...(leaders.length > 0 && { leaders }),
     };
   });
@@ -103,7 +118,7 @@ function findingOf(
     leaders: [...(main?.leaders ?? [])],
     down: main?.down.length ?? 0,
     hasCrashes: log.hasCrashes,
-    requests: requests.filter(metFault).length,
+    requests: requests.filter(({ hasMetFault }) => hasMetFault).length,
     harmed: { cuts: countDueTo('cuts'), crashes: countDueTo('crashes'), neither: countDueTo('neither') },
     groups,
   };

@@ -3,6 +3,7 @@ import { harmOf } from './verdict.ts';
 import { witnessOf } from '../../analysis/review/witness.ts';
 import { reviewRound, type JudgedRequest } from '../../analysis/review/review.ts';
 import { reasonsFor } from '../../analysis/review/model.ts';
+import { RequestTracer } from '../../analysis/journey/request-tracer.ts';
 import { FaultLogger } from '../../analysis/network/fault-log.ts';
 import { copyOf, playedScript, recordingOf, type RecordedRound } from '../../analysis/control/script.ts';
 import { causeOf, controlsFor, type Controls } from '../../analysis/control/controls.ts';
@@ -28,6 +29,8 @@ export function judgeRound(round: RoundToJudge): JudgedRound | null {
       : scriptOn(round.system, recording, round.from);
   const played = copyOf(script);
   const logger = new FaultLogger(played.simulation);
+  const tracer = new RequestTracer(played.simulation);
+  played.simulation.world.observe = tracer.observe;
   const actual = harmIn(observeScript(played, from, null, logger), from);
   const { log } = logger;
   const controls: Controls<RoundHarm> = {};
@@ -45,7 +48,7 @@ export function judgeRound(round: RoundToJudge): JudgedRound | null {
     actual.isViolated && !withoutCuts.isViolated && counts.stale + counts.lost + counts.conflicts === 0;
   const witnesses = new Set(needsProof ? actual.witness : []);
   const review = reviewRound(
-    log,
+    { log, trace: tracer.trace },
     judged.map((one) =>
       one.harm === null && witnesses.has(one.operation.id)
         ? { ...one, harm: { kind: 'contradicted', cause: 'cuts' } }

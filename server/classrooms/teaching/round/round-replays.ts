@@ -1,12 +1,12 @@
 import { controlsFor, type Control, type Controls } from '#shared/analysis/control/controls.ts';
 import type { RecordedRound } from '#shared/analysis/control/script.ts';
-import type { FaultLog } from '#shared/analysis/network/fault-log.ts';
+import type { RoundEvidence } from '#shared/analysis/review/review.ts';
 import { engineOf, recordedRunOf } from '../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
 import type { BoardDeps } from './board.ts';
 
-/** The account of a round's network, and what its board found in each control. */
-export type RoundReplays<T> = { readonly log: FaultLog; readonly controls: Controls<T> };
+/** What was observed in a round, and what its board found in each control. */
+export type RoundReplays<T> = RoundEvidence & { readonly controls: Controls<T> };
 
 /**
  * Finds the account of a cluster's round from the virtual time `from` until now, and replays its controls. One job for
@@ -21,10 +21,10 @@ export async function replayRound<T>(
   const noted = cluster.faultLog?.roundSince(from);
   const { text, seq, now } = await recordedRunOf(store, cluster);
   const round = { text, from, until: { seq, now } };
-  const log = noted ?? (await jobs.run('watchRound', round, [engineOf(cluster)]));
+  const evidence = noted ?? (await jobs.run('watchRound', round, [engineOf(cluster)]));
   const controls: Controls<T> = {};
-  for (const control of controlsFor(log)) controls[control] = await replayControl(control, round);
-  return { log, controls };
+  for (const control of controlsFor(evidence.log)) controls[control] = await replayControl(control, round);
+  return { ...evidence, controls };
 }
 
 /**

@@ -79,7 +79,7 @@ export class RoundReviews {
     const isThis = (record: RoundRecord): boolean => isRecordOf(record, cluster.id, picture);
     const result = history.current.rounds?.findLast(isThis)?.result;
     if (result === undefined) return;
-    const review = reviewRound(replays.log, judgeStrokes(cluster, picture, result, replays));
+    const review = reviewRound(replays, judgeStrokes(cluster, picture, result, replays));
     await history.changeCurrent(({ rounds }) =>
       rounds?.some(isThis) === true
         ? { rounds: rounds.map((one) => (isThis(one) ? { ...one, review } : one)) }

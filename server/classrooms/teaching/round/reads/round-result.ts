@@ -79,7 +79,7 @@ export async function judgeReads(
       if (stage === 'cut') control.push(lookUp(faultless, operation.id) ?? outcomeOf(judgement));
     }
     if (replays === null) continue;
-    const review = reviewRound(replays.log, requests);
+    const review = reviewRound(replays, requests);
     findings.push(review.finding);
     for (const { reader, node } of log.all)
       if (reader !== node) reasons[reader] = [...reasonsFor(review, reader, node)];

@@ -90,7 +90,7 @@ function explain(
   design: Design,
   result: ShopResult,
   judged: readonly JudgedErrand[],
-  { log, controls }: DesignReplays,
+  { controls, ...evidence }: DesignReplays,
 ): NonNullable<ShopRecord['replays']> {
   const harmedWithoutCut: string[] = [];
   const harmedByCrashes: string[] = [];
@@ -114,7 +114,7 @@ function explain(
     harmedWithoutCut,
     harmedByCrashes,
     truthsWithoutCut,
-    review: reviewRound(log, requests),
+    review: reviewRound(evidence, requests),
   };
 }
 

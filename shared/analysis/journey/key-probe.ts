@@ -1,0 +1,99 @@
+import { lookUp } from '../../base/table.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { membersOf } from '../../sim/members.ts';
+import type { NodeId } from '../../sim/operation.ts';
+import type { ReplicaView } from '../../sim/protocol.ts';
+import { MAIN_STORE } from '../../systems/stores/parts.ts';
+import { systemFor, type System } from '../../systems/system.ts';
+import { upgradeView } from '../legacy-views.ts';
+import type { Votes } from '../review/model.ts';
+import { isRunning } from '../situation.ts';
+
+const LEADING_ROLES = ['leader', 'primary', 'master'];
+/** Earlier leaders have long stepped down. */
+const RECENT_LEADERS = 8;
+
+/** Looks at a running cluster from the point of view of one key. It reports what is there, and predicts nothing. */
+export class KeyProbe {
+  /** The system that stores the key. */
+  readonly system: System;
+  /** The nodes on which the system places the key; null if it has no fixed ones. */
+  readonly owners: readonly NodeId[] | null;
+  readonly #simulation: Simulation;
+  readonly #key: string;
+
+  constructor(simulation: Simulation, key: string) {
+    const { plan, header } = simulation;
+    this.#simulation = simulation;
+    this.#key = key;
+    this.system = systemFor(plan.system, key);
+    const placed = plan.system.placement?.(key, header.nodes, plan.knobs) ?? null;
+    this.owners = placed && [...new Set(placed)];
+  }
+
+  /** Whether all requests go through one leader. Where keys have owners, a leader only says who owns which. */
+  get hasSingleLeader(): boolean {
+    return this.system.hasLeader && this.system.family !== 'owner';
+  }
+
+  /** The nodes that vote at the start; null in a system without votes. */
+  get initialVoters(): readonly NodeId[] | null {
+    const { header, plan } = this.#simulation;
+    return this.system.voters?.(membersOf(header), plan.knobs) ?? null;
+  }
+
+  /** A node's view of the key's store. Pass its `whole` view if you have it. */
+  view(node: NodeId, whole = this.#simulation.world.view(node, this.#key)): ReplicaView {
+    const view = upgradeView(whole, node, this.#simulation);
+    if (view.parts === undefined) return view;
+    const store = this.#key.slice(0, Math.max(0, this.#key.indexOf('/')));
+    return lookUp(view.parts, store) ?? lookUp(view.parts, MAIN_STORE) ?? view;
+  }
+
+  isRunning(node: NodeId): boolean {
+    return isRunning(this.#simulation.world, node);
+  }
+
+  /** Whether `from` can get an answer from `to`. */
+  reaches(from: NodeId, to: NodeId, traffic: 'replicas' | 'clients' = 'replicas'): boolean {
+    const { world } = this.#simulation;
+    const isOpen = from === to || (!world.isCut(from, to, traffic) && !world.isCut(to, from, traffic));
+    return isOpen && this.isRunning(to);
+  }
+
+  /** Whether a node acts as the key's leader, primary or master. */
+  leads(node: NodeId, view?: ReplicaView): boolean {
+    const mayLead = this.hasSingleLeader || (!this.system.hasLeader && (this.owners?.includes(node) ?? true));
+    return mayLead && this.isRunning(node) && LEADING_ROLES.includes((view ?? this.view(node)).role);
+  }
+
+  hasEverLed(node: NodeId): boolean {
+    return this.#simulation.world.leaders.some((one) => one.node === node) || this.leads(node);
+  }
+
+  /** The elected nodes that still act as leaders, the newest first. */
+  leaders(): NodeId[] {
+    const recent = this.#simulation.world.leaders.slice(-RECENT_LEADERS).map(({ node }) => node);
+    return [...new Set(recent.reverse())].filter((node) => this.leads(node));
+  }
+
+  /** How many voters a node reaches, itself included. */
+  votesAt(node: NodeId): Votes {
+    const { header } = this.#simulation;
+    const voters = this.view(node).members?.voters ?? this.initialVoters ?? membersOf(header);
+    const here = voters.filter((voter) => this.reaches(node, voter)).length;
+    return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
+  }
+
+  /** How many of the shards' masters a node reaches. A failover changes who they are, but not how many. */
+  mastersAt(node: NodeId): Votes {
+    const { nodes } = this.#simulation.world;
+    const of = this.initialVoters?.length ?? nodes.length;
+    const masters = nodes.filter((one) => this.reaches(node, one) && this.view(one).role === 'master');
+    return { here: Math.min(masters.length, of), of, areAllNodes: of === nodes.length };
+  }
+}
+
+export function isMajority({ here, of }: Votes): boolean {
+  return 2 * here > of;
+}

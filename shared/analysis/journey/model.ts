@@ -1,0 +1,90 @@
+import type { Table } from '../../base/table.ts';
+import type { NodeId, OperationRecord, StoredValue } from '../../sim/operation.ts';
+import type { Fate } from '../fates/model.ts';
+import type { Hubs } from '../hubs.ts';
+import type { GroupLink } from '../network/links.ts';
+import type { Reason } from '../review/model.ts';
+import type { Takeover } from './route.ts';
+
+/* A journey is what happened to one request and its key, in a few steps. It is plain data, which pages word and draw. */
+
+export const STEPS_MAX = 7;
+
+/** The request that is followed, or the one that it competed with. */
+export type Role = 'own' | 'rival';
+
+/** What a node holds under the key. `authors`: for each value, the node whose request wrote it, if that is known. */
+export type Version = {
+  readonly values: readonly StoredValue[];
+  readonly authors: readonly (NodeId | null)[];
+  /** By the writer's own clock, in systems where the later one wins. */
+  readonly timestamp?: number;
+};
+
+/** `copy` and `hint` are indexes into `Journey.versions`. A node that does not store the key has no `copy`. */
+export type NodeState = {
+  readonly copy?: number;
+  readonly hint?: number;
+  readonly leads?: true;
+  readonly isDown?: true;
+};
+
+/** A message. Those of one `wave` were sent at about the same time. */
+export type Hop = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly kind: 'data' | 'answer' | 'refusal';
+  readonly isStopped: boolean;
+  readonly wave: number;
+};
+
+/** How a copy came to change. `catch-up`: by ordinary replication. */
+export type Transfer = 'rollback' | 'handoff' | 'read-repair' | 'anti-entropy' | 'catch-up';
+
+/** How a journey ends: with a write's fate, or the verdict on a read. */
+export type Ending =
+  | { readonly kind: Exclude<Fate, 'lost'> | 'stale' | 'read' }
+  /** It was not confirmed, and no copy was ever seen to have it. */
+  | { readonly kind: 'never-stored' }
+  /** It is in conflict, and some copy holds it beside its rival. */
+  | { readonly kind: 'siblings' }
+  /** `rule`: what decided against it. */
+  | { readonly kind: 'lost'; readonly rule: 'rollback' | 'timestamp' | 'other' };
+
+export type StepEvent =
+  /** The cluster before the request. */
+  | { readonly kind: 'start' }
+  /** The network or a node fails after the request was sent. */
+  | { readonly kind: 'fault' }
+  | { readonly kind: 'takeover'; readonly by: Takeover['kind']; readonly node: NodeId }
+  /** A request is sent. If it is answered at once, the step includes the answer. */
+  | { readonly kind: 'request'; readonly of: Role; readonly isAnswered: boolean; readonly reason: Reason }
+  /** A request that had to wait is answered. */
+  | { readonly kind: 'answer'; readonly reason: Reason }
+  | { readonly kind: 'hints'; readonly holders: readonly NodeId[] }
+  /** The faults end, or the copies meet, or both. */
+  | { readonly kind: 'recovery'; readonly isRepair: boolean; readonly transfer: Transfer | null }
+  | { readonly kind: 'ending'; readonly ending: Ending };
+
+export type JourneyStep = {
+  readonly event: StepEvent;
+  /** The moment that it shows, in virtual milliseconds. */
+  readonly at: number;
+  /** The links that are not healthy. */
+  readonly links: readonly GroupLink[];
+  /** A cut is in force, if only inside a group. */
+  readonly isCut: boolean;
+  readonly nodes: Readonly<Table<NodeState>>;
+  readonly hops: readonly Hop[];
+};
+
+export type Journey = {
+  readonly requests: { readonly own: OperationRecord; readonly rival: OperationRecord | null };
+  /** A large group has only some of its `size` nodes here. */
+  readonly groups: readonly { readonly name: string; readonly size: number; readonly nodes: readonly NodeId[] }[];
+  readonly hubs: Hubs | null;
+  /** The nodes on which the system places the key; null if it has no fixed ones. */
+  readonly owners: readonly NodeId[] | null;
+  readonly versions: readonly Version[];
+  readonly steps: readonly JourneyStep[];
+};

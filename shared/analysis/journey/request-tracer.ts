@@ -1,0 +1,231 @@
+import type { Table } from '../../base/table.ts';
+import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
+import type { Simulation } from '../../engine/api.ts';
+import { isAdministration, isWrite, type NodeId, type OperationRecord } from '../../sim/operation.ts';
+import type { MarkName } from '../../sim/protocol.ts';
+import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
+import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
+import { KeyProbe } from './key-probe.ts';
+import { obstacleOf } from './obstacle.ts';
+import type { Progress, Route, Takeover, Trace } from './route.ts';
+
+/** Waiting requests are looked at this often. It is shorter than an election. Virtual milliseconds. */
+const LOOK_EVERY_MS = 500;
+/** A request passes a leader within this many nodes, or not at all. */
+const HOPS_TO_LEADER = 3;
+/** No message takes this long on a healthy link. */
+const SLOW_MESSAGE_MS = 250;
+const ROUTES_MAX = 50_000;
+const TAKEOVERS_MAX = 200;
+
+type Request = Pick<OperationRecord, 'id' | 'kind' | 'key' | 'node' | 'invoked'>;
+
+type Pending = Progress & {
+  readonly request: Request;
+  readonly probe: KeyProbe;
+  /** Its messages that have not arrived. */
+  readonly messages: Set<string>;
+  /** What has held it up, by kind. */
+  readonly delays: Map<Reason['kind'], ReasonSpan>;
+  last: { readonly at: number; readonly reason: Reason | null } | null;
+  /** What happened to its messages, for a request that met no lasting obstacle. */
+  mishap: 'interrupted' | 'delayed' | null;
+};
+
+/** The input that a node is processing. `request` is null if it belongs to none. */
+type Input = { readonly node: NodeId; readonly at: number; readonly request: Pending | null };
+
+/** Called for each message that is sent on behalf of a request. */
+export type MessageListener = (id: string, flight: InFlightMessage) => void;
+
+/**
+ * Follows every request through a simulation's events. A message belongs to a request if a node sent it in response
+ * to that request or to another of its messages, so the tracer needs to know no protocol.
+ */
+export class RequestTracer {
+  readonly #simulation: Simulation;
+  readonly #onMessage: MessageListener | undefined;
+  readonly #pending = new Map<string, Pending>();
+  readonly #pendingAt = new Map<NodeId, Set<Pending>>();
+  readonly #owners = new Map<string, Pending>();
+  readonly #routes = new Map<string, Route>();
+  readonly #takeovers: Takeover[] = [];
+  #input: Input | null = null;
+  #nextLookAt = 0;
+
+  /** Pass the simulation's events to `observe`. */
+  constructor(simulation: Simulation, onMessage?: MessageListener) {
+    this.#simulation = simulation;
+    this.#onMessage = onMessage;
+    for (const operation of simulation.world.operations) if (operation.returned === null) this.#begin(operation);
+  }
+
+  /** The routes of the requests so far, including those that still wait. */
+  get trace(): Trace {
+    const routes: Table<Route> = Object.fromEntries(this.#routes);
+    const { now } = this.#simulation;
+    for (const [id, pending] of this.#pending) {
+      this.#look(pending, now);
+      routes[id] = routeOf(pending, now);
+    }
+    return { routes, takeovers: [...this.#takeovers] };
+  }
+
+  readonly observe = (event: TimelineEvent): void => {
+    if (event.kind === 'invoked') {
+      const request = this.#begin({ ...event.operation, node: event.node, invoked: event.at });
+      this.#input = { node: event.node, at: event.at, request };
+    } else if (event.kind === 'mark') this.#mark(event.mark.name, event.node, event.at);
+    else if (this.#pending.size === 0) return;
+    else if (event.kind === 'sent') this.#sent(event.flight, event.at);
+    else if (event.kind === 'delivered') this.#delivered(event.flight, event.at);
+    else if (event.kind === 'waits' || event.kind === 'lost') this.#stopped(event.flight, event.at);
+    else if (event.kind === 'finished') this.#finish(event.id, event.at, event.outcome.class === 'ok');
+    if (event.at < this.#nextLookAt && event.kind !== 'command') return;
+    this.#nextLookAt = event.at + LOOK_EVERY_MS;
+    for (const pending of this.#pending.values())
+      if (event.at - pending.request.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
+  };
+
+  #begin(request: Request): Pending | null {
+    if (isAdministration(request.kind)) return null;
+    const { node: client } = request;
+    const probe = new KeyProbe(this.#simulation, request.key);
+    const pending: Pending = {
+      request,
+      probe,
+      client,
+      server: client,
+      leader: probe.leads(client) ? client : null,
+      hasSentAny: false,
+      reached: new Set(),
+      stops: new Map(),
+      usedStandIn: false,
+      messages: new Set(),
+      delays: new Map(),
+      last: null,
+      mishap: null,
+    };
+    this.#pending.set(request.id, pending);
+    this.#pendingAt.set(client, (this.#pendingAt.get(client) ?? new Set<Pending>()).add(pending));
+    return pending;
+  }
+
+  #mark(name: MarkName, node: NodeId, at: number): void {
+    if (name === 'leader' || name === 'failover') {
+      this.#takeovers.push({ at, node, kind: name === 'leader' ? 'election' : name });
+      if (this.#takeovers.length > TAKEOVERS_MAX) this.#takeovers.shift();
+    }
+    const request = this.#inputAt(node, at)?.request;
+    if (name === 'hint' && request) request.usedStandIn = true;
+  }
+
+  #inputAt(node: NodeId, at: number): Input | null {
+    return this.#input?.node === node && this.#input.at === at ? this.#input : null;
+  }
+
+  #sent(flight: InFlightMessage, at: number): void {
+    const input = this.#inputAt(flight.from, at);
+    const isFromClient = flight.body.kind === 'request';
+    // A timer resumes a request after a timeout, and a client retries whenever it learns of another server.
+    const pending = input?.request ?? (input === null || isFromClient ? this.#resumedBy(flight) : null);
+    if (pending === null || !this.#pending.has(pending.request.id)) return;
+    if (isFromClient && flight.from === pending.client && this.#labelOf(flight).role !== 'background') {
+      if (pending.server !== flight.to) pending.leader = null;
+      pending.server = flight.to;
+    }
+    pending.hasSentAny = true;
+    if (flight.at - at >= SLOW_MESSAGE_MS) pending.mishap ??= 'delayed';
+    pending.messages.add(idOf(flight));
+    this.#owners.set(idOf(flight), pending);
+    this.#onMessage?.(pending.request.id, flight);
+  }
+
+  /** The request of the sender's own client that a message is about. */
+  #resumedBy(flight: InFlightMessage): Pending | null {
+    const waiting = this.#pendingAt.get(flight.from);
+    if (waiting === undefined) return null;
+    const { role, key } = this.#labelOf(flight);
+    if (role === 'background' || (key === null && flight.body.kind !== 'request')) return null;
+    return [...waiting].find(({ request }) => key === null || key === request.key) ?? null;
+  }
+
+  #delivered(flight: InFlightMessage, at: number): void {
+    const { to } = flight;
+    const request = this.#owners.get(idOf(flight)) ?? null;
+    this.#input = { node: to, at, request };
+    if (request === null) return;
+    this.#owners.delete(idOf(flight));
+    request.messages.delete(idOf(flight));
+    request.reached.add(to);
+    request.stops.delete(to);
+    if (request.leader === null && request.reached.size <= HOPS_TO_LEADER && request.probe.leads(to))
+      request.leader = to;
+  }
+
+  #stopped(flight: InFlightMessage, at: number): void {
+    const pending = this.#owners.get(idOf(flight));
+    if (pending === undefined) return;
+    const { role, key } = this.#labelOf(flight);
+    // A client may have to connect before it can ask.
+    if (role === 'background' && flight.body.kind !== 'request') return;
+    const isAnswer = flight.body.kind === 'reply' || role === 'ack' || flight.to === pending.client;
+    const [from, peer] = isAnswer ? [flight.to, flight.from] : [flight.from, flight.to];
+    const traffic = flight.body.kind === 'message' ? 'replicas' : 'clients';
+    pending.stops.set(peer, { from, peer, traffic, isAboutKey: isAnswer || key !== null });
+    pending.mishap = 'interrupted';
+    // Some systems are silent until the heal, when it is too late to look.
+    if (pending.last === null) this.#look(pending, at);
+  }
+
+  #finish(id: string, at: number, isConfirmed: boolean): void {
+    const pending = this.#pending.get(id);
+    if (pending === undefined) return;
+    if (!isConfirmed || pending.last !== null) this.#look(pending, at);
+    this.#routes.set(id, routeOf(pending, at));
+    const [oldest] = this.#routes.keys();
+    if (this.#routes.size > ROUTES_MAX && oldest !== undefined) this.#routes.delete(oldest);
+    for (const message of pending.messages) this.#owners.delete(message);
+    this.#pending.delete(id);
+    const waiting = this.#pendingAt.get(pending.client);
+    waiting?.delete(pending);
+    if (waiting?.size === 0) this.#pendingAt.delete(pending.client);
+  }
+
+  /** Charges the time since the last look to the obstacle that was seen then, and notes the present one. */
+  #look(pending: Pending, at: number): void {
+    const charge = (reason: Reason | null, ms: number): void => {
+      if (reason !== null)
+        pending.delays.set(reason.kind, { reason, ms: ms + (pending.delays.get(reason.kind)?.ms ?? 0) });
+    };
+    if (pending.last !== null) charge(pending.last.reason, at - pending.last.at);
+    pending.last = { at, reason: obstacleOf(pending.probe, pending, this.#takeovers) };
+    charge(pending.last.reason, 1);
+  }
+
+  #labelOf({ body }: InFlightMessage): MessageLabel {
+    return labelMessage(this.#simulation.header, body);
+  }
+}
+
+function idOf({ from, number }: InFlightMessage): string {
+  return `${from} ${number}`;
+}
+
+function routeOf(pending: Pending, at: number): Route {
+  const { server, leader, delays, mishap } = pending;
+  // A request dies with its node, whatever held it up before.
+  const obstacle = delays.get('down')?.reason ?? longestOf([...delays.values()]);
+  return { server, leader, service: serviceOf(pending, at), obstacle: obstacle ?? (mishap && { kind: mishap }) };
+}
+
+function serviceOf({ request, probe, client, leader, reached, usedStandIn }: Pending, at: number): Reason {
+  const isAlone = at === request.invoked || reached.size === 0;
+  if (leader === client && (!isAlone || isWrite(request))) {
+    const hasVoted = !isAlone && probe.system.family === 'majority';
+    return { kind: 'led', ...(hasVoted && { votes: probe.votesAt(client) }) };
+  }
+  if (isAlone) return { kind: 'alone' };
+  if (leader !== null) return { kind: 'followed', leader };
+  return { kind: usedStandIn ? 'stand-in' : 'reached' };
+}

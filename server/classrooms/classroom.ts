@@ -1,6 +1,7 @@
+import { BOARDS } from '#shared/boards/boards.ts';
+import { boardOf } from '#shared/boards/setups.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
 import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
-import { isCanvas } from '#shared/workloads/canvas.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { ResumedRecording } from '../clusters/opening.ts';
 import type { Jobs } from '../jobs/pool.ts';
@@ -22,16 +23,14 @@ import { Tallies } from './acts/tallies.ts';
 import type { ClassroomDeps } from './classroom-deps.ts';
 import { LegacyLessonAdapter } from './legacy/lesson-adapter.ts';
 import type { StoredClassroom } from './state/stored-classroom.ts';
-import { ClassCanvas } from './teaching/round/canvas/class-canvas.ts';
-import { STROKE_REF_PREFIX } from './teaching/round/canvas/painters.ts';
 import { ClassChallenge } from './teaching/class-challenge.ts';
 import { Goals } from './teaching/goals.ts';
 import { Grader } from './teaching/grader.ts';
 import { GuideQuestions } from './teaching/guide-questions.ts';
 import { LessonControl } from './teaching/lesson-control.ts';
 import { Polls } from './teaching/polls.ts';
-import { actRounds } from './teaching/round/act-round.ts';
-import { BOARD_REF_PREFIX } from './teaching/round/board.ts';
+import { isBoardRef } from './teaching/round/board.ts';
+import { currentRounds } from './teaching/round/current-rounds.ts';
 import { Consoles } from './views/consoles.ts';
 import { FateNotices } from './views/fate-notices.ts';
 import { ScreenConnections } from './views/screen-connections.ts';
@@ -44,10 +43,7 @@ const URGENT: ReadonlySet<Command['kind']> = new Set(['hold', 'pace', 'end', 'gr
 
 /** A board's request changes no view: phones, consoles and walls all compute its outcome themselves. */
 function changesViews({ command, ref }: Entry): boolean {
-  return (
-    command.kind !== 'horizon' &&
-    ![STROKE_REF_PREFIX, BOARD_REF_PREFIX].some((prefix) => ref?.startsWith(prefix))
-  );
+  return command.kind !== 'horizon' && !isBoardRef(ref ?? '');
 }
 
 /** One live class. It creates its components, passes events between them and closes them; sockets and routes call them directly. */
@@ -172,9 +168,17 @@ export class Classroom {
     this.presses = new PressLog({ stored, act, onPress: () => screens.publishRevision() });
     this.screenSessions = screenSessions;
     const merges = new Merges(stored, act);
-    const boardDeps = { stored, act, polls, store, jobs: this.#jobs, clock, log, onChange };
-    const canvas = new ClassCanvas({ ...boardDeps, history, guide });
-    const round = actRounds(boardDeps);
+    const rounds = currentRounds({
+      stored,
+      act,
+      polls,
+      guide,
+      store,
+      jobs: this.#jobs,
+      clock,
+      log,
+      onChange,
+    });
     const wallClusters = (): readonly string[] => screenSessions.wallClusters;
     const activities = new Activities(
       {
@@ -184,8 +188,7 @@ export class Classroom {
         goals,
         guide,
         merges,
-        canvas,
-        round,
+        rounds,
         challenge,
         lessons,
         legacyLessons,
@@ -211,8 +214,7 @@ export class Classroom {
       lessons,
       polls,
       merges,
-      canvas,
-      round,
+      rounds,
       roster: stored.roster,
       participation: new Participation(history, clock),
     });
@@ -288,9 +290,8 @@ export class Classroom {
     this.#activities.tick(cluster, now);
     if (cluster.decisions?.takeUpdate() === true) this.#screens.publishSoon(seated);
     const { lesson, setup } = this.stored.history.current;
-    // On the canvas and in a ready set-up, fates wait for the reveal.
     const sendsFates =
-      lesson === null && setup === undefined && !isCanvas(cluster.sequencer.simulation.header);
+      lesson === null && !BOARDS[boardOf(setup, [cluster.sequencer.simulation.header])].isGuided;
     if (sendsFates && this.#fateNotices.refresh(cluster, now)) this.#screens.clusterChanged(seated);
     this.#screens.tick(seated, now);
   }

@@ -50,18 +50,24 @@ export const HANDLERS: Handlers = {
     classroom.studentActions.propose(seat, merge, keep),
   ),
 
-  paint: asStudent(({ classroom }, seat, stroke) => classroom.studentActions.paint(seat, stroke)),
+  paint: asStudent(({ classroom }, seat, stroke) =>
+    classroom.studentActions.requestOnCanvas(seat, { ...stroke, kind: 'paint' }),
+  ),
 
   'round-request': asStudent(({ classroom }, seat, payload) =>
     classroom.studentActions.requestInRound(seat, payload),
   ),
 
-  'merge-cell': asStudent(({ classroom }, seat, choice) => classroom.studentActions.mergeCell(seat, choice)),
+  'merge-cell': asStudent(({ classroom }, seat, choice) =>
+    classroom.studentActions.requestOnCanvas(seat, { ...choice, kind: 'merge-cell' }),
+  ),
 
-  plan: asStudent(({ classroom }, seat, plan) => classroom.studentActions.plan(seat, plan)),
+  plan: asStudent(({ classroom }, seat, plan) =>
+    classroom.studentActions.requestOnCanvas(seat, { ...plan, kind: 'plan' }),
+  ),
 
   'switch-node': asStudent(({ classroom }, seat, { isOn }) =>
-    classroom.studentActions.switchNode(seat, isOn),
+    classroom.studentActions.requestOnCanvas(seat, { isOn, kind: 'switch-node' }),
   ),
 
   rename: asStudent(({ classroom }, seat, { name }) => classroom.studentActions.rename(seat, name)),

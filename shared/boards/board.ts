@@ -26,6 +26,8 @@ export type Board<Data extends BoardData> = {
 
 /** What code outside a board's folders may know of it. */
 export type BoardTraits = {
+  /** Its sequence leads the class to a reveal, and phones get no fates before it. Otherwise it is free play. */
+  readonly isGuided: boolean;
   /** Its set-up decides the groups, and is stored with the act. Otherwise the teacher chooses how many there are. */
   readonly hasFixedGroups: boolean;
   /** Two groups are a clear minority A and a majority B. */

@@ -6,14 +6,16 @@ import { plainBoard, type PlainData } from './plain/model.ts';
 import { READS_SETUP, readsBoard, type ReadsData } from './reads/model.ts';
 import { SHOP_SETUP, shopBoard, type ShopData } from './shop/model.ts';
 
-/** The data of each board that is stored in `act.round`. The canvas and Three regions have a released format of their own. */
+/** The data of each board that uses the stored field `round`, and the cue and events of that name. */
 export type Boards = {
   readonly plain: PlainData;
   readonly reads: ReadsData;
   readonly shop: ShopData;
 };
 export type RoundBoardId = keyof Boards;
-export type BoardId = RoundBoardId | 'canvas' | 'regions';
+/** These were released with a field, a cue and events of their own. */
+export type CanvasBoardId = 'canvas' | 'regions';
+export type BoardId = RoundBoardId | CanvasBoardId;
 
 export const ROUND_BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = {
   plain: plainBoard,
@@ -22,11 +24,11 @@ export const ROUND_BOARDS: { readonly [B in RoundBoardId]: Board<Boards[B]> } = 
 };
 
 export const BOARDS: Readonly<Record<BoardId, BoardTraits>> = {
-  plain: { hasFixedGroups: false, hasMinority: false },
-  canvas: { hasFixedGroups: false, hasMinority: true },
-  regions: { hasFixedGroups: true, hasMinority: true, layout: regionsLayout },
-  reads: { hasFixedGroups: true, hasMinority: true },
-  shop: { hasFixedGroups: true, hasMinority: true },
+  plain: { isGuided: false, hasFixedGroups: false, hasMinority: false },
+  canvas: { isGuided: true, hasFixedGroups: false, hasMinority: true },
+  regions: { isGuided: true, hasFixedGroups: true, hasMinority: true, layout: regionsLayout },
+  reads: { isGuided: true, hasFixedGroups: true, hasMinority: true },
+  shop: { isGuided: true, hasFixedGroups: true, hasMinority: true },
 };
 
 const SETUPS = [...CANVAS_SETUPS, ...REGIONS_SETUPS, READS_SETUP, SHOP_SETUP] as const;
@@ -39,4 +41,8 @@ export const OFFERED_SETUPS = SETUPS.flatMap((setup) => ('continues' in setup ? 
 
 export function isRoundBoard(board: BoardId): board is RoundBoardId {
   return board in ROUND_BOARDS;
+}
+
+export function isCanvasBoard(board: BoardId): board is CanvasBoardId {
+  return !isRoundBoard(board);
 }

@@ -1,22 +1,29 @@
 import * as v from 'valibot';
 import { keysOf } from '../base/table.ts';
 import type { Phase } from '../round/phases.ts';
-import { ROUND_BOARDS, type Boards, type RoundBoardId } from './boards.ts';
+import { ROUND_BOARDS, type BoardId, type Boards, type CanvasBoardId, type RoundBoardId } from './boards.ts';
+import type { CanvasState } from './canvas/round.ts';
+
+type States = { [B in RoundBoardId]: Boards[B]['state'] } & Record<CanvasBoardId, CanvasState>;
 
 /** Where a class is on a board, as it is stored with the act. The requests themselves are in the recordings. */
-export type Round<B extends RoundBoardId = RoundBoardId> = {
+export type Round<B extends BoardId = BoardId> = {
   readonly board: B;
-  /** From 1 in each act. */
+  /** From 1 in each act. On a canvas, the number of its picture. */
   readonly number: number;
   readonly phase: Phase;
   /** Bots act at the nodes that have no student. */
   readonly hasBots: boolean;
   /** A node was down during the warm-up, which can therefore be revealed without a cut. */
   readonly hadCrash?: boolean | undefined;
-  readonly state: Boards[B]['state'];
+  readonly state: States[B];
 };
 
-export const StoredRound: v.GenericSchema<unknown, Round> = v.union(
+export function isRoundOn<B extends BoardId>(round: Round | undefined, board: B): round is Round<B> {
+  return round?.board === board;
+}
+
+export const StoredRound: v.GenericSchema<unknown, Round<RoundBoardId>> = v.union(
   (keysOf(ROUND_BOARDS) as RoundBoardId[]).map((board) =>
     v.strictObject({
       board: v.literal(board),

@@ -10,14 +10,15 @@ export const CORE_CLASSES = [
  * results name a round by its `id`, like a lesson.
  */
 export const OPENING_ROUNDS = [
-  { id: 'live-class', setup: 'quorum-loss', minutes: 15, minutesAlone: 5 },
-  { id: 'live-reads', setup: 'reads', minutes: 5, minutesAlone: 2 },
-  { id: 'live-shop', setup: 'shop', minutes: 12, minutesAlone: 4 },
+  { id: 'live-class', board: 'canvas', setup: 'quorum-loss', minutes: 15, minutesAlone: 5 },
+  { id: 'live-reads', board: 'reads', setup: 'reads', minutes: 5, minutesAlone: 2 },
+  { id: 'live-shop', board: 'shop', setup: 'shop', minutes: 12, minutesAlone: 4 },
 ] as const;
 
 /** In class 1, it takes the place of a lesson. A larger class keeps the lesson, in which everybody has a node. */
 export const REGIONS_ROUND = {
   id: 'live-regions',
+  board: 'regions',
   setup: 'regions',
   minutes: 10,
   minutesAlone: 5,
@@ -41,10 +42,9 @@ export function findLiveRound(id: unknown): LiveRound | null {
   return LIVE_ROUNDS.find((round) => round.id === id) ?? null;
 }
 
-/** The round that an act belongs to, by its ready set-up. Any other painting counts as the live class. */
-export function liveRoundOf(setup: string | null | undefined, isOnCanvas: boolean): LiveRound | null {
-  if (setup === 'regions' || setup === 'regions-failover') return REGIONS_ROUND;
-  return isOnCanvas ? OPENING_ROUNDS[0] : (OPENING_ROUNDS.find((round) => round.setup === setup) ?? null);
+/** The round that an act on this board belongs to. Null in free play. */
+export function liveRoundOf(board: string): LiveRound | null {
+  return LIVE_ROUNDS.find((round) => round.board === board) ?? null;
 }
 
 /** The number of the class in which a round is played, from 1. */

@@ -1,5 +1,5 @@
 import type { TradeOff } from '../analysis/trade-off.ts';
-import type { Round } from '../boards/stored-round.ts';
+import { isRoundOn, type Round } from '../boards/stored-round.ts';
 import { locationOf } from '../classroom/recording-id.ts';
 import { canvasSetupOf } from '../boards/canvas/setups.ts';
 import { currentEngine } from '../engine/engines.ts';
@@ -60,7 +60,7 @@ export function freePlayChapter(
   totals: FreePlayChapter['totals'],
   round?: Round,
 ): FreePlayChapter {
-  const all = round?.board === 'plain' ? (round as Round<'plain'>).state.verdicts : [];
+  const all = isRoundOn(round, 'plain') ? round.state.verdicts : [];
   const verdicts = all.flatMap(({ cluster, verdict }) => (cluster === run.recording ? verdict : []));
   const isAllRevealed = round !== undefined && verdicts.length > 0 && isRevealed(round.phase);
   return {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readsModule } from '#server/classrooms/teaching/round/reads/reads-board.ts';
+import { readsStory } from '#server/classrooms/teaching/round/reads/reads-board.ts';
 import { currentPrice } from '#shared/boards/reads/auction.ts';
 import {
   hasWaitedForHeal,
@@ -143,7 +143,7 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
     );
 
     const stored = room.classroom.stored.history.current.round;
-    expect(readsModule.story.chapters(stored)).toEqual([summary]);
+    expect(readsStory.chapters(stored)).toEqual([summary]);
     for (const student of room.students)
       expect({ ...readsModule.story.ownPart(stored, 0, student.person, null), summary }).toEqual(
         ownOf(student).result,

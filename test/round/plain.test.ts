@@ -218,9 +218,12 @@ test('a live round counts as given from its first reveal on', () => {
       history: { all: [{ lesson: null, ...act }] },
       questions: { current: { asked: [] } },
     } as never);
-  const reads = (results: object[]) => ({ setup: 'reads', round: { phase: 'warm-up', state: { results } } });
-  const canvas = (record: object) => ({ canvas: { phase: 'warm-up' }, rounds: [record] });
-  expect([reads([]), canvas({}), { round: { phase: 'reveal' } }].flatMap(given)).toEqual([]);
+  const reads = (results: object[]) => ({
+    setup: 'reads',
+    round: { board: 'reads', phase: 'warm-up', state: { results } },
+  });
+  const canvas = (record: object) => ({ round: { board: 'canvas', phase: 'warm-up' }, rounds: [record] });
+  expect([reads([]), canvas({}), { round: { board: 'plain', phase: 'reveal' } }].flatMap(given)).toEqual([]);
   expect([reads([{ summary: {} }]), canvas({ result: {} })].flatMap(given)).toEqual([
     'live-reads',
     'live-class',

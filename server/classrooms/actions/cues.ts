@@ -11,7 +11,6 @@ import type { AddressWatch } from '../acts/address-watch.ts';
 import type { Attendance } from '../acts/attendance.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { JoinService } from '../acts/join-service.ts';
-import { phaseOf } from '../state/act-phase.ts';
 import { regroupedForm } from '../setup/regroup.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
 import { NOT_REVEALED } from '../teaching/round/refusals.ts';
@@ -122,14 +121,14 @@ export class Cues {
     const { stored, act, acts } = this.#deps;
     // The second half of a double press must find the groups of the first.
     while (acts.isChanging) await acts.settled();
-    const { lesson, setup, canvas, overflow } = stored.history.current;
+    const { lesson, setup, round, overflow } = stored.history.current;
     if (lesson !== null || setup !== undefined) return FIXED_GROUPS;
     const simulations = act.clusters.map(({ sequencer }) => sequencer.simulation);
     if (simulations.every(({ world }) => groupCountOf(world) === count)) return { ok: true };
-    const phase = phaseOf(stored.history.current);
+    const phase = round?.phase;
     if (phase === 'paint' || phase === 'catch-up') return NOT_REVEALED;
     const forms = simulations.map((simulation) => regroupedForm(simulation, count));
     const opensIn = phase === 'lobby' || phase === 'warm-up' ? phase : undefined;
-    return acts.start({ forms, overflow, rebalances: true, ...(canvas && { opensIn }) }, ref);
+    return acts.start({ forms, overflow, rebalances: true, opensIn }, ref);
   }
 }

@@ -148,14 +148,14 @@ export class PressLog {
 
   #step(): string {
     const { history, questions, lesson } = this.#deps.stored;
-    const { canvas, round } = history.current;
+    const { round } = history.current;
     const faults = this.#deps.act.clusters.map(({ sequencer }) =>
       sequencer.simulation.world.faults.map(({ id }) => id),
     );
     return digest([
       lesson.position?.shown ?? null,
-      canvas?.picture.number ?? round?.number ?? null,
-      (canvas ?? round)?.phase ?? null,
+      round?.number ?? null,
+      round?.phase ?? null,
       questions.shown?.index ?? null,
       questions.shown?.asked.is ?? null,
       faults,

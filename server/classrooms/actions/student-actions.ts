@@ -3,14 +3,16 @@ import { isLessonRef } from '#shared/teaching/progress/cluster-progress.ts';
 import type { ClientPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../clusters/recording/request-result.ts';
+import { takeCanvasRequest } from '../activities/canvas-protocol.ts';
+import { takeRoundRequest } from '../activities/round-protocol.ts';
 import type { Participation } from '../acts/participation.ts';
 import { cleanStudentId } from '../state/names.ts';
 import type { Roster } from '../state/roster.ts';
-import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Polls } from '../teaching/polls.ts';
-import type { ActRound } from '../teaching/round/act-round.ts';
-import { OTHER_ROUND } from '../teaching/round/refusals.ts';
+import type { Student } from '../teaching/round/board.ts';
+import type { CanvasRequest } from '../teaching/round/canvas/canvas-data.ts';
+import type { CurrentRounds } from '../teaching/round/current-rounds.ts';
 import type { Seat, StudentSessions } from './student-sessions.ts';
 import type { Merges } from '../teaching/merges.ts';
 
@@ -19,8 +21,7 @@ export interface StudentActionsDeps {
   readonly lessons: LessonControl;
   readonly polls: Polls;
   readonly merges: Merges;
-  readonly canvas: ClassCanvas;
-  readonly round: () => ActRound | null;
+  readonly rounds: CurrentRounds;
   readonly roster: Roster;
   readonly participation: Participation;
 }
@@ -39,8 +40,8 @@ export class StudentActions {
   }
 
   operate(seat: Seat, ref: string, request: OperationRequest): ReturnType<Cluster['operate']> {
-    const refused =
-      this.#deps.round()?.refuseOperate(request) ?? this.#deps.canvas.refuseRequest(ref, request);
+    const rounds = this.#deps.rounds();
+    const refused = rounds?.board.refuseOperate?.(rounds.current, request, ref) ?? null;
     if (refused !== null) return Promise.resolve(refused);
     return this.#takePart(seat, this.#deps.lessons.operate(seat.seated.cluster, seat.node, ref, request));
   }
@@ -69,36 +70,15 @@ export class StudentActions {
     return this.#publishAfter(seat, this.#deps.merges.propose(seat.person, merge, keep));
   }
 
-  paint(seat: Seat, stroke: ClientPayload<'paint'>): Promise<RequestResult<object>> {
-    return this.#takePart(seat, this.#deps.canvas.paint({ ...seat, cluster: seat.seated.cluster }, stroke));
+  requestInRound(seat: Seat, payload: ClientPayload<'round-request'>): Promise<RequestResult<object>> {
+    return this.#takePart(seat, takeRoundRequest(this.#deps.rounds(), studentAt(seat), payload));
   }
 
-  plan(seat: Seat, plan: ClientPayload<'plan'>): Promise<RequestResult<object>> {
-    return this.#takePart(seat, this.#deps.canvas.tasks.plan(seat.person, plan));
-  }
-
-  async requestInRound(seat: Seat, payload: ClientPayload<'round-request'>): Promise<RequestResult<object>> {
-    const round = this.#deps.round();
-    if (round === null) return OTHER_ROUND;
-    const result = await this.#takePart(
-      seat,
-      round.request({ ...seat, cluster: seat.seated.cluster }, payload),
-    );
-    return result.ok ? { ok: true } : result;
-  }
-
-  mergeCell(seat: Seat, choice: ClientPayload<'merge-cell'>): Promise<RequestResult<object>> {
-    return this.#publishAfter(
-      seat,
-      this.#deps.canvas.merges.choose({ ...seat, cluster: seat.seated.cluster }, choice),
-    );
-  }
-
-  switchNode(seat: Seat, isOn: boolean): Promise<RequestResult<object>> {
-    return this.#publishAfter(
-      seat,
-      this.#deps.canvas.dropOut.switchOwn(seat.seated.cluster, seat.node, isOn),
-    );
+  requestOnCanvas(seat: Seat, request: CanvasRequest): Promise<RequestResult<object>> {
+    const result = takeCanvasRequest(this.#deps.rounds(), studentAt(seat), request);
+    // The gradebook counts those who paint or plan.
+    const takesPart = request.kind === 'paint' || request.kind === 'plan';
+    return takesPart ? this.#takePart(seat, result) : this.#publishAfter(seat, result);
   }
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {
@@ -138,4 +118,8 @@ export class StudentActions {
     if (seat !== null) this.rejoin(seat);
     return result;
   }
+}
+
+function studentAt({ seated, person, node }: Seat): Student {
+  return { cluster: seated.cluster, person, node };
 }

@@ -5,14 +5,13 @@ import type { RequestResult } from '../../clusters/recording/request-result.ts';
 import type { CurrentAct } from '../acts/current-act.ts';
 import type { LegacyLessonAdapter } from '../legacy/lesson-adapter.ts';
 import type { StoredClassroom } from '../state/stored-classroom.ts';
-import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
 import type { ClassChallenge } from '../teaching/class-challenge.ts';
 import type { Goals } from '../teaching/goals.ts';
 import type { GuideQuestions } from '../teaching/guide-questions.ts';
 import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Merges } from '../teaching/merges.ts';
 import type { Polls } from '../teaching/polls.ts';
-import type { ActRound } from '../teaching/round/act-round.ts';
+import type { CurrentRounds } from '../teaching/round/current-rounds.ts';
 import type { ActivityView } from '../views/viewer.ts';
 
 export type CueOf<Kind extends Cue['kind']> = Extract<Cue, { kind: Kind }>;
@@ -53,9 +52,7 @@ export interface ActivityDeps {
   readonly goals: Goals;
   readonly guide: GuideQuestions;
   readonly merges: Merges;
-  readonly canvas: ClassCanvas;
-  /** Null in a lesson and on the canvas. */
-  readonly round: () => ActRound | null;
+  readonly rounds: CurrentRounds;
   readonly challenge: ClassChallenge;
   readonly lessons: LessonControl;
   readonly legacyLessons: LegacyLessonAdapter;

@@ -1,32 +1,29 @@
-import { OTHER_ROUND } from '../teaching/round/refusals.ts';
-import type { RoundHost } from '../teaching/round/round-host.ts';
+import { isPredictionShown } from '../teaching/round/canvas/canvas-rounds.ts';
 import { WaitSkipper } from '../teaching/round/wait-skipper.ts';
-import { canvasEvents, roundEvents } from '../views/round-views.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
+import { canvasEvents, runCanvasCue } from './canvas-protocol.ts';
+import { roundEvents, runRoundCue } from './round-protocol.ts';
 
 /** The rounds, on any board. They are a view of the cluster, so every other activity can cover them. */
 export function roundActivity({
   stored,
   act: currentAct,
-  canvas,
-  round: actRound,
+  rounds,
 }: ActivityDeps): ClassActivity<CueOf<'canvas' | 'round' | 'skip-wait'>> {
-  // In a lesson, the canvas has no round and does nothing.
-  const host = (): RoundHost => actRound() ?? canvas;
-  const skipper = new WaitSkipper(currentAct, () => host().isCatchingUp);
-  const reconcile = (): Promise<void> => host().reconcile();
+  const skipper = new WaitSkipper(currentAct, () => rounds()?.isCatchingUp === true);
+  const reconcile = async (): Promise<void> => rounds()?.reconcile();
   return {
     cues: ['canvas', 'round', 'skip-wait'],
     async run(cue, ref) {
       if (cue.kind === 'skip-wait') return skipper.start();
-      return cue.kind === 'canvas' ? canvas.run(cue, ref) : (actRound()?.run(cue) ?? OTHER_ROUND);
+      return cue.kind === 'canvas' ? runCanvasCue(rounds(), cue, ref) : runRoundCue(rounds(), cue, ref);
     },
     claimOf(cue) {
       const move = 'move' in cue ? cue.move : null;
       // The result of the round's own prediction is part of the reveal.
       const needsWall =
         move === 'reveal'
-          ? !canvas.rounds.isPredictionShown
+          ? !isPredictionShown(stored)
           : ['merge', 'compare', 'drop-out', 'next-task', 'show-plans'].some((one) => one === move);
       return needsWall ? 'cluster' : null;
     },
@@ -34,13 +31,8 @@ export function roundActivity({
     partitionChanged: reconcile,
     tick(cluster, now) {
       if (cluster === currentAct.first.cluster) skipper.stopIfDone();
-      host().tick(cluster, now);
+      rounds()?.tick(cluster, now);
     },
-    view() {
-      const round = actRound();
-      return round === null
-        ? canvasEvents(canvas, stored, currentAct)
-        : roundEvents(round, stored.history.number);
-    },
+    view: () => roundEvents(rounds()) ?? canvasEvents(rounds()) ?? (() => []),
   };
 }

@@ -3,11 +3,10 @@ import { currentSitting, updateSitting } from '#shared/teaching/questions/sittin
 import type { Clock } from '../../base/clock.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ActHistory } from '../state/act-history.ts';
-import { phaseOf } from '../state/act-phase.ts';
 import type { Act, RoundSitting } from '../state/classroom-state.ts';
 
 /** A tap while the class waits or warms up would make a round that everybody else has missed. */
-const COUNTED_PHASES: readonly (Phase | null)[] = ['design', 'drop-out', 'predict', 'paint', 'catch-up'];
+const COUNTED_PHASES: readonly (Phase | undefined)[] = ['design', 'drop-out', 'predict', 'paint', 'catch-up'];
 
 /** Stores who takes part in a round, on any board. */
 export class Participation {
@@ -25,7 +24,7 @@ export class Participation {
     const isNew = ({ clusters, sittings = [] }: Act): boolean =>
       clusters.includes(cluster) && currentSitting(sittings, at)?.people.includes(person) !== true;
     const { current } = this.#history;
-    const phase = phaseOf(current);
+    const phase = current.round?.phase;
     if (current.lesson !== null || !COUNTED_PHASES.includes(phase) || !isNew(current)) return;
     const addPerson = (sitting: RoundSitting): RoundSitting => ({
       ...sitting,

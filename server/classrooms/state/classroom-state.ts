@@ -4,7 +4,6 @@ import type { Comparison, StrokeOutcomes } from '#shared/boards/canvas/compariso
 import type { CellMerge } from '#shared/boards/canvas/merge/model.ts';
 import type { TaskRecord } from '#shared/boards/canvas/regions/model.ts';
 import type { DropOutRecord, RoundRecord } from '#shared/boards/canvas/round-record.ts';
-import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { Round } from '#shared/challenges/class/round.ts';
 import type { ClusterKind } from '#shared/round/ready-form.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
@@ -89,18 +88,17 @@ export type Act = {
   readonly lesson: ActLesson | null;
   /** Its ready set-up, which decides the board. Without one, the board is the canvas or the plain one. */
   readonly setup?: SetupId | undefined;
-  /** The phase in which its canvas opens, if it only changed the groups of the act before. */
+  /** The phase in which it opens, if it only changed the groups of the act before. */
   readonly opensIn?: 'lobby' | 'warm-up' | undefined;
   /** What its first cluster runs, which tells a repeated round from a new one. Missing up to release 0.7.0. */
   readonly played?: ClusterKind | undefined;
   /** Missing until somebody takes part in a round, and up to release 0.7.0. */
   readonly sittings?: readonly RoundSitting[] | undefined;
-  /** Its latest round on any board but the canvas. */
+  /** Its latest round, on any board. */
   readonly round?: BoardRound | undefined;
   /** Its latest merge. */
   readonly merge?: MergeRound | undefined;
-  /** The latest round of its canvas, and the latest comparison of a picture on three systems. */
-  readonly canvas?: CanvasRound | undefined;
+  /** The latest comparison of a picture on three systems. */
   readonly comparison?: Comparison | undefined;
   readonly strokeOutcomes?: StrokeOutcomes | undefined;
   /** The rounds of its canvas. Missing if release 0.5.0 began the act. */

@@ -5,6 +5,7 @@ import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Act, ClassroomState, Student } from './classroom-state.ts';
 import { AnyVersion, Code, VERSION, type Version3 } from './file-versions.ts';
 import { migrate } from './migrations.ts';
+import { readRound, roundFields } from './round-fields.ts';
 
 const WithCode = v.object({ code: Code });
 const Newer = v.object({ version: v.pipe(v.number(), v.minValue(VERSION + 1)) });
@@ -15,8 +16,10 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
   if (!parsed.success) return null;
   const file = migrate(parsed.output, id);
   const { code, secret, offered = [], namesShown, joinUrl = null, asked, shown, lesson } = file;
-  const acts = file.acts.map(({ ref = null, results = null, lesson: label = null, ...act }): Act => {
-    return { ...act, ref, results, lesson: label };
+  const acts = file.acts.map((stored): Act => {
+    const { ref = null, results = null, lesson: label = null, canvas: _, ...act } = stored;
+    const round = readRound(stored);
+    return { ...act, ref, results, lesson: label, ...(round && { round }) };
   });
   const students = file.people.map(({ id: person, name, ref = null, ...rest }): [PersonId, Student] => {
     return [person, { name, skeleton: skeletonOf(name), ref, ...rest }];
@@ -83,7 +86,6 @@ function contentOf(state: ClassroomState): Version3 {
         sittings,
         round,
         merge,
-        canvas,
         comparison,
         strokeOutcomes,
         rounds,
@@ -99,9 +101,8 @@ function contentOf(state: ClassroomState): Version3 {
         ...(opensIn === undefined ? {} : { opensIn }),
         ...(played === undefined ? {} : { played }),
         ...(sittings === undefined ? {} : { sittings: [...sittings] }),
-        ...(round === undefined ? {} : { round }),
+        ...roundFields(round),
         ...(merge === undefined ? {} : { merge }),
-        ...(canvas === undefined ? {} : { canvas }),
         ...(comparison === undefined ? {} : { comparison }),
         ...(strokeOutcomes === undefined ? {} : { strokeOutcomes }),
         ...(rounds === undefined ? {} : { rounds: [...rounds] }),

@@ -8,10 +8,10 @@ export function hasOpenVote({ questions, acts }: ClassroomState, person: PersonI
   return [...polls, ...acts.slice(-1).flatMap(openVotesOf)].some((byPerson) => person in byPerson);
 }
 
-function openVotesOf({ merge, canvas, tasks, round }: Act): object[] {
+function openVotesOf({ merge, tasks, round }: Act): object[] {
   const open: object[] = [];
   if (merge?.phase === 'open') open.push(merge.proposals);
-  if (canvas?.phase === 'predict') open.push(recordOf(tasks, canvas.picture.number)?.plans ?? {});
+  if (round?.phase === 'predict') open.push(recordOf(tasks, round.number)?.plans ?? {});
   if (round?.phase === 'predict' && 'predictions' in round.state) open.push(round.state.predictions);
   if (round?.phase === 'design' && 'designs' in round.state)
     open.push(round.state.designs, round.state.drafts ?? {});

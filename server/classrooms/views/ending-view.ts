@@ -33,7 +33,7 @@ export function endingView(stored: Sections, withPodium: boolean): Ending {
     last?.kind === 'comparison' &&
     last.act === number &&
     !last.isHidden &&
-    last.comparison.picture.number === current.canvas?.picture.number;
+    last.comparison.picture.number === current.round?.number;
   return {
     lessons: [...lessons.values()],
     podium: withPodium ? podiumOf(stored) : null,

@@ -3,7 +3,7 @@ import { forkCounts, leadingOption, optionOf } from '#shared/teaching/planning/f
 import type { ForkView } from '#shared/teaching/slide.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
-import { turnout } from './question-view.ts';
+import { turnout } from '../teaching/turnout.ts';
 
 /** The fork that the slide on the wall is, or belongs to; null for any other slide. */
 export function forkView({ fork, position }: LessonDriver, roster: Roster): ForkView | null {

@@ -7,7 +7,7 @@ import type { PresenterNotes } from '#shared/teaching/slide.ts';
 import { slideKind } from '#shared/teaching/slides/kinds.ts';
 import type { Roster } from '../state/roster.ts';
 import type { LessonDriver } from '../teaching/lesson-driver.ts';
-import { turnout } from './question-view.ts';
+import { turnout } from '../teaching/turnout.ts';
 
 /** What only the teacher sees of a lesson. */
 export function presenterNotes(driver: LessonDriver, roster: Roster): PresenterNotes {

@@ -13,6 +13,7 @@ import type { ServerPayload } from '#shared/wire/events.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Roster } from '../state/roster.ts';
+import { turnout } from '../teaching/turnout.ts';
 
 type QuestionView = NonNullable<ServerPayload<'question'>['question']>;
 type Shown = { readonly index: number; readonly asked: AskedQuestion };
@@ -24,16 +25,6 @@ const studentViews = new WeakMap<
 >();
 
 const revealedCounts = new WeakMap<AskedQuestion, number[][]>();
-
-/** The votes of a question that count, and how many have answered in this round, of how many. */
-export function turnout(
-  asked: AskedQuestion,
-  roster: Roster,
-): { votes: AskedQuestion['votes']; count: number; of: number } {
-  const votes = roster.countedVotes(asked);
-  const count = Object.keys(votes.at(-1) ?? {}).length;
-  return { votes, count, of: Math.max(count, roster.size) };
-}
 
 /** Before the reveal, nothing in a student's view depends on others. */
 export function studentQuestion(shown: Shown, person: PersonId, roster: Roster): QuestionView {

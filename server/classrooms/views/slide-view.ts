@@ -35,7 +35,7 @@ import {
   livePicture,
   resultPicture,
 } from './goal-view.ts';
-import { turnout } from './question-view.ts';
+import { turnout } from '../teaching/turnout.ts';
 
 /** Requests that the result quotes. */
 const EVIDENCE_MAX = 3;

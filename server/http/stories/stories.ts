@@ -1,5 +1,4 @@
 import { failInvariant } from '#shared/base/assert.ts';
-import { hiddenPicturesOf } from '#shared/boards/canvas/round.ts';
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import type { Header } from '#shared/engine/header.ts';
 import { readHeader } from '#shared/recording/read.ts';
@@ -12,7 +11,7 @@ import type { Act, NodeAddress } from '../../classrooms/state/classroom-state.ts
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { chaptersOf } from '../../classrooms/views/story/class-story.ts';
 import { OwnStories } from '../../classrooms/views/story/own-story.ts';
-import { needsReview, shownRecordings } from '../../classrooms/views/story/sources.ts';
+import { hiddenPicturesIn, needsReview, shownRecordings } from '../../classrooms/views/story/sources.ts';
 import type { Registry } from '../../registry/registry.ts';
 import { StoreError } from '../../stores/store.ts';
 import { jsonResponse } from '../json-response.ts';
@@ -101,9 +100,7 @@ export class Stories {
       runs.get(recording) ?? { recording, system: '', workload: '', state: 'preparing', review: null };
     const sources = { stored, isOver, runOf };
     const opened = shown.find(({ header }) => header)?.header?.opened ?? null;
-    const hiddenPictures = history.all.flatMap(({ canvas }) =>
-      canvas === undefined ? [] : hiddenPicturesOf(canvas),
-    );
+    const hiddenPictures = history.all.flatMap(hiddenPicturesIn);
     const story = { id: stored.id, opened, isOver, chapters: chaptersOf(sources), hiddenPictures };
     const runsOf: PreparedStory['runsOf'] = async (places) => {
       const clusters = places.map(({ cluster }) => cluster);
@@ -192,8 +189,7 @@ export function isClassOver(registry: Registry, { id, history }: StoredClassroom
  */
 function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknown[] {
   return [
-    ...history.all.flatMap(({ canvas, round, rounds = [], comparison, results }) => [
-      canvas,
+    ...history.all.flatMap(({ round, rounds = [], comparison, results }) => [
       round?.number,
       round?.phase,
       // A reveal's results are stored a moment after it.
@@ -202,6 +198,7 @@ function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknow
       comparison,
       results,
     ]),
+    history.all.flatMap(hiddenPicturesIn).join(),
     ...questions.current.asked.filter(({ is }) => is !== 'open'),
     lesson.position,
   ];
@@ -223,6 +220,6 @@ function requestFor(
   const position = id === act.clusters[0] ? history.positionOf(number) : null;
   const seen = position && seenSlides(position, questions.current, number);
   const slides = seen?.slides.map(({ index }) => index).join() ?? captions?.scenes.length ?? 0;
-  const version = `${isRunning} ${slides} ${act.canvas?.picture.number ?? 0}`;
+  const version = `${isRunning} ${slides} ${act.round?.number ?? 0}`;
   return { recording: id, engine: header.engine, captions, seen, version, isRunning };
 }

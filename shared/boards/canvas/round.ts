@@ -9,7 +9,7 @@ const Whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export type CanvasPhase = Exclude<Phase, 'design'>;
 const CANVAS_PHASES = PHASE_ORDER.filter((phase) => phase !== 'design');
 
-/** Where a class is with its canvas, as it is stored. The strokes themselves are in the recordings. */
+/** Where a class is with its canvas, as it is stored and published. The strokes themselves are in the recordings. */
 export const CanvasRound = v.strictObject({
   phase: v.picklist(CANVAS_PHASES),
   /** Numbered through the whole class, so that a late stroke never lands in another act. */
@@ -35,6 +35,11 @@ export const CanvasRound = v.strictObject({
   task: v.optional(TaskProgress),
 });
 export type CanvasRound = v.InferOutput<typeof CanvasRound>;
+
+/** What a round on the canvas has beyond those of every board. `size`: of its picture. */
+export type CanvasState = Omit<CanvasRound, 'phase' | 'picture' | 'hasBots' | 'hadCrash'> & {
+  readonly size: number;
+};
 
 export const LOBBY: CanvasRound = {
   phase: 'lobby',

@@ -1,5 +1,6 @@
-import type { Boards, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
+import type { BoardId, Boards, CanvasBoardId, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
 import type { Round } from '#shared/boards/stored-round.ts';
+import type { Phase, PhaseMove } from '#shared/round/phases.ts';
 import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Clock } from '../../../base/clock.ts';
@@ -10,19 +11,29 @@ import type { Jobs } from '../../../jobs/pool.ts';
 import type { Log } from '../../../monitoring/log.ts';
 import type { Store } from '../../../stores/store.ts';
 import type { CurrentAct } from '../../acts/current-act.ts';
-import type { NodeAddress } from '../../state/classroom-state.ts';
+import type { Act, NodeAddress } from '../../state/classroom-state.ts';
 import type { StoredClassroom } from '../../state/stored-classroom.ts';
+import type { GuideQuestions } from '../guide-questions.ts';
 import type { Polls } from '../polls.ts';
+import type { ActStory } from './act-story.ts';
+import type { CanvasData } from './canvas/canvas-data.ts';
 
 /** A request ID that starts with this republishes no view, which would cost a large class too much at every tap. */
 export const BOARD_REF_PREFIX = 'board-';
+/** The same for the canvas's strokes, as released in recordings. */
+export const STROKE_REF_PREFIX = 'stroke-';
+
+export function isBoardRef(ref: string): boolean {
+  return ref.startsWith(BOARD_REF_PREFIX) || ref.startsWith(STROKE_REF_PREFIX);
+}
 
 export type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
 
 export interface BoardDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
+  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions' | 'wall'>;
   readonly act: CurrentAct;
   readonly polls: Polls;
+  readonly guide: GuideQuestions;
   readonly store: Store;
   readonly jobs: Jobs;
   readonly clock: Clock;
@@ -31,39 +42,72 @@ export interface BoardDeps {
   readonly onChange: () => void;
 }
 
-type State<B extends RoundBoardId> = Boards[B]['state'];
+type State<B extends BoardId> = Round<B>['state'];
 
-export interface BoardContext<B extends RoundBoardId> extends BoardDeps {
+/** A board on the protocol `round` validates its own moves and requests. */
+type Data = {
+  [B in RoundBoardId]: Boards[B] & { readonly move: object; readonly request: object };
+} & Record<CanvasBoardId, CanvasData>;
+
+/** Whatever is missing is as on any board: round 1, in the first phase that suits the act. */
+export type Opening<B extends BoardId> = Pick<Round<B>, 'state'> &
+  Partial<Pick<Round<B>, 'number' | 'phase' | 'hasBots'>>;
+
+/** What a board can ask of its host. Asynchronous methods throw StoreError. */
+export interface RoundControl<B extends BoardId> {
+  readonly current: Round<B>;
+  /** Another act has begun, so every change is refused. */
+  readonly isOver: boolean;
+  readonly isCut: boolean;
+  /** The round that a teacher's move leads to. It stores nothing. */
+  afterMove(round: Round<B>, move: PhaseMove): Round<B> | Refusal;
+  /** `transition` runs inside the file's write queue, so whatever is acknowledged is also stored. */
+  change(transition: (round: Round<B>) => Round<B> | Refusal): Promise<RequestResult<object>>;
+  /** Brings the round in line with the network, however it was cut or healed. */
+  reconcile(): Promise<void>;
+}
+
+export interface BoardContext<B extends BoardId> extends BoardDeps {
   /** Null in free play. */
   readonly setup: SetupId | null;
+  /** Not to be used before `open` has returned. */
+  readonly rounds: RoundControl<B>;
   /** Stores a new state, unless round `number` is over. `change` runs in the file's write queue. Throws StoreError. */
   update(number: number, change: (round: Round<B>) => State<B> | Refusal): Promise<RequestResult<object>>;
 }
 
 /** A board during one act. Whatever it keeps in memory must follow from the stored round and the recordings. */
-export interface ServerBoard<B extends RoundBoardId> {
-  /** The state with which the act opens. */
-  open(): State<B>;
+export interface ServerBoard<B extends BoardId> {
+  /** The round with which the act opens. */
+  open(): Opening<B>;
+  /** The opening round is stored only once it changes. */
+  readonly opensUnstored?: boolean;
+  /** With it, every move to a phase before the reveal begins a new round, with this state. Otherwise only a move back does. */
+  begin?(round: Round<B>, phase: Phase): State<B>;
   /** The state with which a phase begins, whatever led there. A new round has another number than `before`. */
   enter?(round: Round<B>, before: Round<B>): State<B>;
-  /** A cut after the reveal begins the next round. Otherwise the results stay. */
-  readonly restartsAtCut?: boolean;
+  /** What else the act stores whenever its round changes. */
+  records?(round: Round<B>, act: Act): Partial<Act>;
+  /** Whether a cut begins a new round. Otherwise the table of phases decides. */
+  restartsAtCut?(round: Round<B>): boolean;
+  /** The phase agrees with the network, and is stored. */
+  reconciled?(round: Round<B>): Promise<void>;
   /** Phones are not told of cuts and heals: for them, the warm-up lasts until the reveal. */
   readonly hidesNetwork?: boolean;
   /** Holds the reveal back after a heal. */
   isCatchingUp(round: Round<B>): boolean;
-  /** One of the teacher's moves, not yet validated. */
-  move?(round: Round<B>, move: object): Promise<RequestResult<object>>;
-  /** A student's request for this round, not yet validated, in any phase. */
-  request?(round: Round<B>, student: Student, request: object): Promise<RequestResult<object>>;
+  /** One of the teacher's moves. `ref`: the cue's request ID. */
+  move?(round: Round<B>, move: Data[B]['move'], ref: string): Promise<RequestResult<object>>;
+  /** A student's request, in any phase. */
+  request?(round: Round<B>, student: Student, request: Data[B]['request']): Promise<RequestResult<object>>;
   /** Without it, students may also send any `operate`. */
-  refuseOperate?(round: Round<B>, request: OperationRequest): Refusal | null;
+  refuseOperate?(round: Round<B>, request: OperationRequest, ref: string): Refusal | null;
   /** For bots and replays: called on each tick of each cluster, also while an earlier call runs. Failures are logged. */
   tick?(round: Round<B>, cluster: Cluster): Promise<void>;
   /** Walls have no secret, so this is public. */
-  view(round: Round<B>): Boards[B]['view'];
+  view(round: Round<B>): Data[B]['view'];
   /** Called for each student at each update. Before the reveal, it tells nothing that their node cannot know. */
-  ownView(round: Round<B>, student: Student): Boards[B]['ownView'];
+  ownView(round: Round<B>, student: Student): Data[B]['ownView'];
 }
 
 /** A board's chapters, from its stored round alone. They have nobody's name, and nothing that is not revealed yet. */
@@ -73,8 +117,8 @@ export interface BoardStory<B extends RoundBoardId> {
   ownPart(round: Round<B>, index: number, person: PersonId, place: NodeAddress): Boards[B]['ownChapter'];
 }
 
-export interface BoardModule<B extends RoundBoardId> {
+export interface BoardModule<B extends BoardId> {
   create(context: BoardContext<B>): ServerBoard<B>;
-  /** Without it, the story tells the act as free play. */
-  readonly story?: BoardStory<B>;
+  /** Usually a `storedStory`. */
+  readonly story: ActStory;
 }

@@ -1,95 +1,168 @@
 import { faultKindOf } from '#shared/analysis/network/account.ts';
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
-import { isRevealed, PHASES, type Phase, type PhaseMove } from '#shared/round/phases.ts';
+import { isRoundBoard, ROUND_BOARDS, type BoardId, type SetupId } from '#shared/boards/boards.ts';
+import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
+import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
+import { isRevealed, PHASE_ORDER, PHASES, type Phase, type PhaseMove } from '#shared/round/phases.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
+import type { Cluster } from '../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../clusters/recording/request-result.ts';
-import type { CurrentAct } from '../../acts/current-act.ts';
-import type { ActHistory } from '../../state/act-history.ts';
+import { Cancelled } from '../../../jobs/errors.ts';
+import { describeError } from '../../../monitoring/log.ts';
 import type { Act } from '../../state/classroom-state.ts';
-import { CATCHING_UP, NOT_REVEALED, OTHER_ACT, ROUND_NOT_PLAYED, STILL_PARTITIONED } from './refusals.ts';
+import { BackgroundCheck } from '../background-check.ts';
+import type { BoardDeps, BoardModule, RoundControl, ServerBoard } from './board.ts';
+import {
+  CATCHING_UP,
+  NOT_REVEALED,
+  OTHER_ACT,
+  OTHER_ROUND,
+  ROUND_NOT_PLAYED,
+  STILL_PARTITIONED,
+} from './refusals.ts';
 
-type PhasedRound = { readonly phase: Phase; readonly hadCrash?: boolean | undefined };
+/** Hosts one act's board, and owns the phase of its round. Asynchronous methods throw StoreError. */
+export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
+  /** The act's number. */
+  readonly act: number;
+  readonly setup: SetupId | null;
+  readonly board: ServerBoard<B>;
+  readonly #deps: BoardDeps;
+  readonly #firstCluster: string;
+  readonly #opening: Round<B>;
+  readonly #reconciliation: BackgroundCheck;
 
-/** How a board's rounds are stored, and what the table of phases leaves to it. */
-export interface RoundRules<R extends PhasedRound> {
-  /** The act's round, or the one with which it opens. */
-  read(act: Act): R;
-  write(round: R, before: R, act: Act): Partial<Act>;
-  /** Goes to a phase before the reveal, usually in a new round. */
-  begin(round: R, phase: R['phase']): R;
-  /** Whether a cut calls `begin`. Otherwise the table of phases decides. */
-  beginsAtCut(round: R): boolean;
-  isCatchingUp(round: R): boolean;
-}
+  constructor(deps: BoardDeps, id: B, module: BoardModule<B>) {
+    const { history, roster } = deps.stored;
+    this.act = history.number;
+    this.setup = history.current.setup ?? null;
+    this.#deps = deps;
+    this.#firstCluster = deps.act.first.cluster.id;
+    this.#reconciliation = new BackgroundCheck(deps.clock);
+    this.board = module.create({
+      ...deps,
+      setup: this.setup,
+      rounds: this,
+      update: (number, change) =>
+        this.change((round) => {
+          const state = round.number === number ? change(round) : OTHER_ROUND;
+          return isRefusal(state) ? state : { ...round, state };
+        }),
+    });
+    const [first = 'lobby', second = first] = isRoundBoard(id) ? ROUND_BOARDS[id].phases : [];
+    this.#opening = {
+      board: id,
+      number: 1,
+      phase: first === 'lobby' && this.act > 1 ? second : first,
+      // In a large class, the empty nodes are only a reserve for latecomers.
+      hasBots: roster.size <= FULL_MEMBERS_MAX,
+      ...this.board.open(),
+    };
+  }
 
-/** Owns the phase of a class's round, on any board. Asynchronous methods throw StoreError. */
-export class Rounds<R extends PhasedRound> {
-  readonly #history: ActHistory;
-  readonly #act: CurrentAct;
-  readonly #rules: RoundRules<R>;
+  get current(): Round<B> {
+    return this.#roundIn(this.#deps.stored.history.all[this.act - 1]);
+  }
 
-  constructor(history: ActHistory, act: CurrentAct, rules: RoundRules<R>) {
-    this.#history = history;
-    this.#act = act;
-    this.#rules = rules;
+  get isOver(): boolean {
+    return this.#deps.stored.history.number !== this.act;
   }
 
   get isCut(): boolean {
-    return this.#act.clusters.some(({ sequencer }) => isPartitioned(sequencer.simulation.world));
+    return this.#deps.act.clusters.some(({ sequencer }) => isPartitioned(sequencer.simulation.world));
   }
 
   /** Whether the class is waiting for the reveal after a heal. */
   get isCatchingUp(): boolean {
-    const round = this.#afterNetwork(this.#rules.read(this.#history.current));
-    return round.phase === 'catch-up' && this.#rules.isCatchingUp(round);
+    const round = this.#afterNetwork(this.current);
+    return round.phase === 'catch-up' && this.board.isCatchingUp(round);
   }
 
-  /** Brings the round in line with the network, however it was cut or healed. `isNew`: it has to be stored anyway. */
-  async reconcile(isNew: boolean): Promise<void> {
-    const round = this.#rules.read(this.#history.current);
+  /** This host, if its board is one of those that `isOne` accepts. */
+  on<Some extends BoardId>(isOne: (board: BoardId) => board is Some): Rounds<Some> | undefined {
+    return isOne(this.#opening.board) ? (this as Rounds as Rounds<Some>) : undefined;
+  }
+
+  async reconcile(): Promise<void> {
+    const round = this.current;
+    const isNew = round === this.#opening && this.board.opensUnstored !== true;
     if (isNew || this.#afterNetwork(round) !== round) await this.change((now) => this.#afterNetwork(now));
+    if (!this.isOver) await this.board.reconciled?.(this.current);
   }
 
-  afterMove(round: R, move: PhaseMove & R['phase']): R | Refusal {
+  /** `now`: real milliseconds. */
+  tick(cluster: Cluster, now: number): void {
+    if (cluster.ended) return;
+    // Repeats a change of phase that the store refused.
+    this.#reconciliation.runIfDue(now, () => this.reconcile().catch(this.#logFailure));
+    this.board.tick?.(this.current, cluster).catch(this.#logFailure);
+  }
+
+  afterMove(round: Round<B>, move: PhaseMove): Round<B> | Refusal {
     if (move === 'reveal' && isRevealed(round.phase)) return round;
     const { phase, hadCrash } = move === 'reveal' ? this.#afterNetwork(round) : round;
     // No heal ends a round of crashes alone, so this move does. It may have to be repeated after the catch-up.
     if (move === 'reveal' && phase === 'warm-up' && hadCrash === true)
-      return { ...round, hadCrash, phase: this.#rules.isCatchingUp(round) ? 'catch-up' : move };
+      return { ...round, hadCrash, phase: this.board.isCatchingUp(round) ? 'catch-up' : move };
     if (!PHASES[phase].moves.includes(move)) return move === 'reveal' ? ROUND_NOT_PLAYED : NOT_REVEALED;
-    if (move === 'reveal' && this.#rules.isCatchingUp(round)) return CATCHING_UP;
+    if (move === 'reveal' && this.board.isCatchingUp(round)) return CATCHING_UP;
     if (isRevealed(move)) return { ...round, phase: move };
-    if (!this.isCut) return this.#rules.begin(withoutCrash(round), move);
-    return move === 'warm-up' ? this.#rules.begin(withoutCrash(round), 'paint') : STILL_PARTITIONED;
+    if (!this.isCut) return this.#begin(round, move);
+    return move === 'warm-up' ? this.#begin(round, 'paint') : STILL_PARTITIONED;
   }
 
-  /** Runs inside the file's write queue, so whatever is acknowledged is also stored. */
-  async change(transition: (round: R) => R | Refusal): Promise<RequestResult<object>> {
-    const { id } = this.#act.first.cluster;
+  async change(transition: (round: Round<B>) => Round<B> | Refusal): Promise<RequestResult<object>> {
+    const { board } = this;
     let result: RequestResult<object> = { ok: true };
-    await this.#history.changeCurrent((act) => {
-      const before = act.clusters.includes(id) ? this.#rules.read(act) : null;
-      const next = before === null ? OTHER_ACT : transition(before);
-      if (!('ok' in next)) return this.#rules.write(next, before ?? next, act);
-      result = next;
-      return {};
+    await this.#deps.stored.history.changeCurrent((act) => {
+      const before = this.#roundIn(act);
+      const next = act.clusters.includes(this.#firstCluster) ? transition(before) : OTHER_ACT;
+      if (isRefusal(next)) {
+        result = next;
+        return {};
+      }
+      const isEntering = next.phase !== before.phase || next.number !== before.number;
+      const round = isEntering && board.enter ? { ...next, state: board.enter(next, before) } : next;
+      return { round, ...board.records?.(round, act) };
     });
     return result;
   }
 
-  #afterNetwork(round: R): R {
+  #roundIn(act: Act | undefined): Round<B> {
+    const round = act?.round;
+    return isRoundOn(round, this.#opening.board) ? round : this.#opening;
+  }
+
+  /** Goes to a phase before the reveal. */
+  #begin(before: Round<B>, phase: Phase): Round<B> {
+    const round = withoutCrash(before);
+    const state = this.board.begin?.(round, phase);
+    const isNew = state !== undefined || PHASE_ORDER.indexOf(phase) < PHASE_ORDER.indexOf(round.phase);
+    return { ...round, phase, number: round.number + Number(isNew), state: state ?? round.state };
+  }
+
+  #afterNetwork(round: Round<B>): Round<B> {
     const { isCut } = this;
-    if (isCut && this.#rules.beginsAtCut(round)) return this.#rules.begin(withoutCrash(round), 'paint');
+    if (isCut && this.board.restartsAtCut?.(round) === true) return this.#begin(round, 'paint');
     const phase = PHASES[round.phase][isCut ? 'afterCut' : 'afterHeal'];
     if (phase !== undefined) return { ...withoutCrash(round), phase };
     const isFirstCrash =
       round.phase === 'warm-up' &&
       round.hadCrash !== true &&
-      this.#act.clusters.some(({ sequencer }) => faultKindOf(sequencer.simulation.world).hasCrashes);
+      this.#deps.act.clusters.some(({ sequencer }) => faultKindOf(sequencer.simulation.world).hasCrashes);
     return isFirstCrash ? { ...round, hadCrash: true } : round;
   }
+
+  readonly #logFailure = (error: unknown): void => {
+    if (!(error instanceof Cancelled))
+      this.#deps.log.warn(describeError(error), 'failed to update the round');
+  };
 }
 
-function withoutCrash<R extends PhasedRound>({ hadCrash: _, ...round }: R): R {
-  return round as R;
+function withoutCrash<B extends BoardId>({ hadCrash: _, ...round }: Round<B>): Round<B> {
+  return round;
+}
+
+function isRefusal(value: unknown): value is Refusal {
+  return typeof value === 'object' && value !== null && 'ok' in value && value.ok === false;
 }

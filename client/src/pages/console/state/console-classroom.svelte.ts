@@ -57,7 +57,7 @@ export class ConsoleClassroom extends ClassroomState {
   readonly foreground: Foreground = $derived(foregroundOf(this.activities, { role: 'instructor' }));
   /** The ID of the lesson or live round on the wall. */
   readonly currentPart: string | null = $derived(
-    this.slide?.lesson.id ?? liveRoundOf(this.setup, this.canvas !== null)?.id ?? null,
+    this.slide?.lesson.id ?? liveRoundOf(this.roundMode)?.id ?? null,
   );
   /** What the large button on screen does outside a lesson. */
   #largeButton: (() => void) | null = null;

@@ -1,41 +1,34 @@
-import { assess } from '#shared/analysis/situation.ts';
+import type { CanvasBoardId } from '#shared/boards/boards.ts';
 import { allowsDropOut } from '#shared/boards/canvas/drop-out.ts';
 import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { nextTaskOf } from '#shared/boards/canvas/regions/task-records.ts';
-import { catchUpOf } from '#shared/boards/canvas/results.ts';
 import {
   isMerging,
   LOBBY,
   withNewPicture,
   type CanvasRound,
   type CanvasPhase,
+  type CanvasState,
 } from '#shared/boards/canvas/round.ts';
 import { sizingFor } from '#shared/boards/canvas/sizing.ts';
-import { strokesIn } from '#shared/boards/canvas/strokes.ts';
+import { canvasOf, fromCanvasRound, toCanvasRound } from '#shared/boards/canvas/stored.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
 import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { canvasQuestion } from '#shared/teaching/guidance/canvas-question.ts';
 import type { CanvasCue } from '#shared/wire/canvas.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
-import { isCanvas } from '#shared/workloads/canvas.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
-import type { CurrentAct } from '../../../acts/current-act.ts';
 import { paintingGroups } from '../../../seating/painting-groups.ts';
 import type { StoredClassroom } from '../../../state/stored-classroom.ts';
-import type { GuideQuestions } from '../../guide-questions.ts';
-import type { Polls } from '../../polls.ts';
+import type { BoardContext, Opening } from '../board.ts';
 import { NOT_REVEALED } from '../refusals.ts';
-import { Rounds } from '../rounds.ts';
 import { NOTHING_TO_MERGE, NO_MAJORITY_VOTE, NO_TASK, OTHER_PICTURE } from './refusals.ts';
-import { storedWithTasks, withTask } from './regions/task-rules.ts';
+import { withTask } from './regions/task-rules.ts';
 
-export interface CanvasRoundDeps {
-  readonly stored: Pick<StoredClassroom, 'history' | 'roster' | 'questions'>;
-  readonly act: CurrentAct;
-  readonly polls: Polls;
-  readonly guide: GuideQuestions;
-}
+export type CanvasContext = BoardContext<CanvasBoardId>;
+export type StoredCanvas = Round<CanvasBoardId>;
 
 /** The moves that change the stored round. */
 export type RoundMove = Exclude<CanvasCue['move'], 'switch-bot-off' | 'switch-bot-on' | `vote-${string}`>;
@@ -43,95 +36,90 @@ export type RoundMove = Exclude<CanvasCue['move'], 'switch-bot-off' | 'switch-bo
 /** An act remembers this many of its hidden pictures. */
 const HIDDEN_PICTURES_MAX = 1000;
 
-/** The canvas's rounds, which keep their released cue and stored field. Asynchronous methods throw StoreError. */
+export function isPredictionShown({ questions }: Pick<StoredClassroom, 'questions'>): boolean {
+  return questions.shown?.asked.question.topic?.kind === 'canvas';
+}
+
+/** How one picture leads to the next, and what the teacher's moves do. Asynchronous methods throw StoreError. */
 export class CanvasRounds {
-  readonly #deps: CanvasRoundDeps;
-  readonly #rounds: Rounds<CanvasRound>;
+  readonly #context: CanvasContext;
   /** The picture whose prediction has been dealt with. */
   #askedFor: number | null = null;
 
-  constructor(deps: CanvasRoundDeps) {
-    this.#deps = deps;
-    this.#rounds = new Rounds<CanvasRound>(deps.stored.history, deps.act, {
-      read: ({ canvas }) => canvas ?? this.#opening(),
-      write: (round, before, act) =>
-        storedWithTasks(round, before, act, deps.stored.roster, this.#simulations[0]?.now ?? 0),
-      begin: (round, phase) => this.#nextPicture(round, phase),
-      beginsAtCut: (round) =>
-        ['lobby', 'warm-up', 'drop-out'].includes(round.phase) ||
-        (round.phase === 'reveal' && this.#isBlank(round)),
-      isCatchingUp: ({ picture }) =>
-        this.#simulations.some((one) => catchUpOf(one, assess(one), picture).state === 'running'),
-    });
+  constructor(context: CanvasContext) {
+    this.#context = context;
   }
 
-  /** Null unless the act is free play on the canvas. */
+  /** Null once another act has begun. */
   get current(): CanvasRound | null {
-    const { lesson, canvas, clusters } = this.#deps.stored.history.current;
-    if (lesson !== null) return null;
-    const simulations = this.#simulations;
-    // For a moment, the next act is stored while the last one's clusters still run.
-    const isPlayed = simulations.every(({ header }) => isCanvas(header) && clusters.includes(header.id));
-    return isPlayed ? (canvas ?? this.#opening()) : null;
+    const { rounds } = this.#context;
+    return rounds.isOver ? null : toCanvasRound(rounds.current);
   }
 
-  get isCatchingUp(): boolean {
-    return this.#rounds.isCatchingUp;
+  open(): Opening<CanvasBoardId> {
+    const { board: _, ...opening } = fromCanvasRound('canvas', this.#opening());
+    return opening;
   }
 
-  get isPredictionShown(): boolean {
-    return this.#deps.stored.questions.shown?.asked.question.topic?.kind === 'canvas';
+  /** The state of a blank picture, with what is left to do about the old one. */
+  nextPicture(before: StoredCanvas, phase: CanvasPhase): CanvasState {
+    const { isHidden, hiddenPictures = [] } = before.state;
+    return {
+      ...fromCanvasRound(before.board, this.#newPicture(toCanvasRound(before), phase)).state,
+      ...(isHidden && { hiddenPictures: [...hiddenPictures, before.number].slice(-HIDDEN_PICTURES_MAX) }),
+      ...(before.phase === 'drop-out' && phase !== 'drop-out' && { needsRestart: true }),
+    };
   }
 
   /** `picture`: the one that the teacher saw, so that a repeated cue has no further effect. */
   async move(move: RoundMove, picture: number): Promise<RequestResult<object>> {
-    const { guide, polls, stored } = this.#deps;
-    const before = this.current;
+    const { guide, polls, stored, rounds } = this.#context;
+    const before = rounds.current;
     const startsPicture = ['clear', 'predict', 'drop-out', 'next-task'].includes(move);
     if (startsPicture) await guide.settle();
-    const result = await this.#rounds.change((round) => {
-      if (picture === round.picture.number) return this.#afterMove(round, move);
-      return startsPicture && picture < round.picture.number ? round : OTHER_PICTURE;
+    const result = await rounds.change((round) => {
+      if (picture === round.number) return this.#afterMove(round, move);
+      return startsPicture && picture < round.number ? round : OTHER_PICTURE;
     });
     if (!result.ok) return result;
     if (move === 'reveal') await guide.settle();
     const shown = stored.questions.shown?.asked;
     const isOver =
       shown?.question.topic?.kind === 'canvas-vote' ||
-      (this.isPredictionShown && (shown?.is === 'graded' || before?.phase === 'predict'));
+      (isPredictionShown(stored) && (shown?.is === 'graded' || before.phase === 'predict'));
     if (startsPicture && move !== 'predict' && isOver) await polls.dismiss();
-    await this.reconcile();
+    await rounds.reconcile();
     return result;
   }
 
   /** Replaces a full picture of the phase `drop-out`. */
   async renewPicture(picture: number): Promise<void> {
-    await this.#rounds.change((round) =>
-      round.picture.number === picture && round.phase === 'drop-out'
-        ? { ...this.#nextPicture(round, 'drop-out'), isHidden: round.isHidden }
-        : round,
-    );
+    await this.#context.rounds.change((round) => {
+      if (round.number !== picture || round.phase !== 'drop-out') return round;
+      const state = { ...this.nextPicture(round, 'drop-out'), isHidden: round.state.isHidden };
+      return { ...round, number: picture + 1, state };
+    });
   }
 
   /** Lets the class paint a task's picture. */
   async markSettled(picture: number): Promise<void> {
-    await this.#rounds.change((round) => {
-      if (round.task === undefined || round.picture.number !== picture) return round;
-      const { isSettling: _, ...task } = round.task;
-      return { ...round, task };
+    await this.#context.update(picture, ({ state }) => {
+      if (state.task === undefined) return state;
+      const { isSettling: _, ...task } = state.task;
+      return { ...state, task };
     });
   }
 
   async markRestarted(): Promise<void> {
-    await this.#rounds.change(({ needsRestart: _, ...round }) => round);
+    await this.#context.rounds.change(({ state: { needsRestart: _, ...state }, ...round }) => ({
+      ...round,
+      state,
+    }));
   }
 
-  /** Brings the round in line with the network, however it was cut or healed, and asks a prediction that is due. */
-  async reconcile(): Promise<void> {
-    if (this.current === null) return;
-    const { stored, act, polls } = this.#deps;
-    await this.#rounds.reconcile(stored.history.current.canvas === undefined);
-    const { phase, picture, task } = this.current ?? LOBBY;
+  /** Asks the picture's prediction if it is due. */
+  async askPrediction({ phase, picture, task }: CanvasRound): Promise<void> {
+    const { stored, act, polls, rounds } = this.#context;
     // A task is planned instead.
     if (task !== undefined) return;
     if (phase !== 'predict' || this.#askedFor === picture.number || stored.roster.size === 0) return;
@@ -139,17 +127,17 @@ export class CanvasRounds {
     if (question !== null) await polls.ask(question, `canvas-prediction-${picture.number}`);
     this.#askedFor = picture.number;
     // The teacher may have cut while the question was being stored.
-    if (this.#rounds.isCut && this.isPredictionShown) await polls.close();
+    if (rounds.isCut && isPredictionShown(stored)) await polls.close();
   }
 
   get #simulations(): Simulation[] {
-    return this.#deps.act.clusters.map(({ sequencer }) => sequencer.simulation);
+    return this.#context.act.clusters.map(({ sequencer }) => sequencer.simulation);
   }
 
   /** A class waits in the lobby once, and warms up unless it has just painted. */
   #opening(): CanvasRound {
-    const { all, current } = this.#deps.stored.history;
-    const earlier = all.slice(0, -1).map(({ canvas }) => canvas);
+    const { all, current } = this.#context.stored.history;
+    const earlier = all.slice(0, -1).map(canvasOf);
     if (earlier.length === 0) return LOBBY;
     if (current.opensIn === 'lobby') return earlier.at(-1) ?? LOBBY;
     const hasPainted = (earlier.at(-1) ?? LOBBY).phase !== 'lobby';
@@ -165,7 +153,7 @@ export class CanvasRounds {
         ...LOBBY,
         picture,
         // In a large class, the empty nodes are only a reserve for latecomers.
-        hasBots: hasBots && this.#deps.stored.roster.size <= FULL_MEMBERS_MAX,
+        hasBots: hasBots && this.#context.stored.roster.size <= FULL_MEMBERS_MAX,
         ...(hasRival && { hasRival }),
         ...(skipsMotion && { skipsMotion }),
         ...(areNamesHidden && { areNamesHidden }),
@@ -174,65 +162,54 @@ export class CanvasRounds {
     );
   }
 
-  /** Begins a blank picture, and remembers what is left to do about the old one. */
-  #nextPicture(round: CanvasRound, phase: CanvasPhase): CanvasRound {
-    const { picture, isHidden, hiddenPictures = [] } = round;
-    return {
-      ...this.#newPicture(round, phase),
-      ...(isHidden && { hiddenPictures: [...hiddenPictures, picture.number].slice(-HIDDEN_PICTURES_MAX) }),
-      ...(round.phase === 'drop-out' && phase !== 'drop-out' && { needsRestart: true }),
-    };
-  }
-
   #newPicture(round: CanvasRound, phase: CanvasPhase): CanvasRound {
-    const { act, stored } = this.#deps;
+    const { act, stored } = this.#context;
     const groups = paintingGroups(act.first.cluster, stored.roster, round.hasBots);
     return withTask(withNewPicture(round, phase, sizingFor(groups)), stored.history.current);
   }
 
-  #isBlank({ picture }: CanvasRound): boolean {
-    return this.#simulations.every(({ world }) => strokesIn(world.operations, picture).length === 0);
-  }
-
-  #afterMove(round: CanvasRound, move: RoundMove): CanvasRound | Refusal {
-    const { phase } = round;
+  #afterMove(round: StoredCanvas, move: RoundMove): StoredCanvas | Refusal {
+    const { rounds, stored } = this.#context;
+    const { phase, state } = round;
+    const changed = (change: Partial<CanvasState>): StoredCanvas => ({
+      ...round,
+      state: { ...state, ...change },
+    });
     switch (move) {
       case 'hide':
       case 'show':
-        return { ...round, isHidden: move === 'hide' };
+        return changed({ isHidden: move === 'hide' });
       case 'hide-names':
       case 'show-names':
-        return { ...round, areNamesHidden: move === 'hide-names' };
+        return changed({ areNamesHidden: move === 'hide-names' });
       case 'add-bots':
       case 'remove-bots':
         return { ...round, hasBots: move === 'add-bots' };
       case 'add-rival':
-        return { ...round, hasRival: true };
+        return changed({ hasRival: true });
       case 'skip-motion':
       case 'play-motion':
-        return { ...round, skipsMotion: move === 'skip-motion' };
+        return changed({ skipsMotion: move === 'skip-motion' });
       case 'next-task': {
-        const { setup: id, tasks = [] } = this.#deps.stored.history.current;
+        const { setup: id, tasks = [] } = stored.history.current;
         const setup = findRegionsSetup(id);
         const next = setup && nextTaskOf(setup, tasks);
-        return next === null ? NO_TASK : this.#rounds.afterMove({ ...round, task: { id: next } }, 'predict');
+        return next === null ? NO_TASK : rounds.afterMove(changed({ task: { id: next } }), 'predict');
       }
       case 'show-plans':
-        if (round.task === undefined) return NO_TASK;
+        if (state.task === undefined) return NO_TASK;
         return isRevealed(phase)
-          ? { ...round, phase: 'reveal', task: { ...round.task, showsPlans: true } }
+          ? { ...changed({ task: { ...state.task, showsPlans: true } }), phase: 'reveal' }
           : NOT_REVEALED;
       case 'clear':
-        return this.#rounds.afterMove(round, phase === 'drop-out' && !this.#rounds.isCut ? phase : 'warm-up');
+        return rounds.afterMove(round, phase === 'drop-out' && !rounds.isCut ? phase : 'warm-up');
       case 'drop-out':
         if (phase === move) return round;
-        return this.#simulations.every(allowsDropOut)
-          ? this.#rounds.afterMove(round, move)
-          : NO_MAJORITY_VOTE;
+        return this.#simulations.every(allowsDropOut) ? rounds.afterMove(round, move) : NO_MAJORITY_VOTE;
       default:
         if (isMerging(move) && !this.#simulations.some(({ plan }) => plan.system.canMerge === true))
           return NOTHING_TO_MERGE;
-        return this.#rounds.afterMove(round, move);
+        return rounds.afterMove(round, move);
     }
   }
 }

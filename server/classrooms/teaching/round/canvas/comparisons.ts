@@ -80,7 +80,7 @@ export class Comparisons {
     for (const setup of systems) {
       const { system } = setup;
       const knobs = 'knobs' in setup ? setup.knobs : {};
-      if (history.current.canvas?.picture.number !== picture.number) return;
+      if (history.current.round?.number !== picture.number) return;
       const play = (control: Control | null): Promise<PictureRun> =>
         jobs.run('replayStrokes', { header, system, knobs, picture, steps, control }, [header.engine]);
       // In a fresh cluster, another node could lead, and another side would lose its strokes.
@@ -96,8 +96,8 @@ export class Comparisons {
       }
       runs.push({ ...replay.run, control, ...withoutCuts });
     }
-    await history.changeCurrent(({ canvas }) =>
-      canvas?.picture.number === picture.number
+    await history.changeCurrent(({ round }) =>
+      round?.number === picture.number
         ? {
             comparison: { picture, strokes: steps.filter(isRequest).length, runs },
             strokeOutcomes: { picture: picture.number, strokes: [...byStroke.values()] },

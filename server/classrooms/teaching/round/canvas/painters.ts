@@ -11,8 +11,7 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { groupsOf } from '../../../../clusters/seats/seating.ts';
 import { NODE_DOWN, NO_STROKES_LEFT } from './refusals.ts';
-
-export const STROKE_REF_PREFIX = 'stroke-';
+import { STROKE_REF_PREFIX } from '../board.ts';
 
 /** Bots hesitate as people do, and then spread their strokes over a few seconds. Virtual milliseconds. */
 const BOTS = { delayMs: 2500, durationMs: 6000, patienceMs: 20_000 };

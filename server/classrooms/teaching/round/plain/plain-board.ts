@@ -10,20 +10,25 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import type { RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { Cancelled } from '../../../../jobs/errors.ts';
 import { StoreError } from '../../../../stores/store.ts';
-import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
+import type { BoardContext, BoardModule, Opening, ServerBoard, Student } from '../board.ts';
 import { OTHER_STEP } from '../refusals.ts';
+import { plainStory } from './plain-story.ts';
 
 type PlainRound = Round<'plain'>;
 
 /** An act's story keeps this many verdicts. */
 const VERDICTS_MAX = 800;
+const UNPLAYED: PlainState = { from: {}, until: {}, results: null, comparison: null, verdicts: [] };
 const NO_REQUESTS = { requests: 0, unserved: 0, stale: 0, lost: 0, conflicting: 0 };
 
-export const plainModule: BoardModule<'plain'> = { create: (context) => new PlainBoard(context) };
+export const plainModule: BoardModule<'plain'> = {
+  create: (context) => new PlainBoard(context),
+  story: plainStory,
+};
 
 /** Free play. Students send ordinary requests at any time, and the reveal judges those since the last one. */
 class PlainBoard implements ServerBoard<'plain'> {
-  readonly restartsAtCut = true;
+  readonly opensUnstored = true;
   readonly hidesNetwork = true;
   readonly #context: BoardContext<'plain'>;
   /** The replays that were started last. */
@@ -33,13 +38,17 @@ class PlainBoard implements ServerBoard<'plain'> {
     this.#context = context;
   }
 
-  open(): PlainState {
-    return { from: {}, until: {}, results: null, comparison: null, verdicts: [] };
+  open(): Opening<'plain'> {
+    return { state: UNPLAYED };
+  }
+
+  restartsAtCut({ phase }: PlainRound): boolean {
+    return isRevealed(phase);
   }
 
   enter({ number, phase, state }: PlainRound, before: PlainRound): PlainState {
     if (number !== before.number)
-      return { ...this.open(), from: { ...state.from, ...state.until }, verdicts: state.verdicts };
+      return { ...UNPLAYED, from: { ...state.from, ...state.until }, verdicts: state.verdicts };
     if (phase !== 'reveal') return state;
     const moments = this.#context.act.clusters.map(({ id, sequencer: { simulation } }) => {
       return [id, { seq: simulation.seq, now: simulation.now }] as const;

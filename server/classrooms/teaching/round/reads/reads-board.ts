@@ -23,7 +23,8 @@ import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { Cancelled } from '../../../../jobs/errors.ts';
 import { describeError } from '../../../../monitoring/log.ts';
-import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
+import type { BoardContext, BoardModule, BoardStory, Opening, ServerBoard, Student } from '../board.ts';
+import { storedStory } from '../stored-story.ts';
 import { CLUSTER_STARTING, OTHER_STEP } from '../refusals.ts';
 import { raisePrice, ReadBots } from './bots.ts';
 import { ReadLog } from './read-log.ts';
@@ -37,12 +38,14 @@ const RESULTS_MAX = 3;
 /** Reads wait this long at most for a new cluster's first price. Virtual milliseconds. */
 const STARTUP_MS = 30_000;
 
+export const readsStory: BoardStory<'reads'> = {
+  chapters: ({ state }) => state.results.map(({ summary }) => summary),
+  ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
+};
+
 export const readsModule: BoardModule<'reads'> = {
   create: (context) => new ReadsBoard(context),
-  story: {
-    chapters: ({ state }) => state.results.map(({ summary }) => summary),
-    ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
-  },
+  story: storedStory('reads', readsStory),
 };
 
 /** The result is computed while the class catches up, and stored in the same write as the reveal. */
@@ -55,13 +58,13 @@ class ReadsBoard implements ServerBoard<'reads'> {
     this.#context = context;
   }
 
-  open(): State {
-    return { predictions: {}, cutAt: {}, results: [] };
+  open(): Opening<'reads'> {
+    return { state: { predictions: {}, cutAt: {}, results: [] } };
   }
 
   enter(round: ReadsRound, before: ReadsRound): State {
     const state =
-      round.number === before.number ? round.state : { ...this.open(), results: round.state.results };
+      round.number === before.number ? round.state : { ...this.open().state, results: round.state.results };
     if (round.phase === 'paint') {
       const times = this.#context.act.clusters.map(
         ({ id, sequencer }) => [id, sequencer.simulation.now] as const,

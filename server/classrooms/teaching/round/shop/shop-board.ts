@@ -30,7 +30,8 @@ import { entriesOf } from '../../../../clusters/cluster-recording.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
 import { paintingGroups } from '../../../seating/painting-groups.ts';
-import type { BoardContext, BoardModule, ServerBoard, Student } from '../board.ts';
+import type { BoardContext, BoardModule, Opening, ServerBoard, Student } from '../board.ts';
+import { storedStory } from '../stored-story.ts';
 import { allChoices, choicesOf, designOf, withChoices } from './designs.ts';
 import {
   currentRecord,
@@ -69,12 +70,12 @@ class ShopBoard implements ServerBoard<'shop'> {
     this.#cluster = context.act.first.cluster;
   }
 
-  open(): ShopState {
+  open(): Opening<'shop'> {
     // A shop that restarts before it has opened, to give everybody a node, keeps its designs.
     const before = this.#context.stored.history.all.at(-2)?.round?.state;
-    if (before !== undefined && 'trips' in before && before.trips === 0) return before;
+    if (before !== undefined && 'trips' in before && before.trips === 0) return { state: before };
     const overruled = byFeature(() => null);
-    return { designs: {}, overruled, costs: DEFAULT_COSTS, trips: 0, opened: null, records: [] };
+    return { state: { designs: {}, overruled, costs: DEFAULT_COSTS, trips: 0, opened: null, records: [] } };
   }
 
   enter(round: ShopRound, before: ShopRound): ShopState {
@@ -286,5 +287,5 @@ function afterMove(state: ShopState, move: ShopMove): ShopState | Refusal {
 
 export const shopModule: BoardModule<'shop'> = {
   create: (context) => new ShopBoard(context),
-  story: shopStory,
+  story: storedStory('shop', shopStory),
 };

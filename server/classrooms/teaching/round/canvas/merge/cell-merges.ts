@@ -5,27 +5,26 @@ import { rulingOf } from '#shared/boards/canvas/merge/rules.ts';
 import type { PictureResult } from '#shared/boards/canvas/results.ts';
 import { isMerging, type CanvasRound } from '#shared/boards/canvas/round.ts';
 import { isRevealed } from '#shared/round/phases.ts';
-import type { NodeId } from '#shared/sim/operation.ts';
 import type { ClientPayload } from '#shared/wire/events.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Clock } from '../../../../../base/clock.ts';
 import type { Cluster } from '../../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../../clusters/recording/request-result.ts';
 import type { PersonId } from '../../../../../clusters/seats/connection.ts';
-import type { CanvasRoundDeps, CanvasRounds } from '../canvas-rounds.ts';
+import type { Student } from '../../board.ts';
+import type { CanvasContext, CanvasRounds } from '../canvas-rounds.ts';
 import { CELL_DECIDED, CHOOSING_OVER, NO_SUCH_VERSION, NOT_MERGING, NOT_YOUR_CELL } from '../refusals.ts';
 import { ClusterMerge } from './cluster-merge.ts';
 import { MergeState } from './merge-state.ts';
 import { RuleVote } from './rule-vote.ts';
 
-export interface CellMergeDeps extends Pick<CanvasRoundDeps, 'stored' | 'polls'> {
+export interface CellMergeDeps extends Pick<CanvasContext, 'stored' | 'polls'> {
   readonly rounds: CanvasRounds;
   readonly clock: Clock;
   readonly resultIn: (cluster: Cluster, round: CanvasRound) => PictureResult;
 }
 
 type Choice = ClientPayload<'merge-cell'>;
-type Student = { readonly cluster: Cluster; readonly person: PersonId; readonly node: NodeId };
 
 /**
  * How a class merges a picture: rivals choose in pairs, the class votes on a rule, and the rule settles the rest. Unless

@@ -54,12 +54,12 @@ export class MergeState {
 
   #change(picture: number, change: (merge: CellMerge) => CellMerge): Promise<void> {
     return this.#history.changeCurrent((act) =>
-      act.canvas?.picture.number === picture ? { cellMerge: change(mergeOf(act)) } : {},
+      act.round?.number === picture ? { cellMerge: change(mergeOf(act)) } : {},
     );
   }
 }
 
-function mergeOf({ canvas, cellMerge }: Act): CellMerge {
-  const picture = canvas?.picture.number ?? 0;
+function mergeOf({ round, cellMerge }: Act): CellMerge {
+  const picture = round?.number ?? 0;
   return cellMerge?.picture === picture ? cellMerge : { picture, disputes: {} };
 }

@@ -44,10 +44,10 @@ export class RegionTasks {
   async plan(person: PersonId, { picture, cuts }: ClientPayload<'plan'>): Promise<RequestResult<object>> {
     const plan = planOf(cuts);
     let result: RequestResult<object> = NOT_PLANNING;
-    await this.#deps.history.changeCurrent(({ canvas, tasks = [] }) => {
+    await this.#deps.history.changeCurrent(({ round, tasks = [] }) => {
       const record = recordOf(tasks, picture);
       if (record === undefined) return {};
-      const isOpen = canvas?.phase === 'predict' && canvas.picture.number === picture;
+      const isOpen = round?.phase === 'predict' && round.number === picture;
       // A retry gets its acknowledgement even after the cut.
       const isStored = lookUp(record.plans, person) === plan;
       if (isStored) result = { ok: true };

@@ -1,7 +1,10 @@
+import type { CanvasBoardId } from '#shared/boards/boards.ts';
 import { countPlans } from '#shared/boards/canvas/regions/plans.ts';
 import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { nextTaskOf, withRound } from '#shared/boards/canvas/regions/task-records.ts';
-import type { CanvasRound } from '#shared/boards/canvas/round.ts';
+import type { CanvasRound, CanvasState } from '#shared/boards/canvas/round.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import type { Phase } from '#shared/round/phases.ts';
 import type { Act } from '../../../../state/classroom-state.ts';
 import type { Roster } from '../../../../state/roster.ts';
 
@@ -17,21 +20,22 @@ export function withTask({ task, ...round }: CanvasRound, { setup: id, tasks = [
   return isContinued && task !== undefined ? { ...round, task } : round;
 }
 
-/** What to store when the round changes from `before`. `now`: virtual time. */
-export function storedWithTasks(
+/** The nodes react to a task's cut before the class may paint. */
+export function withSettling({ phase, state }: Round<CanvasBoardId>, before: Phase): CanvasState {
+  const { task } = state;
+  const isJustCut = before === 'predict' && phase === 'paint';
+  return task !== undefined && isJustCut ? { ...state, task: { ...task, isSettling: true } } : state;
+}
+
+/** The act's attempts, in line with its round. `now`: virtual time. */
+export function taskRecords(
   round: CanvasRound,
-  before: CanvasRound,
   { tasks = [] }: Act,
   roster: Roster,
   now: number,
-): Pick<Act, 'canvas' | 'tasks'> {
-  const { task } = round;
-  if (task === undefined) return { canvas: round };
-  const isJustCut = before.phase === 'predict' && round.phase === 'paint';
-  return {
-    canvas: isJustCut ? { ...round, task: { ...task, isSettling: true } } : round,
-    tasks: withRound(tasks, round, now, (plans) => countPresent(plans, roster)),
-  };
+): Pick<Act, 'tasks'> {
+  if (round.task === undefined) return {};
+  return { tasks: withRound(tasks, round, now, (plans) => countPresent(plans, roster)) };
 }
 
 /** By plan, the votes of the students who are present. */

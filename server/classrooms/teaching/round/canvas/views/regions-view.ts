@@ -5,14 +5,14 @@ import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { nextTaskOf, recordOf } from '#shared/boards/canvas/regions/task-records.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
 import { isRevealed } from '#shared/round/phases.ts';
-import type { Cluster } from '../../clusters/cluster.ts';
-import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { StoredClassroom } from '../state/stored-classroom.ts';
-import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
-import { countPresent } from '../teaching/round/canvas/regions/task-rules.ts';
+import type { Cluster } from '../../../../../clusters/cluster.ts';
+import type { PersonId } from '../../../../../clusters/seats/connection.ts';
+import type { StoredClassroom } from '../../../../state/stored-classroom.ts';
+import type { CanvasParts } from '../canvas-parts.ts';
+import { countPresent } from '../regions/task-rules.ts';
 
 export type RegionsSources = {
-  readonly canvas: ClassCanvas;
+  readonly canvas: CanvasParts;
   readonly round: CanvasRound;
   readonly stored: Pick<StoredClassroom, 'history' | 'roster'>;
 };

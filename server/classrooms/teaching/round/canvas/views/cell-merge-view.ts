@@ -8,14 +8,14 @@ import { isRepeatConflict, lostStrokes } from '#shared/boards/canvas/results.ts'
 import { isMerging, type CanvasRound } from '#shared/boards/canvas/round.ts';
 import type { MergeBoard, MergeOverview, OwnMerge, PairView } from '#shared/wire/cell-merge.ts';
 import type { PaintingView } from '#shared/wire/painting.ts';
-import type { Cluster } from '../../clusters/cluster.ts';
-import type { StoredClassroom } from '../state/stored-classroom.ts';
-import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
-import type { ClusterMerge } from '../teaching/round/canvas/merge/cluster-merge.ts';
-import type { StudentViewer } from './viewer.ts';
+import type { Cluster } from '../../../../../clusters/cluster.ts';
+import type { StoredClassroom } from '../../../../state/stored-classroom.ts';
+import type { CanvasParts } from '../canvas-parts.ts';
+import type { ClusterMerge } from '../merge/cluster-merge.ts';
+import type { Student } from '../../board.ts';
 
 export type MergeViewSources = {
-  readonly canvas: ClassCanvas;
+  readonly canvas: CanvasParts;
   readonly round: CanvasRound;
   readonly stored: Pick<StoredClassroom, 'roster' | 'wall'>;
 };
@@ -26,7 +26,7 @@ const EXAMPLES_MAX = 3;
 /** A student's part in the merge, and the cell that still needs their choice. */
 export function ownMergeView(
   sources: MergeViewSources,
-  { cluster, person }: StudentViewer,
+  { cluster, person }: Student,
 ): Pick<PaintingView, 'merge' | 'cellMerge'> {
   const { canvas, round } = sources;
   const merge = isMerging(round.phase) ? canvas.merges.mergeIn(cluster, round) : null;

@@ -5,26 +5,22 @@ import {
   type StrokeOutcomes,
 } from '#shared/boards/canvas/comparison.ts';
 import type { CanvasRound } from '#shared/boards/canvas/round.ts';
-import type { PersonId } from '../../clusters/seats/connection.ts';
-import type { Act } from '../state/classroom-state.ts';
-import type { Message } from './publisher.ts';
+import type { PersonId } from '../../../../../clusters/seats/connection.ts';
+import type { Act } from '../../../../state/classroom-state.ts';
+import type { LazyComparison } from '../canvas-data.ts';
 
 /** A student's own strokes on the three systems, once the class compares them. */
-export function ownComparisonMessages(
+export function ownComparisonOf(
   { comparison, strokeOutcomes }: Act,
   { phase, picture, isHidden }: CanvasRound,
   person: PersonId,
-): Message[] {
+): LazyComparison | null {
   if (phase !== 'compare' || comparison === undefined || strokeOutcomes?.picture !== picture.number)
-    return [];
-  return [
-    {
-      event: 'own-comparison',
-      // The pictures are large and never change, so they are built only when they are sent.
-      key: `${picture.number} ${isHidden}`,
-      payload: () => ({ comparison: ownComparison(comparison, strokeOutcomes, person, isHidden) }),
-    },
-  ];
+    return null;
+  return {
+    key: `${picture.number} ${isHidden}`,
+    build: () => ownComparison(comparison, strokeOutcomes, person, isHidden),
+  };
 }
 
 function ownComparison(

@@ -6,27 +6,41 @@ import { isDelayed } from '#shared/boards/canvas/strokes.ts';
 import { groupBy } from '#shared/checker/history.ts';
 import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { OwnStroke, PaintingView } from '#shared/wire/painting.ts';
-import type { ClassCanvas } from '../teaching/round/canvas/class-canvas.ts';
-import type { StudentViewer } from './viewer.ts';
+import type { CanvasParts } from '../canvas-parts.ts';
+import type { Student } from '../../board.ts';
+import { isPredictionShown } from '../canvas-rounds.ts';
+import { canvasVotes } from './canvas-votes.ts';
+import { mergeOverview, ownMergeView } from './cell-merge-view.ts';
+import { regionsViews } from './regions-view.ts';
 
 /** Consoles and walls compute the picture themselves, from the recording. */
-export function canvasView(
-  { rounds, comparisons, reviews }: ClassCanvas,
-  round: CanvasRound,
-  parts: Pick<CanvasView, 'votes' | 'cellMerge' | 'regions'>,
-): CanvasView {
-  const comparison = round.phase === 'compare' ? comparisons.of(round.picture) : null;
-  const findings = isRevealed(round.phase) && { findings: reviews.findingsOf(round.picture) };
-  return { ...round, isPredictionShown: rounds.isPredictionShown, ...parts, comparison, ...findings };
+export function canvasView(canvas: CanvasParts, round: CanvasRound): CanvasView {
+  const { stored, act } = canvas.context;
+  const { phase, picture } = round;
+  const sources = { canvas, round, stored };
+  const regions = regionsViews(sources, act.first.cluster);
+  return {
+    ...round,
+    isPredictionShown: isPredictionShown(stored),
+    votes: canvasVotes(stored, picture.number, null),
+    cellMerge: mergeOverview(sources, act.clusters),
+    ...(regions && { regions: regions.forScreens() }),
+    comparison: phase === 'compare' ? canvas.comparisons.of(picture) : null,
+    ...(isRevealed(phase) && { findings: canvas.reviews.findingsOf(picture) }),
+  };
 }
 
 /** Before the reveal, a phone knows only what its node has told it. */
-export function paintingView(
-  canvas: ClassCanvas,
-  round: CanvasRound,
-  { cluster, person, node }: StudentViewer,
-  parts: Pick<PaintingView, 'votes' | 'merge' | 'cellMerge' | 'regions'>,
-): PaintingView {
+export function paintingView(canvas: CanvasParts, round: CanvasRound, student: Student): PaintingView {
+  const { cluster, person, node } = student;
+  const { stored, act } = canvas.context;
+  const sources = { canvas, round, stored };
+  const regions = regionsViews(sources, act.first.cluster);
+  const parts = {
+    votes: canvasVotes(stored, round.picture.number, person),
+    ...ownMergeView(sources, student),
+    ...(regions && { regions: regions.forStudent(person) }),
+  };
   const { phase, picture, isHidden, task } = round;
   const budget = task?.isSettling === true ? 0 : round.budget;
   const view = { phase, picture, budget, isHidden, painter: person, results: null, ...parts };

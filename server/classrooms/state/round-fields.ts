@@ -1,0 +1,19 @@
+import { isRoundBoard, type RoundBoardId } from '#shared/boards/boards.ts';
+import { fromCanvasRound, isOnCanvas, toCanvasRound } from '#shared/boards/canvas/stored.ts';
+import { findSetup } from '#shared/boards/setups.ts';
+import type { Round } from '#shared/boards/stored-round.ts';
+import type { Version3 } from './file-versions.ts';
+
+/* The canvas was released before the other boards, so the file keeps its rounds in a field of their own. */
+
+type StoredAct = Version3['acts'][number];
+
+export function readRound({ setup, round, canvas }: StoredAct): Round | undefined {
+  const board = findSetup(setup)?.board ?? 'canvas';
+  return round ?? (canvas === undefined || isRoundBoard(board) ? undefined : fromCanvasRound(board, canvas));
+}
+
+export function roundFields(round: Round | undefined): Pick<StoredAct, 'round' | 'canvas'> {
+  if (round === undefined) return {};
+  return isOnCanvas(round) ? { canvas: toCanvasRound(round) } : { round: round as Round<RoundBoardId> };
+}

@@ -80,7 +80,7 @@ test.each(sweepCases(CLASSES, ([size]) => size === 5))(
       // A write during an election may time out.
       await stage.clock.pass(4000);
       await wall
-        .getByText(/B can write\.|SPLIT BRAIN/)
+        .getByText(/B can write\.|Split brain/)
         .first()
         .waitFor();
       for (const [i, group] of ['A', 'B'].entries()) {
@@ -108,12 +108,12 @@ test.each(sweepCases(CLASSES, ([size]) => size === 5))(
     }
 
     await cutAndSend('write', 'colour', ['blue', 'green']);
-    await says(page, 'NO QUORUM');
+    await says(page, 'No quorum');
     await page.locator('[data-stage]').getByText('OK', { exact: true }).filter({ visible: true }).waitFor();
 
     await changeSystem(page, 'Textbook: last write wins');
     await cutAndSend('write', 'colour', ['blue', 'green']);
-    await says(page, 'SPLIT BRAIN');
+    await says(page, 'Split brain');
     await page.getByRole('img', { name: /blue[^]*green/ }).waitFor();
     // The banner says so from the cut onwards, but the guide only once both sides have written.
     await page.getByRole('region', { name: 'Guide' }).getByText('Split brain: A confirmed').waitFor();
@@ -126,7 +126,7 @@ test.each(sweepCases(CLASSES, ([size]) => size === 5))(
     await cutAndSend('add', 'cart', ['bread', 'cheese']);
     await page.getByRole('img', { name: /bread[^]*cheese/ }).waitFor();
     await heal();
-    await says(page, 'CONFLICTS');
+    await says(page, 'Conflicts');
     await expect
       .poll(() => page.getByRole('button', { name: /holds 2 conflicting versions/ }).count())
       .toBe(size);
@@ -319,8 +319,8 @@ test.each(sweepRow(['one screen', 'the presenter view'], 0))(
 
     await fromMenu(page, 'What if we cut here?');
     await teacher.swipeBetween('A', 'B');
-    for (const screen of [page, wall]) await says(screen, 'SPLIT BRAIN');
-    await check('what if', 'SPLIT BRAIN');
+    for (const screen of [page, wall]) await says(screen, 'Split brain');
+    await check('what if', 'Split brain');
     await expectAccessible(page);
     await teacher.tapCut();
     await wall.locator('[data-partition]').waitFor({ state: 'detached' });

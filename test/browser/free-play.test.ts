@@ -56,7 +56,7 @@ test('on plain http, etcd refuses two of five who are cut off, and the class mov
   await link('cut').waitFor({ state: 'attached' });
   // A follower that still had a leader would forward the write, which would then arrive after the heal.
   await stage.clock.pass(ELECTION_MS);
-  await wall.getByText('NO QUORUM').first().waitFor();
+  await wall.getByText('No quorum').first().waitFor();
   await wall
     .getByText(/3 of 5 nodes: a majority. Writes are accepted/)
     .first()

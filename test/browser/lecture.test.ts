@@ -42,7 +42,7 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
   // A press on a small picture shows it large, and Escape leads back.
   await wall.getByRole('button', { name: /^Cluster 3:/ }).click();
   await wall.getByText('Cluster 3 of 4').waitFor();
-  await wall.getByText('SPLIT BRAIN').first().waitFor();
+  await wall.getByText('Split brain').first().waitFor();
   await wall.keyboard.press('Escape');
   await wall.getByRole('button', { name: /^Cluster 3:/ }).waitFor();
 

@@ -64,7 +64,7 @@ describe('the oldest browsers that the build is for', () => {
       .first()
       .waitFor();
     await page.goto(lesson.origin + lesson.room.screenUrl);
-    await page.getByText('QUORUM').first().waitFor();
+    await page.getByText('Quorum').first().waitFor();
     await page.goto(lesson.origin);
     await page.getByRole('heading', { name: 'Give a lesson' }).waitFor();
 

@@ -19,7 +19,7 @@ const phases: readonly {
   {
     name: 'partition',
     commands: [{ kind: 'isolate', node: 'n2' }],
-    wall: /NO QUORUM|majority/,
+    wall: /No quorum|majority/,
     student: /n\d/,
   },
   {
@@ -44,7 +44,7 @@ const phases: readonly {
   {
     name: 'held',
     commands: [{ kind: 'hold', held: true }],
-    wall: /EYES UP/,
+    wall: /Eyes up/,
     student: /Your teacher has paused time|Paused: eyes up$/,
   },
 ];

@@ -64,7 +64,7 @@ describe('a class of version 0.1 that is open while the server is updated', () =
     await consolePage.getByText('colour = orange').first().waitFor();
     await consolePage.getByText('3 of 5 here').waitFor();
     await consolePage.getByRole('button', { name: /^Pause all/ }).click();
-    await wall.getByText('EYES UP').waitFor();
+    await wall.getByText('Eyes up').waitFor();
     await grace.getByRole('heading', { name: 'Paused: eyes up' }).waitFor();
     await Promise.all([consolePage.close(), wall.close()]);
 

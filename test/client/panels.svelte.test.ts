@@ -192,9 +192,9 @@ test('the situation is told in words: headline, sentence, every side', () => {
   const { situation } = clusterConsole.state.live;
   if (situation === null) throw new Error('there is no situation');
   render(SituationStrip, { situation });
-  expect(screen.getAllByText('QUORUM').length).toBeGreaterThan(0);
+  expect(screen.getAllByText('Quorum').length).toBeGreaterThan(0);
   // The headline and the minority's side use the same name.
-  expect(screen.getAllByText('NO QUORUM')).toHaveLength(2);
+  expect(screen.getAllByText('No quorum')).toHaveLength(2);
 });
 
 test('a pace pressed twice before the server answered goes two stops', async () => {

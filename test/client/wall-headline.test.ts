@@ -4,7 +4,7 @@ import { clusterHeadline } from '#client/src/features/wall/headline/headline.ts'
 import { assess } from '#shared/analysis/situation.ts';
 import { CUT, GuidedRun, request } from '../support/guided-run.ts';
 
-test('the wall keeps the term SPLIT BRAIN once both sides have written', () => {
+test('the wall keeps the term Split brain once both sides have written', () => {
   const run = new GuidedRun('last-write-wins', 'key-value');
   run.give(CUT).wait(1000);
   run.give(request('n1', 'write', 'colour', 'red'), request('n5', 'write', 'colour', 'green')).wait(1000);
@@ -17,7 +17,7 @@ test('the wall keeps the term SPLIT BRAIN once both sides have written', () => {
   });
 
   expect(headline).toMatchObject({
-    term: 'SPLIT BRAIN',
+    term: 'Split brain',
     detail: expect.stringContaining('each without asking the other'),
   });
 });

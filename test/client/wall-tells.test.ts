@@ -139,11 +139,11 @@ describe('what each side holds', () => {
 describe('who can write', () => {
   test('a majority and a minority are told apart, and nothing is all green meanwhile', () => {
     const played = new Played('etcd');
-    expect(standing(played)).toMatchObject({ tone: 'ok', term: 'QUORUM' });
+    expect(standing(played)).toMatchObject({ tone: 'ok', term: 'Quorum' });
     expect(said(played)).toBe('Everybody can write.');
     played.cut();
     expect(said(played)).toBe('B can write. A cannot.');
-    expect(standing(played)).toMatchObject({ tone: 'info', term: 'NO QUORUM' });
+    expect(standing(played)).toMatchObject({ tone: 'info', term: 'No quorum' });
     expect(standing(played).detail).toMatch(/^A: 2 of 5 nodes: no majority/);
     played.heal();
     expect(said(played)).toBe('Everybody can write.');
@@ -153,7 +153,7 @@ describe('who can write', () => {
     const played = new Played('vector-clock').cut();
     expect(said(played)).toBe('A and B accept writes independently.');
     played.request('n1', write('red')).request('n4', write('blue')).heal(130_000);
-    expect(standing(played).term).toBe('CONFLICTS 1');
+    expect(standing(played).term).toBe('Conflicts: 1');
   });
 
   test('nodes that are down are left out of everybody, and where nobody can write it says that', () => {

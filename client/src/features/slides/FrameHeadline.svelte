@@ -22,8 +22,8 @@
   };
   const { headline, level, isNarrow }: Props = $props();
 
-  const { text, tone = 'info', term, detail = '' } = $derived(headline);
-  const hasSentence = $derived(term !== undefined || detail !== '');
+  const { text, tone = 'info', term = '', detail = '' } = $derived(headline);
+  const hasSentence = $derived(term !== '' || detail !== '');
 </script>
 
 <div class="headline">
@@ -33,7 +33,7 @@
   <div class={['sentence', { isNarrow }]}>
     <Fitted maxHeight="calc(2.05em / var(--fit, 1))">
       <p>
-        {#if term !== undefined}<b class={tone}>{term}</b>{/if}
+        {#if term !== ''}<b class={tone}>{term}</b>{/if}
         {detail}
       </p>
     </Fitted>
@@ -73,6 +73,12 @@
     margin-inline-end: 0.15em;
     color: var(--accent);
     font-weight: 780;
+  }
+  b::after {
+    content: '.';
+  }
+  b:lang(zh)::after {
+    content: '。';
   }
   .ok {
     color: var(--ok);

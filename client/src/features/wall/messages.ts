@@ -67,7 +67,7 @@ export const t = defineMessages({
   nextLesson: 'Next lesson',
   stillJoined:
     '{count, plural, one {# student is} other {# students are}} already in. Your phone shows your new node.',
-  paused: 'EYES UP: time is paused',
+  paused: 'Eyes up: time is paused',
   deciding: 'Time is paused while {nodes} {count, plural, one {decides} other {decide}}.',
   decidingMany: 'Time is paused while {count} nodes decide.',
   replay: 'Open the replay',

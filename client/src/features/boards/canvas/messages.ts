@@ -4,14 +4,14 @@ import { defineMessages } from '../../../text/define-messages.ts';
 export const t = defineMessages({
   rule: 'The first to paint a cell keeps it.',
 
-  'term.warmUp': 'WARM-UP',
-  'term.partition': 'PARTITION',
-  'term.oneWay': 'ONE-WAY PARTITION',
-  'term.splitBrain': 'SPLIT BRAIN',
-  'term.noQuorum': 'NO QUORUM',
-  'term.unavailable': 'UNAVAILABLE',
-  'term.healed': 'HEALED',
-  'term.concurrent': 'CONCURRENT WRITES',
+  'term.warmUp': 'Warm-up',
+  'term.partition': 'Partition',
+  'term.oneWay': 'One-way partition',
+  'term.splitBrain': 'Split brain',
+  'term.noQuorum': 'No quorum',
+  'term.unavailable': 'Unavailable',
+  'term.healed': 'Healed',
+  'term.concurrent': 'Concurrent writes',
 
   lobby: 'The class will paint one picture.',
   blank: 'A blank picture. Next, the network is cut.',

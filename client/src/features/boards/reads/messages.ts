@@ -41,9 +41,9 @@ export const t = defineMessages({
   'result.noHarm': 'The partition did no harm that these reads show',
   'result.untested':
     'The test needs reads at a node that is cut off from the majority while the price rises.',
-  'term.both': 'Availability or consistency.',
-  'term.stale': 'Stale reads.',
-  'term.errors': 'Unavailable.',
+  'term.both': 'Availability or consistency',
+  'term.stale': 'Stale reads',
+  'term.errors': 'Unavailable',
   'own.noReads': 'You sent no read during the partition',
   'own.fresh': 'During the partition, all your answers were fresh',
   'own.harm':

@@ -75,10 +75,8 @@
     overflow-wrap: anywhere;
   }
   h2 {
-    color: var(--ink-faint);
-    font-size: var(--text-xs);
-    letter-spacing: 0.05em;
-    text-transform: uppercase;
+    color: var(--accent);
+    font-size: var(--text-s);
   }
   .lead {
     font-size: clamp(var(--text-m), 1.6vw, var(--text-xl));

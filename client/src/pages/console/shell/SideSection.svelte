@@ -6,7 +6,7 @@
 </script>
 
 <section class="v-stack contained gap-1" aria-label={title}>
-  <h2 class="text-xs text-faint">{title}</h2>
+  <h2 class="text-s text-accent">{title}</h2>
   {@render children()}
 </section>
 
@@ -16,9 +16,5 @@
   }
   section > :global(.button) {
     margin-top: var(--space-1);
-  }
-  h2 {
-    letter-spacing: 0.05em;
-    text-transform: uppercase;
   }
 </style>

@@ -3,8 +3,8 @@ import { defineMessages } from '../../../../text/define-messages.ts';
 /** How a round ended: on the wall and the console, and in the story, which phones show too. */
 export const t = defineMessages({
   oneWay: '{listener} cannot hear {speaker}, but {speaker} hears {listener}.',
-  'term.consistency': 'GAVE UP CONSISTENCY',
-  'term.availability': 'GAVE UP AVAILABILITY',
+  'term.consistency': 'Gave up consistency',
+  'term.availability': 'Gave up availability',
   price: 'The price: {cost}',
 
   nobodyPainted: 'Nobody painted.',

@@ -2,8 +2,8 @@ import { defineMessages } from '../../../../../text/define-messages.ts';
 
 /** The headlines of a merge that only the wall and console show. */
 export const t = defineMessages({
-  'term.merge': 'MERGE',
-  'term.conflict': 'CONFLICT',
+  'term.merge': 'Merge',
+  'term.conflict': 'Conflict',
   choosing: 'Rivals, who keeps your cell?',
   'choosing.how': 'Your phone names your rival. Talk first, then both choose.',
   conflict: '{cells, plural, one {# cell conflicts} other {# cells conflict}} again.',

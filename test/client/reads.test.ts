@@ -96,8 +96,8 @@ test('the wall counts each choice, and names the trade-off only if the partition
       'Majority | 0 | 0 | 1 | – | 10 s',
     ]),
   );
-  expect(resultHeadline(summary).term).toBe('Availability or consistency.');
-  expect(resultHeadline({ ...summary, blamed: { stale: 0, errors: 1 } }).term).toBe('Unavailable.');
+  expect(resultHeadline(summary).term).toBe('Availability or consistency');
+  expect(resultHeadline({ ...summary, blamed: { stale: 0, errors: 1 } }).term).toBe('Unavailable');
   expect(resultHeadline({ ...summary, blamed: { stale: 0, errors: 0 } }).text).toContain('no harm');
   expect(resultHeadline({ ...summary, control: null }).detail).toContain('unchecked');
   expect(resultHeadline(summarize([], [], [])).text).toBe('Nobody read during the partition');

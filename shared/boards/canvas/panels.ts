@@ -15,6 +15,8 @@ export type Panel = {
   readonly cells: Cells;
   /** The nodes whose copies `cells` was read from. */
   readonly sample: readonly NodeId[];
+  /** Where a partition divides the group, `cells` is the copy of its largest part, and these are the next largest. */
+  readonly smallerParts: readonly { readonly nodes: readonly NodeId[]; readonly cells: Cells }[];
   /** With their fates once those are revealed. */
   readonly strokes: readonly (Stroke | JudgedStroke)[];
 };
@@ -32,6 +34,9 @@ export type Panels = {
   readonly now: number;
 };
 
+/** A card has no room for more. */
+const SMALLER_PARTS_MAX = 2;
+
 /** A panel for each group, whatever the faults. */
 export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: boolean): Panels {
   const { world } = simulation;
@@ -39,21 +44,26 @@ export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: b
   const shared = isRevealed && world.faults.length === 0 ? copyAt(simulation, world.nodes, picture) : null;
   const hasOwnCopies = hasFullCopies(simulation, picture) || hubsIn(simulation) !== null;
   const sides = world.wholeSince === null ? findSides(world) : [world.nodes];
-  // A divided group shows the copy of its largest part. Where each node stores only some cells, a group sees those of
-  // all the nodes that it reaches.
-  const holdersFor = (nodes: readonly NodeId[]): readonly NodeId[] => {
+  // Where each node stores only some cells, a part sees those of all the nodes that it reaches.
+  const partsOf = (nodes: readonly NodeId[]): { own: readonly NodeId[]; holders: readonly NodeId[] }[] => {
     const members = new Set(nodes);
-    const [largest = { side: nodes, own: nodes }] = sides
+    return sides
       .map((side) => ({ side, own: side.filter((node) => members.has(node)) }))
       .filter(({ own }) => own.length > 0)
-      .sort((a, b) => b.own.length - a.own.length);
-    return hasOwnCopies ? largest.own : largest.side;
+      .sort((a, b) => b.own.length - a.own.length)
+      .map(({ side, own }) => ({ own, holders: hasOwnCopies ? own : side }));
   };
-  const panels = disjointGroups(world.groups, world.nodes).map((group): Panel => ({
-    ...group,
-    ...(shared ?? copyAt(simulation, holdersFor(group.nodes), picture)),
-    strokes: paintedBy(group, common.strokes),
-  }));
+  const panels = disjointGroups(world.groups, world.nodes).map((group): Panel => {
+    const [largest, ...smaller] = partsOf(group.nodes);
+    return {
+      ...group,
+      ...(shared ?? copyAt(simulation, largest?.holders ?? group.nodes, picture)),
+      smallerParts: smaller
+        .slice(0, SMALLER_PARTS_MAX)
+        .map(({ own, holders }) => ({ nodes: own, cells: copyAt(simulation, holders, picture).cells })),
+      strokes: paintedBy(group, common.strokes),
+    };
+  });
   return { ...common, panels, isResult: shared !== null };
 }
 

@@ -10,7 +10,7 @@
   type Props = {
     readonly size: number;
     /** Called in every frame. It must return the same object until a cell changes. */
-    readonly readCells: () => Cells;
+    readonly readCells: (realNow: number) => Cells;
     readonly marks: readonly Mark[];
     readonly isDimmed: boolean;
   };
@@ -29,9 +29,9 @@
     if (paintCanvas === undefined || markCanvas === undefined) return;
     const bitmaps = { paint: new CellBitmap(paintCanvas), marks: new CellBitmap(markCanvas) };
     let pixels = PIXEL_STEP;
-    return everyFrame(() => {
+    return everyFrame((realNow) => {
       pixels = Math.max(pixels, PIXEL_STEP * Math.ceil((clientWidth * devicePixelRatio) / PIXEL_STEP));
-      const art = artOf(readCells());
+      const art = artOf(readCells(realNow));
       bitmaps.paint.draw(art.paint, size, pixels);
       bitmaps.marks.draw(art.marks, size, pixels);
     });

@@ -3,6 +3,7 @@
   import type { Cells } from '#shared/boards/canvas/picture.ts';
   import BitmapGrid from './BitmapGrid.svelte';
   import CanvasGrid from './CanvasGrid.svelte';
+  import { CellDelay } from './cell-delay.ts';
   import { coloursOf, type Mark } from './marks.ts';
   import { t } from './messages.ts';
   import RevealEffects from './RevealEffects.svelte';
@@ -15,11 +16,15 @@
     readonly marks: readonly Mark[];
     /** Reads a running cluster, whose new strokes are drawn in every frame. Without it, the picture is SVG. */
     readonly readCells: (() => Cells) | undefined;
+    /** When the backlog's slowed-down messages will reach this copy. Real milliseconds. */
+    readonly backlogArrivals: () => readonly number[];
     /** How many cases of harm the reveal has shown so far; null unless it is playing. */
     readonly counted: number | null;
     readonly isHidden: boolean;
   };
-  const { pictures, panel, size, marks, readCells, counted, isHidden }: Props = $props();
+  const { pictures, panel, size, marks, readCells, backlogArrivals, counted, isHidden }: Props = $props();
+
+  const delay = new CellDelay(() => backlogArrivals());
 
   const { harm, isResult } = $derived(pictures);
   const label = $derived.by(() => {
@@ -35,7 +40,12 @@
   {:else if readCells === undefined}
     <CanvasGrid {size} colours={coloursOf(panel.cells)} {marks} isDimmed={harm !== null} />
   {:else}
-    <BitmapGrid {size} {readCells} {marks} isDimmed={harm !== null} />
+    <BitmapGrid
+      {size}
+      readCells={(realNow) => delay.show(readCells(), realNow)}
+      {marks}
+      isDimmed={harm !== null}
+    />
     {#if harm !== null && counted !== null}<RevealEffects {harm} {counted} {size} />{/if}
   {/if}
 </div>

@@ -4,6 +4,8 @@ export const t = defineMessages({
   hidden: 'The picture is hidden.',
   picture: 'The picture: {painted} of {cells} cells painted',
   copy: '{side}’s copy of the picture: {painted} of {cells} cells painted',
+  part: '{node}{others, plural, =0 {} other { + #}}',
+  cutOff: '{part}: cut off',
   oneWay: 'Messages pass only from {from} to {to}',
   'status.yes': 'Can paint',
   'status.partly': 'Some strokes may fail',

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import { hubsIn } from '#shared/analysis/hubs.ts';
   import type { NetworkAccount } from '#shared/analysis/network/account.ts';
   import type { NamedGroup } from '#shared/analysis/sides.ts';
@@ -25,10 +26,11 @@
   import { arrangeCluster } from './layout.ts';
   import ActingName from './motion/ActingName.svelte';
   import Flashes from './motion/Flashes.svelte';
+  import MessageKey from './motion/MessageKey.svelte';
   import Messages from './motion/Messages.svelte';
   import { NodeFlashes } from './motion/node-flashes.ts';
   import type { LandingFinder } from './motion/sprites.ts';
-  import type { EventFeed } from './motion/message-sampler.ts';
+  import { MessageSampler, type EventFeed, type HopKind } from './motion/message-sampler.ts';
   import { seatGroups } from './seats.ts';
 
   /** A cluster at work: a card for each group, its nodes, the cables and the messages on them. It fills its box. */
@@ -46,8 +48,8 @@
     /** The service that any running node gives on this board. */
     readonly leastService?: Service;
     readonly copyShape: CopyShape;
-    /** These take the group's index in the account. */
-    readonly copy?: Snippet<[number]>;
+    /** These take the group's index in the account. A copy also learns when a backlog's messages will reach it. */
+    readonly copy?: Snippet<[group: number, backlogArrivals: () => readonly number[]]>;
     readonly counts?: Snippet<[number]>;
     readonly findLanding?: LandingFinder | undefined;
     /** The colours of the values that nodes hold. */
@@ -123,6 +125,16 @@
       : null;
   });
 
+  const sampler = $derived(
+    events === null || prefersStillness()
+      ? null
+      : new MessageSampler(
+          header,
+          groups.map(({ nodes }) => nodes),
+        ),
+  );
+  const drawnKinds = new SvelteSet<HopKind>();
+
   const activity = $derived(events === null ? null : new NodeFlashes(world));
   const flashes = $derived(
     activity?.flashes ?? new Map(highlighted.map((node) => [node, 'active'] as const)),
@@ -145,7 +157,7 @@
           mechanism={copyShape === 'none' ? null : (states[i]?.mechanism ?? null)}
           layout={card}
         >
-          {#snippet copy()}{@render copyOf?.(i)}{/snippet}
+          {#snippet copy()}{@render copyOf?.(i, () => sampler?.backlogArrivals(i) ?? [])}{/snippet}
           {#snippet counts()}{@render countsOf?.(i)}{/snippet}
         </GroupCard>
       {/if}
@@ -174,12 +186,13 @@
         {/each}
       </svg>
       {#each seated as group (group.name)}
-        <ActingName group={group.name} hall={group.hall} seating={group} {flashes} {names} />
+        <ActingName hall={group.hall} seating={group} {flashes} {names} />
       {/each}
     {/if}
-    {#if events !== null && !prefersStillness()}
+    {#if events !== null && sampler !== null}
       <Messages
-        {header}
+        {sampler}
+        ondraw={(kind) => drawnKinds.add(kind)}
         {groups}
         feed={events}
         places={{ layout, seats, hasHubs: hubs !== null, findLanding, map }}
@@ -193,11 +206,13 @@
       </div>
     {/if}
   </div>
+  {#if sampler !== null}<MessageKey kinds={drawnKinds} groups={groups.map(({ name }) => name)} />{/if}
 </div>
 
 <style>
   .cluster {
     display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     width: 100%;
     height: 100%;
     color: var(--ink);

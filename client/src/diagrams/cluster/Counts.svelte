@@ -39,10 +39,14 @@
   .counts {
     display: flex;
     flex-direction: column;
+    justify-content: safe var(--counts-level, start);
     gap: 0.25em 1.1em;
     height: 100%;
     overflow: clip;
-    font-size: clamp(0.6em, 100cqh / (2.5 * var(--figures)), 1em);
+    /* A figure takes two lines, or one if the box is wide enough. */
+    --in-two-lines: min(100cqh / (2.7 * var(--figures)), 17cqw);
+    --in-one-line: min(100cqh / (1.75 * var(--figures)), 9.5cqw);
+    font-size: clamp(0.6em, max(var(--in-two-lines), var(--in-one-line)), 1em);
     line-height: 1.05;
   }
   p {
@@ -78,7 +82,7 @@
     font-size: var(--type-xs);
   }
 
-  @container (aspect-ratio > 2.2) {
+  @container (aspect-ratio > 3.1) {
     .counts {
       flex-direction: row;
       font-size: clamp(0.6em, min(100cqw / (5 * var(--figures)), 27cqh), 1em);

@@ -10,6 +10,7 @@
   import GroupName from './GroupName.svelte';
   import Mechanism from './Mechanism.svelte';
   import { t } from './messages.ts';
+  import { estimatedWidth } from './text-width.ts';
 
   /** A group without its nodes: its name, what it can do, its copy and its counts. */
   type Props = {
@@ -34,11 +35,6 @@
     const line = [groupLabel(name), size, layout.isNarrow ? '' : (status ?? '')].join('');
     return estimatedWidth(line) + HEADER_EXTRAS <= layout.header.width / layout.scale;
   });
-
-  /** In em. Chinese characters are square. */
-  function estimatedWidth(text: string): number {
-    return 0.56 * text.length + 0.5 * (text.match(/\p{Script=Han}/gu)?.length ?? 0);
-  }
 </script>
 
 <div class="card-parts" data-group={name === '' ? undefined : groupStyle(name).hue} data-frame={name}>
@@ -107,6 +103,7 @@
   .mechanism {
     display: grid;
     align-content: center;
+    container-type: inline-size;
     overflow: clip;
     text-align: center;
   }

@@ -38,7 +38,7 @@
 <style>
   [data-mechanism] {
     color: var(--ink-soft);
-    font-size: var(--type-s);
+    font-size: clamp(0.75em, 13.5cqw, var(--type-s));
     font-variant-numeric: tabular-nums;
     font-weight: 650;
     line-height: 1.12;

@@ -5,13 +5,13 @@
   /** A round's result: its square picture on the left, and at most two cards on the right. It fills its box. */
   type Props = {
     /** Without groups, there is no card of counts. */
-    readonly groups: readonly string[];
+    readonly groups?: readonly string[];
     /** It takes the group's index. */
-    readonly counts: Snippet<[number]>;
+    readonly counts?: Snippet<[number]>;
     readonly aside?: Snippet | undefined;
     readonly children: Snippet;
   };
-  const { groups, counts, aside, children }: Props = $props();
+  const { groups = [], counts, aside, children }: Props = $props();
 </script>
 
 <div class="room" data-stage>
@@ -23,7 +23,7 @@
     >
       {#if groups.length > 0}<div class="panel">
           {#each groups as name, i (name)}
-            <div class="group"><GroupName {name} />{@render counts(i)}</div>
+            <div class="group"><GroupName {name} />{@render counts?.(i)}</div>
           {/each}
         </div>{/if}
       {#if aside !== undefined}<div class="panel aside">{@render aside()}</div>{/if}
@@ -76,9 +76,10 @@
     padding: 0.6em 0.5em;
   }
   .group {
+    --counts-level: center;
     display: grid;
     grid-template: minmax(0, 1fr) / 6.6em minmax(0, 1fr);
-    gap: 0.5em;
+    gap: 0.9em;
     align-items: center;
   }
   .group + .group {

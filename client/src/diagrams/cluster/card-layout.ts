@@ -30,7 +30,7 @@ export type CopyShape = 'square' | 'wide' | 'full' | 'none';
 
 const PADDING = 0.7;
 const GAP = 0.45;
-const HEADER = { line: 2.3, twoLines: 3.3, widthMin: 17 };
+const HEADER = { line: 2.3, lowLine: 1.9, twoLines: 3.3, widthMin: 17 };
 const FOOTER = 4.3;
 /** A lower card has its counts beside the copy. */
 const TALL_MIN = 15;
@@ -85,20 +85,23 @@ function tall(width: number, height: number, shape: CopyShape): Parts {
   };
 }
 
-/** The copy, the counts above the mechanism, and the nodes, side by side. */
+/** The copy, the counts and the nodes, side by side. The mechanism is under the counts, or under a small copy too. */
 function low(width: number, height: number, shape: CopyShape): Parts {
-  const { header, scale, isNarrow } = headerOf(width, clamp(Math.min(width / 22, height / 12.5), 0.7, 0.9));
-  const body = height - header.height - PADDING * scale;
-  const radius = Math.min(body / 2 + 0.2, 0.22 * width);
+  const textScale = clamp(Math.min(width / 20, height / 8.4), 0.7, 1);
+  const { header, scale, isNarrow } = headerOf(width, textScale, HEADER.lowLine);
+  const body = height - header.height - GAP;
+  const radius = Math.min(body / 2 + 0.1, 0.2 * width);
   const room = width - PADDING - GAP - radius;
-  const copy = shape === 'square' ? Math.min(body, 0.58 * room) : (shape === 'full' ? 0.68 : 0.6) * room;
+  const copy = shape === 'square' ? Math.min(body, 0.55 * room) : (shape === 'full' ? 0.68 : 0.56) * room;
   const [left, column] = [PADDING + copy + GAP, room - copy - GAP];
-  const mechanism = Math.min(0.42 * body, 3.6 * scale);
+  const hasRoomUnderCopy = shape === 'square' && body - copy >= 2.1 * scale;
+  const upper = hasRoomUnderCopy ? copy : body - Math.min(0.42 * body, 3.6 * scale);
+  const mechanismLeft = hasRoomUnderCopy ? PADDING : left;
   return {
     header,
-    copy: boxAt(PADDING, header.height, copy, body),
-    counts: boxAt(left, header.height, column, body - mechanism),
-    mechanism: boxAt(left, header.height + body - mechanism, column, mechanism),
+    copy: boxAt(PADDING, header.height, copy, hasRoomUnderCopy ? copy : body),
+    counts: boxAt(left, header.height, column, upper),
+    mechanism: boxAt(mechanismLeft, header.height + upper, PADDING + room - mechanismLeft, body - upper),
     port: { x: width, y: header.height + body / 2 },
     radius,
     scale,
@@ -130,7 +133,7 @@ function stacked(width: number, height: number, shape: CopyShape): Parts {
 
 /** The nodes in the middle, the name and counts on their left, and the copy on their right. */
 function belowPort(width: number, height: number, shape: CopyShape): Parts {
-  const scale = clamp(Math.min(width / 32, height / 12.5), 0.7, 0.9);
+  const scale = clamp(Math.min(width / 32, height / 10.5), 0.7, 1);
   const radius = Math.min(0.15 * width, height - 3.6 * scale);
   const column = width / 2 - radius - PADDING - GAP;
   const header = HEADER.twoLines * scale;
@@ -164,9 +167,13 @@ function nodesOnly(width: number, height: number, facing: Facing): Parts {
   };
 }
 
-function headerOf(width: number, scale: number): Pick<Parts, 'header' | 'scale' | 'isNarrow'> {
+function headerOf(
+  width: number,
+  scale: number,
+  line = HEADER.line,
+): Pick<Parts, 'header' | 'scale' | 'isNarrow'> {
   const isNarrow = width < HEADER.widthMin * scale;
-  const height = (isNarrow ? HEADER.twoLines : HEADER.line) * scale;
+  const height = (isNarrow ? HEADER.twoLines : line) * scale;
   return { header: boxAt(PADDING, 0, width - 2 * PADDING, height), scale, isNarrow };
 }
 

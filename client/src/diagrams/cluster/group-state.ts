@@ -1,7 +1,7 @@
 import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
 import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
 import type { Obstacle } from '#shared/analysis/network/service.ts';
-import { findSides } from '#shared/analysis/situation.ts';
+import { countVotes, findSides, type Votes } from '#shared/analysis/situation.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 
@@ -73,7 +73,7 @@ function mechanismOf(
   queue: Queue,
 ): Mechanism | null {
   const [side, ...otherSides] = account.sides.filter((one) => one.nodes.some((node) => nodes.includes(node)));
-  const votes = otherSides.length === 0 ? (side?.votes ?? null) : null;
+  const votes = side === undefined || otherSides.length > 0 ? null : votesOf(simulation, account, side);
   const isCountedOut = obstacle === 'no-majority';
   const hasNarrowedMajority = obstacle === null && account.fault.partition === 'complete';
   if (votes !== null && (isCountedOut || hasNarrowedMajority))
@@ -89,6 +89,21 @@ function mechanismOf(
   if (leaders.length > 0) return { kind: 'leader', nodes: leaders };
   return (
     hubs && { kind: 'hubs', hubs: hubs.kind, count: hubs.nodes.filter((hub) => nodes.includes(hub)).length }
+  );
+}
+
+/** A system with several stores, as in the shop, counts votes only on a side that lacks them. */
+function votesOf(
+  simulation: Simulation,
+  { sides }: NetworkAccount,
+  side: NetworkAccount['sides'][number],
+): Votes | null {
+  if (side.votes !== null || side.leader === null) return side.votes;
+  if (!sides.some(({ obstacle }) => obstacle === 'no-majority')) return null;
+  const { world } = simulation;
+  return countVotes(
+    simulation,
+    side.nodes.map((node) => ({ node, view: world.view(node) })),
   );
 }
 

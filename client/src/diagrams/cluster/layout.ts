@@ -17,7 +17,7 @@ type Place = { readonly frame: Box; readonly facing: Facing };
 
 const GAP = 0.4;
 const SINGLE_WIDTH_MAX = 32;
-const SMALL_MAP = { width: 15, share: 0.3, shareAbove: 0.34 };
+const SMALL_MAP = { width: 13, share: 0.28, shareAbove: 0.34 };
 const UP = { x: 0, y: -1 };
 const DOWN = { x: 0, y: 1 };
 const LEFT = { x: -1, y: 0 };
@@ -101,7 +101,9 @@ function columns(groups: number, size: Size, middleWidth: number): Place[] {
   return Array.from({ length: groups }, (_, i) => {
     const isRight = i >= 1 && i <= rows;
     const row = isRight ? i - 1 : (groups - i) % groups;
-    const frame = boxAt(isRight ? size.width - width : 0, row * (height + GAP), width, height);
+    // Of an odd number, the left column has one card fewer, and is centred.
+    const offset = isRight ? 0 : (groups % 2) / 2;
+    const frame = boxAt(isRight ? size.width - width : 0, (row + offset) * (height + GAP), width, height);
     return { frame, facing: isRight ? 'left' : 'right' };
   });
 }

@@ -14,4 +14,10 @@ export const t = defineMessages({
   'queued.retry': '{count, plural, one {# message waits} other {# messages wait}} for a retry',
   innerCut: 'links cut inside the group',
   voteRequest: 'vote?',
+  'key.data': 'message with data',
+  'key.query': 'question',
+  'key.ack': 'acknowledgement',
+  'key.refusal': 'refusal',
+  'key.vote': 'vote',
+  'key.background': 'heartbeat',
 });

@@ -80,9 +80,13 @@ function sectorsOf(parts: readonly (readonly NodeId[])[]): Sector[] {
 function seatInBand(sectors: readonly Sector[], band: Band, hall: Hall, sizeMax: number): [NodeId, Seat][] {
   const fits = (size: number): boolean =>
     sectors.every((sector) => roomIn(rowsFor(sector, band, size)) >= sector.nodes.length);
-  let size = Math.min(sizeMax, clamp(READABLE_RADIUS, hall.radius / 8.4, hall.radius / 6));
+  const needsOneRow = (size: number): boolean =>
+    sectors.every((sector) => rowsFor(sector, band, size).length <= 1);
+  const sizeInRows = clamp(READABLE_RADIUS, hall.radius / 8.4, hall.radius / 6);
+  // Nodes that fit one row may be larger than that.
+  let size = Math.min(sizeMax, hall.radius / 4.6);
   if (size <= 0) return [];
-  while (!fits(size)) size *= 0.97;
+  while (!fits(size) || (size > sizeInRows && !needsOneRow(size))) size *= 0.97;
   return sectors.flatMap((sector) => {
     const rows = rowsFor(sector, band, size);
     const waiting = [...sector.nodes];

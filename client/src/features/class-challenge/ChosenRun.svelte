@@ -16,7 +16,7 @@
     readonly point: Point;
     readonly seek?: Seek | null;
     readonly onseek?: (step: number | null) => void;
-    /** Beside the heading. */
+    /** Under the run. */
     readonly children?: Snippet;
   };
   const { code, round, point, seek = null, onseek = () => undefined, children }: Props = $props();
@@ -32,10 +32,6 @@
 </script>
 
 <div class="run">
-  <div class="top">
-    <h2>{words.wholeRun} {words.score(round, point)}</h2>
-    {@render children?.()}
-  </div>
   {#await loading}
     <p>{words.loading}</p>
   {:then { chapters, isAbridged }}
@@ -44,23 +40,14 @@
   {:catch}
     <p role="alert">{words.loadFailed}</p>
   {/await}
+  {@render children?.()}
 </div>
 
 <style>
   .run {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: 0.2em;
-  }
-  .top {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 0.5em;
-  }
-  h2 {
-    font-size: var(--type-l);
-    font-weight: 750;
   }
   p {
     place-self: center;

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Plot, Point } from '#shared/challenges/class/round.ts';
   import { requestCount } from '#shared/challenges/class/round-schedule.ts';
-  import Headline from '../slides/Headline.svelte';
   import PlotAxes from '../slides/PlotAxes.svelte';
   import { spotsOf } from './spots.ts';
   import { plotWords as words } from './words.ts';
@@ -35,7 +34,6 @@
 </script>
 
 <div class="plot">
-  <Headline text={words.partition(round)} />
   <PlotAxes xLabel={words.answered} yLabel={words.staleReads}>
     <div class="panel">
       <div class="area tabular text-soft text-strong" role="group" aria-label={words.plot}>
@@ -70,7 +68,7 @@
 <style>
   .plot {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     gap: 0.3em;
   }
   .panel {

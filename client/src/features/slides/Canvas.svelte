@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720. */
+  /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720, and at least `--unit-min`. */
   type Props = {
     /** Leaves the margin to the content. */
     readonly isFlush?: boolean;
@@ -32,7 +32,7 @@
   .canvas {
     --box-width: 100cqw;
     --box-height: 100cqh;
-    --unit: min(0.03334 * var(--box-height), 0.0215 * var(--box-width));
+    --unit: max(var(--unit-min, 0px), min(0.03334 * var(--box-height), 0.0215 * var(--box-width)));
     position: relative;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
@@ -60,7 +60,7 @@
   /* A rehearsal on a phone. Slides stack their columns under the same condition. */
   @container (orientation: portrait) and (max-width: 32rem) {
     .canvas {
-      --unit: min(0.028 * var(--box-height), 0.0411 * var(--box-width));
+      --unit: max(var(--unit-min, 0px), min(0.028 * var(--box-height), 0.0411 * var(--box-width)));
       --headline-room: 1.4;
       padding-inline: 0.6em;
     }

@@ -33,6 +33,8 @@
     font-size: var(--unit);
   }
   .content {
+    /* How far a picture's key may reach into the margin. */
+    --overhang: 0.9em;
     display: grid;
     grid-auto-flow: column;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);

@@ -14,6 +14,8 @@
     readonly progress?: { readonly share: number; readonly label?: string } | null;
     /** A slide sets its own, which may need the whole width and several lines. The header is then one line. */
     readonly headline?: FrameHeadlineText | undefined;
+    /** Gives a long headline more lines. */
+    readonly isTall?: boolean;
     readonly join?: JoinDetails | null;
     /** Takes the place of `join`. */
     readonly corner?: Snippet | undefined;
@@ -22,16 +24,20 @@
     /** Time stands still, and everybody should look up. */
     readonly isPaused?: boolean;
     readonly isPage?: boolean;
+    /** Makes the header a region of this name, whose headline is read aloud when it changes. */
+    readonly statusLabel?: string;
   };
   const {
     where,
     progress = null,
     headline,
+    isTall = false,
     join = null,
     corner,
     control,
     isPaused = false,
     isPage = false,
+    statusLabel,
   }: Props = $props();
 
   const isCompact = $derived(headline === undefined);
@@ -46,7 +52,9 @@
 
 <svelte:element
   this={isPage ? 'header' : 'div'}
-  class={['header', { isCompact, isPaused }]}
+  class={['header', { isCompact, isTall, isPaused }]}
+  role={statusLabel === undefined ? undefined : 'region'}
+  aria-label={statusLabel}
   data-slide-header
 >
   {#if progress !== null}
@@ -61,7 +69,9 @@
     {@render whereabouts()}
   {:else}
     <Fitted>{@render whereabouts()}</Fitted>
-    <FrameHeadline {headline} level={isPage ? 1 : 2} isNarrow={corner !== undefined} />
+    <div class="lines" role={statusLabel === undefined ? undefined : 'status'}>
+      <FrameHeadline {headline} level={isPage ? 1 : 2} isNarrow={corner !== undefined} />
+    </div>
   {/if}
   {#if corner !== undefined}
     <div class="corner">{@render corner()}</div>
@@ -78,6 +88,9 @@
     grid-template: 1.1em minmax(0, 1fr) auto / minmax(0, 1fr) auto;
     height: 5.98em;
     padding: 0.7em var(--margin) 0.45em;
+  }
+  .isTall {
+    height: 9.5em;
   }
   .isCompact {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr) fit-content(55%);
@@ -99,6 +112,9 @@
     font-size: var(--type-s);
     font-weight: 650;
     line-height: 1.2;
+  }
+  .lines {
+    display: contents;
   }
   .join,
   .corner {

@@ -4,14 +4,21 @@
   import VoteChart from '../../ui/VoteChart.svelte';
   import Fitted from './Fitted.svelte';
   import Frame from './Frame.svelte';
-  import Headline from './Headline.svelte';
   import type { JoinDetails } from './join-details.ts';
   import QuestionSlide from './QuestionSlide.svelte';
   import { t } from './messages.ts';
 
   /** A question of the teacher's own: the choices, then the votes, then what came true. */
-  type Props = { readonly poll: QuestionView; readonly title?: string; readonly join: JoinDetails };
-  const { poll, title = '', join }: Props = $props();
+  type Props = {
+    readonly poll: QuestionView;
+    readonly title?: string;
+    readonly join: JoinDetails;
+    readonly isPage?: boolean;
+  };
+  const { poll, title = '', join, isPage = false }: Props = $props();
+
+  /** A longer question would be too small in the usual header. In characters. */
+  const SHORT_QUESTION_MAX = 80;
 
   const right = $derived(poll.right ?? []);
   const rightChoices = $derived(rightIndexes(right));
@@ -28,36 +35,40 @@
     if (first === undefined) return t('noGrade');
     return others.length === 0 ? first : t('clustersDiffer');
   });
+  const headline = $derived(answer === null ? { text: poll.text } : { text: answer, detail: poll.text });
 </script>
 
-<Frame where={[isGoal ? t('goal') : t('poll'), title]} {join}>
+<Frame
+  where={[isGoal ? t('goal') : t('poll'), title]}
+  {headline}
+  isTall={poll.text.length > SHORT_QUESTION_MAX}
+  {join}
+  {isPage}
+>
   {#if showsVotes}
-    <div class="votes">
-      <Headline text={answer ?? poll.text} />
-      <Fitted>
-        <div class="details">
-          {#if answer !== null}<p class="asked text-soft" dir="auto">{poll.text}</p>{/if}
-          {#if !isGoal}
-            <VoteChart
-              choices={poll.choices}
-              isNumbered={poll.kind === 'choice'}
-              counts={poll.counts ?? []}
-              right={rightChoices}
-              notes={right.map((count) =>
-                rightChoices.length > 1 && count > 0 ? t('inClusters', { count }) : null,
-              )}
-            />
-            {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{t('bothVotes')}</p>{/if}
-          {:else if clusters > 1}
-            <p>{t('goalReachedIn', { count: clusters })}</p>
-          {/if}
-          {#if poll.by !== null}<p>{decidingRequestText(poll.by)}</p>{/if}
-          {#if poll.why !== null}<p lang="en">{poll.why}</p>{/if}
-        </div>
-      </Fitted>
-    </div>
+    <Fitted>
+      <div class="details" style:--rows={poll.choices.length}>
+        {#if !isGoal}
+          <VoteChart
+            choices={poll.choices}
+            isNumbered={poll.kind === 'choice'}
+            counts={poll.counts ?? []}
+            right={rightChoices}
+            notes={right.map((count) =>
+              rightChoices.length > 1 && count > 0 ? t('inClusters', { count }) : null,
+            )}
+          />
+          {#if (poll.counts?.length ?? 0) > 1}<p class="legend">{t('bothVotes')}</p>{/if}
+        {:else if clusters > 1}
+          <p>{t('goalReachedIn', { count: clusters })}</p>
+        {/if}
+        {#if poll.by !== null}<p>{decidingRequestText(poll.by)}</p>{/if}
+        {#if poll.why !== null}<p lang="en">{poll.why}</p>{/if}
+      </div>
+    </Fitted>
   {:else}
     <QuestionSlide
+      showsText={false}
       content={{
         kind: 'question',
         given: null,
@@ -79,23 +90,20 @@
 </Frame>
 
 <style>
-  .votes {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    gap: 0.6em;
-  }
   .details {
     display: flex;
     flex-direction: column;
     gap: 0.5em;
-    font-size: var(--type-l);
+    align-self: center;
+    min-height: min(100%, var(--rows) * 3em);
+    font-size: var(--type-xl);
   }
   .details > :global(ol) {
     flex: 1 0 auto;
   }
   .legend {
     color: var(--ink-faint);
-    font-size: var(--type-xs);
+    font-size: 0.6em;
     text-align: end;
   }
 </style>

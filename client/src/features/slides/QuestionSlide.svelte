@@ -16,8 +16,10 @@
     readonly fork?: ForkView | undefined;
     readonly exercise?: ExerciseView | undefined;
     readonly takesVotes?: boolean;
+    /** False if the frame's headline asks the question. */
+    readonly showsText?: boolean;
   };
-  const { content, fork, exercise, takesVotes = true }: Props = $props();
+  const { content, fork, exercise, takesVotes = true, showsText = true }: Props = $props();
 
   /** Choices share one row if each fits two lines there: about this many characters, divided by their number. */
   const ROW_CHARACTERS = 132;
@@ -48,7 +50,10 @@
 
 <div class={['question', { pictured: isPictured }]}>
   <div class="asked">
-    <Headline text={question.text} height={!isPictured ? 7.2 : question.text.length > 170 ? 5.2 : 3.7} />
+    {#if showsText}<Headline
+        text={question.text}
+        height={!isPictured ? 7.2 : question.text.length > 170 ? 5.2 : 3.7}
+      />{/if}
     {#if given !== null}
       <Fitted maxHeight="calc(3 * var(--unit))">
         <p class="given text-accent text-strong" data-caption><b>{t('given')}</b> <bdi>{given}</bdi></p>
@@ -58,7 +63,7 @@
   {#if scene !== null}<Picture {scene} />{:else if task !== null}<ExerciseWall display={task} />{/if}
   <Fitted maxHeight={!isPictured ? 'none' : 'calc(9.5 * var(--headline-room, 1) * var(--unit))'}>
     {#if question.kind === 'choice' && exercise?.hasDetails !== true}
-      <div class="choices">
+      <div class="choices" style:--rows={Math.ceil(question.choices.length / columns)}>
         <VoteChart choices={question.choices} {counts} {highlighted} {columns} isNumbered />
       </div>
     {:else if question.range !== null}
@@ -99,6 +104,8 @@
   }
   .choices {
     display: grid;
+    align-self: center;
+    min-height: min(100%, var(--rows) * 3em);
     font-size: var(--type-xl);
   }
   .pictured .choices {

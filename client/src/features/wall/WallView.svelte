@@ -94,7 +94,7 @@
     {#if view === 'results' && wall.endedClass !== null}
       {@render endingScreen(wall.endedClass, classroom.ending)}
     {:else if view === 'act' && summary !== null}
-      <NextAct clusters={summary.clusters} setup={classroom.setup} />
+      <NextAct clusters={summary.clusters} setup={classroom.setup} {join} />
     {:else if view === 'join' && live.simulation !== null}
       <JoinCard {wall} {join} />
     {:else if mode === 'failed'}

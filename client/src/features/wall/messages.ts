@@ -64,6 +64,7 @@ export const t = defineMessages({
   openCluster: 'Enlarge {name}',
   allClusters: 'All clusters',
   now: 'Now',
+  duringCut: 'During the cut',
   nextLesson: 'Next lesson',
   stillJoined:
     '{count, plural, one {# student is} other {# students are}} already in. Your phone shows your new node.',

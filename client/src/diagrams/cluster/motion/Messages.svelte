@@ -1,19 +1,20 @@
 <script lang="ts">
   import type { NamedGroup } from '#shared/analysis/sides.ts';
-  import type { Header } from '#shared/engine/header.ts';
   import { everyFrame } from '../../../ui/frames.ts';
   import { SpritePainter } from './sprite-painter.ts';
   import { spritesAt, type Places } from './sprites.ts';
-  import { MessageSampler, type EventFeed } from './message-sampler.ts';
+  import type { EventFeed, HopKind, MessageSampler } from './message-sampler.ts';
 
   /** A running cluster's messages, in motion above its cards. */
   type Props = {
-    readonly header: Header;
+    readonly sampler: MessageSampler;
     readonly groups: readonly NamedGroup[];
     readonly feed: EventFeed;
     readonly places: Places;
+    /** Called for each message in each painted frame. */
+    readonly ondraw: (kind: HopKind) => void;
   };
-  const { header, groups, feed, places }: Props = $props();
+  const { sampler, groups, feed, places, ondraw }: Props = $props();
 
   /** A large cluster needs the time for its replay, so its messages move in fewer steps. Real milliseconds. */
   const LARGE = { nodesMin: 60, paintEveryMs: 45 };
@@ -29,18 +30,17 @@
       context,
       groups.map(({ name }) => name),
     );
-    const sampler = new MessageSampler(
-      header,
-      groups.map(({ nodes }) => nodes),
-    );
     const unsubscribe = feed(sampler.observe);
-    const paintEveryMs = header.nodes.length >= LARGE.nodesMin ? LARGE.paintEveryMs : 0;
+    const nodeCount = groups.reduce((sum, { nodes }) => sum + nodes.length, 0);
+    const paintEveryMs = nodeCount >= LARGE.nodesMin ? LARGE.paintEveryMs : 0;
     let paintedAt = -Infinity;
     const stop = everyFrame((realNow) => {
       sampler.advance(realNow);
       if (realNow < paintedAt + paintEveryMs) return;
       paintedAt = realNow;
-      painter.paint(spritesAt(sampler, places, realNow), places.layout.size);
+      const sprites = spritesAt(sampler, places, realNow);
+      painter.paint(sprites, places.layout.size);
+      for (const sprite of sprites) if (sprite.is === 'message') ondraw(sprite.kind);
     });
     return () => {
       unsubscribe();

@@ -86,6 +86,14 @@ export class MessageSampler {
     return [...this.chains.flatMap(({ hops }) => hops), ...[...this.#backlogs.values()].flat()];
   }
 
+  /** When the queued messages that are still drawn on their way into a group will arrive there, the earliest first. */
+  backlogArrivals(group: number): number[] {
+    return [...this.#backlogs]
+      .flatMap(([sender, hops]) => (sender === group ? [] : hops))
+      .flatMap(({ flight, endsAt }) => (this.#groupOf.get(flight.to) === group ? endsAt : []))
+      .sort((a, b) => a - b);
+  }
+
   /** Call in every frame. Later events are drawn from this time on. */
   advance(realNow: number): void {
     this.#now = realNow;

@@ -2,19 +2,9 @@ import { groupStyle, shapePath } from '../../../ui/groups.ts';
 import type { Point, Size } from '../../base/geometry.ts';
 import { t } from '../messages.ts';
 import type { Sprite } from './sprites.ts';
+import { GROUP_COLOUR, isOfGroup, TOKENS } from './tokens.ts';
 
 type Message = Extract<Sprite, { is: 'message' }>;
-
-/** In em. */
-const RADII = {
-  data: 0.42,
-  query: 0.32,
-  'vote-request': 0.34,
-  vote: 0.28,
-  refusal: 0.26,
-  ack: 0.16,
-  background: 0.13,
-};
 
 /** Paints sprites on a canvas, whose CSS variables supply the colours. */
 export class SpritePainter {
@@ -82,35 +72,23 @@ export class SpritePainter {
     context.stroke();
   }
 
-  /** Data has its group's shape. A question is hollow, a vote gold, a refusal red, and the rest small and grey. */
   #token({ kind, group, trail }: Message): void {
     const context = this.#context;
     const { x = 0, y = 0 } = trail.at(-1) ?? {};
-    const [own, surface, grey] = [
-      this.#groupColour(group),
-      this.#colour('--surface'),
-      this.#colour('--line-strong'),
-    ];
-    const gold = [this.#colour('--leader'), this.#colour('--on-leader')];
-    const [fill = own, stroke = surface] = {
-      data: [own, surface],
-      query: [surface, own],
-      'vote-request': gold,
-      vote: gold,
-      refusal: [this.#colour('--fail'), surface],
-      ack: [grey, grey],
-      background: [grey, grey],
-    }[kind];
-    const shape = this.#shape(kind === 'data' || kind === 'query' ? group : -1);
+    const token = TOKENS[kind];
+    const colourOf = (variable: string): string =>
+      variable === GROUP_COLOUR ? this.#groupColour(group) : this.#colour(variable);
+    const shape = this.#shape(isOfGroup(token) ? group : -1);
     context.save();
     context.globalAlpha = kind === 'background' ? 0.4 : 1;
     context.translate(x, y);
-    context.scale(RADII[kind] / 10, RADII[kind] / 10);
-    context.fillStyle = fill;
-    context.strokeStyle = stroke;
-    context.lineWidth = kind === 'query' ? 4 : 2;
+    context.scale(token.radius / 10, token.radius / 10);
+    context.fillStyle = colourOf(token.fill);
+    context.strokeStyle = colourOf(token.stroke);
+    context.lineWidth = kind === 'query' ? 4 : 2.5;
     context.fill(shape);
     context.stroke(shape);
+    if (token.sign !== undefined) context.stroke(new Path2D(token.sign));
     context.restore();
   }
 

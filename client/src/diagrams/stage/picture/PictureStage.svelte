@@ -5,6 +5,7 @@
   import { panelsOf } from '#shared/boards/canvas/panels.ts';
   import { cellOf, positionOf, type Picture } from '#shared/boards/canvas/picture.ts';
   import { promisedTwice } from '#shared/boards/canvas/strokes.ts';
+  import DividedCopy, { LARGEST_PART_SHARE } from '../../canvas/DividedCopy.svelte';
   import { liveCells } from '../../canvas/live-cells.ts';
   import { statusOf } from '../../canvas/marks.ts';
   import { t } from '../../canvas/messages.ts';
@@ -77,16 +78,28 @@
     const versions = cell === null || isHidden ? undefined : copies[group]?.readCells?.()[cell];
     if (cell === null || versions?.length !== 1 || versions[0] !== value) return null;
     const { row, column } = positionOf(cell, picture.size);
-    const side = 1 / picture.size;
+    const isDivided = copies[group]?.panel.smallerParts.length !== 0;
+    const side = (isDivided ? LARGEST_PART_SHARE : 1) / picture.size;
     return { x: (column + 0.5) * side, y: (row + 0.5) * side, width: side, height: side };
   };
 </script>
 
-{#snippet copy(group: number)}
+{#snippet copy(group: number, backlogArrivals: () => readonly number[])}
   {@const own = copies[group]}
   {#if own !== undefined}
     {@const { panel, marks, readCells } = own}
-    <PictureCopy {pictures} {panel} size={picture.size} {marks} {readCells} {counted} {isHidden} />
+    <DividedCopy parts={isHidden ? [] : panel.smallerParts} size={picture.size}>
+      <PictureCopy
+        {pictures}
+        {panel}
+        size={picture.size}
+        {marks}
+        {readCells}
+        {backlogArrivals}
+        {counted}
+        {isHidden}
+      />
+    </DividedCopy>
   {/if}
 {/snippet}
 
@@ -110,7 +123,7 @@
 
 {#if pictures.isResult}
   <ResultView groups={showsCounts ? pictures.panels.map(({ name }) => name) : []} {counts} {aside}
-    >{@render copy(0)}</ResultView
+    >{@render copy(0, () => [])}</ResultView
   >
 {:else}
   <div class={{ divided: aside !== undefined }}>

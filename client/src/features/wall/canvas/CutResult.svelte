@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MapView } from '../../../diagrams/map/model.ts';
   import SmallMap from '../../../diagrams/map/SmallMap.svelte';
-  import { t } from './messages.ts';
+  import { t } from '../messages.ts';
 
   /** Beside a revealed picture: the links that were cut, and who was served. */
   const { map }: { readonly map: MapView } = $props();

@@ -2,7 +2,6 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 export const t = defineMessages({
   suspense: 'What became of your strokes?',
-  duringCut: 'During the cut',
   save: 'Save your story now: tap “{button}” on your phone.',
   voted: 'This is how you voted.',
   findOut: 'Now let’s cut the network and find out.',

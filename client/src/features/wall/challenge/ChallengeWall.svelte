@@ -1,10 +1,9 @@
 <script lang="ts">
   import type { Plot, Point } from '#shared/challenges/class/round.ts';
-  import { TASKS } from '#shared/challenges/tasks.ts';
+  import ChallengeFrame from '../../class-challenge/ChallengeFrame.svelte';
   import ChosenRun from '../../class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../class-challenge/ProgramPlot.svelte';
   import { plotWords as words } from '../../class-challenge/words.ts';
-  import Frame from '../../slides/Frame.svelte';
   import type { JoinDetails } from '../../slides/join-details.ts';
 
   /** The class's plot, or one run. A choice that is made on the wall itself lasts until the teacher's next. */
@@ -19,25 +18,23 @@
   const point = $derived(playback?.point ?? localChoice);
 </script>
 
-<main>
-  <h1 class="unseen">{words.name}</h1>
-  <Frame where={[words.name, TASKS[round.challenge].title]} {join}>
-    {#if point === null}
-      <ProgramPlot {plot} onchoose={(chosen) => (localChoice = chosen)} />
-    {:else}
-      {#key point.run}
-        <ChosenRun code={join.code} {round} {point} seek={playback}>
-          {#if playback === null}
-            <button type="button" onclick={() => (localChoice = null)}>{words.back}</button>
-          {/if}
-        </ChosenRun>
-      {/key}
-    {/if}
-  </Frame>
-</main>
+<ChallengeFrame {round} {point} {join} isPage>
+  {#if point === null}
+    <ProgramPlot {plot} onchoose={(chosen) => (localChoice = chosen)} />
+  {:else}
+    {#key point.run}
+      <ChosenRun code={join.code} {round} {point} seek={playback}>
+        {#if playback === null}
+          <button type="button" onclick={() => (localChoice = null)}>{words.back}</button>
+        {/if}
+      </ChosenRun>
+    {/key}
+  {/if}
+</ChallengeFrame>
 
 <style>
   button {
+    justify-self: end;
     padding: 0.15em 0.8em;
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-pill);

@@ -28,10 +28,7 @@
 {#if live.simulation === null}
   <Notice><p>{t('waiting')}</p></Notice>
 {:else if view === 'poll' && classroom.question !== null}
-  <main>
-    <h1 class="unseen" translate="no">{t('title', { code: join.code })}</h1>
-    <PollView poll={classroom.question} {join} />
-  </main>
+  <PollView poll={classroom.question} {join} isPage />
 {:else if view === 'merge' && classroom.merge !== null}
   <MergeBoard merge={classroom.merge} {join} isPage />
 {:else if view === 'two' || view === 'many'}

@@ -90,6 +90,7 @@
     margin-left: 0.4em;
   }
   .picture {
+    --overhang: 0em;
     position: relative;
     min-height: 0;
     font-size: var(--wall-small);

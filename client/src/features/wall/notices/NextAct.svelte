@@ -1,55 +1,47 @@
 <script lang="ts">
   import type { SetupId } from '#shared/boards/boards.ts';
   import type { ActClusterSummary } from '#shared/wire/classroom.ts';
+  import Fitted from '../../slides/Fitted.svelte';
+  import Frame from '../../slides/Frame.svelte';
+  import type { JoinDetails } from '../../slides/join-details.ts';
   import { systemName } from '../names.ts';
   import { t } from '../messages.ts';
-  import { roundNames } from '../round/whereabouts.ts';
+  import { classShare, roundNames } from '../round/whereabouts.ts';
 
   /** For a moment when an act begins: what is played from now on, as large as the wall. */
-  type Props = { readonly clusters: readonly ActClusterSummary[]; readonly setup: SetupId | null };
-  let { clusters, setup }: Props = $props();
+  type Props = {
+    readonly clusters: readonly ActClusterSummary[];
+    readonly setup: SetupId | null;
+    readonly join: JoinDetails;
+  };
+  let { clusters, setup, join }: Props = $props();
   /** Beyond it, names would be too small to read from the last row. */
   const NAMES_MAX = 4;
   const names = $derived([...new Set(clusters.map(({ system }) => systemName(system)))].slice(0, NAMES_MAX));
+  const text = $derived((setup && roundNames(setup, 'lobby', null)[0]) ?? t('now'));
+  const progress = $derived(setup && { share: classShare(setup, 'lobby') });
 </script>
 
-<main>
-  {#if setup === null}
-    <p>{t('now')}</p>
-    <h1 class={{ several: names.length > 1 }}>
-      {#each names as name (name)}<span lang="en">{name}</span>{/each}
-    </h1>
-  {:else}
-    <h1 class="several">{roundNames(setup, 'lobby', null)[0]}</h1>
-    <p lang="en">{names.join(' · ')}</p>
-  {/if}
-</main>
+<Frame where={[]} {progress} headline={{ text }} {join} isPage>
+  <Fitted>
+    <h2 lang="en">
+      {#each names as name (name)}<span>{name}</span>{/each}
+    </h2>
+  </Fitted>
+</Frame>
 
 <style>
-  main {
-    display: grid;
-    align-content: center;
-    justify-items: center;
-    gap: 3vh;
-    height: 100%;
-    padding: 4vw;
-    background: var(--ink);
-    color: var(--on-ink);
-    text-align: center;
-  }
-  p {
-    font-size: 6vh;
-    font-weight: 650;
-  }
-  h1 {
+  h2 {
     display: grid;
     gap: 0.15em;
-    font-size: min(22vh, 11vw);
+    align-content: center;
+    padding: 0.3em;
+    border-radius: 0.14em;
+    background: var(--accent-tint);
+    font-size: 5.5em;
     font-weight: 850;
-    line-height: 1;
-    overflow-wrap: anywhere;
-  }
-  .several {
-    font-size: min(15vh, 9vw);
+    letter-spacing: -0.025em;
+    line-height: 1.1;
+    text-align: center;
   }
 </style>

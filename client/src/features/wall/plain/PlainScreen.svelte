@@ -6,6 +6,8 @@
   import type { WallModeProps } from '../modes/mode.ts';
   import BoardScreen from '../round/BoardScreen.svelte';
   import RoundFrame from '../round/RoundFrame.svelte';
+  import CutReveal from './CutReveal.svelte';
+  import { revealedCutOf } from './revealed-cut.ts';
   import Sides from './Sides.svelte';
   import Verdicts from './Verdicts.svelte';
   import { showsMessages } from './shows-messages.ts';
@@ -17,6 +19,7 @@
   const round = $derived(classroom.roundOn('plain'));
   const verdicts = $derived(round?.content.verdicts ?? null);
   const result = $derived(revealedHeadline(classroom, live));
+  const cut = $derived(revealedCutOf(classroom, live));
   const isSeveral = $derived(view === 'comparison' || view === 'two' || view === 'many');
   /** A class's verdicts cover all its clusters, so one of several keeps its own headline. */
   const showsResult = $derived(result !== null && (isSeveral || !classroom.isMany));
@@ -30,11 +33,13 @@
 {:else}
   <BoardScreen {wall} {join} {headlineOf}>
     {#snippet picture(cluster)}<LivePicture live={cluster} />{/snippet}
-    <div>
-      <LivePicture {live} showsMessages={showsMessages(classroom, live)} />
-      <Sides {live} />
-    </div>
-    {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+    {#if cut !== null}<CutReveal {...cut} />{:else}
+      <div>
+        <LivePicture {live} showsMessages={showsMessages(classroom, live)} />
+        <Sides {live} />
+      </div>
+      {#if showsResult}<div class="aside"><Verdicts {verdicts} /></div>{/if}
+    {/if}
   </BoardScreen>
 {/if}
 

@@ -1,8 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HeadlineText } from '../../round/headline.ts';
-  import { interruptionOf } from '../headline/interruption.ts';
-  import { pauseOf } from '../headline/pause.ts';
+  import { shownHeadline } from '../headline/shown-headline.ts';
   import type { WallModeProps } from '../modes/mode.ts';
   import { speakLines } from '../state/speak-lines.svelte.ts';
   import WallFrame from './WallFrame.svelte';
@@ -17,12 +16,6 @@
   const { wall, join, headline, isCounting = false, children }: Props = $props();
 
   const { live } = $derived(wall);
-  const shown = $derived.by((): HeadlineText => {
-    const interruption = interruptionOf(live);
-    if (interruption !== null) return { text: interruption.word, detail: interruption.text, tone: 'info' };
-    const pause = pauseOf(live);
-    return pause === null ? headline : { text: headline.text, tone: headline.tone, detail: pause };
-  });
 
   // The narrator would give the reveal away. A changed count is not worth another announcement.
   const topic = $derived(headline.term ?? (wall.classroom.canvas === null ? headline.text : ''));
@@ -35,4 +28,4 @@
   );
 </script>
 
-<WallFrame {wall} {join} headline={shown} {children} />
+<WallFrame {wall} {join} headline={shownHeadline(live, headline)} {children} />

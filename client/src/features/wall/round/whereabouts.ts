@@ -1,6 +1,8 @@
 import type { SetupId } from '#shared/boards/boards.ts';
-import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
+import { CANVAS_SETUPS, canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import { PHASE_ORDER, type Phase } from '#shared/round/phases.ts';
+import type { ClassroomState } from '../../../live/classroom.svelte.ts';
+import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 import { roundName } from '../../round/round-title.ts';
 import { t } from './messages.ts';
 
@@ -38,4 +40,18 @@ export function roundNames(setup: SetupId, phase: Phase, system: string | null):
 export function classShare(setup: SetupId, phase: Phase): number {
   const index = indexOf(setup);
   return index < 0 ? ROUND_SHARES[phase] : (index + ROUND_SHARES[phase]) / CANVAS_SETUPS.length;
+}
+
+/** Where a cluster is in the class, for the frame's first line and its progress line. */
+export function whereaboutsOf(
+  classroom: ClassroomState,
+  { simulation }: LiveCluster,
+): { readonly where: readonly string[]; readonly progress: { readonly share: number } | null } {
+  const setup = classroom.setup ?? (simulation && canvasSetupOf(simulation.header)?.id) ?? null;
+  const phase = classroom.phase ?? 'lobby';
+  const progress = setup === null ? null : { share: classShare(setup, phase) };
+  if (classroom.slide !== null) return { where: [classroom.slide.lesson.title], progress };
+  if (simulation === null) return { where: [], progress };
+  const system = simulation.plan.system.title;
+  return { where: setup === null ? [system] : roundNames(setup, phase, system), progress };
 }

@@ -6,11 +6,11 @@
     type RoundSetup,
   } from '#shared/challenges/class/round.ts';
   import { TASKS } from '#shared/challenges/tasks.ts';
+  import ChallengeFrame from '../../../features/class-challenge/ChallengeFrame.svelte';
   import ChosenRun from '../../../features/class-challenge/ChosenRun.svelte';
   import ProgramPlot from '../../../features/class-challenge/ProgramPlot.svelte';
   import { nextAtSpot } from '../../../features/class-challenge/spots.ts';
   import { plotWords } from '../../../features/class-challenge/words.ts';
-  import Canvas from '../../../features/slides/Canvas.svelte';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import Crowd from '../acts/Crowd.svelte';
@@ -118,7 +118,7 @@
       {#if points.length === 0}<WallLinks {classroom} />{/if}
       <MenuButton {classroom} />
     {/snippet}
-    <Canvas>
+    <ChallengeFrame {round} point={playback?.point ?? null}>
       {#if playback === null}
         <ProgramPlot {plot} onchoose={play} />
       {:else}
@@ -127,7 +127,7 @@
           <ChosenRun {code} {round} {point} seek={playback} onseek={(step) => play(point, step)} />
         {/key}
       {/if}
-    </Canvas>
+    </ChallengeFrame>
   </Layout>
 {:else}
   <OneScreen

@@ -4,7 +4,7 @@
   import { t } from '../messages.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
-  /** Sizes a cluster's picture. A rendering error in it must not take down the console of a running class. */
+  /** A rendering error in a cluster's picture must not take down the console of a running class. */
   const {
     clusterConsole,
     children,
@@ -28,7 +28,6 @@
 <style>
   div {
     height: 100%;
-    font-size: clamp(0.75rem, min(2cqw, 3.6cqh), 2rem);
   }
   p {
     padding: var(--space-4);

@@ -3,14 +3,17 @@
   import { provideLinkControls } from '../../../diagrams/map/controls.ts';
   import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
   import { detailOf } from '../../../diagrams/stage/layout/positions.ts';
+  import { t as statusText } from '../../../diagrams/status/messages.ts';
+  import Frame from '../../../features/slides/Frame.svelte';
+  import { shownHeadline } from '../../../features/wall/headline/shown-headline.ts';
+  import { whereaboutsOf } from '../../../features/wall/round/whereabouts.ts';
   import { t } from '../messages.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ClusterGestures from './ClusterGestures.svelte';
-  import Headline from './Headline.svelte';
   import LookBack from './LookBack.svelte';
 
-  /** The activity's picture under its headline. Gestures on it become commands. */
+  /** The activity's picture in the wall's frame. Gestures on it become commands. */
   type Props = {
     readonly clusterConsole: ClusterConsole;
     readonly mode: ConsoleMode;
@@ -18,7 +21,8 @@
   };
   let { clusterConsole, mode, joinUrl }: Props = $props();
 
-  const { classroom, names } = $derived(clusterConsole);
+  const { classroom, live, names } = $derived(clusterConsole);
+  const headline = $derived(mode.headlineOf(clusterConsole));
   /** Names would hide a crowd of dots. */
   const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
   const join = $derived({ code: formatRoomCode(classroom.code), url: joinUrl, isNewAddress: false });
@@ -31,21 +35,37 @@
 
 {#snippet gestures(layout: GestureLayout)}<ClusterGestures {clusterConsole} {layout} {names} />{/snippet}
 
-<div class="picture v-stack gap-1">
-  <div class="headline"><Headline {clusterConsole} {mode} /></div>
+{#snippet picture()}
   <section aria-label={t('picture')}>
     <mode.Picture {clusterConsole} {join} {labels} {gestures} />
   </section>
+{/snippet}
+
+<div class="picture v-stack gap-1">
+  <div class="screen">
+    {#if headline === null}
+      {@render picture()}
+    {:else}
+      <Frame
+        {...whereaboutsOf(classroom, live)}
+        headline={shownHeadline(live, headline)}
+        statusLabel={statusText('status.title')}
+        children={picture}
+      />
+    {/if}
+  </div>
   <LookBack {clusterConsole} />
 </div>
 
 <style>
   .picture {
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
-  /* Room for a second line, so that the nodes do not move under a finger. */
-  .headline {
-    min-height: 3.9em;
+  .screen {
+    --unit-min: 0.75rem;
+    display: grid;
+    overflow: hidden;
+    border-radius: var(--radius-m);
   }
   section {
     position: relative;

@@ -31,7 +31,7 @@ export type ConsolePage = { readonly Page: Component<PageProps> };
 
 /** A board's parts of the dashboard. */
 export type ConsoleMode = {
-  /** The wall's headline; null where the picture has its own. */
+  /** The wall's headline; null where the picture has a frame of its own. */
   readonly headlineOf: (clusterConsole: ClusterConsole) => HeadlineText | null;
   readonly Picture: Component<PictureProps>;
   /** The column beside the picture. */

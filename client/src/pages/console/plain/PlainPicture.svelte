@@ -1,25 +1,30 @@
 <script lang="ts">
   import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
   import MergeBoard from '../../../features/merge/MergeBoard.svelte';
+  import CutReveal from '../../../features/wall/plain/CutReveal.svelte';
+  import { revealedCutOf } from '../../../features/wall/plain/revealed-cut.ts';
   import Verdicts from '../../../features/wall/plain/Verdicts.svelte';
   import { showsMessages } from '../../../features/wall/plain/shows-messages.ts';
-  import { isSolo } from '../../../ui/site.ts';
   import ClusterFrame from '../dashboard/ClusterFrame.svelte';
   import type { PictureProps } from '../modes/mode.ts';
+  import { soloMergeOf } from './solo-merge.ts';
 
-  /** The cluster. A class that runs in this tab has no wall, so its merge shows here, as does any comparison. */
+  /** The cluster, unless a comparison, a merge or the round's revealed cut takes its place. */
   const { clusterConsole, join, labels, gestures }: PictureProps = $props();
 
   const { classroom, live } = $derived(clusterConsole);
-  const { merge } = $derived(classroom);
+  const merge = $derived(soloMergeOf(clusterConsole));
+  const cut = $derived(revealedCutOf(classroom, live));
   const { simulation, situation } = $derived(live.pastView ?? live);
   const foreground = $derived(classroom.wallForeground(live));
 </script>
 
 {#if foreground === 'comparison'}
   <Verdicts verdicts={classroom.roundOn('plain')?.content.verdicts ?? null} />
-{:else if isSolo && merge !== null && foreground === 'merge'}
+{:else if merge !== null}
   <MergeBoard {merge} {join} />
+{:else if cut !== null}
+  <CutReveal {...cut} />
 {:else}
   <ClusterFrame {clusterConsole}>
     {#if simulation !== null}

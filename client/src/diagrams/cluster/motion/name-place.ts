@@ -1,0 +1,48 @@
+import { boxAt, cheapest, distance, fitInto, overlap, type Box, type Size } from '../../base/geometry.ts';
+import type { Hall } from '../card-layout.ts';
+import type { Seat } from '../seats.ts';
+
+/* All lengths are in em. */
+
+const STEP = 0.35;
+/** How far a name may reach beyond the ends of the half circle. */
+const OVERHANG = 0.45;
+/** Covering a node costs far more than a long line to the name. */
+const COVER_COST = 200;
+
+/** The place nearest to a seat at which its name covers no node, or the fewest: inside the rows, or in a corner. */
+export function placeName(
+  { port, facing, radius }: Hall,
+  seats: readonly Seat[],
+  seat: Seat,
+  size: Size,
+): Box {
+  const room =
+    facing === 'up'
+      ? boxAt(port.x - radius, port.y, 2 * radius, radius + OVERHANG)
+      : boxAt(
+          port.x - (facing === 'right' ? radius : 0),
+          port.y - radius - OVERHANG,
+          radius,
+          2 * (radius + OVERHANG),
+        );
+  const offsets = (length: number): number[] =>
+    Array.from({ length: Math.ceil(length / STEP) + 1 }, (_, i) => i * STEP - length / 2);
+  const options = offsets(Math.max(0, room.width - size.width)).flatMap((x) =>
+    offsets(Math.max(0, room.height - size.height)).map((y) =>
+      fitInto(room, { x: room.x + x, y: room.y + y }, size),
+    ),
+  );
+  // The port's box is for the messages that queue there.
+  const obstacles = [...seats, { ...port, radius: 1 }].map(({ x, y, radius: half }) => ({
+    x,
+    y,
+    width: 2 * half,
+    height: 2 * half,
+  }));
+  return cheapest(
+    options,
+    (box) =>
+      distance(box, seat) + COVER_COST * obstacles.reduce((sum, other) => sum + overlap(box, other), 0),
+  );
+}

@@ -30,7 +30,7 @@ export type ReasonKind = v.InferOutput<typeof ReasonKind>;
 export const Reason = v.strictObject({
   kind: ReasonKind,
   /** Missing if no harm came of it. */
-  cause: v.optional(v.picklist(['cuts', 'crashes'])),
+  cause: v.optional(v.picklist(['cuts', 'crashes', 'slow-links'])),
   /** The leader that the node followed, or could not reach. */
   leader: v.optional(v.string()),
   /** The node itself was, or had been, the leader. */
@@ -61,7 +61,7 @@ export const Finding = v.strictObject({
   hasCrashes: v.boolean(),
   /** The requests that met a fault, and those that came to harm, by its cause. */
   requests: Count,
-  harmed: v.strictObject({ cuts: Count, crashes: Count, neither: Count }),
+  harmed: v.strictObject({ cuts: Count, crashes: Count, neither: Count, slowLinks: v.optional(Count) }),
   /** For each group, the commonest reason for the harm that faults did to it, or else how its nodes fared. */
   groups: v.array(
     v.strictObject({
@@ -135,6 +135,9 @@ export function combineFindings(findings: readonly Finding[]): Finding | undefin
       cuts: sum(({ harmed }) => harmed.cuts),
       crashes: sum(({ harmed }) => harmed.crashes),
       neither: sum(({ harmed }) => harmed.neither),
+      ...(findings.some(({ harmed }) => harmed.slowLinks !== undefined) && {
+        slowLinks: sum(({ harmed }) => harmed.slowLinks ?? 0),
+      }),
     },
     groups: (areAlike ? first.groups : []).map((group, index) => {
       const total = (count: 'requests' | 'harmed'): number =>

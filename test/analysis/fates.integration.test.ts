@@ -107,6 +107,49 @@ describe('a single value', () => {
     expect(fates('mongodb', steps)).toEqual(['kept', `lost ${primary}-1`, `lost ${primary}-1`]);
   });
 
+  describe('a rival on the new primary’s side does not hide a rollback', () => {
+    const mongo = { groups: { A: ['n1', 'n2'], B: ['n3', 'n4', 'n5', 'n6'] }, nodes: 6 };
+    const unsafe = (second, value) => send(second, 'n1', 'write', value, { options: { w: 1 } });
+
+    test.each([
+      ['after the election', 45, 55],
+      ['before the election', 22, 55],
+    ])('on MongoDB, sent %s', (_, sentAt, healedAt) => {
+      const steps = [cut(20), unsafe(21, 'green'), send(sentAt, 'n5', 'write', 'gold'), heal(healedAt)];
+      expect(fates('mongodb', steps, mongo)).toEqual(['lost n5-1', 'kept']);
+      const nextRound = [cut(100), send(101, 'n5', 'write', 'x', { key: 'other' }), heal(105)];
+      expect(fates('mongodb', [...steps, ...nextRound], mongo).slice(0, 2)).toEqual(['lost n5-1', 'kept']);
+    });
+
+    test('every discarded write is lost, and one from before the cut is replaced by the rival', () => {
+      const writes = [unsafe(21, 'green'), unsafe(22, 'blue'), send(45, 'n5', 'write', 'gold')];
+      expect(fates('mongodb', [unsafe(15, 'red'), cut(20), ...writes, heal(55)], mongo)).toEqual([
+        'replaced n5-1',
+        'lost n5-1',
+        'lost n5-1',
+        'kept',
+      ]);
+    });
+
+    test('a rival that waits for the heal of a short cut replaces the write', () => {
+      const steps = [cut(20), unsafe(21, 'green'), send(22, 'n5', 'write', 'gold'), heal(24)];
+      expect(fates('mongodb', steps, mongo)).toEqual(['replaced n5-1', 'kept']);
+    });
+
+    test('on Redis Cluster', () => {
+      // n2 is the master of the key's slot.
+      const write = (second, node, value) => send(second, node, 'write', value, { key: 'colour' });
+      const steps = [{ at: 2000, do: 'isolate', node: 'n2' }, write(3, 'n2', 'blue'), write(30, 'n1', 'red')];
+      expect(fates('redis-cluster', [...steps, heal(45)], { seed: 7 })).toEqual(['lost n1-1', 'kept']);
+    });
+
+    test('on a primary with asynchronous replicas', () => {
+      const steps = [cut(2), send(3, 'n1', 'write', 'blue'), send(20, 'n4', 'write', 'red'), heal(30)];
+      const knobs = { mode: 'asynchronous', failover: 'automatic' };
+      expect(fates('primary-replica', steps, { knobs })).toEqual(['lost n4-1', 'kept']);
+    });
+  });
+
   test('a long history costs work in proportion to its length, and a loss still reaches far back', () => {
     const taps = (from, count) =>
       Array.from({ length: count }, (_, i) => send(from + i, 'n4', 'write', i % 3));

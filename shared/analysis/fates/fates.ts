@@ -10,6 +10,7 @@ import { isRunning } from '../situation.ts';
 import type { Entry, Write } from './account.ts';
 import { KeyHistory } from './key-history.ts';
 import type { Fate, Fates, WriteFate } from './model.ts';
+import { withRollbacks } from './rollbacks.ts';
 
 /** A transfer changes two keys, and has the worse of its two fates. */
 const WORST_FIRST: readonly Fate[] = ['lost', 'conflicting', 'unknown', 'replaced', 'kept'];
@@ -98,7 +99,7 @@ function judgeKeys(simulation: Simulation, keys: Cache['keys'], snapshotOf: Snap
       cache.entries = cache.history.judge(writes, earlier, present);
       cache.basis = clone(basis);
     }
-    for (const { operation, fate, cause } of cache.entries) {
+    for (const { operation, fate, cause } of withRollbacks(simulation, cache.entries, earlier)) {
       const other = fates.get(operation.id)?.fate;
       if (other !== undefined && WORST_FIRST.indexOf(other) <= WORST_FIRST.indexOf(fate)) continue;
       fates.set(operation.id, { fate, cause: cause === null ? null : (writes[cause]?.operation.id ?? null) });

@@ -4,7 +4,7 @@
  * - `kept`: its effect is stored.
  * - `replaced`: another request undid it, as could also happen with a single copy.
  * - `conflicting`: it is stored beside a rival, as a sibling or on another side of a partition.
- * - `lost`: it was confirmed, and is gone in a way that a single copy could not explain.
+ * - `lost`: it was confirmed, and is gone in a way that a single copy could not explain, or was rolled back.
  * - `not-applied`: it certainly had no effect.
  * - `unknown`: nothing shows whether it has taken effect.
  */

@@ -31,6 +31,7 @@ import { LessonControl } from './teaching/lesson-control.ts';
 import { Polls } from './teaching/polls.ts';
 import { isBoardRef } from './teaching/round/board.ts';
 import { currentRounds } from './teaching/round/current-rounds.ts';
+import { SlowMotions } from './teaching/slow-motion/slow-motions.ts';
 import { Consoles } from './views/consoles.ts';
 import { FateNotices } from './views/fate-notices.ts';
 import { ScreenConnections } from './views/screen-connections.ts';
@@ -179,6 +180,7 @@ export class Classroom {
       log,
       onChange,
     });
+    const slowMotions = new SlowMotions({ act, rounds, store, jobs: this.#jobs, clock, log, onChange });
     const wallClusters = (): readonly string[] => screenSessions.wallClusters;
     const activities = new Activities(
       {
@@ -189,6 +191,7 @@ export class Classroom {
         guide,
         merges,
         rounds,
+        slowMotions,
         challenge,
         lessons,
         legacyLessons,
@@ -215,6 +218,7 @@ export class Classroom {
       polls,
       merges,
       rounds,
+      slowMotions,
       roster: stored.roster,
       participation: new Participation(history, clock),
     });

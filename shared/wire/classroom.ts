@@ -22,6 +22,7 @@ import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Refusal, Reply } from './refusals.ts';
 import { ROUND_EVENT, RoundCue } from './round.ts';
 import { SLIDE_EVENT, SlideCue, WhatIfCue } from './slides.ts';
+import { SLOW_MOTION_CUES, SLOW_MOTION_EVENT } from './slow-motion.ts';
 import { InstructorCommand, PersonId, WATCH_EVENTS } from './watch.ts';
 import { MERGE_CUES, MERGE_EVENT } from './merge.ts';
 
@@ -76,6 +77,7 @@ export const Cue = v.variant('kind', [
   ...MERGE_CUES,
   CanvasCue,
   RoundCue,
+  ...SLOW_MOTION_CUES,
   ...CHALLENGE_CUES,
   /** Shows or hides the podium in the wall's ending. The only cue that a class takes after it has ended. */
   v.strictObject({ kind: v.literal('podium'), shown: v.boolean() }),
@@ -176,6 +178,7 @@ const CLASSROOM_EVENTS = {
     merge: MERGE_EVENT,
     canvas: CANVAS_EVENT,
     round: ROUND_EVENT,
+    'slow-motion': SLOW_MOTION_EVENT,
     ending: ENDING_EVENT,
     revision: REVISION_EVENT,
     language: {

@@ -60,6 +60,7 @@ export const REFUSAL_REASONS = {
   'round-not-played': [],
   'catching-up': [],
   'not-revealed': [],
+  'unknown-request': [],
   'not-compared': [],
   'nothing-to-merge': [],
   'no-majority-vote': [],

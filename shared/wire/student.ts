@@ -20,6 +20,7 @@ import { PAINTING_EVENTS } from './painting.ts';
 import { PREDICTION_EVENT, QUESTION_EVENT } from './question.ts';
 import { Recorded, Reply } from './refusals.ts';
 import { ACTIVITY_EVENT } from './slides.ts';
+import { JOURNEY_REQUEST } from './slow-motion.ts';
 import type { PackedSeat } from '../engine/api.ts';
 import { FATES_EVENT } from './fates.ts';
 import { PROPOSAL_EVENTS } from './proposals.ts';
@@ -71,6 +72,7 @@ export const STUDENT_EVENTS = {
     ...PROPOSAL_EVENTS.client,
     ...PAINTING_EVENTS.client,
     ...OWN_ROUND_EVENTS.client,
+    journey: JOURNEY_REQUEST,
     answer: {
       roles: ['student'],
       schema: v.strictObject({ question: Count, choice: Count }),

@@ -9,6 +9,7 @@ import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { RoundView } from '#shared/wire/round.ts';
+import type { SlowMotionView } from '#shared/wire/slow-motion.ts';
 import type { Connection } from '../net/connection.ts';
 import { onQuestion } from '../net/on-question.ts';
 import type { QuestionView } from '../text/questions.ts';
@@ -59,6 +60,11 @@ export class ClassroomState {
   /** Null in a lesson and on the canvas. */
   readonly round: RoundView | null = $derived(
     this.#round?.act === this.summary?.act ? (this.#round?.round ?? null) : null,
+  );
+  #slowMotion: ServerPayload<'slow-motion'> | null = $state.raw(null);
+  /** Null unless a round with requests is revealed. */
+  readonly slowMotion: SlowMotionView | null = $derived(
+    this.#slowMotion?.act === this.summary?.act ? (this.#slowMotion?.slowMotion ?? null) : null,
   );
   /** Outside a lesson, the board that the class plays. */
   readonly roundMode: BoardId = $derived(
@@ -133,6 +139,7 @@ export class ClassroomState {
       connection.on('merge', (merge) => (this.#merge = merge)),
       connection.on('canvas', (canvas) => (this.#canvas = canvas)),
       connection.on('round', (round) => (this.#round = round)),
+      connection.on('slow-motion', (slowMotion) => (this.#slowMotion = slowMotion)),
       connection.on('ending', (ending) => (this.ending = ending)),
       onQuestion(connection, (question) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {

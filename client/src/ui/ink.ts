@@ -1,5 +1,6 @@
-/** Black or white, whichever can be read on a colour such as `#0e9384`. */
+/** Black or white, whichever can be read on a colour such as `#0e9384` or `var(--group-a)`. */
 export function inkOn(fill: string): string {
+  if (fill.startsWith('var(')) return fill.replace(')', '-on)');
   const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(
     (at) => ((parseInt(fill.slice(at, at + 2), 16) / 255 + 0.055) / 1.055) ** 2.4,
   );

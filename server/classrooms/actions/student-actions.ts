@@ -13,6 +13,7 @@ import type { Polls } from '../teaching/polls.ts';
 import type { Student } from '../teaching/round/board.ts';
 import type { CanvasRequest } from '../teaching/round/canvas/canvas-data.ts';
 import type { CurrentRounds } from '../teaching/round/current-rounds.ts';
+import type { SlowMotions } from '../teaching/slow-motion/slow-motions.ts';
 import type { Seat, StudentSessions } from './student-sessions.ts';
 import type { Merges } from '../teaching/merges.ts';
 
@@ -22,6 +23,7 @@ export interface StudentActionsDeps {
   readonly polls: Polls;
   readonly merges: Merges;
   readonly rounds: CurrentRounds;
+  readonly slowMotions: SlowMotions;
   readonly roster: Roster;
   readonly participation: Participation;
 }
@@ -79,6 +81,10 @@ export class StudentActions {
     // The gradebook counts those who paint or plan.
     const takesPart = request.kind === 'paint' || request.kind === 'plan';
     return takesPart ? this.#takePart(seat, result) : this.#publishAfter(seat, result);
+  }
+
+  journey(seat: Seat, request: string | undefined): ReturnType<SlowMotions['ownJourney']> {
+    return this.#deps.slowMotions.ownJourney(studentAt(seat), request);
   }
 
   rename(seat: Seat, name: string): Promise<RequestResult<{ name: string }>> {

@@ -13,9 +13,14 @@ import { markingActivity } from './marking.ts';
 import { mergeActivity } from './merge.ts';
 import { pollActivity } from './poll.ts';
 import { roundActivity } from './round.ts';
+import { slowMotionActivity } from './slow-motion.ts';
 
-/** Their events are sent in this order. A slide refers to the question, so it comes after it. */
+/**
+ * Their events are sent in this order. A slide refers to the question, so it comes after it. The large button must know of a
+ * slow motion by the time it learns of the reveal.
+ */
 const MODULES = [
+  slowMotionActivity,
   roundActivity,
   challengeActivity,
   mergeActivity,

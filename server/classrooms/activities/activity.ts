@@ -12,6 +12,7 @@ import type { LessonControl } from '../teaching/lesson-control.ts';
 import type { Merges } from '../teaching/merges.ts';
 import type { Polls } from '../teaching/polls.ts';
 import type { CurrentRounds } from '../teaching/round/current-rounds.ts';
+import type { SlowMotions } from '../teaching/slow-motion/slow-motions.ts';
 import type { ActivityView } from '../views/viewer.ts';
 
 export type CueOf<Kind extends Cue['kind']> = Extract<Cue, { kind: Kind }>;
@@ -53,6 +54,7 @@ export interface ActivityDeps {
   readonly guide: GuideQuestions;
   readonly merges: Merges;
   readonly rounds: CurrentRounds;
+  readonly slowMotions: SlowMotions;
   readonly challenge: ClassChallenge;
   readonly lessons: LessonControl;
   readonly legacyLessons: LegacyLessonAdapter;

@@ -1,4 +1,5 @@
 import { watchRound } from '#shared/analysis/control/watch-round.ts';
+import { followRequests } from '#shared/analysis/journey/follow.ts';
 import { BOARD_JOBS } from '#shared/boards/jobs.ts';
 import { replayStrokes, harmedStrokes } from '#shared/boards/canvas/replay-strokes.ts';
 import { reviewRun } from '#shared/story/review-run.ts';
@@ -23,6 +24,7 @@ export const TASKS = {
   countLostAt,
   scoreTranscript,
   watchRound,
+  followRequests,
   replayStrokes,
   harmedStrokes,
   reviewRun,

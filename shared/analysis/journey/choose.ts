@@ -13,6 +13,8 @@ export const WAIT_MS = 1000;
 
 type Interest = 'lost' | 'conflicting' | 'outdated' | 'unserved' | 'none';
 
+export type RankedRequest = { readonly request: OperationRecord; readonly isHarmed: boolean };
+
 export function isServed(request: OperationRecord): boolean {
   return servedClassOf(request) === 'ok';
 }
@@ -22,7 +24,12 @@ export function hasWaited({ invoked, returned }: OperationRecord): boolean {
 }
 
 export function isConfirmedWrite(request: OperationRecord): boolean {
-  return isWrite(request) && request.class === 'ok' && request.returned !== null && request.result?.applied !== false;
+  return (
+    isWrite(request) &&
+    request.class === 'ok' &&
+    request.returned !== null &&
+    request.result?.applied !== false
+  );
 }
 
 /** Whether stored values show a write: as one of them, or as an item of a set or list. */
@@ -34,7 +41,11 @@ export function showsWrite(values: readonly StoredValue[] | null, { value }: Ope
  * The requests from the most telling to the least. A broken promise comes first, and then the commoner kind of harm.
  * Within a kind, it prefers a request whose rival came from another group, and a write to a read.
  */
-export function rankRequests(world: World, fates: Fates, requests: readonly OperationRecord[]): OperationRecord[] {
+export function rankRequests(
+  world: World,
+  fates: Fates,
+  requests: readonly OperationRecord[],
+): RankedRequest[] {
   const keys = new Set(requests.map(({ key }) => key));
   const writes = groupBy(
     world.operations.filter((one) => keys.has(one.key) && isConfirmedWrite(one)),
@@ -48,14 +59,17 @@ export function rankRequests(world: World, fates: Fates, requests: readonly Oper
     const others = winner === undefined ? (writes.get(key) ?? []).map((one) => one.node) : [winner];
     return others.some((other) => groupOf.get(other) !== groupOf.get(node));
   };
-  const scoreOf = (one: OperationRecord): number => 4 * Number(!isServed(one)) + 2 * Number(isWrite(one)) + Number(isContested(one));
+  const scoreOf = (one: OperationRecord): number =>
+    4 * Number(!isServed(one)) + 2 * Number(isWrite(one)) + Number(isContested(one));
   const countOf = (kind: Interest): number => kinds.get(kind)?.length ?? 0;
   const harms = (['outdated', 'unserved'] as const).toSorted((a, b) => countOf(b) - countOf(a));
   return (['lost', 'conflicting', ...harms, 'none'] as const).flatMap((kind) => {
     const scored = (kinds.get(kind) ?? []).map((request) => ({ request, score: scoreOf(request) }));
     // The first requests of a round often come before its fault.
     const ordered = kind === 'none' ? scored.reverse() : scored;
-    return ordered.sort((a, b) => b.score - a.score).map(({ request }) => request);
+    return ordered
+      .sort((a, b) => b.score - a.score)
+      .map(({ request }) => ({ request, isHarmed: kind !== 'none' }));
   });
 }
 
@@ -67,7 +81,10 @@ function interestOf(request: OperationRecord, fates: Fates, writes: readonly Ope
 }
 
 /** The last write that was confirmed before a read, unless the answer shows it. */
-function missedWriteOf(read: OperationRecord, writes: readonly OperationRecord[]): OperationRecord | undefined {
+function missedWriteOf(
+  read: OperationRecord,
+  writes: readonly OperationRecord[],
+): OperationRecord | undefined {
   const last = writes.findLast(({ returned }) => (returned ?? Infinity) < read.invoked);
   return last === undefined || showsWrite(valuesOf(read.result), last) ? undefined : last;
 }
@@ -85,15 +102,19 @@ export function rivalOf(
   const loser = writes.find(({ id }) => fates.get(id)?.cause === own.id && fates.get(id)?.fate === 'lost');
   if (loser !== undefined) return loser;
   if (own.kind === 'read' && isServed(own)) return missedWriteOf(own, writes) ?? null;
-  if (own.class === 'fail' && isServed(own)) return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
+  if (own.class === 'fail' && isServed(own))
+    return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
   const groupOf = groupsByNode(world);
   const distanceOf = ({ invoked }: OperationRecord): number => Math.abs(invoked - own.invoked);
   const elsewhere = writes.filter(
-    (one) => groupOf.get(one.node) !== groupOf.get(own.node) && !hasWaited(one) && !equal(one.value, own.value),
+    (one) =>
+      groupOf.get(one.node) !== groupOf.get(own.node) && !hasWaited(one) && !equal(one.value, own.value),
   );
   return elsewhere.sort((a, b) => distanceOf(a) - distanceOf(b))[0] ?? null;
 }
 
 function groupsByNode({ groups }: World): Map<NodeId, string> {
-  return new Map(Object.entries(groups).flatMap(([name, nodes = []]) => nodes.map((node) => [node, name] as const)));
+  return new Map(
+    Object.entries(groups).flatMap(([name, nodes = []]) => nodes.map((node) => [node, name] as const)),
+  );
 }

@@ -29,7 +29,13 @@ export type Change = {
 };
 
 type WatchedKey = { readonly key: string; readonly probe: KeyProbe; readonly changes: Change[] };
-type Delivery = { readonly from: NodeId; readonly key: string | null; readonly isRepair: boolean };
+/** `isRepair`: its sender announced it as a repair. */
+type Delivery = {
+  readonly from: NodeId;
+  readonly key: string | null;
+  readonly isRepair: boolean;
+  readonly isFromClient: boolean;
+};
 type WatchedNode = {
   readonly holdings: Map<WatchedKey, Holding | null>;
   /** Since the last look. */
@@ -49,6 +55,8 @@ export class CopyHistory {
   readonly #simulation: Simulation;
   readonly #keys = new Map<string, WatchedKey>();
   readonly #nodes = new Map<NodeId, WatchedNode>();
+  /** When each node last announced a repair. */
+  readonly #repairedAt = new Map<NodeId, number>();
 
   /** `watched`: each key with the nodes at which to watch it. Pass the simulation's events to `observe`. */
   constructor(simulation: Simulation, watched: ReadonlyMap<string, readonly NodeId[]>) {
@@ -57,7 +65,12 @@ export class CopyHistory {
       const watchedKey = { key, probe: new KeyProbe(simulation, key), changes: [] };
       this.#keys.set(key, watchedKey);
       for (const node of nodes) {
-        const entry = this.#nodes.get(node) ?? { holdings: new Map(), deliveries: [], marks: new Set(), dueAt: 0 };
+        const entry = this.#nodes.get(node) ?? {
+          holdings: new Map(),
+          deliveries: [],
+          marks: new Set(),
+          dueAt: 0,
+        };
         this.#nodes.set(node, entry);
         entry.holdings.set(watchedKey, null);
       }
@@ -73,13 +86,17 @@ export class CopyHistory {
   observe(event: TimelineEvent): void {
     if (event.kind === 'command' && event.command.kind !== 'operate')
       for (const watched of this.#nodes.values()) watched.dueAt = 0;
-    else if (event.kind === 'mark') this.#touch(event.node, 0)?.marks.add(event.mark.name);
-    else if (event.kind === 'invoked' || event.kind === 'finished') this.#touch(event.node, 0);
+    else if (event.kind === 'mark') {
+      this.#touch(event.node, 0)?.marks.add(event.mark.name);
+      if (event.mark.name === 'repair') this.#repairedAt.set(event.node, event.at);
+    } else if (event.kind === 'invoked' || event.kind === 'finished') this.#touch(event.node, 0);
     else if (event.kind === 'delivered' && this.#nodes.has(event.flight.to)) {
-      const { from, to, body } = event.flight;
-      const { role, key, word } = labelMessage(this.#simulation.header, body);
+      const { from, to, body, sentAt } = event.flight;
+      const { role, key } = labelMessage(this.#simulation.header, body);
       const watched = this.#touch(to, role === 'background' ? event.at + BACKGROUND_DELAY_MS : 0);
-      if (role === 'data' || key !== null) watched?.deliveries.push({ from, key, isRepair: word === 'repair' });
+      const isRepair = this.#repairedAt.get(from) === sentAt;
+      if (role === 'data' || key !== null)
+        watched?.deliveries.push({ from, key, isRepair, isFromClient: body.kind === 'request' });
     }
   }
 
@@ -121,14 +138,19 @@ function holdingOf(probe: KeyProbe, node: NodeId, view: ReplicaView, key: string
 }
 
 function isSame(a: Holding, b: Holding): boolean {
-  return a.leads === b.leads && a.timestamp === b.timestamp && equal(a.values, b.values) && equal(a.hint, b.hint);
+  return (
+    a.leads === b.leads && a.timestamp === b.timestamp && equal(a.values, b.values) && equal(a.hint, b.hint)
+  );
 }
 
 /** A log's catch-up carries many keys, so a message without a key may be the cause too. */
 function causeOf({ deliveries, marks }: WatchedNode, key: string): Pick<Change, 'from' | 'transfer'> {
-  const delivery = deliveries.findLast((one) => one.key === key) ?? deliveries.findLast((one) => one.key === null);
+  const delivery =
+    deliveries.findLast((one) => one.key === key) ?? deliveries.findLast((one) => one.key === null);
   const mark = (['rollback', 'handoff', 'repair'] as const).find((name) => marks.has(name));
   const from = delivery?.from ?? null;
-  if (delivery?.isRepair === true && mark !== 'handoff') return { from, transfer: 'read-repair' };
+  // A reader repairs a replica. In the background, a replica repairs itself.
+  const isByReader = mark === undefined ? delivery?.isRepair : mark === 'repair' && delivery?.isFromClient;
+  if (isByReader === true) return { from, transfer: 'read-repair' };
   return { from, transfer: mark === undefined ? 'catch-up' : MARKED_TRANSFERS[mark] };
 }

@@ -9,7 +9,14 @@ import { Replay } from '../../recording/replay.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import type { InFlightMessage } from '../../sim/timeline.ts';
 import { runOf } from '../analysed-run.ts';
-import { isRequest, playScript, recordingOf, timesIn, type RecordedRound, type RoundScript } from '../control/script.ts';
+import {
+  isRequest,
+  playScript,
+  recordingOf,
+  timesIn,
+  type RecordedRound,
+  type RoundScript,
+} from '../control/script.ts';
 import { fatesOf } from '../fates/fates.ts';
 import { hubsIn } from '../hubs.ts';
 import { findIn } from '../judge.ts';
@@ -35,7 +42,9 @@ const TAIL_MS = 120_000;
 const MESSAGES_MAX = 400;
 
 /** The journeys of some of a round's requests, by ID, from one replay. Throws if the recording cannot be read. */
-export function followRequests(round: RecordedRound & { readonly requests: readonly RequestToFollow[] }): Table<Journey> {
+export function followRequests(
+  round: RecordedRound & { readonly requests: readonly RequestToFollow[] },
+): Table<Journey> {
   const recording = recordingOf(round) ?? failInvariant('a round’s recording can be read');
   const keys = new Set(round.requests.map(({ key }) => key));
   const script = scriptFor(recording, round, keys);
@@ -70,11 +79,19 @@ export function followRequests(round: RecordedRound & { readonly requests: reado
 }
 
 /** It starts from a checkpoint before the round's first fault, or its first request for one of the keys. */
-function scriptFor(recording: Recording, { from, until }: RecordedRound, keys: ReadonlySet<string>): RoundScript {
-  const entries = recording.entries.filter(({ at, command }) => at >= from && !isClassCommand(command));
-  const matters = ({ command }: Entry): boolean => command.kind !== 'operate' || keys.has(command.operation.key);
+function scriptFor(
+  recording: Recording,
+  { from, until }: RecordedRound,
+  keys: ReadonlySet<string>,
+): RoundScript {
+  const entries = recording.entries.filter(
+    ({ at, command }) => at >= from && at <= until.now && !isClassCommand(command),
+  );
+  const matters = ({ command }: Entry): boolean =>
+    command.kind !== 'operate' || keys.has(command.operation.key);
   const start = entries.find(matters)?.at ?? from;
-  const simulation = start <= 0 ? createSimulation(recording.header) : new Replay(recording).seek(start - 1, Infinity);
+  const simulation =
+    start <= 0 ? createSimulation(recording.header) : new Replay(recording).seek(start - 1, Infinity);
   const end = Math.max(simulation.now, Math.min(until.now, (entries.at(-1)?.at ?? from) + TAIL_MS));
   return { simulation, steps: entries.filter(({ seq }) => seq > simulation.seq), end };
 }
@@ -82,14 +99,20 @@ function scriptFor(recording: Recording, { from, until }: RecordedRound, keys: R
 function watch(
   script: RoundScript,
   keys: ReadonlySet<string>,
-): Pick<Observations, 'networks' | 'messages'> & { readonly copies: CopyHistory; readonly tracer: RequestTracer } {
+): Pick<Observations, 'networks' | 'messages'> & {
+  readonly copies: CopyHistory;
+  readonly tracer: RequestTracer;
+} {
   const { simulation, steps } = script;
   const messages = new Map<string, SentMessage[]>();
   const tracer = new RequestTracer(simulation, (id, flight) => {
     const sent = messages.get(id);
     if (sent !== undefined && sent.length < MESSAGES_MAX) sent.push(...sentMessageOf(simulation, flight));
   });
-  const copies = new CopyHistory(simulation, new Map([...keys].map((key) => [key, nodesToWatch(script, key)])));
+  const copies = new CopyHistory(
+    simulation,
+    new Map([...keys].map((key) => [key, nodesToWatch(script, key)])),
+  );
   simulation.world.observe = (event) => {
     if (event.kind === 'invoked' && keys.has(event.operation.key)) messages.set(event.operation.id, []);
     tracer.observe(event);
@@ -118,17 +141,23 @@ function nodesToWatch({ simulation, steps }: RoundScript, key: string): readonly
 function networkOf({ world, now }: Simulation): NetworkState {
   return {
     at: now,
-    links: linksOf(world).filter(({ forward, backward }) => forward.state !== 'up' || backward.state !== 'up'),
+    links: linksOf(world).filter(
+      ({ forward, backward }) => forward.state !== 'up' || backward.state !== 'up',
+    ),
     isCut: isPartitioned(world),
     down: world.nodes.filter((node) => !isRunning(world, node)),
   };
 }
 
 /** Nothing for upkeep, unless it is the client's failed attempt to connect. */
-function sentMessageOf({ header, world }: Simulation, { from, to, sentAt, body }: InFlightMessage): SentMessage[] {
+function sentMessageOf(
+  { header, world }: Simulation,
+  { from, to, sentAt, body }: InFlightMessage,
+): SentMessage[] {
   const { role } = labelMessage(header, body);
   const kind = role === 'refusal' ? role : role === 'ack' || body.kind === 'reply' ? 'answer' : 'data';
-  const isStopped = world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
+  const isStopped =
+    world.isCut(from, to, body.kind === 'message' ? 'replicas' : 'clients') || !isRunning(world, to);
   if (role === 'background' && !(isStopped && body.kind === 'request')) return [];
   return [{ at: sentAt, from, to, kind, isStopped }];
 }

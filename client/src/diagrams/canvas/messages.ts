@@ -1,6 +1,7 @@
 import { defineMessages } from '../../text/define-messages.ts';
 
 export const t = defineMessages({
+  tapCell: 'Tap a cell to watch it in slow motion',
   hidden: 'The picture is hidden.',
   picture: 'The picture: {painted} of {cells} cells painted',
   copy: '{side}’s copy of the picture: {painted} of {cells} cells painted',

@@ -3,20 +3,19 @@
   import type { NodeId } from '#shared/sim/operation.ts';
   import { groupStyle, shapePath } from '../../ui/groups.ts';
   import { svgPoints, zigzag } from '../base/geometry.ts';
-  import type { NodeView } from '../status/network-view.ts';
   import type { Hall } from './card-layout.ts';
   import { describeHall } from './describe.ts';
   import HallNode from './HallNode.svelte';
   import { dotPaths, isNumbered } from './node-art.ts';
   import { pileAt } from './pile.ts';
-  import type { Seating } from './seats.ts';
+  import type { SeatedNode, Seating } from './seats.ts';
 
   /** A group's nodes around its end of the cable, for an SVG whose unit is the em. */
   type Props = {
     readonly name: string;
     readonly hall: Hall;
     readonly seating: Seating;
-    readonly nodes: ReadonlyMap<NodeId, NodeView>;
+    readonly nodes: ReadonlyMap<NodeId, SeatedNode>;
     readonly leaders: readonly NodeId[];
     readonly hubs: Hubs | null;
     /** The colours of the values that nodes hold. */

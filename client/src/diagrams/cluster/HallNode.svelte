@@ -1,12 +1,11 @@
 <script lang="ts">
   import { inkOn } from '../../ui/ink.ts';
-  import type { NodeView } from '../status/network-view.ts';
   import { crossPath, fontSizeFor, isNumbered, shortNameOf } from './node-art.ts';
-  import type { Seat } from './seats.ts';
+  import type { Seat, SeatedNode } from './seats.ts';
 
   /** One node that is more than a dot, for an SVG whose unit is the em. */
   type Props = {
-    readonly node: NodeView;
+    readonly node: SeatedNode;
     readonly seat: Seat;
     readonly isLeader: boolean;
     readonly isHub: boolean;

@@ -47,6 +47,7 @@
     height: 100%;
   }
   .picture {
+    position: relative;
     align-self: center;
     width: min(100cqh, 48cqw);
     aspect-ratio: 1;

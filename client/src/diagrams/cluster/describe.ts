@@ -1,13 +1,13 @@
 import type { Hubs } from '#shared/analysis/hubs.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { formatList } from '../../text/lists.ts';
-import type { NodeView } from '../status/network-view.ts';
 import { t } from './messages.ts';
+import type { SeatedNode } from './seats.ts';
 
 /** `A: 10 nodes, 2 bots, leader n3` */
 export function describeHall(
   name: string,
-  nodes: readonly NodeView[],
+  nodes: readonly SeatedNode[],
   leaders: readonly NodeId[],
   hubs: Hubs | null,
 ): string {

@@ -1,10 +1,14 @@
 import type { NodeId } from '#shared/sim/operation.ts';
 import { clamp, type Point, type Segment } from '../base/geometry.ts';
+import type { NodeView } from '../status/network-view.ts';
 import type { Hall } from './card-layout.ts';
 
 /* Seats in a half circle, as in a lecture hall. Lengths are in em, and angles run from 0 to π. */
 
 export type Seat = Point & { readonly radius: number };
+
+/** What a seat shows of its node. */
+export type SeatedNode = Pick<NodeView, 'id' | 'state' | 'seat'>;
 
 export type Seating = {
   readonly seats: ReadonlyMap<NodeId, Seat>;

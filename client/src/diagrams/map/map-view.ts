@@ -29,13 +29,21 @@ export function findingMapOf(finding: Finding | undefined, atLeast: Service = 'n
     groups: groups.map((group) =>
       raised({ name: group.name, leaders: group.leaders ?? [], ...serviceOf(group) }, atLeast),
     ),
-    links: groups.flatMap(({ name: a }, i) =>
-      groups.slice(i + 1).map(({ name: b }): MapLink => {
-        const broken = brokenLinks.find(({ from, to }) => from === a && to === b);
-        return broken === undefined ? { a, b, state: 'up', delay: 0, loss: 0 } : mapLinkOf(broken);
-      }),
+    links: mapLinksOf(
+      groups.map(({ name }) => name),
+      brokenLinks,
     ),
   };
+}
+
+/** The link of each pair of groups. Those that are not among the `faulty` ones are healthy. */
+export function mapLinksOf(groups: readonly string[], faulty: readonly GroupLink[]): MapLink[] {
+  return groups.flatMap((a, i) =>
+    groups.slice(i + 1).map((b): MapLink => {
+      const link = faulty.find(({ from, to }) => from === a && to === b);
+      return link === undefined ? { a, b, state: 'up', delay: 0, loss: 0 } : mapLinkOf(link);
+    }),
+  );
 }
 
 /** By what became of its requests. A group that sent none is judged by the state of its nodes. */
@@ -48,7 +56,8 @@ function serviceOf({
     return { service: 'yes', obstacle: null };
   const obstacle =
     reason === 'ignored-votes' ? 'no-route-to-leader' : (OBSTACLES.find((one) => one === reason) ?? null);
-  return { service: obstacle === null || harmed < requests ? 'partly' : 'no', obstacle };
+  const wasOnlySlowed = reason === 'interrupted' || reason === 'delayed';
+  return { service: wasOnlySlowed || harmed < requests ? 'partly' : 'no', obstacle };
 }
 
 function raised(group: MapGroup, atLeast: Service): MapGroup {

@@ -68,6 +68,8 @@ export const t = defineMessages({
   // Rounds and the canvas
   'reason.other-picture': 'The class has moved on to another picture.',
   'reason.other-act': 'The class has moved on to another round.',
+  'reason.unknown-request': 'This round has no such request to show.',
+  'reason.cannot-replay': 'The recording can’t be replayed to that point.',
   'reason.not-revealed': 'Reveal the result first.',
   'reason.not-painting': 'Painting is closed for that picture. Wait for the next round.',
   'reason.not-planning': 'Planning is closed. Wait for the next task.',

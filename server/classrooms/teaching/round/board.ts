@@ -96,6 +96,8 @@ export interface ServerBoard<B extends BoardId> {
   readonly hidesNetwork?: boolean;
   /** Holds the reveal back after a heal. */
   isCatchingUp(round: Round<B>): boolean;
+  /** When the revealed round was played in a cluster, in virtual milliseconds. Without `until`, it lasts until now. */
+  spanOf(round: Round<B>, cluster: Cluster): { readonly from: number; readonly until?: number | undefined };
   /** One of the teacher's moves. `ref`: the cue's request ID. */
   move?(round: Round<B>, move: Data[B]['move'], ref: string): Promise<RequestResult<object>>;
   /** A student's request, in any phase. */

@@ -5,6 +5,7 @@
   import { panelsOf } from '#shared/boards/canvas/panels.ts';
   import { cellOf, positionOf, type Picture } from '#shared/boards/canvas/picture.ts';
   import { promisedTwice } from '#shared/boards/canvas/strokes.ts';
+  import CellPicker from '../../canvas/CellPicker.svelte';
   import DividedCopy, { LARGEST_PART_SHARE } from '../../canvas/DividedCopy.svelte';
   import { liveCells } from '../../canvas/live-cells.ts';
   import { statusOf } from '../../canvas/marks.ts';
@@ -123,7 +124,7 @@
 
 {#if pictures.isResult}
   <ResultView groups={showsCounts ? pictures.panels.map(({ name }) => name) : []} {counts} {aside}
-    >{@render copy(0, () => [])}</ResultView
+    >{@render copy(0, () => [])}{#if !isHidden}<CellPicker {picture} />{/if}</ResultView
   >
 {:else}
   <div class={{ divided: aside !== undefined }}>

@@ -29,7 +29,7 @@ export function sparedText({ groups }: Finding): string {
   if (groups.length === 0 || !groups.every(({ reason }) => isServing(reason))) return '';
   if (groups.every(({ reason }) => reason === 'alone')) return t('spared.alone');
   return t(
-    groups.some(({ reason }) => reason === 'reached' || reason === 'alone')
+    groups.some(({ reason }) => reason !== 'led' && reason !== 'followed')
       ? 'spared.reached'
       : 'spared.leader',
   );
@@ -49,7 +49,17 @@ export function checkingCrashesHeadline(): HeadlineText {
 }
 
 /** What the wall can say of a group. The boards' own headlines tell of lost, stale and conflicting values. */
-const GROUP_REASONS = [...OBSTACLES, 'deposed-leader', 'interrupted'] as const;
+const GROUP_REASONS = [
+  ...OBSTACLES,
+  'deposed-leader',
+  'old-leader',
+  'leader-not-found',
+  'uncovered-slots',
+  'other-replica',
+  'unreachable-server',
+  'interrupted',
+  'delayed',
+] as const;
 
 /** One sentence for each reason, those that harmed most requests first. */
 function groupsText(groups: Finding['groups']): string {

@@ -17,15 +17,23 @@ export function whyParts(reasons: readonly Reason[]): MessagePart[] {
   ];
 }
 
-function sentencesOf({ kind, leader, votes, hasLed, isAlone }: Reason): MessagePart[][] {
+function sentencesOf({ kind, leader, server, votes, replicas, hasLed, isAlone }: Reason): MessagePart[][] {
   switch (kind) {
-    case 'no-majority':
-      return [
-        ...(hasLed ? [t.parts('own.hasLed')] : []),
-        votes === undefined
-          ? t.parts('own.no-majority')
-          : t.parts('own.votes', { ...votes, needed: Math.floor(votes.of / 2) + 1 }),
-      ];
+    case 'no-majority': {
+      const counted = votes && { ...votes, needed: Math.floor(votes.of / 2) + 1 };
+      if (counted === undefined) return [t.parts('own.no-majority')];
+      if (server !== undefined) return [t.parts('own.serverVotes', { ...counted, server })];
+      return [...(hasLed ? [t.parts('own.hasLed')] : []), t.parts('own.votes', counted)];
+    }
+    case 'no-route-to-owner':
+      return [server === undefined ? t.parts(`own.${kind}`) : t.parts('own.ownerOutOfReach', { server })];
+    case 'too-few-replicas':
+      return [replicas === undefined ? t.parts(`own.${kind}`) : t.parts('own.replicas', replicas)];
+    case 'old-leader':
+    case 'leader-not-found':
+    case 'other-replica':
+    case 'unreachable-server':
+      return [t.parts(`own.${kind}`, { leader: leader ?? '', server: server ?? '' })];
     case 'ignored-votes':
       return [t.parts('own.ignored-votes', { here: 0, of: 0, ...votes, leader: leader ?? '' })];
     case 'no-route-to-leader':

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { provideKeyPicker } from '../../../diagrams/canvas/key-picker.ts';
   import { roundTitle } from '../../../features/round/round-title.ts';
   import { hasActivityStarted } from '../../../features/wall/modes/lobby.ts';
   import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
@@ -21,6 +22,7 @@
   import Layout from '../shell/Layout.svelte';
   import MenuButton from '../shell/MenuButton.svelte';
   import WallLinks from '../shell/WallLinks.svelte';
+  import RequestDialog from '../slow-motion/RequestDialog.svelte';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import ClusterTools from './ClusterTools.svelte';
   import { factsOf, setupNamesOf } from './facts.ts';
@@ -52,6 +54,12 @@
     void live.situation;
     return !hasActivityStarted(classroom, live);
   });
+
+  provideKeyPicker(() =>
+    classroom.slowMotion === null
+      ? undefined
+      : (key) => void classroom.cues.slowMotion({ cluster: clusterConsole.recording, key }),
+  );
 
   $effect(() => keepWallCurrent(clusterConsole));
 </script>
@@ -112,4 +120,5 @@
 <CutDialog {clusterConsole} />
 <GroupCountDialog {clusterConsole} />
 <KeysDialog {clusterConsole} {shortcuts} />
+<RequestDialog {clusterConsole} />
 <NextAct {clusterConsole} />

@@ -3,6 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import { CONTROL } from '../controls/controls.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
+  import { withSlowMotion } from '../slow-motion/slow-motion-step.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
 
   /** The large button. */
@@ -14,7 +15,9 @@
 
   const { classroom, commands } = $derived(clusterConsole);
   const { lesson, cues, isPresenting } = $derived(classroom);
-  const move = $derived(withCrashReveal(mode.stepOf(clusterConsole), clusterConsole));
+  const move = $derived(
+    withSlowMotion(withCrashReveal(mode.stepOf(clusterConsole), clusterConsole), classroom),
+  );
 
   /** The button's own cue for a question is unanswered. Closing a vote elsewhere must not swallow a press. */
   let isAwaitingQuestion = false;

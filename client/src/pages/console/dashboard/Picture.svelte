@@ -7,6 +7,8 @@
   import Frame from '../../../features/slides/Frame.svelte';
   import { shownHeadline } from '../../../features/wall/headline/shown-headline.ts';
   import { whereaboutsOf } from '../../../features/wall/round/whereabouts.ts';
+  import { retryLoad } from '../../../net/retry-load.ts';
+  import LoadFailed from '../../../ui/LoadFailed.svelte';
   import { t } from '../messages.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
@@ -21,7 +23,10 @@
   };
   let { clusterConsole, mode, joinUrl }: Props = $props();
 
+  const loadSlowMotion = () => retryLoad(() => import('../slow-motion/SlowMotionPicture.svelte'));
+
   const { classroom, live, names } = $derived(clusterConsole);
+  const shown = $derived(classroom.slowMotion?.shown ?? null);
   const headline = $derived(mode.headlineOf(clusterConsole));
   /** Names would hide a crowd of dots. */
   const labels = $derived(detailOf(clusterConsole.nodes.length) === 'dot' ? {} : names);
@@ -43,7 +48,13 @@
 
 <div class="picture v-stack gap-1">
   <div class="screen">
-    {#if headline === null}
+    {#if shown !== null}
+      {#await loadSlowMotion() then { default: SlowMotionPicture }}
+        <SlowMotionPicture {clusterConsole} {shown} />
+      {:catch}
+        <LoadFailed />
+      {/await}
+    {:else if headline === null}
       {@render picture()}
     {:else}
       <Frame

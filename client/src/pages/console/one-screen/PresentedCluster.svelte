@@ -27,6 +27,7 @@
   import PlayAgainButton from '../presenter/PlayAgainButton.svelte';
   import StepButtons from '../presenter/StepButtons.svelte';
   import Refused from '../shell/Refused.svelte';
+  import { withSlowMotion } from '../slow-motion/slow-motion-step.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import OneScreen from './OneScreen.svelte';
 
@@ -53,7 +54,9 @@
     return [
       ...(isPaused ? [{ label: t('resume'), press: controls.hold }] : []),
       ...(poll === null ? [] : pollMovesOf(poll, cues)),
-      ...(lesson === null ? (mode?.stepOf(clusterConsole).options ?? []) : []),
+      ...(lesson === null && mode !== null
+        ? (withSlowMotion(mode.stepOf(clusterConsole), classroom).options ?? [])
+        : []),
     ];
   });
   const inBar = $derived(lesson === null ? OPTIONS_IN_BAR : 0);

@@ -6,6 +6,7 @@
   import { ownPollOf } from '../poll/poll-moves.ts';
   import QuestionBar from '../poll/QuestionBar.svelte';
   import SideSection from '../shell/SideSection.svelte';
+  import { withSlowMotion } from '../slow-motion/slow-motion-step.ts';
 
   /** Beside a board: what to say before the next press, the other moves, and the teacher's own poll. */
   type Props = ModeProps & {
@@ -16,9 +17,10 @@
     /** Keeps the buttons in place while the hint changes. */
     readonly isSteady?: boolean;
   };
-  const { clusterConsole, step, status, note = null, isSteady = false }: Props = $props();
+  const { clusterConsole, step: boardStep, status, note = null, isSteady = false }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
+  const step = $derived(withSlowMotion(boardStep, classroom));
   const ownPoll = $derived(ownPollOf(classroom));
   const options = $derived(ownPoll === null ? (step.options ?? []) : []);
 </script>

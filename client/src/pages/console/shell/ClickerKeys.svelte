@@ -15,9 +15,13 @@
   let { classroom }: { readonly classroom: ConsoleClassroom } = $props();
 
   const { lesson, lessonControls: controls } = $derived(classroom);
-  // A round has no way back: its steps change the cluster.
+  const slowMotion = $derived(classroom.slowMotion?.shown ?? null);
+  // A round has no way back, because its steps change the cluster. A slow motion has.
   const target: ClickerTarget = $derived({
     next,
+    ...(slowMotion !== null && {
+      back: () => void classroom.cues.slowMotionStep(slowMotion.step === 0 ? null : slowMotion.step - 1),
+    }),
     ...(lesson !== null && {
       back: () => controls.back(),
       playAgain: () => controls.playAgain(),

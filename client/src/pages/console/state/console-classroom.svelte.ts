@@ -19,6 +19,7 @@ export type Overlay =
   | 'connection-help'
   | 'cut'
   | 'groups'
+  | 'slow-motion'
   | 'links'
   | 'keys'
   | 'act'

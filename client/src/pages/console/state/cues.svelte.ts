@@ -5,6 +5,7 @@ import type { ChallengeCue } from '#shared/wire/challenge.ts';
 import type { Cue, Overflow } from '#shared/wire/classroom.ts';
 import type { RoundCue } from '#shared/wire/round.ts';
 import type { SlideCue, WhatIfCue } from '#shared/wire/slides.ts';
+import type { SlowMotionCue } from '#shared/wire/slow-motion.ts';
 import type { Connection } from '../../../net/connection.ts';
 import { newRequestId } from '../../../net/request-id.ts';
 import { SyncState } from '../../../net/sync-state.svelte.ts';
@@ -99,6 +100,16 @@ export class Cues extends ControlStatuses {
   /** Leads the round of this number on any other board. */
   round(move: RoundCue['move'], round: number): Promise<boolean> {
     return this.#send('round', { kind: 'round', act: this.#currentAct ?? 0, round, move });
+  }
+
+  /** Puts a request of the revealed round on the wall. Without a choice, it is the most typical one. */
+  slowMotion(choice: Omit<Extract<SlowMotionCue, { kind: 'slow-motion' }>, 'kind'>): Promise<boolean> {
+    return this.#send('round', { kind: 'slow-motion', ...choice });
+  }
+
+  /** Null returns to the result. */
+  slowMotionStep(step: number | null): Promise<boolean> {
+    return this.#send('round', { kind: 'slow-motion-step', step });
   }
 
   merge(cue: MergeCue): Promise<boolean> {

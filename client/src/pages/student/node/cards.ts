@@ -12,6 +12,11 @@ export const wallFigure = () => retryLoad(() => import('../lesson/WallFigure.sve
 export const myClass = () =>
   retryLoad(() => withTranslation('story', () => import('../frame/MyClass.svelte')));
 
+export const ownJourneys = () =>
+  retryLoad(() =>
+    withTranslation('slow-motion', () => import('../../../features/slow-motion/OwnJourneys.svelte')),
+  );
+
 export const plainResult = () =>
   retryLoad(() => withTranslation('plain', () => import('../plain/result/ResultScreen.svelte')));
 

@@ -9,6 +9,7 @@
   import { vibrate } from '../state/attention.ts';
   import { t } from './messages.ts';
   import RoundLine from './RoundLine.svelte';
+  import SlowMotionButton from './SlowMotionButton.svelte';
 
   /** A round on a phone: its name and phase, and under them an open vote or else the board's screen. */
   type Props = Omit<ScreenProps, 'onclass'> & {
@@ -16,7 +17,7 @@
     /** Lies over the page. */
     readonly overlay?: Snippet;
     readonly vote?: Snippet<[QuestionView]>;
-    /** Gets the button that opens "Inside your node". */
+    /** Gets the buttons that every board has, such as "Inside your node". */
     readonly screen: Snippet<[Snippet]>;
   };
   const { student, nodeView, onnode, view, overlay, vote, screen }: Props = $props();
@@ -33,7 +34,10 @@
   });
 </script>
 
-{#snippet inside()}<Button tone="quiet" onclick={onnode}>{t('inside')}</Button>{/snippet}
+{#snippet inside()}
+  {#if phase === 'reveal' && nodeView.history.length > 0}<SlowMotionButton {student} />{/if}
+  <Button tone="quiet" onclick={onnode}>{t('inside')}</Button>
+{/snippet}
 
 <div class="page">
   {@render overlay?.()}

@@ -2,6 +2,7 @@ import { defineMessages } from '../../../text/define-messages.ts';
 
 /** The frame of every round on a phone. */
 export const t = defineMessages({
+  slowMotion: 'Slow motion',
   'phase.lobby': 'Lobby',
   'phase.design': 'Design',
   'phase.warm-up': 'Warm-up',

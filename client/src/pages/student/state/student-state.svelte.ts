@@ -33,6 +33,8 @@ const WAIT_MS = 3000;
 /** Refusals that say nothing about the seat. */
 const PASSING: ReadonlySet<string> = new Set(['offline', 'no-answer', 'too-fast']);
 
+const JOURNEY_TRIES = 8;
+
 /** One student in one classroom: the connection, the seat and the token that leads back to it. */
 export class StudentState {
   readonly code: string;
@@ -207,6 +209,14 @@ export class StudentState {
 
   rename(name: string): Promise<RequestResult<'rename'>> {
     return this.#connection.request('rename', { name });
+  }
+
+  /** In a hall, a journey can take longer than an acknowledgement may. Asking again keeps its place in the queue. */
+  async journey(request: string | undefined): Promise<RequestResult<'journey'>> {
+    for (let tries = 1; ; tries++) {
+      const reply = await this.#connection.request('journey', request === undefined ? {} : { request });
+      if (reply.ok || reply.code !== 'no-answer' || tries === JOURNEY_TRIES) return reply;
+    }
   }
 
   /** Returns the student's ID, after changing it if one is given. */

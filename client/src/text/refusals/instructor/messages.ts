@@ -12,7 +12,6 @@ export const t = defineMessages({
   'reason.stale-press': 'The class had already moved on, so your press changed nothing.',
   'reason.not-paused': 'Pause time first.',
   'reason.future-moment': 'That moment has not happened yet.',
-  'reason.cannot-replay': 'The recording can’t be replayed to that point.',
   'reason.second-vote-taken': 'There has already been a second vote.',
   'reason.too-many-questions': 'A classroom can have at most {max, number} questions. Open a new classroom.',
   'reason.question-undecided':

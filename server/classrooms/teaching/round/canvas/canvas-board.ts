@@ -163,6 +163,10 @@ class CanvasBoard implements ServerBoard<CanvasBoardId> {
     await Promise.all(work);
   }
 
+  spanOf(round: StoredCanvas, cluster: Cluster): { readonly from: number } {
+    return { from: this.#canvas.reviews.startOf(cluster, toCanvasRound(round).picture) };
+  }
+
   view(round: StoredCanvas): CanvasView {
     return canvasView(this.#canvas, toCanvasRound(round));
   }

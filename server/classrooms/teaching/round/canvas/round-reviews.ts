@@ -41,6 +41,15 @@ export class RoundReviews {
     return findings;
   }
 
+  /** The virtual time from which a picture's requests and faults count. */
+  startOf(cluster: Cluster, picture: Picture): number {
+    const previous = this.#deps.history.current.rounds?.findLast(
+      (one) => one.cluster === cluster.id && one.picture.number < picture.number,
+    );
+    const isOwnKey = (key: string): boolean => cellOf(key, picture) !== null;
+    return startOfRound(cluster, isOwnKey, previous?.result?.revealedAt ?? 0);
+  }
+
   /** Does whatever is due. Throws StoreError, and what `Jobs.run` throws. */
   async update(cluster: Cluster, { phase, picture }: CanvasRound): Promise<void> {
     if (this.#isBusy || (phase !== 'catch-up' && !isRevealed(phase))) return;
@@ -63,11 +72,7 @@ export class RoundReviews {
     if (known?.basis === basis) return known.replays;
     const prepared: { readonly basis: string; replays: Replays | null } = { basis, replays: null };
     this.#prepared.set(cluster, prepared);
-    const previous = this.#deps.history.current.rounds?.findLast(
-      (one) => one.cluster === cluster.id && one.picture.number < picture.number,
-    );
-    const isOwnKey = (key: string): boolean => cellOf(key, picture) !== null;
-    const from = startOfRound(cluster, isOwnKey, previous?.result?.revealedAt ?? 0);
+    const from = this.startOf(cluster, picture);
     return (prepared.replays = await replayRound(this.#deps, cluster, from, (control, round) =>
       this.#deps.jobs.run('harmedStrokes', { ...round, control, picture }, [engineOf(cluster)]),
     ));

@@ -83,6 +83,13 @@ class PlainBoard implements ServerBoard<'plain'> {
     }
   }
 
+  spanOf(
+    { state }: PlainRound,
+    { id }: Cluster,
+  ): { readonly from: number; readonly until: number | undefined } {
+    return { from: state.from[id]?.now ?? 0, until: state.until[id]?.now };
+  }
+
   view(round: PlainRound): PlainData['view'] {
     const { results, comparison } = round.state;
     const runs = round.phase === 'compare' ? comparison?.runs : results && Object.values(results);

@@ -82,6 +82,17 @@ class ReadsBoard implements ServerBoard<'reads'> {
     return this.#preparedFor(round) === null;
   }
 
+  spanOf(round: ReadsRound, cluster: Cluster): { readonly from: number } {
+    const { log } = this.#partsOf(round, cluster);
+    const firstReadAt = log.all[0] && log.operationOf(log.all[0])?.invoked;
+    return {
+      from: Math.min(
+        firstReadAt ?? Infinity,
+        round.state.cutAt[cluster.id] ?? cluster.sequencer.simulation.now,
+      ),
+    };
+  }
+
   async request(round: ReadsRound, student: Student, request: object): Promise<RequestResult<object>> {
     const parsed = v.safeParse(ReadsRequest, request);
     if (!parsed.success) return refusal('refused', formatIssues(parsed.issues));

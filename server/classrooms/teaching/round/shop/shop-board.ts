@@ -45,7 +45,7 @@ import {
 import { NOT_DESIGNING, ONLY_ERRANDS, SHOP_CLOSED } from './refusals.ts';
 import { ShopBots } from './shop-bots.ts';
 import { Shoppers } from './shoppers.ts';
-import { TripReplays } from './trip-replays.ts';
+import { startOfTrip, TripReplays } from './trip-replays.ts';
 
 type ShopRound = Round<'shop'>;
 
@@ -167,6 +167,11 @@ class ShopBoard implements ServerBoard<'shop'> {
     if (takesRequests(phase))
       await Promise.all([phase === 'paint' && shoppers.dropPrice(), hasBots && bots.shop()]);
     else if (phase === 'catch-up') await this.#replaysOf(state, state.opened.trip).prepare();
+  }
+
+  spanOf({ state }: ShopRound, cluster: Cluster): { readonly from: number } {
+    const trip = state.opened?.trip;
+    return { from: trip === undefined ? 0 : startOfTrip(cluster, trip, previousRevealOf(state, trip)) };
   }
 
   view(round: ShopRound): ShopView {

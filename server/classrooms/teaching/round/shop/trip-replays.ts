@@ -17,6 +17,11 @@ const TRIES_MAX = 3;
 /** Real milliseconds. */
 const RETRY_AFTER_MS = 3000;
 
+/** The virtual time from which a trip's errands and faults count. */
+export function startOfTrip(cluster: Cluster, trip: Trip, previousRevealAt: number): number {
+  return startOfRound(cluster, (key) => featureOfKey(key, trip) !== null, previousRevealAt);
+}
+
 /** Replays one trip's errands in the job pool. One job for each replay keeps a large class within the time limit. */
 export class TripReplays {
   readonly design: ReplayTask<DesignReplays>;
@@ -59,8 +64,7 @@ export class TripReplays {
 
   async #replayDesign(): Promise<DesignReplays> {
     const steps = await this.#steps();
-    const isOwnKey = (key: string): boolean => featureOfKey(key, this.#trip) !== null;
-    const from = startOfRound(this.#cluster, isOwnKey, this.#previousRevealAt);
+    const from = startOfTrip(this.#cluster, this.#trip, this.#previousRevealAt);
     return replayRound(this.#deps, this.#cluster, from, (control) => this.#replay(steps, 'chosen', control));
   }
 

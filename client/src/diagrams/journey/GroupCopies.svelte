@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { exactTime } from '../../text/format.ts';
+  import { t } from './messages.ts';
+  import ValueMark from './ValueMark.svelte';
+  import type { HeldVersion } from './versions.ts';
+
+  /** What a group's nodes hold under the journey's key. It fills its box. */
+  type Props = {
+    readonly versions: readonly HeldVersion[];
+    readonly hints: number;
+    /** Only some of the group's nodes are shown. */
+    readonly isSample: boolean;
+  };
+  const { versions, hints, isSample }: Props = $props();
+
+  const VERSIONS_MAX = 3;
+
+  const copies = $derived(versions.reduce((sum, { count }) => sum + count, 0));
+  const isSingle = $derived(versions.length === 1 && versions[0]?.looks.length === 1);
+
+  function countText(count: number): string {
+    if (isSample) return t('shownOnly', { count });
+    return count === copies ? t('inAll', { count }) : t('inCopies', { count, of: copies });
+  }
+</script>
+
+<div class="room">
+  <div class="copies" style:--lines={Math.min(versions.length, VERSIONS_MAX)} data-copies>
+    {#each versions.slice(0, VERSIONS_MAX) as { looks, timestamp, count }, i (i)}
+      <div>
+        <p class="values">
+          {#each looks as look, j (j)}<ValueMark {look} isStacked={isSingle} />{:else}<b class="text-soft"
+              >{t('empty')}</b
+            >{/each}
+        </p>
+        {#if timestamp !== undefined && looks.length > 0}<p class="note">
+            {t('timestamp', { time: exactTime(timestamp) })}
+          </p>{/if}
+        <p class="note">{countText(count)}</p>
+      </div>
+    {:else}
+      <p class="note">{t('noCopy')}</p>
+    {/each}
+    {#if hints > 0}<p class="hints">{t('hints', { count: hints })}</p>{/if}
+  </div>
+</div>
+
+<style>
+  .room {
+    height: 100%;
+    container-type: size;
+  }
+  .copies {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.4em;
+    align-content: safe center;
+    height: 100%;
+    padding: 0.3em;
+    overflow: clip;
+    border-radius: 0.5em;
+    outline: 1px solid transparent;
+    background: var(--surface);
+    font-size: min(1em, 12cqw, calc(100cqh / (4 * var(--lines) + 3)));
+    text-align: center;
+  }
+  .values {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.5em;
+    justify-content: center;
+    font-size: var(--type-l);
+  }
+  .note {
+    color: var(--ink-soft);
+    font-size: var(--type-s);
+    font-weight: 550;
+  }
+  .hints {
+    justify-self: center;
+    padding: 0.1em 0.5em;
+    border: 0.1em dashed var(--ink-soft);
+    border-radius: 0.4em;
+    font-size: var(--type-s);
+    font-weight: 700;
+  }
+</style>

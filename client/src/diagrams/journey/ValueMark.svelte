@@ -1,0 +1,41 @@
+<script lang="ts">
+  import { groupStyle, shapePath } from '../../ui/groups.ts';
+  import type { ValueLook } from './versions.ts';
+
+  /** A value: its colour, in its painter's shape if it is a stroke, and its text. */
+  const { look, isStacked = false }: { readonly look: ValueLook; readonly isStacked?: boolean } = $props();
+
+  const shape = $derived(look.group === null ? 'circle' : groupStyle(look.group).shape);
+</script>
+
+<span class={{ isStacked }}>
+  <svg viewBox="-6 -6 12 12" aria-hidden="true"
+    ><path d={shapePath(shape, 4.8)} style:fill={look.colour} /></svg
+  >
+  <bdi class="truncate" translate="no">{look.text}</bdi>
+</span>
+
+<style>
+  span {
+    display: inline-flex;
+    gap: 0.2em;
+    align-items: center;
+    min-width: 0;
+    max-width: 100%;
+    font-weight: 750;
+    line-height: 1.25;
+  }
+  svg {
+    flex: none;
+    width: 1em;
+  }
+  bdi {
+    max-width: 100%;
+  }
+  .isStacked {
+    flex-direction: column;
+  }
+  .isStacked svg {
+    width: min(40cqh, 60cqw);
+  }
+</style>

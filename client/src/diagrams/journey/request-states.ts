@@ -1,0 +1,28 @@
+import type { Journey } from '#shared/analysis/journey/model.ts';
+import { isCorrectRefusal } from '#shared/describe/outcome.ts';
+import { isWrite, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
+
+export type Answer = 'waiting' | 'confirmed' | 'answered' | 'refused' | 'error';
+
+export type RequestState = { readonly node: NodeId; readonly state: Answer | 'lost' | 'stale' };
+
+export function answerOf(request: OperationRecord): Answer {
+  if (request.returned === null) return 'waiting';
+  if (isCorrectRefusal(request) || request.result?.applied === false) return 'refused';
+  if (request.class !== 'ok') return 'error';
+  return isWrite(request) ? 'confirmed' : 'answered';
+}
+
+/** How the requests that have been sent by a step stand in it. */
+export function requestStatesAt({ requests, steps }: Journey, index: number): RequestState[] {
+  const events = steps.slice(0, index + 1).map(({ event }) => event);
+  const { event: last, at = 0 } = steps[index] ?? {};
+  return events.flatMap((sent): RequestState[] => {
+    const request = sent.kind === 'request' ? requests[sent.of] : null;
+    if (sent.kind !== 'request' || request === null) return [];
+    const ending = sent.of === 'own' && last?.kind === 'ending' ? last.ending.kind : null;
+    if (ending === 'lost' || ending === 'stale') return [{ node: request.node, state: ending }];
+    const isAnswered = sent.isAnswered || (request.returned ?? Infinity) <= at;
+    return [{ node: request.node, state: isAnswered ? answerOf(request) : 'waiting' }];
+  });
+}

@@ -1,0 +1,53 @@
+import type { Journey, JourneyStep, Version } from '#shared/analysis/journey/model.ts';
+import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
+import { valueText } from '#shared/describe/values.ts';
+import type { NodeId } from '#shared/sim/operation.ts';
+import { groupStyle } from '../../ui/groups.ts';
+import { coloursOf } from '../stage/parts/value-colours.ts';
+import { t } from './messages.ts';
+
+/** One value as it is drawn. `group`: on the canvas, the group whose shape it has. */
+export type ValueLook = { readonly text: string; readonly colour: string; readonly group: string | null };
+
+/** A version that some of a group's nodes hold. */
+export type HeldVersion = {
+  readonly looks: readonly ValueLook[];
+  readonly timestamp: number | undefined;
+  readonly count: number;
+};
+
+/** For each of a journey's versions, the look of each of its values. A stroke is named after its painter's node. */
+export function looksOf({ versions, requests }: Journey): ValueLook[][] {
+  const isStroke = parseKey(requests.own.key) !== null;
+  const colours = coloursOf(versions.flatMap(({ values }) => values.map(valueText)));
+  return versions.map(({ values, authors }: Version) =>
+    values.map((value, index) => {
+      const text = valueText(value);
+      if (!isStroke) return { text, colour: colours.get(text) ?? '', group: null };
+      const { group } = authorOf(value);
+      const node = authors[index] ?? group;
+      return { text: t('by', { node }), colour: `var(--group-${groupStyle(group).hue})`, group };
+    }),
+  );
+}
+
+/** What some nodes hold in their copies, the commonest version first. */
+export function versionsHeld(
+  journey: Journey,
+  looks: readonly (readonly ValueLook[])[],
+  step: JourneyStep,
+  nodes: readonly NodeId[],
+): HeldVersion[] {
+  const counts = new Map<number, number>();
+  for (const node of nodes) {
+    const copy = step.nodes[node]?.copy;
+    if (copy !== undefined) counts.set(copy, (counts.get(copy) ?? 0) + 1);
+  }
+  return [...counts]
+    .sort(([, a], [, b]) => b - a)
+    .map(([index, count]) => ({
+      looks: looks[index] ?? [],
+      timestamp: journey.versions[index]?.timestamp,
+      count,
+    }));
+}

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import type { Journey } from '#shared/analysis/journey/model.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
+  import JourneyPicture from '../../diagrams/journey/JourneyPicture.svelte';
+  import { requestStatesAt } from '../../diagrams/journey/request-states.ts';
+  import RequestPills from '../../diagrams/journey/RequestPills.svelte';
+  import ValueMark from '../../diagrams/journey/ValueMark.svelte';
+  import { looksOf } from '../../diagrams/journey/versions.ts';
+  import Button from '../../ui/Button.svelte';
+  import { t } from './messages.ts';
+  import { stepTextsOf } from './step-text.ts';
+
+  /** A journey that one person steps through, as on a phone. `reader`: their own node. */
+  type Props = { readonly journey: Journey; readonly reader: NodeId | null; readonly ondone: () => void };
+  const { journey, reader, ondone }: Props = $props();
+
+  let index = $state(0);
+
+  const texts = $derived(stepTextsOf(journey, reader));
+  const text = $derived(texts[index]);
+  const isLast = $derived(index === texts.length - 1);
+  /** The key to the nodes' colours. */
+  const values = $derived.by(() => {
+    const looks = looksOf(journey);
+    const held = Object.values(journey.steps[index]?.nodes ?? {}).flatMap(
+      (node) => looks[node?.copy ?? -1] ?? [],
+    );
+    return [...new Map(held.map((look) => [look.text, look])).values()];
+  });
+</script>
+
+<div class="steps">
+  <div class="picture"><JourneyPicture {journey} {index} isCompact /></div>
+  <div class="key h-stack h-wrap text-s">
+    {#each values as look (look.text)}<ValueMark {look} />{/each}
+    <div class="pills"><RequestPills requests={requestStatesAt(journey, index)} /></div>
+  </div>
+  <div class="text" aria-live="polite">
+    {#if text !== undefined}
+      <p class="text-s text-soft">{t('stepOf', { number: index + 1, of: texts.length })}</p>
+      <h3>{text.text}</h3>
+      <p>
+        {#if text.term !== undefined}<b class={text.tone === 'fail' ? 'text-fail' : 'text-accent'}
+            >{text.term}</b
+          >{/if}
+        {text.detail}
+      </p>
+    {/if}
+  </div>
+  <div class="buttons">
+    <Button disabled={index === 0} onclick={() => index--}>{t('back')}</Button>
+    <Button tone="primary" onclick={() => (isLast ? ondone() : index++)}>{t(isLast ? 'done' : 'next')}</Button
+    >
+  </div>
+</div>
+
+<style>
+  .steps {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+  .picture {
+    height: clamp(160px, 36vh, 300px);
+    font-size: 14px;
+  }
+  .key {
+    min-height: 2em;
+  }
+  .pills {
+    margin-inline-start: auto;
+  }
+  /* The buttons stay under the finger from step to step. */
+  .text {
+    min-height: 9.5em;
+  }
+  h3 {
+    font-size: var(--text-m);
+    line-height: 1.25;
+  }
+  .buttons {
+    position: sticky;
+    bottom: 0;
+    display: grid;
+    grid-template-columns: 1fr 2fr;
+    gap: var(--space-2);
+  }
+  @media (min-aspect-ratio: 5/4) {
+    .steps {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+      column-gap: var(--space-4);
+    }
+    .picture {
+      grid-row: span 3;
+      height: clamp(160px, 62vh, 340px);
+    }
+  }
+</style>

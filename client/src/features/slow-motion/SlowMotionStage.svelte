@@ -1,0 +1,55 @@
+<script lang="ts">
+  import type { ShownJourney } from '#shared/wire/slow-motion.ts';
+  import JourneyPicture from '../../diagrams/journey/JourneyPicture.svelte';
+  import { t } from './messages.ts';
+  import { stepTextsOf } from './step-text.ts';
+
+  /** A journey's picture above the track of its steps, for the wall's frame. It fills its box. */
+  const { shown }: { readonly shown: ShownJourney } = $props();
+
+  const { journey, step } = $derived(shown);
+  const labels = $derived(stepTextsOf(journey).map(({ label }) => label));
+</script>
+
+<div class="stage">
+  <div><JourneyPicture {journey} index={step} /></div>
+  <ol aria-label={t('steps')}>
+    {#each labels as label, index (index)}
+      <li class={['truncate', { past: index <= step }]} aria-current={index === step ? 'step' : undefined}>
+        {label}
+      </li>
+    {/each}
+  </ol>
+</div>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 0.7em;
+    height: 100%;
+  }
+  ol {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: 0.35em;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    padding-top: 0.3em;
+    border-top: 0.25em solid var(--line);
+    color: var(--ink-soft);
+    font-size: var(--type-s);
+    font-weight: 560;
+  }
+  .past {
+    border-color: var(--accent);
+  }
+  [aria-current] {
+    color: var(--accent);
+    font-weight: 780;
+  }
+</style>

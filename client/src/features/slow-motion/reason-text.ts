@@ -1,0 +1,49 @@
+import type { Reason } from '#shared/analysis/review/model.ts';
+import { t } from './messages.ts';
+
+export type ReasonText = { readonly term?: string; readonly detail: string };
+
+/** Why a request is held up, or how it gets through. `client`: the name of its node. */
+export function reasonText(reason: Reason, client: string): ReasonText {
+  const { kind, votes, replicas } = reason;
+  const [leader = '', server = ''] = [reason.leader, reason.server];
+  const node = reason.server ?? client;
+  switch (kind) {
+    case 'no-majority': {
+      const counted = votes && t('why.no-majority', { ...votes, node, needed: Math.floor(votes.of / 2) + 1 });
+      const unreached = reason.leader && t('why.leaderOutOfReach', { leader });
+      return { term: t(`term.${kind}`), detail: [unreached ?? [], counted ?? []].flat().join(' ') };
+    }
+    case 'too-few-replicas':
+      return { term: t('term.replicas'), detail: replicas ? t('why.replicas', replicas) : t(`why.${kind}`) };
+    case 'no-route-to-leader':
+      return { detail: t('why.leaderOutOfReach', { leader }) };
+    case 'ignored-votes':
+      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader }) };
+    case 'electing':
+      return { term: t(`term.${kind}`), detail: t(`why.${kind}`) };
+    case 'old-leader':
+      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { leader, server }) };
+    case 'uncovered-slots':
+      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { node }) };
+    case 'no-route-to-owner':
+      return { term: t(`term.${kind}`), detail: t(`why.${kind}`, { server }) };
+    case 'unreachable-server':
+    case 'other-replica':
+      return { detail: t(`why.${kind}`, { server }) };
+    case 'leader-not-found':
+    case 'followed':
+      return { detail: t(`why.${kind}`, { leader }) };
+    case 'down':
+    case 'led':
+    case 'alone':
+      return { detail: t(`why.${kind}`, { node }) };
+    case 'interrupted':
+    case 'delayed':
+    case 'stand-in':
+    case 'reached':
+      return { detail: t(`why.${kind}`) };
+    default:
+      return { detail: '' };
+  }
+}

@@ -1,0 +1,220 @@
+import type { Ending, Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
+import type { Reason } from '#shared/analysis/review/model.ts';
+import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
+import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
+import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
+import { answerOf } from '../../diagrams/journey/request-states.ts';
+import { keyName } from '../../text/canvas-names.ts';
+import { formatList } from '../../text/lists.ts';
+import { operationText, optionText } from '../../text/operations.ts';
+import type { HeadlineText } from '../round/headline.ts';
+import { t } from './messages.ts';
+import { reasonText } from './reason-text.ts';
+
+/** `label`: a word or two for the track of steps. */
+export type StepText = HeadlineText & { readonly label: string };
+
+type Context = {
+  readonly journey: Journey;
+  readonly step: JourneyStep;
+  readonly before: JourneyStep | undefined;
+  readonly nameOf: (node: NodeId) => string;
+};
+
+/** More nodes are not named one by one. */
+const NAMES_MAX = 4;
+
+/** What each step of a journey says. `reader`: the node of the student who is reading. */
+export function stepTextsOf(journey: Journey, reader: NodeId | null = null): StepText[] {
+  const nameOf = (node: NodeId): string => (node === reader ? t('you', { node }) : node);
+  return journey.steps.map((step, index) =>
+    textOf(step.event, { journey, step, before: journey.steps[index - 1], nameOf }),
+  );
+}
+
+function textOf(event: StepEvent, context: Context): StepText {
+  const { journey, step, before, nameOf } = context;
+  switch (event.kind) {
+    case 'start':
+    case 'fault': {
+      const { text, isFaulty } = networkText(step);
+      const label = t(step.isCut ? 'label.cut' : isFaulty ? 'label.fault' : 'label.start');
+      return { label, text, tone: 'info', detail: event.kind === 'start' ? placementText(context) : '' };
+    }
+    case 'takeover': {
+      const { by } = event;
+      const text = t(`${by}.text`, { node: nameOf(event.node) });
+      return {
+        label: t(`${by}.label`),
+        text,
+        tone: 'info',
+        term: t(`${by}.term`),
+        detail: t(`${by}.detail`),
+      };
+    }
+    case 'request':
+      return requestText(event, context);
+    case 'answer':
+      return answerText(journey.requests.own, event.reason, context);
+    case 'hints': {
+      const nodes = formatList(event.holders.slice(0, NAMES_MAX).map(nameOf));
+      const text = t('hints.text', { count: event.holders.length, nodes });
+      return {
+        label: t('label.hints'),
+        text,
+        tone: 'info',
+        term: t('hints.term'),
+        detail: t('hints.detail'),
+      };
+    }
+    case 'recovery': {
+      const { isRepair, transfer } = event;
+      const isHeal = isRepair && before?.isCut === true && !step.isCut;
+      return {
+        label: t(isHeal ? 'label.heal' : 'label.repair'),
+        text: t(isHeal ? 'recovery.heal' : isRepair ? 'recovery.repair' : 'recovery.meet'),
+        tone: 'info',
+        ...(transfer !== null && { term: t(`${transfer}.term`) }),
+        detail: transfer === null ? '' : t(`${transfer}.detail`),
+      };
+    }
+    case 'ending':
+      return { label: t('label.ending'), ...endingText(event.ending, context) };
+  }
+}
+
+function join(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter((sentence) => typeof sentence === 'string' && sentence !== '').join(' ');
+}
+
+function networkText({ links, isCut, nodes }: JourneyStep): {
+  readonly text: string;
+  readonly isFaulty: boolean;
+} {
+  const cuts = links.filter((link) =>
+    [link.forward, link.backward].some(({ state }) => state === 'cut' || state === 'flapping'),
+  );
+  const down = Object.keys(nodes).filter((node) => nodes[node]?.isDown);
+  const [first] = cuts;
+  const cutText = (): string => {
+    if (first === undefined) return t('network.inner');
+    if (cuts.length === 1) return t('network.cut', { a: first.from, b: first.to });
+    return t('network.cuts', { links: formatList(cuts.map(({ from, to }) => `${from}–${to}`)) });
+  };
+  const text = join(
+    isCut ? cutText() : links.length > 0 && t('network.slow'),
+    down.length > 0 && t('network.down', { count: down.length, node: down[0] ?? '' }),
+  );
+  return { text: text === '' ? t('network.healthy') : text, isFaulty: text !== '' };
+}
+
+/** Where the key is stored, and who leads. */
+function placementText({ journey, step, nameOf }: Context): string {
+  const shown = journey.groups.flatMap(({ nodes }) => nodes);
+  const holders = journey.owners ?? shown.filter((node) => step.nodes[node]?.copy !== undefined);
+  const leaders = shown.filter((node) => step.nodes[node]?.leads);
+  const isNamed = holders.length > 0 && holders.length <= NAMES_MAX && holders.length < shown.length;
+  const isEverywhere = journey.owners === null && holders.length === shown.length;
+  return join(
+    isNamed
+      ? t('stored.on', { nodes: formatList(holders.map(nameOf)) })
+      : isEverywhere && t('stored.everywhere'),
+    leaders.length === 1 &&
+      t(journey.owners === null ? 'stored.leader' : 'stored.owner', { node: nameOf(leaders[0] ?? '') }),
+  );
+}
+
+function verbOf({ kind, key }: OperationRecord): 'paint' | 'write' | 'read' | 'other' {
+  if (kind === 'reserve' && parseKey(key) !== null) return 'paint';
+  return kind === 'write' || kind === 'read' ? kind : 'other';
+}
+
+function valueIn({ key, result }: OperationRecord): string {
+  const values = valuesOf(result);
+  // A stroke's value names a person, whom the class knows only by their group.
+  return valuesText(parseKey(key) === null ? values : values.map((value) => value && authorOf(value).group));
+}
+
+function requestText(
+  { of, isAnswered, reason }: Extract<StepEvent, { kind: 'request' }>,
+  context: Context,
+): StepText {
+  const { journey, step, nameOf } = context;
+  const request = journey.requests[of] ?? journey.requests.own;
+  const [verb, node] = [verbOf(request), nameOf(request.node)];
+  const isSecond = (role: Role): boolean =>
+    journey.steps.some(({ event, at }) => event.kind === 'request' && event.of !== role && at < step.at);
+  const sends = t(`sends.${verb}`, {
+    node,
+    isSame: isSecond(of),
+    value: valueText(request.value),
+    key: keyName(request.key),
+    request: operationText(request),
+  });
+  const answer = isAnswered ? answerOf(request) : 'waiting';
+  const { term, detail } = reasonText(reason, node);
+  const options = Object.entries(request.options ?? {}).map(
+    ([name, chosen]) => `${name} ${optionText(chosen)}`,
+  );
+  const hasStopped = answer === 'confirmed' && step.hops.some(({ isStopped }) => isStopped);
+  return {
+    label: t(`label.${verb}`, { node: request.node }),
+    text: join(sends, t(`told.${answer}`, { value: valueIn(request) })),
+    tone: answer === 'waiting' || answer === 'error' ? 'fail' : 'info',
+    ...(term !== undefined && { term }),
+    detail: join(
+      options.length > 0 && t('options', { options: formatList(options) }),
+      detail,
+      hasStopped && t('stopped'),
+      answer === 'error' && t('error', { error: request.error ?? '' }),
+    ),
+  };
+}
+
+function answerText(request: OperationRecord, reason: Reason, { nameOf }: Context): StepText {
+  const found = answerOf(request);
+  const answer = found === 'waiting' ? 'error' : found;
+  const node = nameOf(request.node);
+  const seconds = Math.round(((request.returned ?? request.invoked) - request.invoked) / 1000);
+  return {
+    label: t('label.answer'),
+    text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
+    tone: 'info',
+    detail: answer === 'error' ? t('error', { error: request.error ?? '' }) : reasonText(reason, node).detail,
+  };
+}
+
+function endingText(ending: Ending, { journey, nameOf }: Context): HeadlineText {
+  const { own, rival } = journey.requests;
+  const node = nameOf(own.node);
+  const { kind } = ending;
+  switch (kind) {
+    case 'lost': {
+      const detail = t(`lost.${ending.rule}`, { rival: nameOf(rival?.node ?? '') });
+      return { text: t('lost.text', { node }), tone: 'fail', term: t(`lost.term.${ending.rule}`), detail };
+    }
+    case 'stale':
+    case 'siblings':
+      return {
+        text: t(`${kind}.text`, { node }),
+        tone: 'fail',
+        term: t(`${kind}.term`),
+        detail: t(`${kind}.detail`),
+      };
+    case 'replaced':
+    case 'unknown':
+      return { text: t(`${kind}.text`, { node }), tone: 'info', detail: t(`${kind}.detail`) };
+    case 'never-stored':
+      return { text: t(`${kind}.text`, { node }), tone: 'info', detail: t('unknown.detail') };
+    case 'read':
+      return {
+        text: t('read.text', { node, isServed: own.class === 'ok' && own.returned !== null }),
+        tone: 'info',
+        detail: '',
+      };
+    case 'kept':
+    case 'conflicting':
+    case 'not-applied':
+      return { text: t(`${kind}.text`, { node }), tone: 'info', detail: '' };
+  }
+}

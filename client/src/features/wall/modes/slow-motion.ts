@@ -1,0 +1,4 @@
+import SlowMotionScreen from '../round/SlowMotionScreen.svelte';
+import type { WallMode } from './mode.ts';
+
+export const mode: WallMode = { Screen: SlowMotionScreen };

@@ -1,0 +1,58 @@
+<script lang="ts">
+  import { hasWaited, isServed } from '#shared/analysis/journey/choose.ts';
+  import { dataOperations, type OperationRecord } from '#shared/sim/operation.ts';
+  import { answerText, operationText } from '../../../text/operations.ts';
+  import Button from '../../../ui/Button.svelte';
+  import type { ModeProps } from '../modes/mode.ts';
+  import { t } from './messages.ts';
+
+  /** The revealed round's requests, errors and waits first. A press puts one on the wall. */
+  const { clusterConsole, onchosen }: ModeProps & { readonly onchosen: () => void } = $props();
+
+  const LISTED_MAX = 40;
+
+  let node = $state('');
+
+  const { classroom, live, recording } = $derived(clusterConsole);
+  const requests = $derived.by(() => {
+    const span = classroom.slowMotion?.spans[recording];
+    const all = dataOperations(live.simulation?.world.operations ?? []);
+    return all.filter(({ invoked }) => span !== undefined && invoked >= span.from && invoked <= span.until);
+  });
+  const senders = $derived(new Set(requests.map((request) => request.node)));
+  const matching = $derived(
+    requests.filter((request) => node === '' || request.node === node).sort((a, b) => rankOf(b) - rankOf(a)),
+  );
+  const listed = $derived(node === '' ? matching.slice(0, LISTED_MAX) : matching);
+
+  function rankOf(request: OperationRecord): number {
+    return Number(!isServed(request) || hasWaited(request));
+  }
+
+  function choose({ id }: OperationRecord): void {
+    void classroom.cues.slowMotion({ request: id, cluster: recording });
+    onchosen();
+  }
+</script>
+
+<label class="h-stack">
+  {t('node')}
+  <select bind:value={node}>
+    <option value="">{t('node.all')}</option>
+    {#each live.simulation?.world.nodes.filter((one) => senders.has(one)) ?? [] as one (one)}<option
+        >{one}</option
+      >{/each}
+  </select>
+</label>
+<div class="v-stack gap-1 contained">
+  {#each listed as request (request.id)}
+    <Button size="s" onclick={() => choose(request)}>
+      <span class="truncate"
+        >{request.node}: {operationText(request)} <span class="text-soft">{answerText(request)}</span></span
+      >
+    </Button>
+  {/each}
+</div>
+{#if matching.length > listed.length}<p class="text-s text-soft">
+    {t('more', { count: matching.length - listed.length })}
+  </p>{/if}

@@ -1,0 +1,16 @@
+import { defineMessages } from '../../../text/define-messages.ts';
+
+export const t = defineMessages({
+  watch: 'Watch one in slow motion',
+  'watch.hint': 'Follow one typical request, step by step. It takes about half a minute.',
+  choose: 'Slow motion of any request…',
+  next: 'Next step',
+  back: 'Previous step',
+  close: 'Back to the result',
+  playing: 'It plays by itself. Press a button to go on at your own pace.',
+  stepping: 'Before each step, ask the class what will happen next.',
+  title: 'Choose a request',
+  node: 'Node',
+  'node.all': 'All nodes',
+  more: 'Choose a node to see {count, plural, one {# more request} other {# more requests}}.',
+});

@@ -1,0 +1,20 @@
+import type { SlowMotionCue } from '#shared/wire/slow-motion.ts';
+import { once } from '../views/once.ts';
+import { message } from '../views/publisher.ts';
+import type { ActivityDeps, ClassActivity } from './activity.ts';
+
+/** A revealed request in slow motion. It lies over the result, and gives way to whatever else begins. */
+export function slowMotionActivity({ stored, slowMotions }: ActivityDeps): ClassActivity<SlowMotionCue> {
+  return {
+    cues: ['slow-motion', 'slow-motion-step'],
+    run: (cue) => slowMotions.run(cue),
+    giveWay: () => Promise.resolve(slowMotions.stop()),
+    tick: (_, now) => slowMotions.tick(now),
+    view() {
+      const shared = once(() => [
+        message('slow-motion', { act: stored.history.number, slowMotion: slowMotions.view }),
+      ]);
+      return ({ role }) => (role === 'student' ? [] : shared());
+    },
+  };
+}

@@ -1,0 +1,187 @@
+import type { Journey } from '#shared/analysis/journey/model.ts';
+import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
+import { isRevealed } from '#shared/round/phases.ts';
+import type { OperationRecord } from '#shared/sim/operation.ts';
+import type { ShownJourney, SlowMotionCue, SlowMotionView } from '#shared/wire/slow-motion.ts';
+import { refusal, type RequestResult } from '../../../clusters/recording/request-result.ts';
+import { isJobError, QueueFull } from '../../../jobs/errors.ts';
+import { describeError } from '../../../monitoring/log.ts';
+import type { BoardDeps, Student } from '../round/board.ts';
+import type { CurrentRounds } from '../round/current-rounds.ts';
+import { NOT_REVEALED } from '../round/refusals.ts';
+import { RevealedCluster } from './revealed-cluster.ts';
+
+/** Seven steps take less than 40 seconds. Real milliseconds. */
+const STEP_MS = 5500;
+/** A phone offers this many of its requests. */
+const OWN_REQUESTS_MAX = 12;
+
+const UNKNOWN_REQUEST = refusal('refused', 'the revealed round has no such request', 'unknown-request');
+const NOT_SHOWN = refusal('refused', 'no slow motion is on the wall', 'other-step');
+const CANNOT_REPLAY = refusal('refused', 'the round cannot be replayed', 'cannot-replay');
+
+type Deps = Pick<BoardDeps, 'act' | 'store' | 'jobs' | 'clock' | 'log' | 'onChange'> & {
+  readonly rounds: CurrentRounds;
+};
+
+/** `id` names the act and the round. */
+type Reveal = { readonly id: string; readonly clusters: readonly RevealedCluster[]; wasWatched: boolean };
+
+/** `stepAt`: when the step began, in real milliseconds. It belongs to one phase of one reveal. */
+type Showing = ShownJourney & { readonly stepAt: number; readonly reveal: Reveal; readonly phase: string };
+
+/** The slow motions of the revealed round, on the wall and on phones. They are a view, so nothing is stored. */
+export class SlowMotions {
+  readonly #deps: Deps;
+  #reveal: Reveal | null = null;
+  #showing: Showing | null = null;
+  /** Counts the cues, so that a slow replay cannot overtake a later one. */
+  #cues = 0;
+
+  constructor(deps: Deps) {
+    this.#deps = deps;
+  }
+
+  /** Null unless a round with requests is revealed. */
+  get view(): SlowMotionView | null {
+    const reveal = this.#currentReveal();
+    if (reveal === null || reveal.clusters.every(({ requests }) => requests.length === 0)) return null;
+    const showing = this.#currentShowing();
+    return {
+      spans: Object.fromEntries(reveal.clusters.map(({ cluster, span }) => [cluster.id, span])),
+      isSuggested: !reveal.wasWatched && reveal.clusters.some(({ ranked }) => ranked[0]?.isHarmed),
+      shown: showing && { journey: showing.journey, step: showing.step, isPlaying: showing.isPlaying },
+    };
+  }
+
+  /** Throws StoreError. */
+  async run(cue: SlowMotionCue): Promise<RequestResult<object>> {
+    if (cue.kind === 'slow-motion-step') return this.#goTo(cue.step);
+    const reveal = this.#currentReveal();
+    if (reveal === null) return NOT_REVEALED;
+    const chosen = choose(reveal, cue);
+    if (chosen === null) return UNKNOWN_REQUEST;
+    const [number, phase] = [++this.#cues, this.#phase];
+    const found = await this.#journeyOf(chosen.cluster, chosen.request, true);
+    if (!found.ok || number !== this.#cues) return found;
+    reveal.wasWatched = true;
+    this.#showing = {
+      journey: found.journey,
+      step: 0,
+      isPlaying: true,
+      stepAt: this.#deps.clock.now(),
+      reveal,
+      phase,
+    };
+    return { ok: true };
+  }
+
+  stop(): void {
+    this.#cues++;
+    this.#showing = null;
+  }
+
+  /** `now`: real milliseconds. */
+  tick(now: number): void {
+    const showing = this.#currentShowing();
+    if (showing?.isPlaying !== true || now - showing.stepAt < STEP_MS) return;
+    const step = showing.step + 1;
+    this.#showing = { ...showing, step, stepAt: now, isPlaying: step < showing.journey.steps.length - 1 };
+    this.#deps.onChange();
+  }
+
+  /** One journey of a student's node, and the requests that they can choose from. Throws StoreError. */
+  async ownJourney(
+    { cluster, node }: Student,
+    id: string | undefined,
+  ): Promise<RequestResult<{ journey: Journey; requests: OperationRecord[] }>> {
+    const revealed = this.#currentReveal()?.clusters.find((one) => one.cluster === cluster);
+    if (revealed === undefined) return NOT_REVEALED;
+    const own = revealed.ranked.flatMap(({ request }) => (request.node === node ? request : []));
+    const request = own.find((one) => id === undefined || one.id === id);
+    if (request === undefined) return UNKNOWN_REQUEST;
+    const found = await this.#journeyOf(revealed, request, false);
+    return found.ok ? { ...found, requests: own.slice(0, OWN_REQUESTS_MAX) } : found;
+  }
+
+  #goTo(step: number | null): RequestResult<object> {
+    const showing = this.#currentShowing();
+    if (step === null) this.stop();
+    else if (showing === null) return NOT_SHOWN;
+    else if (step >= showing.journey.steps.length)
+      return refusal(
+        'refused',
+        `step: this slow motion has ${showing.journey.steps.length} steps, counted from 0`,
+      );
+    else this.#showing = { ...showing, step, isPlaying: false };
+    return { ok: true };
+  }
+
+  async #journeyOf(
+    { journeys }: RevealedCluster,
+    request: OperationRecord,
+    isUrgent: boolean,
+  ): Promise<RequestResult<{ journey: Journey }>> {
+    try {
+      const journey = await journeys.get(request, { isUrgent });
+      return journey === null ? UNKNOWN_REQUEST : { ok: true, journey };
+    } catch (error) {
+      if (error instanceof QueueFull) return refusal('too-fast', error.message);
+      if (!isJobError(error)) throw error;
+      return CANNOT_REPLAY;
+    }
+  }
+
+  get #phase(): string {
+    return this.#deps.rounds()?.current.phase ?? '';
+  }
+
+  #currentShowing(): Showing | null {
+    const isOver = this.#showing?.reveal !== this.#currentReveal() || this.#showing.phase !== this.#phase;
+    if (isOver) this.#showing = null;
+    return this.#showing;
+  }
+
+  #currentReveal(): Reveal | null {
+    const { act, rounds: currentRounds } = this.#deps;
+    const rounds = currentRounds();
+    if (rounds === null || act.ended || !isRevealed(rounds.current.phase)) return (this.#reveal = null);
+    const round = rounds.current;
+    const id = `${rounds.act} ${round.number}`;
+    if (this.#reveal?.id === id) return this.#reveal;
+    const clusters = act.clusters.map((cluster) => {
+      const { from, until = cluster.sequencer.simulation.now } = rounds.board.spanOf(round, cluster);
+      return new RevealedCluster(this.#deps, cluster, { from, until });
+    });
+    this.#reveal = { id, clusters, wasWatched: false };
+    this.#prepare(this.#reveal);
+    return this.#reveal;
+  }
+
+  /** A hall's replay takes seconds, so the typical journey is found while the class looks at the result. */
+  #prepare(reveal: Reveal): void {
+    const chosen = reveal.clusters.some(({ cluster }) => cluster.size > FULL_MEMBERS_MAX)
+      ? choose(reveal, {})
+      : null;
+    if (chosen === null) return;
+    this.#journeyOf(chosen.cluster, chosen.request, false).catch((error: unknown) =>
+      this.#deps.log.warn(describeError(error), 'failed to prepare a slow motion'),
+    );
+  }
+}
+
+/** The most telling of the requests that match. Among several clusters, it prefers one with harm. */
+function choose(
+  { clusters }: Reveal,
+  wanted: Omit<Extract<SlowMotionCue, { kind: 'slow-motion' }>, 'kind'>,
+): { readonly cluster: RevealedCluster; readonly request: OperationRecord } | null {
+  const matches = ({ id, key }: OperationRecord): boolean =>
+    id === (wanted.request ?? id) && key === (wanted.key ?? key);
+  const candidates = clusters
+    .filter(({ cluster: { id } }) => id === (wanted.cluster ?? id))
+    .flatMap((cluster) => {
+      const best = cluster.ranked.find(({ request }) => matches(request));
+      return best === undefined ? [] : { ...best, cluster };
+    });
+  return candidates.find(({ isHarmed }) => isHarmed) ?? candidates[0] ?? null;
+}

@@ -1,0 +1,54 @@
+import * as v from 'valibot';
+import type { Journey } from '../analysis/journey/model.ts';
+import type { Table } from '../base/table.ts';
+import { Name, type OperationRecord } from '../sim/operation.ts';
+import { RecordingId } from './act-result.ts';
+import { Count, uncheckedSchema, type ClientEvent, type ServerEvent } from './event.ts';
+import { Reply } from './refusals.ts';
+
+/** The ID of an operation, such as `n4-2`. */
+const OperationId = v.pipe(v.string(), v.maxLength(64));
+
+export const SLOW_MOTION_CUES = [
+  /** After a reveal: plays one request on the wall. Without `request` or `key`, it is the most typical one. */
+  v.strictObject({
+    kind: v.literal('slow-motion'),
+    cluster: v.optional(RecordingId),
+    request: v.optional(OperationId),
+    key: v.optional(Name),
+  }),
+  /** Goes to a step, counted from 0, and stays there. Null returns to the result. */
+  v.strictObject({ kind: v.literal('slow-motion-step'), step: v.nullable(Count) }),
+] as const;
+export type SlowMotionCue = v.InferOutput<(typeof SLOW_MOTION_CUES)[number]>;
+
+/** When a round's requests were sent, in virtual milliseconds. */
+export type RoundSpan = { readonly from: number; readonly until: number };
+
+/** `isPlaying`: it goes on to its next step by itself. */
+export type ShownJourney = { readonly journey: Journey; readonly step: number; readonly isPlaying: boolean };
+
+export type SlowMotionView = {
+  /** By cluster. */
+  readonly spans: Table<RoundSpan>;
+  /** Some request came to harm, and the class has not watched one yet. */
+  readonly isSuggested: boolean;
+  readonly shown: ShownJourney | null;
+};
+
+export const SLOW_MOTION_EVENT = {
+  roles: ['instructor', 'screen'],
+  schema: v.strictObject({ act: Count, slowMotion: v.nullable(uncheckedSchema<SlowMotionView>()) }),
+  text: 'Null unless a round with requests has been revealed. `shown` is the journey that the cue `slow-motion` has put on the wall. It changes no phase, and ends when the class moves on.',
+} as const satisfies ServerEvent;
+
+export const JOURNEY_REQUEST = {
+  roles: ['student'],
+  schema: v.strictObject({ request: v.optional(OperationId) }),
+  reply: Reply({
+    journey: uncheckedSchema<Journey>(),
+    requests: uncheckedSchema<readonly OperationRecord[]>(),
+  }),
+  limit: { perSecond: 1, burst: 8 },
+  text: "After a reveal: the journey of a request at the student's node, by default the most telling one. `requests` lists those that they can ask for. Changes nothing.",
+} as const satisfies ClientEvent;

@@ -10,6 +10,10 @@ const CUE_KINDS: Readonly<Record<Cue['kind'], string>> = {
     'Starts the next act with the same system, settings and students, divided evenly into `count` groups. Two groups are a minority and a majority. A canvas stays in its lobby or warm-up. It has no effect if there are that many groups already, and is refused in a lesson, in the reads round and the shop, and between a cut and its reveal.',
   'skip-wait':
     'In the phase `catch-up` of any board, runs simulated time up to ten times as fast until `reveal` is possible, for at most 30 simulated seconds. It is acknowledged at once, and has no effect if nothing is left to wait for. Refused while time is paused.',
+  'slow-motion':
+    'After a reveal, plays one of the round’s requests on the wall, in at most seven steps and 40 seconds. `request` is an operation’s ID. With `key` it is that key’s most telling request, and with neither the round’s most typical harm. It is acknowledged once the replay is done, and changes no phase. Refused before the reveal, and for a request that the round does not have.',
+  'slow-motion-step':
+    'Goes to a step of the slow motion, counted from 0, and stops it from playing on by itself. With null, the wall returns to the result.',
   overflow:
     'Sets what happens to a student who finds no free node: they are refused (`refuse`), share a node (`share`) or get a new cluster (`grow`).',
   ask: 'Puts a poll or a goal on every screen. It replaces an earlier poll, but only covers a lesson’s question.',

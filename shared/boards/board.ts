@@ -22,6 +22,8 @@ export type Board<Data extends BoardData> = {
   /** In order. Only a class's first act opens in `lobby`. */
   readonly phases: readonly [Phase, ...Phase[]];
   readonly State: v.GenericSchema<unknown, Data['state']>;
+  /** The votes that students can still change in a phase, each by person. */
+  openVotes?(phase: Phase, state: Data['state']): object[];
 };
 
 /** What code outside a board's folders may know of it. */

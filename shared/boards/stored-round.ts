@@ -1,7 +1,14 @@
 import * as v from 'valibot';
 import { keysOf } from '../base/table.ts';
 import type { Phase } from '../round/phases.ts';
-import { ROUND_BOARDS, type BoardId, type Boards, type CanvasBoardId, type RoundBoardId } from './boards.ts';
+import {
+  isRoundBoard,
+  ROUND_BOARDS,
+  type BoardId,
+  type Boards,
+  type CanvasBoardId,
+  type RoundBoardId,
+} from './boards.ts';
 import type { CanvasState } from './canvas/round.ts';
 
 type States = { [B in RoundBoardId]: Boards[B]['state'] } & Record<CanvasBoardId, CanvasState>;
@@ -21,6 +28,10 @@ export type Round<B extends BoardId = BoardId> = {
 
 export function isRoundOn<B extends BoardId>(round: Round | undefined, board: B): round is Round<B> {
   return round?.board === board;
+}
+
+export function isOnRoundBoard(round: Round): round is Round<RoundBoardId> {
+  return isRoundBoard(round.board);
 }
 
 export const StoredRound: v.GenericSchema<unknown, Round<RoundBoardId>> = v.union(

@@ -16,10 +16,8 @@ export type ActivityViews = {
   readonly hasChallenge: boolean;
   /** The polls that the page's activity draws itself, by their numbers. */
   readonly ownPolls?: readonly { readonly number: number }[] | undefined;
-  /** A phone has its own view of the canvas, which counts as the cluster. */
-  readonly canvas?: { readonly phase: Phase; readonly isPredictionShown: boolean } | null;
-  /** A round on any other board. */
-  readonly round?: { readonly phase: Phase } | null;
+  /** On any board. A phone's round counts as the cluster. */
+  readonly round?: { readonly phase: Phase; readonly isPredictionShown?: boolean } | null;
 };
 
 /** A phone is never told of a partition, and a console keeps its controls whatever the cluster shows. */
@@ -43,7 +41,7 @@ export function takesVotes(question: ActivityViews['question']): boolean {
 
 /** The activity that a page shows. This is the only order of precedence among them. */
 export function foregroundOf(
-  { question: shown, ownPolls = [], lesson, merge, hasChallenge, canvas, round }: ActivityViews,
+  { question: shown, ownPolls = [], lesson, merge, hasChallenge, round }: ActivityViews,
   viewpoint: Viewpoint,
 ): Foreground {
   const question = ownPolls.some(({ number }) => number === shown?.number) ? null : shown;
@@ -59,12 +57,11 @@ export function foregroundOf(
   // In free play, results are for the wall: students need their buttons.
   if (isPhone) return merge?.phase === 'open' ? 'merge' : 'cluster';
   // A closed poll waits for the cluster to decide it.
-  // The canvas shows the votes on its prediction until the cut, and their result beside the picture.
-  const isPredicting = poll?.is === 'open' || (poll?.is === 'revealed' && canvas?.phase === 'predict');
-  if (poll !== null && (canvas?.isPredictionShown === true ? isPredicting : poll.is !== 'closed'))
+  // A round shows the votes on its prediction until the cut, and their result beside the picture.
+  const isPredicting = poll?.is === 'open' || (poll?.is === 'revealed' && round?.phase === 'predict');
+  if (poll !== null && (round?.isPredictionShown === true ? isPredicting : poll.is !== 'closed'))
     return 'poll';
   if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
-  if (canvas?.phase === 'compare') return 'comparison';
   if (merge !== null) return 'merge';
   return round?.phase === 'compare' ? 'comparison' : 'cluster';
 }

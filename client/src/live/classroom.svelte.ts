@@ -1,5 +1,4 @@
 import type { BoardId, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
-import { canvasBoardOf } from '#shared/boards/canvas/board-of-view.ts';
 import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import type { Plot } from '#shared/challenges/class/round.ts';
 import type { Phase } from '#shared/round/phases.ts';
@@ -14,6 +13,7 @@ import { onQuestion } from '../net/on-question.ts';
 import type { QuestionView } from '../text/questions.ts';
 import type { MergeView } from '#shared/wire/merge.ts';
 import type { LiveCluster } from './live-cluster.svelte.ts';
+import { progressOf, type RoundProgress } from './round-progress.ts';
 
 /** The server that owns the class, and the previous owner if it changed while this page was open. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };
@@ -60,19 +60,15 @@ export class ClassroomState {
   readonly round: RoundView | null = $derived(
     this.#round?.act === this.summary?.act ? (this.#round?.round ?? null) : null,
   );
+  /** Code that serves every board reads this, not `canvas` or `round`. Null in a lesson. */
+  readonly progress: RoundProgress | null = $derived(progressOf(this.round, this.canvas));
   /** Outside a lesson, the board that the class plays. */
-  readonly roundMode: BoardId = $derived(
-    this.canvas === null ? (this.round?.board ?? 'plain') : canvasBoardOf(this.canvas),
-  );
-  /** What every board's round has, whichever event it came in. Null in a lesson. */
-  readonly progress: Pick<CanvasView | RoundView, 'phase' | 'hasBots' | 'hadCrash'> | null = $derived(
-    this.canvas ?? this.round,
-  );
+  readonly roundMode: BoardId = $derived(this.progress?.board ?? 'plain');
   readonly phase: Phase | null = $derived(this.progress?.phase ?? null);
   /** The ready set-up that every cluster plays, if any. */
   readonly setup: SetupId | null = $derived.by(() => {
     const [first = null, ...others] = this.summary?.clusters.map(canvasSetupOf) ?? [];
-    const named = this.round?.setup ?? this.canvas?.regions?.setup;
+    const named = this.progress?.setup;
     return named ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
   });
 
@@ -100,9 +96,8 @@ export class ClassroomState {
       lesson: summary?.ended === true ? null : slide,
       merge,
       hasChallenge: challengePlot !== null,
-      ownPolls: this.canvas?.votes,
-      canvas: this.canvas,
-      round: this.round,
+      ownPolls: this.progress?.votes,
+      round: this.progress,
     };
   }
 

@@ -1,4 +1,6 @@
+import { ROUND_BOARDS, type RoundBoardId } from '#shared/boards/boards.ts';
 import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
+import { isOnRoundBoard, type Round } from '#shared/boards/stored-round.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { Act, ClassroomState } from './classroom-state.ts';
 
@@ -12,8 +14,10 @@ function openVotesOf({ merge, tasks, round }: Act): object[] {
   const open: object[] = [];
   if (merge?.phase === 'open') open.push(merge.proposals);
   if (round?.phase === 'predict') open.push(recordOf(tasks, round.number)?.plans ?? {});
-  if (round?.phase === 'predict' && 'predictions' in round.state) open.push(round.state.predictions);
-  if (round?.phase === 'design' && 'designs' in round.state)
-    open.push(round.state.designs, round.state.drafts ?? {});
+  if (round !== undefined && isOnRoundBoard(round)) open.push(...boardVotesOf(round));
   return open;
+}
+
+function boardVotesOf<B extends RoundBoardId>({ board, phase, state }: Round<B>): object[] {
+  return ROUND_BOARDS[board].openVotes?.(phase, state) ?? [];
 }

@@ -1,4 +1,11 @@
+import type { CanvasBoardId, SetupId } from '../boards.ts';
+
 /** The events `canvas` and `painting` serve two boards, and name neither. */
-export function canvasBoardOf({ regions }: { readonly regions?: object }): 'canvas' | 'regions' {
-  return regions === undefined ? 'canvas' : 'regions';
+export function canvasInfoOf({ regions }: { readonly regions?: { readonly setup: SetupId } }): {
+  readonly board: CanvasBoardId;
+  readonly setup: SetupId | null;
+} {
+  return regions === undefined
+    ? { board: 'canvas', setup: null }
+    : { board: 'regions', setup: regions.setup };
 }

@@ -171,6 +171,7 @@ export type ShopData = {
 export const shopBoard: Board<ShopData> = {
   phases: ['lobby', 'design', 'warm-up', 'paint', 'catch-up', 'reveal', 'compare'],
   State: ShopState,
+  openVotes: (phase, { designs, drafts = {} }) => (phase === 'design' ? [designs, drafts] : []),
 };
 
 export const SHOP_SETUP = {

@@ -2,8 +2,6 @@ import type { NetworkAccount } from '#shared/analysis/network/account.ts';
 import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import { isBroken, type GroupLink } from '#shared/analysis/network/links.ts';
 import { isBrokenPromise, isServing, type Finding } from '#shared/analysis/review/model.ts';
-import type { Trip } from '#shared/boards/shop/trip.ts';
-import type { Simulation } from '#shared/engine/api.ts';
 import type { MapGroup, MapLink, MapView, Service } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;
@@ -55,17 +53,6 @@ function raised(group: MapGroup, atLeast: Service): MapGroup {
   if (group.obstacle === 'down') return group;
   if (atLeast === 'yes') return { ...group, service: 'yes', obstacle: null };
   return group.service === 'no' ? { ...group, service: atLeast } : group;
-}
-
-/** Any running node serves the shop's features that are AP. */
-export function shopServiceOf({ design }: Trip): Service {
-  const choices = Object.values(design);
-  return !choices.includes('ap') ? 'no' : choices.includes('cp') ? 'partly' : 'yes';
-}
-
-/** Any running node answers a local read, and the shop's requests to its AP store. */
-export function leastServiceOf({ header }: Simulation): Service {
-  return header.setup === 'reads' || header.setup === 'shop' ? 'partly' : 'no';
 }
 
 function mapLinkOf(link: GroupLink): MapLink {

@@ -6,6 +6,7 @@ export const t = defineMessages({
   'round.split-brain': 'Split brain',
   'round.merge': 'Merging a conflict',
   'round.regions': 'Three regions',
+  'round.regions-failover': 'Three regions',
   'round.reads': 'Ask your own copy, or a majority?',
   'round.shop': 'The shop',
 });

@@ -10,5 +10,5 @@ export function roundTitle(id: SetupId): string {
 
 /** The title without its number, for a button. */
 export function roundName(id: SetupId): string {
-  return t(`round.${id === 'regions-failover' ? 'regions' : id}`);
+  return t(`round.${id}`);
 }

@@ -1,18 +1,13 @@
-import type { Boards, RoundBoardId } from '#shared/boards/boards.ts';
-import type { BoardChapter, OwnPart } from '#shared/story/model.ts';
-import type { Question, Section } from './step.ts';
+import type { RoundBoardId } from '#shared/boards/boards.ts';
+import type { ChapterSteps } from './boards/chapter-steps.ts';
+import { chapterSteps as reads } from './boards/reads/chapter.ts';
+import { chapterSteps as shop } from './boards/shop/chapter.ts';
 
-/** Words a board's chapter. `own` is null for a reader who had no seat in it. */
-export type ChapterSteps<B extends RoundBoardId> = (
-  chapter: BoardChapter<B>,
-  own: (Omit<OwnPart, 'content'> & { readonly content?: Boards[B]['ownChapter'] }) | null,
-  questions: readonly Question[],
-) => Pick<Section, 'steps' | 'outcome'>;
+/** Null for a board whose acts the story tells as free play. */
+const STEPS: { readonly [B in RoundBoardId]: ChapterSteps<B> | null } = { plain: null, reads, shop };
 
-const STEPS = import.meta.glob<ChapterSteps<RoundBoardId>>('./boards/*/chapter.ts', {
-  eager: true,
-  import: 'chapterSteps',
-});
-
-export const boardSteps: ChapterSteps<RoundBoardId> = (chapter, own, questions) =>
-  STEPS[`./boards/${chapter.board}/chapter.ts`]?.(chapter, own, questions) ?? { steps: [], outcome: [] };
+export function boardSteps<B extends RoundBoardId>(
+  ...[chapter, own, questions]: Parameters<ChapterSteps<B>>
+): ReturnType<ChapterSteps<B>> {
+  return STEPS[chapter.board]?.(chapter, own, questions) ?? { steps: [], outcome: [] };
+}

@@ -3,13 +3,15 @@ import { t as regionsText } from '../boards/canvas/regions/messages.ts';
 import { judgedMapOf } from '../boards/canvas/regions/plan-map.ts';
 import { lessonOf, taskText, verdictOnPlan } from '../boards/canvas/regions/plan-text.ts';
 import { solutionsOf } from '#shared/boards/canvas/regions/goals.ts';
+import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { t } from './messages.ts';
 import { plain, type Note, type StoryStep } from './step.ts';
 
 /** The goal and the rule of a task in Three regions. */
 export function taskNotes({ task, setup }: RoundChapter): Note[] {
-  if (task === undefined || (setup !== 'regions' && setup !== 'regions-failover')) return [];
-  return [plain(`${taskText(task.id)} ${regionsText(`rule.${setup}`)}`)];
+  const regions = findRegionsSetup(setup);
+  if (task === undefined || regions === null) return [];
+  return [plain(`${taskText(task.id)} ${regionsText(`rule.${regions.id}`)}`)];
 }
 
 /** What the reader's plan would have done, or else a plan that works. Nothing if the plans were never replayed. */

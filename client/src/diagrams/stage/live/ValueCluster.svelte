@@ -4,7 +4,7 @@
   import type { Scene } from '#shared/scene/model.ts';
   import ClusterView from '../../cluster/ClusterView.svelte';
   import Counts from '../../cluster/Counts.svelte';
-  import { leastServiceOf } from '../../map/map-view.ts';
+  import { leastServiceOf } from '../../map/least-service.ts';
   import { swatchesOf, textsOf, type Swatches } from '../marks/crowd-values.ts';
   import { ownerColoursOf, provideOwnerColours } from '../parts/owner-colours.ts';
   import { t } from './messages.ts';

@@ -16,7 +16,7 @@
   const gestures = useGestures();
 </script>
 
-<RoundFrame {wall} {join} {headline} isCounting={counted !== null}>
+<RoundFrame {wall} {join} {headline} hasCounts isCounting={counted !== null}>
   <RoundStage
     live={wall.live}
     round={canvas}

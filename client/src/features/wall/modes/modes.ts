@@ -5,7 +5,7 @@ import type { Wall } from '../state/wall-state.svelte.ts';
 import type { WallMode } from './mode.ts';
 
 /** One module for each board and each other activity. A wall fetches only those that its class plays. */
-const MODES = new LazyTable<BoardId | 'regions' | 'challenge' | 'lesson', WallMode>({
+const MODES = new LazyTable<BoardId | 'challenge' | 'lesson', WallMode>({
   reads: async () => (await import('./reads.ts')).mode,
   canvas: async () => (await import('./canvas.ts')).mode,
   regions: async () => (await import('./regions.ts')).mode,
@@ -19,7 +19,7 @@ const MODES = new LazyTable<BoardId | 'regions' | 'challenge' | 'lesson', WallMo
 export function modeOf({ view, classroom, live }: Wall): WallMode | 'failed' | null {
   if (view === 'challenge') return MODES.get('challenge');
   if (classroom.slide !== null) return MODES.get('lesson');
-  if (classroom.canvas !== null || classroom.round !== null) return MODES.get(classroom.roundMode);
+  if (classroom.progress !== null) return MODES.get(classroom.roundMode);
   if (live.simulation === null) return null;
   // The recording arrives before the round, which may say that its picture is hidden.
   return classroom.summary === null && isCanvas(live.simulation.header) ? null : MODES.get('plain');

@@ -12,9 +12,11 @@
     readonly headline: HeadlineText;
     /** The headline's number is still on its way up, so it is not read aloud. */
     readonly isCounting?: boolean;
+    /** The headline counts what the class does, so only a new tone or term is read aloud. */
+    readonly hasCounts?: boolean;
     readonly children: Snippet;
   };
-  const { wall, join, headline, isCounting = false, children }: Props = $props();
+  const { wall, join, headline, isCounting = false, hasCounts = false, children }: Props = $props();
 
   const { live } = $derived(wall);
   const shown = $derived.by((): HeadlineText => {
@@ -25,7 +27,7 @@
   });
 
   // The narrator would give the reveal away. A changed count is not worth another announcement.
-  const topic = $derived(headline.term ?? (wall.classroom.canvas === null ? headline.text : ''));
+  const topic = $derived(headline.term ?? (hasCounts ? '' : headline.text));
   speakLines(
     () => live,
     () =>

@@ -73,7 +73,7 @@ export class Wall {
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.live.simulation?.header.id;
     // Choosing the groups in the lobby begins no round.
-    const isAnnouncing = this.#isActStarting && this.classroom.canvas?.phase !== 'lobby';
+    const isAnnouncing = this.#isActStarting && this.classroom.phase !== 'lobby';
     if (isAnnouncing || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id))) return 'act';
     // A poll has its own join code, and can be asked in the lobby.
     if (foreground === 'poll') return 'poll';

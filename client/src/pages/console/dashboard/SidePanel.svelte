@@ -19,7 +19,7 @@
   let { clusterConsole, mode, joinUrl }: Props = $props();
 
   const { classroom, live, links } = $derived(clusterConsole);
-  const map = $derived(liveMapOf(live, classroom.roundOn('shop')?.content.trip ?? null));
+  const map = $derived(liveMapOf(live, mode.leastServiceOf?.(clusterConsole)));
   const showsCode = $derived(!isSolo && mode.awaitsStudents(clusterConsole));
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
+  import { FULL_MEMBERS_MAX, isClassSized } from '#shared/round/class-size.ts';
   import { GROUP_COUNTS, groupCountOf, type GroupCount } from '#shared/round/groups.ts';
   import Dialog from '../../../ui/Dialog.svelte';
   import GroupShape from '../../../ui/GroupShape.svelte';
@@ -14,7 +14,9 @@
   const { cues } = $derived(classroom);
   const current = $derived(live.situation && live.simulation && groupCountOf(live.simulation.world));
   const hasHubs = $derived(
-    classroom.canvas !== null && (classroom.summary?.students ?? 0) > FULL_MEMBERS_MAX,
+    live.simulation !== null &&
+      isClassSized(live.simulation.header) &&
+      (classroom.summary?.students ?? 0) > FULL_MEMBERS_MAX,
   );
 
   async function choose(count: GroupCount): Promise<void> {

@@ -1,5 +1,6 @@
 import type { Component, Snippet } from 'svelte';
 import type { GestureLayout } from '../../../diagrams/base/gesture-layout.ts';
+import type { Service } from '../../../diagrams/map/model.ts';
 import type { HeadlineText } from '../../../features/round/headline.ts';
 import type { JoinDetails } from '../../../features/slides/join-details.ts';
 import type { Wall } from '../../../features/wall/state/wall-state.svelte.ts';
@@ -40,6 +41,8 @@ export type ConsoleMode = {
   readonly Controls?: Component<ModeProps>;
   /** The setting for bots, under People. */
   readonly Bots: Component<ModeProps>;
+  /** The service that any running node gives, if it depends on the round. */
+  readonly leastServiceOf?: (clusterConsole: ClusterConsole) => Service | undefined;
   readonly stepOf: (clusterConsole: ClusterConsole) => RoundStep;
   /** Whether the class is still joining, so that the guide shows the room code. */
   readonly awaitsStudents: (clusterConsole: ClusterConsole) => boolean;

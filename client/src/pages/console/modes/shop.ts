@@ -1,3 +1,4 @@
+import { shopServiceOf } from '../../../features/boards/shop/service.ts';
 import { headlineOf } from '../../../features/boards/shop/stage/live-shop.ts';
 import BotsSwitch from '../round/BotsSwitch.svelte';
 import { shopStepOf } from '../shop/shop-step.ts';
@@ -15,6 +16,10 @@ export const mode: ConsoleMode = {
   Guide: ShopGuide,
   Controls: ShopControls,
   Bots: BotsSwitch,
+  leastServiceOf({ classroom }) {
+    const trip = classroom.roundOn('shop')?.content.trip;
+    return trip ? shopServiceOf(trip) : undefined;
+  },
   stepOf: shopStepOf,
   awaitsStudents: ({ classroom }) => classroom.round?.phase === 'lobby',
 };

@@ -6,11 +6,11 @@ import type { Cues } from '../state/cues.svelte.ts';
 import { t } from './messages.ts';
 
 /** The current poll, unless it is one of the round's own, which the large button leads. */
-export function ownPollOf({ poll, canvas }: ClassroomState): QuestionView | null {
+export function ownPollOf({ poll, progress }: ClassroomState): QuestionView | null {
   const isPartOfRound =
     (poll?.gradable === true && isSuggested(poll.text, poll.choices)) ||
-    canvas?.isPredictionShown === true ||
-    canvas?.votes.some(({ number }) => number === poll?.number);
+    progress?.isPredictionShown === true ||
+    progress?.votes?.some(({ number }) => number === poll?.number);
   return isPartOfRound === true ? null : poll;
 }
 

@@ -18,7 +18,7 @@
   /** The large button may offer the next part after a lesson's last slide, after a round's reveal, and after its tasks. */
   const isAtEnd = $derived(
     classroom.notes?.next.does === 'end' ||
-      classroom.canvas?.regions?.nextTask === null ||
+      classroom.progress?.areTasksDone === true ||
       (classroom.setup !== null && isRevealed(classroom.phase ?? 'lobby')),
   );
   const isOnline = $derived(classroom.connection.status.kind === 'online');

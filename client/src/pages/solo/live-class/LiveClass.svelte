@@ -20,6 +20,7 @@
   import { offerPaneHost, paneUrl, type PaneTarget } from '../pane-host.ts';
   import RoomHeader from '../RoomHeader.svelte';
   import Guide from './Guide.svelte';
+  import { GUIDES } from './guides.ts';
   import { LiveClassDriver } from './live-class-driver.svelte.ts';
   import { t } from './messages.ts';
   import WallFrame from './WallFrame.svelte';
@@ -42,9 +43,10 @@
   const { node, cluster, round, prompt } = $derived(driver);
   const isPlayersTurn = $derived(driver.step?.next === 'player');
   const title = $derived.by(() => {
-    const setup = cluster?.classroom.setup ?? null;
-    const isWelcoming = cluster?.classroom.roundMode === 'canvas' && cluster.classroom.phase === 'lobby';
-    return setup === null || isWelcoming ? t('title') : roundTitle(setup);
+    if (cluster === null || cluster.classroom.setup === null) return t('title');
+    const { setup, phase, roundMode } = cluster.classroom;
+    const lobbyTitle = phase === 'lobby' ? GUIDES[roundMode]?.lobbyTitle : undefined;
+    return lobbyTitle?.() ?? roundTitle(setup);
   });
   const shown = $derived(opened !== null ? 'page' : narrow.current && wantsWall ? 'wall' : 'phone');
 

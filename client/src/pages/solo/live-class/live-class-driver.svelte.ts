@@ -6,12 +6,11 @@ import type { MapLink } from '../../../diagrams/map/model.ts';
 import { LINK_CONTROL } from '../../console/state/link-editor.svelte.ts';
 import { connectConsole, type ConnectedConsole } from '../../console/state/connect.svelte.ts';
 import type { ClusterConsole } from '../../console/state/cluster-console.svelte.ts';
-import type { Guide, GuideStep } from './guide.ts';
+import type { GuideStep } from './guide.ts';
+import { GUIDES } from './guides.ts';
 
 /** Identifies this page's requests to the console's state. */
 const CONTROL = 'guide';
-
-const GUIDES = import.meta.glob<Guide>('./boards/*/guide.ts', { eager: true, import: 'guide' });
 
 /** Does the teacher's part for somebody who plays a live round alone. */
 export class LiveClassDriver {
@@ -41,8 +40,7 @@ export class LiveClassDriver {
     // The simulation changes in place.
     void [now, entries];
     if (catchingUp) return null;
-    const guide = GUIDES[`./boards/${cluster.classroom.roundMode}/guide.ts`];
-    return guide?.(cluster, node) ?? null;
+    return GUIDES[cluster.classroom.roundMode]?.guide(cluster, node) ?? null;
   });
 
   /** The prompt's text, which changes only from step to step. */

@@ -1,5 +1,4 @@
 import type { BoardId } from '#shared/boards/boards.ts';
-import { canvasBoardOf } from '#shared/boards/canvas/board-of-view.ts';
 import { LazyTable } from '../../../net/lazy-table.svelte.ts';
 import { withTranslation } from '../../../net/with-translation.ts';
 import type { StudentState } from '../state/student-state.svelte.ts';
@@ -18,10 +17,10 @@ export const MODES = new LazyTable<ModeName, PhoneMode>({
   lesson: async () => (await import('./lesson.ts')).mode,
 });
 
-export function modeNameOf({ foreground, lesson, painting, round }: StudentState): ModeName {
+export function modeNameOf({ foreground, lesson, playing }: StudentState): ModeName {
   if (foreground === 'challenge') return 'challenge';
   if (lesson.activity !== null) return 'lesson';
-  return painting.view === null ? (round.view?.board ?? 'plain') : canvasBoardOf(painting.view);
+  return playing?.board ?? 'plain';
 }
 
 /** Null while it loads. Reactive. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { BoardId } from '#shared/boards/boards.ts';
   import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
   import type { Phase } from '#shared/round/phases.ts';
   import { roundTitle } from '../../../features/round/round-title.ts';
@@ -12,15 +13,16 @@
   };
   const { student, nodeView, view }: Props = $props();
 
+  const OWN_PHASE_NAMES: { [B in BoardId]?: { [P in Phase]?: 'freePlay' | 'phase.plan' } } = {
+    plain: { 'warm-up': 'freePlay' },
+    regions: { predict: 'phase.plan' },
+  };
+
   const { system, workload } = $derived(nodeView);
   const setup = $derived(
-    student.round.view?.setup ??
-      student.painting.view?.regions?.setup ??
-      canvasSetupOf({ system: system.id, workload: workload.id })?.id ??
-      null,
+    student.playing?.setup ?? canvasSetupOf({ system: system.id, workload: workload.id })?.id ?? null,
   );
-  const isFreePlay = $derived(view.phase === 'warm-up' && setup === null && student.painting.view === null);
-  const isPlanning = $derived(view.phase === 'predict' && student.painting.view?.regions !== undefined);
+  const ownName = $derived(OWN_PHASE_NAMES[student.playing?.board ?? 'plain']?.[view.phase]);
   const notice = $derived.by(() => {
     const { held = false, pacePerMille = 1000 } = student.seat.summary ?? {};
     const past = student.pastView.shown;
@@ -41,7 +43,7 @@
       <p class="truncate">{roundTitle(setup)}</p>
     {/if}
     <p class={['phase truncate', view.phase]}>
-      {isFreePlay ? t('freePlay') : t(`phase.${isPlanning ? 'plan' : view.phase}`)}
+      {t(ownName ?? `phase.${view.phase}`)}
     </p>
   {/if}
 </div>

@@ -25,7 +25,7 @@
   const question = $derived(student.foreground === 'poll' ? student.voting.question : null);
 
   // Free play also shows before the server has named the activity, which may be a lesson.
-  const isRound = $derived(student.round.view !== null || student.painting.view !== null);
+  const isRound = $derived(student.playing !== null);
   $effect(() => {
     if (!isRound) return;
     if (takesRequests(phase) || phase === 'design' || phase === 'reveal' || phase === 'merge')

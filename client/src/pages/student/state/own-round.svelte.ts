@@ -23,7 +23,7 @@ export class OwnRound {
     connection.on('own-round', (state) => {
       const wasHealed = isHealed(this.view);
       this.#state = state;
-      if (state.round.board !== 'plain' || wasHealed || !isHealed(state.round)) return;
+      if (state.round.setup !== null || wasHealed || !isHealed(state.round)) return;
       // Free play refuses nothing, so a request that has missed the partition simply runs after it.
       const round = this.#round;
       seat.pendingRequests.reportLate(seat.nodeView?.now ?? 0, (ref, request) =>

@@ -1,3 +1,5 @@
+import type { BoardId, SetupId } from '#shared/boards/boards.ts';
+import { canvasInfoOf } from '#shared/boards/canvas/view-info.ts';
 import type { OwnResult } from '#shared/challenges/class/round.ts';
 import { foregroundOf, type Foreground } from '#shared/teaching/foreground.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
@@ -129,6 +131,11 @@ export class StudentState {
     if (this.seat.summary?.ended === true) return true;
     if (status.kind === 'refused') return status.reason === 'ended' && !status.closed?.obstacle;
     return status.kind === 'gone' && status.reason === 'ended';
+  }
+
+  /** The board that the class plays, whichever event its round came in. Null in a lesson, and until the server has said. */
+  get playing(): { readonly board: BoardId; readonly setup: SetupId | null } | null {
+    return this.painting.view === null ? this.round.view : canvasInfoOf(this.painting.view);
   }
 
   get foreground(): Foreground {

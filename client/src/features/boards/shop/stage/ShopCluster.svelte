@@ -5,7 +5,7 @@
   import type { Trip } from '#shared/boards/shop/trip.ts';
   import type { RoundView } from '#shared/wire/round.ts';
   import ClusterView from '../../../../diagrams/cluster/ClusterView.svelte';
-  import { shopServiceOf } from '../../../../diagrams/map/map-view.ts';
+  import { shopServiceOf } from '../service.ts';
   import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
   import FeatureTitle from '../FeatureTitle.svelte';
   import { t as shopText } from '../messages.ts';

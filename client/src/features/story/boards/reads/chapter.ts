@@ -6,7 +6,7 @@ import OwnReads from '../../../boards/reads/OwnReads.svelte';
 import PredictionChart from '../../../boards/reads/PredictionChart.svelte';
 import ResultTable from '../../../boards/reads/ResultTable.svelte';
 import { ownHeadline, resultHeadline } from '../../../boards/reads/texts.ts';
-import type { ChapterSteps } from '../../board-chapters.ts';
+import type { ChapterSteps } from '../chapter-steps.ts';
 import { boardFigure, plain, type Note, type StoryStep } from '../../step.ts';
 
 export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, questions) => {

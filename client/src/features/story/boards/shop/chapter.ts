@@ -1,4 +1,5 @@
-import { findingMapOf, shopServiceOf } from '../../../../diagrams/map/map-view.ts';
+import { findingMapOf } from '../../../../diagrams/map/map-view.ts';
+import { shopServiceOf } from '../../../boards/shop/service.ts';
 import { scoresOf } from '#shared/boards/shop/costs.ts';
 import ComparisonBoard from '../../../boards/shop/ComparisonBoard.svelte';
 import DesignBoard from '../../../boards/shop/DesignBoard.svelte';
@@ -8,7 +9,7 @@ import Receipt from '../../../boards/shop/Receipt.svelte';
 import ResultBoard from '../../../boards/shop/ResultBoard.svelte';
 import { revealText } from '../../../boards/shop/reveal-text.ts';
 import { choicesText, comparisonHeadline, ownScoreText } from '../../../boards/shop/shop-text.ts';
-import type { ChapterSteps } from '../../board-chapters.ts';
+import type { ChapterSteps } from '../chapter-steps.ts';
 import { boardFigure, plain, type Note, type StoryStep } from '../../step.ts';
 
 const ownNote = (text: string): Note => ({ kind: 'own', text });

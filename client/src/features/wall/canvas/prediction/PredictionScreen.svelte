@@ -19,7 +19,7 @@
   );
 </script>
 
-<RoundFrame {wall} {join} headline={{ ...headline, tone: 'info' }}>
+<RoundFrame {wall} {join} headline={{ ...headline, tone: 'info' }} hasCounts>
   <div class={['prediction', { hasRule: texts.rule.length > 0 }]}>
     {#if texts.rule.length > 0}
       <Fitted>

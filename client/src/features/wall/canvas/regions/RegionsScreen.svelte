@@ -13,7 +13,7 @@
 </script>
 
 {#if canvas !== null && headline !== null && wall.view === 'one' && arePlansShown(canvas, wall.live)}
-  <RoundFrame {wall} {join} {headline}><PlanBoard {canvas} /></RoundFrame>
+  <RoundFrame {wall} {join} {headline} hasCounts><PlanBoard {canvas} /></RoundFrame>
 {:else}
   <CanvasScreen {wall} {join} taskHeadline={headline} />
 {/if}

@@ -1,7 +1,7 @@
-import { isRoundBoard, type RoundBoardId } from '#shared/boards/boards.ts';
-import { fromCanvasRound, isOnCanvas, toCanvasRound } from '#shared/boards/canvas/stored.ts';
+import { isRoundBoard } from '#shared/boards/boards.ts';
+import { canvasOf, fromCanvasRound } from '#shared/boards/canvas/stored.ts';
 import { findSetup } from '#shared/boards/setups.ts';
-import type { Round } from '#shared/boards/stored-round.ts';
+import { isOnRoundBoard, type Round } from '#shared/boards/stored-round.ts';
 import type { Version3 } from './file-versions.ts';
 
 /* The canvas was released before the other boards, so the file keeps its rounds in a field of their own. */
@@ -15,5 +15,5 @@ export function readRound({ setup, round, canvas }: StoredAct): Round | undefine
 
 export function roundFields(round: Round | undefined): Pick<StoredAct, 'round' | 'canvas'> {
   if (round === undefined) return {};
-  return isOnCanvas(round) ? { canvas: toCanvasRound(round) } : { round: round as Round<RoundBoardId> };
+  return isOnRoundBoard(round) ? { round } : { canvas: canvasOf({ round }) };
 }

@@ -19,7 +19,7 @@ export function toCanvasRound(round: Round<CanvasBoardId>): CanvasRound {
   return { ...common, budget, isHidden, hasBots, ...state, ...(hadCrash && { hadCrash }) };
 }
 
-export function isOnCanvas(round: Round): round is Round<CanvasBoardId> {
+function isOnCanvas(round: Round): round is Round<CanvasBoardId> {
   return isCanvasBoard(round.board);
 }
 

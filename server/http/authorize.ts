@@ -68,7 +68,7 @@ export async function authorize(
     }
     case 'story-link': {
       const stored = await classById(registry, request.param);
-      if ((stored?.roster.findStoryKey(request.bearer ?? '') ?? null) !== null) return;
+      if ((stored?.roster.storyKeys.find(request.bearer ?? '') ?? null) !== null) return;
       throw await wrongProof(
         context,
         request,

@@ -1,5 +1,5 @@
 import type { Returning } from '#shared/wire/student.ts';
-import type { Lookalike } from '../state/roster.ts';
+import type { Lookalike } from '../state/namesakes.ts';
 
 /** An earlier student whom an arriving one resembles. */
 export type Candidate = Lookalike & {

@@ -1,6 +1,4 @@
 import type { Table } from '#shared/base/table.ts';
-import { skeletonOf } from '#shared/classroom/lookalikes.ts';
-import { uniqueName } from './names.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { countedVotes, votesOfPresent } from '#shared/teaching/questions/question-events.ts';
@@ -9,12 +7,15 @@ import { hashSecret, newSecret } from '../../base/secrets.ts';
 import type { ClassroomFile } from './classroom-file.ts';
 import type { ClassroomState, FormerStudent, NodeAddress, Student } from './classroom-state.ts';
 import { eraseStudent, withdrawStudent } from './departures.ts';
-import { formsOf, LIKENESSES, likenessOf, type Identity, type Likeness } from './likeness.ts';
+import type { Identity } from './likeness.ts';
+import { freeName, isUnrelated, lookalikesOf, type Lookalike } from './namesakes.ts';
 import { hasOpenVote } from './open-votes.ts';
 import { participantsOf } from './participants.ts';
+import { indexPlaces, type PlaceIndex } from './place-index.ts';
 import { hasSeat, presenceIn, votersOf } from './presence.ts';
-import { numberOf, recordIn, studentOf, withLineage, type Lineage, type People } from './records.ts';
-import { StudentIndex } from './student-index.ts';
+import { numberOf, recordIn, studentOf, withLineage, type Lineage } from './records.ts';
+import { StoryKeys } from './story-keys.ts';
+import { StudentTable } from './student-table.ts';
 
 /** How many browsers can be blocked. A class that needs more should be locked. */
 const BLOCKED_MAX = 1000;
@@ -24,9 +25,6 @@ export type { Identity };
 /** Someone who is about to be seated. */
 export type Arrival = Identity & Lineage & Pick<Student, 'isNameFixed'>;
 
-/** A current or former student whom an arriving one resembles. */
-export type Lookalike = { readonly person: PersonId; readonly likeness: Likeness };
-
 /** `blocks`: their browser cannot join again. */
 export type Departure = { readonly keepsMarks: boolean; readonly blocks?: boolean };
 
@@ -35,22 +33,19 @@ export type Renamer = 'student' | 'instructor' | 'instructor-for-student';
 
 type Students = ClassroomState['students'];
 
-/** The students who are present: all of them, and by cluster and node. */
-type PlaceIndex = {
-  readonly present: PersonId[];
-  readonly clusters: Map<string, { readonly all: PersonId[]; readonly byNode: Map<NodeId, PersonId[]> }>;
-};
-
 /** The students: who sits where under which name, and the token that proves it. */
 export class Roster {
+  readonly storyKeys: StoryKeys;
   readonly #file: ClassroomFile;
+  readonly #table: StudentTable;
   /** The highest person number so far. The number of someone who has left is never reused. */
   #count: number;
   #index: { readonly of: Students; readonly byPlace: PlaceIndex } | null = null;
-  readonly #lookup = new StudentIndex(() => this.#file.state);
 
   constructor(file: ClassroomFile) {
     this.#file = file;
+    this.#table = new StudentTable(file);
+    this.storyKeys = new StoryKeys(file, this.#table);
     const { students, former, questions, acts } = file.state;
     const voters = questions.asked.flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
     const participants = acts.flatMap(participantsOf).flatMap(({ people }) => people);
@@ -112,25 +107,8 @@ export class Roster {
     return this.recordsOf(person).some((record) => hasOpenVote(this.#file.state, record));
   }
 
-  /** The students who may be this one on another device, each by their current record, the likeliest first. */
   lookalikesOf(identity: Identity): Lookalike[] {
-    const { id, name } = formsOf(identity);
-    const people = new Set([
-      ...(id === null ? [] : this.#lookup.find('id', id)),
-      ...this.#lookup.find('name', name),
-      ...this.#lookup.find('baseName', name),
-    ]);
-    const found = [...people].flatMap((person) => {
-      const record = this.#recordOf(person);
-      const likeness = record !== undefined && this.#isCurrent(person) ? likenessOf(identity, record) : null;
-      return likeness === null ? [] : [{ person, likeness }];
-    });
-    return found.sort(
-      (a, b) =>
-        LIKENESSES.indexOf(a.likeness) - LIKENESSES.indexOf(b.likeness) ||
-        Number(this.isPresent(b.person)) - Number(this.isPresent(a.person)) ||
-        numberOf(b.person) - numberOf(a.person),
-    );
+    return lookalikesOf(identity, this.#file.state, this.#table.index);
   }
 
   /** The same for all records that are known to be one student's. */
@@ -140,7 +118,7 @@ export class Roster {
 
   /** The records that are known to be of the same student as this one, which is among them. */
   recordsOf(person: PersonId): PersonId[] {
-    return this.#lookup.find('student', this.studentOf(person));
+    return this.#table.index.find('student', this.studentOf(person));
   }
 
   /** Whether someone had been in the class before; undefined if they were never asked. */
@@ -212,48 +190,12 @@ export class Roster {
 
   /** Whose browser has this token. */
   find(token: string): PersonId | null {
-    return this.#lookup.find('token', hashSecret(token))[0] ?? null;
-  }
-
-  /** Whose story this key opens, even if they have left. */
-  findStoryKey(key: string): PersonId | null {
-    const hash = hashSecret(key);
-    const everybody = [...this.#students, ...this.#file.state.former];
-    return everybody.find(([, { storyKey }]) => storyKey === hash)?.[0] ?? null;
-  }
-
-  /**
-   * Returns the key of the link to a student's story, or null if the token is nobody's. The key is a one-way function
-   * of the token and the number of revoked links, so asking again gives the same link although only its hash is stored.
-   */
-  async issueStoryKey(token: string): Promise<string | null> {
-    const person = this.find(token);
-    if (person === null) return null;
-    const revoked = this.#students.get(person)?.revokedLinks;
-    const key = hashSecret(revoked === undefined ? `story ${token}` : `story ${token} ${revoked}`);
-    const storyKey = hashSecret(key);
-    if (this.#students.get(person)?.storyKey !== storyKey)
-      await this.#update([person], (student) =>
-        student.revokedLinks === revoked ? { ...student, storyKey } : student,
-      );
-    return this.#recordOf(person)?.storyKey === storyKey ? key : null;
-  }
-
-  /** Ends the link to a current or former student's story, if there is one. */
-  revokeStoryKey(person: PersonId): Promise<void> {
-    return this.#file.change((state) => {
-      const [student, former] = [state.students.get(person), state.former.get(person)];
-      if (former?.storyKey !== undefined)
-        return { ...state, former: new Map(state.former).set(person, { ...former, storyKey: undefined }) };
-      if (student?.storyKey === undefined) return state;
-      const revoked = { ...student, storyKey: undefined, revokedLinks: (student.revokedLinks ?? 0) + 1 };
-      return { ...state, students: new Map(state.students).set(person, revoked) };
-    });
+    return this.#table.index.find('token', hashSecret(token))[0] ?? null;
   }
 
   /** Who joined with this request ID, as long as their browser has not confirmed the seat. */
   findJoin(ref: string): PersonId | null {
-    return this.#lookup.find('ref', hashSecret(ref))[0] ?? null;
+    return this.#table.index.find('ref', hashSecret(ref))[0] ?? null;
   }
 
   /** Whether their browser has yet to say that it has stored its token. */
@@ -274,15 +216,15 @@ export class Roster {
     await this.#file.append((before) => {
       // A crash before the recording had the seat may have left a student behind, with this request ID or at this node.
       const leftBehind = [
-        ...this.#lookup.find('ref', hashes.ref, before),
+        ...this.#table.index.find('ref', hashes.ref, before),
         ...(shares ? [] : this.at(place.cluster, place.node)).filter((other) =>
           isUnconfirmedAt(before.students.get(other), place),
         ),
       ];
       const state = leftBehind.reduce(withdrawStudent, before);
-      return this.#put(state, person, {
+      return this.#table.put(state, person, {
         ...arrival,
-        ...this.#freeName(state, person, arrival),
+        ...freeName(state, person, arrival, this.#table.index),
         ...hashes,
         questionsBefore: state.questions.asked.length || undefined,
         places: [place],
@@ -294,7 +236,7 @@ export class Roster {
   /** Replaces someone's token. Null if they have left. */
   async renew(person: PersonId): Promise<string | null> {
     const token = newSecret(16);
-    const renewed = await this.#edit(person, (student) => ({ ...student, token: hashSecret(token) }));
+    const renewed = await this.#table.edit(person, (student) => ({ ...student, token: hashSecret(token) }));
     return renewed ? token : null;
   }
 
@@ -302,16 +244,19 @@ export class Roster {
     await this.#file.append((state) => {
       const student = state.students.get(person);
       if (student === undefined || student.ref === null) return state;
-      return { ...state, students: this.#draftOf(state).set(person, { ...student, ref: null, seenAt }) };
+      return {
+        ...state,
+        students: this.#table.draftOf(state).set(person, { ...student, ref: null, seenAt }),
+      };
     });
   }
 
   markSeen(people: readonly PersonId[], seenAt: number): Promise<void> {
-    return this.#update(people, (student) => ({ ...student, seenAt }));
+    return this.#table.update(people, (student) => ({ ...student, seenAt }));
   }
 
   markAbsent(people: readonly PersonId[]): Promise<void> {
-    return this.#update(people, (student) => ({ ...student, absent: true }));
+    return this.#table.update(people, (student) => ({ ...student, absent: true }));
   }
 
   /** Seats someone who was absent. If their name was taken meanwhile, whoever joined later gets a numbered one. */
@@ -320,8 +265,8 @@ export class Roster {
       const student = before.students.get(person);
       if (student === undefined) return before;
       const places = [...student.places.filter(({ cluster }) => cluster !== place.cluster), place];
-      const seated = this.#put(before, person, { ...student, places, seenAt, absent: undefined });
-      const namesakes = this.#lookup.find('name', student.skeleton, seated);
+      const seated = this.#table.put(before, person, { ...student, places, seenAt, absent: undefined });
+      const namesakes = this.#table.index.find('name', student.skeleton, seated);
       // This token is still in use, so those who have only its name in common were not this student on a new phone.
       const strangers = namesakes.filter(
         (other) => numberOf(other) > numberOf(person) && isUnrelated(seated, other, namesakes),
@@ -330,16 +275,19 @@ export class Roster {
       const [, later = ''] = namesakes.filter((other) => hasSeat(state, other));
       const renamed = state.students.get(later);
       if (renamed === undefined) return state;
-      return this.#put(state, later, { ...renamed, ...this.#freeName(state, later, renamed) });
+      return this.#table.put(state, later, {
+        ...renamed,
+        ...freeName(state, later, renamed, this.#table.index),
+      });
     });
   }
 
   /** Stores that someone who already has a seat is an earlier student. */
   link(person: PersonId, lineage: Lineage): Promise<void> {
     return this.#file.append((state) => {
-      const records = this.#lookup.find('student', studentOf(person, recordIn(state, person)), state);
+      const records = this.#table.index.find('student', studentOf(person, recordIn(state, person)), state);
       const next = withLineage(state, records, lineage);
-      for (const record of records) this.#lookup.note(record, next);
+      for (const record of records) this.#table.index.note(record, next);
       return next;
     });
   }
@@ -347,9 +295,9 @@ export class Roster {
   /** Returns the new name: the wanted one, or a similar free one. Null if they have left, or may not change it. */
   async rename(person: PersonId, wanted: string, by: Renamer = 'student'): Promise<string | null> {
     let name = wanted;
-    const renamed = await this.#edit(person, (student, state) => {
+    const renamed = await this.#table.edit(person, (student, state) => {
       if (by === 'student' && student.isNameFixed === true) return student;
-      const free = this.#freeName(state, person, { name: wanted });
+      const free = freeName(state, person, { name: wanted }, this.#table.index);
       name = free.name;
       return { ...student, ...free, isNameFixed: by === 'instructor' ? true : undefined };
     });
@@ -358,7 +306,7 @@ export class Roster {
 
   /** Rewrites the whole file, so that no earlier ID stays in it. */
   async setStudentId(person: PersonId, studentId: string | undefined): Promise<void> {
-    await this.#edit(person, (student) =>
+    await this.#table.edit(person, (student) =>
       student.studentId === studentId ? student : { ...student, studentId },
     );
   }
@@ -368,7 +316,7 @@ export class Roster {
   }
 
   async setExtraTime(person: PersonId, isGiven: boolean): Promise<void> {
-    await this.#edit(person, (student) => ({ ...student, extraTime: isGiven ? true : undefined }));
+    await this.#table.edit(person, (student) => ({ ...student, extraTime: isGiven ? true : undefined }));
   }
 
   /** False if there was nothing left to remove. */
@@ -409,98 +357,16 @@ export class Roster {
 
   get #byPlace(): PlaceIndex {
     if (this.#index?.of !== this.#students)
-      this.#index = { of: this.#students, byPlace: indexOf(this.#students) };
+      this.#index = { of: this.#students, byPlace: indexPlaces(this.#students) };
     return this.#index.byPlace;
   }
 
   #recordOf(person: PersonId): Student | FormerStudent | undefined {
     return recordIn(this.#file.state, person);
   }
-
-  /** Whether a record stands for its student: it has their seat or, if they have none, is their latest. */
-  #isCurrent(person: PersonId): boolean {
-    if (this.isPresent(person)) return true;
-    const records = this.recordsOf(person);
-    return records.at(-1) === person && !records.some((record) => this.isPresent(record));
-  }
-
-  /**
-   * The wanted name, or a similar one that neither is nor looks like another student's. Someone without a seat may be
-   * the one who asks for their name, so they hold it only against a student who is known to be new.
-   */
-  #freeName(people: People, person: PersonId, wanted: Arrival): Pick<Student, 'name' | 'skeleton'> {
-    const holdsName = (other: PersonId): boolean =>
-      other !== person && (wanted.isReturning === false || hasSeat(people, other));
-    const name = uniqueName(wanted.name, {
-      has: (skeleton) => this.#lookup.find('name', skeleton, people).some(holdsName),
-    });
-    return { name, skeleton: skeletonOf(name) };
-  }
-
-  /** Adds or replaces a student, and keeps them findable. */
-  #put(state: ClassroomState, person: PersonId, student: Student): ClassroomState {
-    const next = { ...state, students: this.#draftOf(state).set(person, student) };
-    this.#lookup.note(person, next);
-    return next;
-  }
-
-  async #update(people: readonly PersonId[], update: (student: Student) => Student): Promise<void> {
-    if (people.length === 0) return;
-    await this.#file.append((state) => {
-      const students = this.#draftOf(state);
-      for (const person of people) {
-        const student = students.get(person);
-        if (student !== undefined) students.set(person, update(student));
-      }
-      return { ...state, students };
-    });
-  }
-
-  /** The students, to be modified. Changes that share a write share one copy, which nobody sees before it is stored. */
-  #draftOf({ students }: ClassroomState): Map<PersonId, Student> {
-    return students === this.#students ? new Map(students) : (students as Map<PersonId, Student>);
-  }
-
-  /** Replaces a student. False if that changes nothing. */
-  async #edit(person: PersonId, edit: (student: Student, state: People) => Student): Promise<boolean> {
-    let changed = false;
-    await this.#file.change((state) => {
-      const student = state.students.get(person);
-      const edited = student === undefined ? undefined : edit(student, state);
-      changed = edited !== student;
-      return edited === undefined || !changed ? state : this.#put(state, person, edited);
-    });
-    return changed;
-  }
-}
-
-function indexOf(students: Students): PlaceIndex {
-  const index: PlaceIndex = { present: [], clusters: new Map() };
-  for (const [person, { places, absent }] of students) {
-    if (absent === true) continue;
-    const { cluster = '', node = '' } = places.at(-1) ?? {};
-    let seated = index.clusters.get(cluster);
-    if (seated === undefined) index.clusters.set(cluster, (seated = { all: [], byNode: new Map() }));
-    index.present.push(person);
-    seated.all.push(person);
-    const sharers = seated.byNode.get(node);
-    if (sharers === undefined) seated.byNode.set(node, [person]);
-    else sharers.push(person);
-  }
-  return index;
 }
 
 function isUnconfirmedAt(student: Student | undefined, { cluster, node }: NodeAddress): boolean {
   const last = student?.places.at(-1);
   return typeof student?.ref === 'string' && last?.cluster === cluster && last.node === node;
-}
-
-/** Whether nothing but the name connects a record with the earlier ones of its namesakes. */
-function isUnrelated(people: People, person: PersonId, namesakes: readonly PersonId[]): boolean {
-  const own = recordIn(people, person);
-  if (own === undefined || own.sameAs !== undefined) return false;
-  const earlier = namesakes
-    .filter((other) => numberOf(other) < numberOf(person))
-    .flatMap((other) => recordIn(people, other) ?? []);
-  return !earlier.some((other) => other.sameAs === person || likenessOf(own, other) === 'id-and-name');
 }

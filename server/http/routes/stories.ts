@@ -41,7 +41,7 @@ export const LINKED_STORY_ROUTE: ApiRoute = {
   },
   async handle({ registry, stories }, { param, bearer }) {
     const stored = await classById(registry, param);
-    const person = stored?.roster.findStoryKey(bearer ?? '') ?? null;
+    const person = stored?.roster.storyKeys.find(bearer ?? '') ?? null;
     if (stored === null || person === null) throw noSuchClass();
     const prepared = await stories.of(stored);
     return jsonResponse({ story: prepared.story, own: await ownStoryIn(prepared, { stored, person }) });
@@ -59,9 +59,9 @@ export const REVOKE_LINK_ROUTE: ApiRoute = {
   },
   async handle({ registry }, { param, bearer }) {
     const stored = await classById(registry, param);
-    const person = stored?.roster.findStoryKey(bearer ?? '') ?? null;
+    const person = stored?.roster.storyKeys.find(bearer ?? '') ?? null;
     if (stored === null || person === null) throw noSuchClass();
-    await registry.edit(stored.id, ({ roster }) => roster.revokeStoryKey(person));
+    await registry.edit(stored.id, ({ roster }) => roster.storyKeys.revoke(person));
     return { status: 204 };
   },
 };
@@ -117,7 +117,9 @@ export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
     },
     async handle(context, request) {
       const { id } = (await seatedReader(context, request)).stored;
-      const key = await context.registry.edit(id, ({ roster }) => roster.issueStoryKey(request.bearer ?? ''));
+      const key = await context.registry.edit(id, ({ roster }) =>
+        roster.storyKeys.issue(request.bearer ?? ''),
+      );
       if (key === null) throw noSuchRoom();
       return ok({ id, key });
     },

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
 import { projectRoot } from '../platform/project-root.ts';
 import { exportSite } from './support/static-site.ts';
 import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } from './support/program.ts';
@@ -13,7 +14,7 @@ or HTTPS, but not from file://. Live classes need the server. Prints a summary a
 FOLDER must be new, empty, or an earlier export, which is updated in place.
 
   --scorm LESSON   write a SCORM 1.2 package instead, which reports scores to a course site. LESSON is a
-                   lesson's ID, a lesson file, a round (live-class, live-regions, live-reads, live-shop),
+                   lesson's ID, a lesson file, a round (${LIVE_ROUNDS.map(({ id }) => id).join(', ')}),
                    or a course (core-rounds, ten-weeks). Without PACKAGE.zip, or with a folder in its
                    place, the package is called ID-scorm.zip
   --help, --version

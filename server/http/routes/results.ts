@@ -1,3 +1,4 @@
+import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
 import { endingView } from '../../classrooms/views/ending-view.ts';
 import { givenParts } from '../../classrooms/views/given-parts.ts';
@@ -59,8 +60,7 @@ export const RESULT_ROUTES: readonly ApiRoute[] = [
     access: 'instructor',
     doc: {
       request: 'Lists the lessons and live rounds that a class has played.',
-      response:
-        'Returns `{given}`: the IDs of its lessons that closed a vote, and of its revealed live rounds (`live-class`, `live-regions`, `live-reads`, `live-shop`), oldest first.',
+      response: `Returns \`{given}\`: the IDs of its lessons that closed a vote, and of its revealed live rounds (${LIVE_ROUNDS.map(({ id }) => `\`${id}\``).join(', ')}), oldest first.`,
       errors: '403 `not-allowed`, 404 `no-room`',
     },
     async handle(context, request) {

@@ -38,6 +38,19 @@ function cluster(system: string) {
 }
 
 describe('during a partition', () => {
+  test('a divided group has a copy for each part', () => {
+    const run = cluster('last-write-wins');
+    run.give({ kind: 'isolate', node: 'n5' });
+    run.paint('n3', 0);
+    run.paint('n5', 1);
+    run.pass(500);
+    const [a, b] = run.pictures(false).panels;
+    const painted = ({ cells }) => cells.flatMap(({ length }, cell) => (length > 0 ? cell : []));
+    expect(a.smallerParts).toEqual([]);
+    expect(painted(b)).toEqual([0]);
+    expect(b.smallerParts.map((part) => [part.nodes, painted(part)])).toEqual([[['n5'], [1]]]);
+  });
+
   test.each([
     ['A', 'B', 'right', 'n1', 'n3'],
     ['B', 'A', 'left', 'n3', 'n1'],

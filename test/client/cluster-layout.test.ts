@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { boxAt, contains, distance, grown, meets, overlap } from '#client/src/diagrams/base/geometry.ts';
 import { arrangeCluster } from '#client/src/diagrams/cluster/layout.ts';
+import { placeName } from '#client/src/diagrams/cluster/motion/name-place.ts';
 import { isNumbered } from '#client/src/diagrams/cluster/node-art.ts';
 import { seatGroups } from '#client/src/diagrams/cluster/seats.ts';
 
@@ -86,4 +87,21 @@ test('a partition inside a group runs between its parts, and through no node', (
   const side = Math.sign(offsetOf(seats.get('n12')));
   expect([...seats].filter(([, place]) => Math.sign(offsetOf(place)) === side)).toHaveLength(1);
   expect([...seats.values()].filter((place) => Math.abs(offsetOf(place)) < place.radius)).toEqual([]);
+});
+
+test.each([[[2, 3]], [[10, 14]], [[12, 18]]])('with groups of %j, a short name covers no node', (counts) => {
+  for (const { hall, seats } of seat(WALL, counts)) {
+    const all = [...seats.values()];
+    for (const own of all) {
+      const name = grown(placeName(hall, all, own, { width: 3, height: 1.1 }), -0.1);
+      expect(all.filter((place) => overlap(name, boxOf(place)) > 0)).toEqual([]);
+    }
+  }
+});
+
+test('six groups of five keep their nodes’ numbers, and text of at least 0.85 em', () => {
+  for (const { seats, card } of seat(WALL, [5, 5, 5, 5, 5, 5])) {
+    expect([...seats.values()].every(isNumbered)).toBe(true);
+    expect(card.scale).toBeGreaterThanOrEqual(0.85);
+  }
 });

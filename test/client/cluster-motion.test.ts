@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { distance } from '#client/src/diagrams/base/geometry.ts';
+import { CellDelay } from '#client/src/diagrams/canvas/cell-delay.ts';
 import { arrangeCluster } from '#client/src/diagrams/cluster/layout.ts';
 import { MessageSampler } from '#client/src/diagrams/cluster/motion/message-sampler.ts';
 import { NodeFlashes } from '#client/src/diagrams/cluster/motion/node-flashes.ts';
@@ -82,7 +83,7 @@ function watch(system: string, sizes: readonly number[]) {
   }
   const crossing = () =>
     [...hops].filter(({ flight }) => seats.get(flight.from).group !== seats.get(flight.to).group);
-  return { world, members, places, events, hops, frames, play, crossing };
+  return { simulation, sampler, world, members, places, events, hops, frames, play, crossing };
 }
 
 test.each([
@@ -158,6 +159,28 @@ describe('a write', () => {
     play([HEAL], 8000);
     expect(fatesOfData()).toContain('resent');
   });
+});
+
+test('after a heal, a copy fills only as the slowed backlog reaches it', () => {
+  const { simulation, sampler, world, members, hops, play } = watch('last-write-wins', [4, 5]);
+  const keys = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const copyOfB = () => keys.map((key) => world.view('n5').data[key]?.values ?? []);
+  const writes = keys.map((key) => ({ ...write('n1'), operation: { kind: 'write', key, value: 'blue' } }));
+  play([cut('A', 'B'), ...writes], 4500);
+  play([HEAL], 0);
+  const delay = new CellDelay(() => sampler.backlogArrivals(1));
+  const shownAt = keys.map(() => Infinity);
+  for (let frame = 0; frame < 200; frame++) {
+    for (const [cell, versions] of delay.show(copyOfB(), simulation.now).entries())
+      if (versions.length > 0) shownAt[cell] = Math.min(shownAt[cell], simulation.now);
+    play([], FRAME_MS);
+  }
+  const arrivals = [...hops]
+    .filter(({ fate, flight }) => fate === 'resent' && members[1].includes(flight.to))
+    .map(({ endsAt }) => endsAt);
+  expect(Math.min(...shownAt)).toBeGreaterThanOrEqual(Math.min(...arrivals));
+  expect(Math.max(...shownAt)).toBeLessThanOrEqual(Math.max(...arrivals) + FRAME_MS);
+  expect(new Set(shownAt).size).toBeGreaterThan(1);
 });
 
 test('an election is drawn although the class never stops tapping', () => {

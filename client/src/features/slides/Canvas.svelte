@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720, and at least `--unit-min`. */
+  /** Fills its box and sets the font size from it: 1em, or `--unit`, is 24 px at 1280×720. `--unit-min` and `--ems-across` adjust that. */
   type Props = {
     /** Leaves the margin to the content. */
     readonly isFlush?: boolean;
@@ -32,7 +32,10 @@
   .canvas {
     --box-width: 100cqw;
     --box-height: 100cqh;
-    --unit: max(var(--unit-min, 0px), min(0.03334 * var(--box-height), 0.0215 * var(--box-width)));
+    --unit: max(
+      var(--unit-min, 0px),
+      min(0.03334 * var(--box-height), var(--box-width) / var(--ems-across, 46.5))
+    );
     position: relative;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);

@@ -44,6 +44,11 @@
   .isCompact .content {
     margin-bottom: 0.75em;
   }
+  @media (orientation: portrait) {
+    .isPage {
+      --unit: min(2.7vh, 3.1vw);
+    }
+  }
   @container (orientation: portrait) and (max-width: 32rem) {
     .frame {
       --margin: 0.6em;

@@ -62,6 +62,8 @@
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .screen {
+    /* As on the wall, so that the cards are laid out alike. */
+    --ems-across: 53;
     --unit-min: 0.75rem;
     display: grid;
     overflow: hidden;

@@ -5,12 +5,14 @@
   import { paneUrl } from '../pane-host.ts';
   import { t } from './messages.ts';
 
-  /** The wall at a projector's size, scaled to fit. */
+  /** The wall at a projector's size, scaled to fit. In an upright box it is upright too. */
   const { code, onshown }: { readonly code: string; readonly onshown: () => void } = $props();
 
-  const [WIDTH, HEIGHT] = [1280, 720];
+  const PROJECTOR = { width: 1280, height: 720 };
+  const UPRIGHT = { width: 720, height: 860 };
   let width = $state(0);
   let height = $state(0);
+  const size = $derived(height > width ? UPRIGHT : PROJECTOR);
 </script>
 
 <div bind:clientWidth={width} bind:clientHeight={height}>
@@ -18,9 +20,9 @@
     <iframe
       title={t('wall')}
       src={paneUrl({ kind: 'page', path: serverPath(`/screen/${code}`) })}
-      width={WIDTH}
-      height={HEIGHT}
-      style:scale={Math.min(width / WIDTH, height / HEIGHT)}
+      width={size.width}
+      height={size.height}
+      style:scale={Math.min(width / size.width, height / size.height)}
       {@attach whenShown(onshown)}
     ></iframe>
   {/key}

@@ -53,7 +53,7 @@ test.each(sweepCases([4, 30, 100], (size) => size === 30))(
       await (i === 0 ? room.join() : room.restart('kill'));
       await room.pass(300);
       await painting.tap(14_000);
-      expect(painting.headline.term).toBe(['NO QUORUM', 'SPLIT BRAIN', 'CONCURRENT WRITES'][i]);
+      expect(painting.headline.term).toBe(['No quorum', 'Split brain', 'Concurrent writes'][i]);
       await painting.healAndReveal();
       await painting.tap(500);
       const { errors, brokenPromises, disputedCells } = expectedCosts(painting);
@@ -115,7 +115,7 @@ test.each(currentEngine.systems.filter(({ isExternal }) => !isExternal).map(({ i
       world.nodes.some((node) => world.view(node).data[key]?.values.includes(value));
     const keptPromises =
       confirmed.every(isStored) && new Set(confirmed.map(({ key }) => key)).size === confirmed.length;
-    expect(painting.headline.term).toBe(keptPromises ? 'GAVE UP AVAILABILITY' : 'GAVE UP CONSISTENCY');
+    expect(painting.headline.term).toBe(keptPromises ? 'Gave up availability' : 'Gave up consistency');
     if (!painting.headline.text.endsWith('versions were kept.') || !painting.simulation.plan.system.canMerge)
       return;
     await painting.move('auto-merge');

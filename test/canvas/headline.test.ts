@@ -87,7 +87,7 @@ describe('during a partition', () => {
     run.pass(500);
     expect(run.headline('paint')).toMatchObject({
       text: '1 cell promised twice: neither stroke saw the other.',
-      term: 'CONCURRENT WRITES',
+      term: 'Concurrent writes',
       detail,
     });
     run.give(HEAL);
@@ -107,7 +107,7 @@ describe('during a partition', () => {
     expect(run.headline('paint').text).toBe('The network is cut. Paint!');
     run.paint('n1', 1);
     run.pass(2000);
-    expect(run.headline('paint')).toMatchObject({ text: 'B can paint. A cannot.', term: 'NO QUORUM' });
+    expect(run.headline('paint')).toMatchObject({ text: 'B can paint. A cannot.', term: 'No quorum' });
   });
 
   test('several blocked sides are counted', () => {
@@ -233,7 +233,7 @@ describe('at the reveal', () => {
     run.give(HEAL);
     run.pass(90_000);
     expect(run.headline('reveal')).toMatchObject({
-      term: 'GAVE UP AVAILABILITY',
+      term: 'Gave up availability',
       detail: 'No cell was promised twice, but this system does not guarantee that.',
     });
   });

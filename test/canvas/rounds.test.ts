@@ -130,7 +130,7 @@ describe('the teacher', () => {
       expect(new Set(strokes.flatMap((stroke) => (stroke.group === group ? stroke.cell : [])))).toEqual(
         new Set(stencilCells(stencilOf(group), picture.size)),
       );
-    expect(painting.headline.term).toBe('SPLIT BRAIN');
+    expect(painting.headline.term).toBe('Split brain');
   });
 });
 
@@ -138,7 +138,7 @@ test('the ending blames the partition only for what its control does not have', 
   const painting = await PaintingClass.inPartition('last-write-wins');
   await Promise.all(painting.on('B').map((student) => student.send('paint', { picture: 1, cell: 4 })));
   await painting.room.pass(300);
-  expect(painting.headline.term).toBe('PARTITION');
+  expect(painting.headline.term).toBe('Partition');
   await painting.healAndReveal();
   const { runs } = await painting.compare();
   expect(runs.map(({ control }) => control.promisedTwice)).toEqual([0, 1, 1]);

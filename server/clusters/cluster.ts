@@ -1,7 +1,7 @@
 import { FULL_MEMBERS_MAX, isClassSized, studentNodesOf } from '#shared/round/class-size.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
-import { isFault, isRepair } from '#shared/teaching/grading/fault-commands.ts';
+import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
 import { kindsByHand } from '#shared/systems/system.ts';
 import type { ClientPayload } from '#shared/wire/events.ts';
 import { newSecret } from '../base/secrets.ts';

@@ -1,3 +1,4 @@
+import { isFaultIn } from '../describe/fault-kinds.ts';
 import { zonesIn } from './network/partitions.ts';
 import { canonical } from '../base/json.ts';
 import type { StableInterval } from '../checker/scorecard.ts';
@@ -19,13 +20,11 @@ const PERIOD_MIN = 1000;
 /** Between two questions, so that the answer to one has come before the next: at most this, virtual milliseconds. */
 const STEP_MAX = 500;
 
-const WRONG_CLOCKS: readonly Entry['command']['kind'][] = ['skew', 'jump'];
-
 /** When the first fault of a run came, virtual milliseconds; infinite when there was none. */
 export function firstFault(entries: readonly Entry[], intervals: readonly StableInterval[]): number {
   const nodes = Math.max(0, ...intervals.map(({ sides }) => sides.flatMap((side) => side.nodes).length));
   const broken = intervals.find((interval) => zonesIn(interval)[0]?.length !== nodes);
-  const wrong = entries.find(({ command }) => WRONG_CLOCKS.includes(command.kind));
+  const wrong = entries.find(({ command }) => isFaultIn(command, 'clock'));
   return Math.min(broken?.from ?? Infinity, wrong?.at ?? Infinity);
 }
 
@@ -48,9 +47,7 @@ export function withBots(
   from: number,
 ): WithBots {
   const keys = [...keysAsked(recorded), OWN_KEY];
-  const wrong = recorded.flatMap(({ command }) =>
-    command.kind === 'skew' || command.kind === 'jump' ? [command.node] : [],
-  );
+  const wrong = recorded.flatMap(({ command }) => (isFaultIn(command, 'clock') ? [command.node] : []));
   const rounds = stood.flatMap((intervals) => {
     let met: Sides = [];
     return periodsOf(intervals, Math.max(from, firstFault(recorded, intervals))).map((period) => {

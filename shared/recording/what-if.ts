@@ -1,3 +1,4 @@
+import { faultRuleOf, isFault } from '../describe/fault-kinds.ts';
 import { hasMembership } from '../systems/system.ts';
 import { Run, type Skipped } from './changed-run.ts';
 import type { Command, Entry } from '../engine/command.ts';
@@ -142,20 +143,12 @@ function branchOff(
 
 /** The command that ends the fault an entry started; null if there is no such fault to end. */
 function endOfFault({ seq, command }: Entry, { simulation, made }: Run): Command | null {
-  switch (command.kind) {
-    case 'crash':
-      return { kind: 'restart', node: command.node };
-    case 'pause':
-      return { kind: 'resume', node: command.node };
-    case 'skew':
-      return { kind: 'skew', node: command.node, offset: 0 };
-    default: {
-      const fault = [...made].find(([, creatorSeq]) => creatorSeq === seq)?.[0];
-      return simulation.world.faults.some(({ id }) => id === fault) && fault !== undefined
-        ? { kind: 'undo', fault }
-        : null;
-    }
-  }
+  if (!isFault(command)) return null;
+  const { repair } = faultRuleOf(command);
+  if (repair !== 'undo') return repair(command);
+  const fault = [...made].find(([, creatorSeq]) => creatorSeq === seq)?.[0];
+  const isActive = fault !== undefined && simulation.world.faults.some(({ id }) => id === fault);
+  return isActive ? { kind: 'undo', fault } : null;
 }
 
 export function changedHeader(

@@ -1,3 +1,4 @@
+import { isFaultIn } from '../describe/fault-kinds.ts';
 import { keysOf, lookUp } from '../base/table.ts';
 import type { Command } from '../engine/command.ts';
 import type { Traffic } from '../sim/command.ts';
@@ -112,16 +113,7 @@ export class SceneNetwork {
       );
     for (const command of planned) {
       if (command.kind === 'isolate' && command.node === 'leader' && world.leader === null) continue;
-      switch (command.kind) {
-        case 'cut':
-        case 'isolate':
-        case 'shape':
-        case 'sever':
-        case 'link':
-          faults.apply(command, world.now, () => world.leader);
-          break;
-        default:
-      }
+      if (isFaultIn(command, 'cut', 'quality')) faults.apply(command, world.now, () => world.leader);
     }
     for (const fault of faults.active) {
       if (fault.kind === 'link')

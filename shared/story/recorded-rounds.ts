@@ -4,7 +4,7 @@ import { resultOf } from '../boards/canvas/results.ts';
 import { roundCutOf, roundMergeOf, roundResultOf, type RoundRecord } from '../boards/canvas/round-record.ts';
 import type { Entry } from '../engine/command.ts';
 import type { Replay } from '../recording/replay.ts';
-import { isFault } from '../teaching/grading/fault-commands.ts';
+import { isFault } from '../describe/fault-kinds.ts';
 
 type Painting = {
   readonly picture: Picture;

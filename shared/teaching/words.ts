@@ -1,7 +1,7 @@
+import { faultRuleOf, isFault, isRepair, repairCaption } from '../describe/fault-kinds.ts';
 import { listText } from '../describe/lists.ts';
 import { requestLabel } from '../describe/request-words.ts';
 import type { Command } from '../engine/command.ts';
-import type { Side } from '../sim/command.ts';
 import type { OperationRequest } from '../sim/operation.ts';
 
 /** Text for lesson files that bring no captions or cards of their own. */
@@ -40,41 +40,10 @@ export const defaultWords = {
 
 /** A step as a caption. It says what is done, never how it turns out. */
 export function stepCaption(command: Command): string {
-  switch (command.kind) {
-    case 'operate':
-      return operationCaption(command.node, command.operation);
-    case 'cut':
-      return command.oneWay
-        ? `Messages from ${sideName(command.from)} no longer reach ${sideName(command.to)}.`
-        : `A network partition separates ${sideName(command.from)} from ${sideName(command.to)}.`;
-    case 'shape':
-    case 'sever':
-      return 'Some links are cut.';
-    case 'isolate':
-      return `A network partition isolates ${command.node === 'leader' ? 'the leader' : command.node}.`;
-    case 'heal':
-    case 'undo':
-      return 'The links work again.';
-    case 'link':
-      return `The link from ${sideName(command.from)} to ${sideName(command.to)} changes in quality.`;
-    case 'crash':
-      return command.disk === 'lost'
-        ? `${command.node} crashes and loses its disk.`
-        : `${command.node} crashes.`;
-    case 'restart':
-      return `${command.node} restarts.`;
-    case 'pause':
-      return `${command.node} freezes.`;
-    case 'resume':
-      return `${command.node} wakes up.`;
-    case 'timeout':
-      return `The election timer of ${command.node} fires.`;
-    case 'skew':
-    case 'jump':
-      return `The clock of ${command.node} changes.`;
-    default:
-      return 'The cluster changes.';
-  }
+  if (isFault(command)) return faultRuleOf(command).caption(command);
+  if (isRepair(command)) return repairCaption(command);
+  if (command.kind === 'operate') return operationCaption(command.node, command.operation);
+  return command.kind === 'timeout' ? `The election timer of ${command.node} fires.` : 'The cluster changes.';
 }
 
 function operationCaption(node: string, request: OperationRequest): string {
@@ -88,8 +57,4 @@ function operationCaption(node: string, request: OperationRequest): string {
     default:
       return `${node} sends a request: ${requestLabel(request)}.`;
   }
-}
-
-function sideName(side: Side): string {
-  return 'group' in side ? `group ${side.group}` : side.nodes.join(', ');
 }

@@ -110,3 +110,26 @@ describe('links', () => {
     expect(account.fault.partition).toBeNull();
   });
 });
+
+describe('a cut that blocks no link', () => {
+  const emptyC = (cluster) => {
+    for (const node of ['n7', 'n8', 'n9']) cluster.give({ kind: 'move', node, group: 'B' });
+  };
+
+  test('is no partition, until a node is moved across it', () => {
+    const cluster = regions('etcd');
+    cluster.cut('AC');
+    emptyC(cluster);
+    expect(cluster.after(0).fault.partition).toBeNull();
+    cluster.give({ kind: 'move', node: 'n9', group: 'C' });
+    expect(cluster.after(0).fault.partition).toBe('partial');
+  });
+
+  test('does not make another cut flap', () => {
+    const cluster = regions('etcd');
+    cluster.cut('AC', { flap: { down: 1000, up: 1000 } });
+    emptyC(cluster);
+    cluster.cut('AB');
+    expect(cluster.after(0).fault).toMatchObject({ partition: 'complete', isFlapping: false });
+  });
+});

@@ -233,3 +233,12 @@ test('a form with hubs and a minority of its own seats a student at every node',
   const hall = { ...form, nodes: 120, knobs: { hubs: 5, minorityNodes: 40 } };
   expect(studentNodesOf(setupFrom(hall, { cluster: 100, classroom: 1000 }, 0).header)).toHaveLength(120);
 });
+
+test('a round can be revealed without a heal once no node is left across the cut', async () => {
+  const plain = await PlainClass.open('last-write-wins');
+  await playSplit(plain);
+  for (const node of plain.simulation.world.groups['A'] ?? [])
+    await plain.command({ kind: 'move', node, group: 'B' });
+  await plain.room.pass(CATCH_UP_MAX_MS);
+  expect(await plain.show('reveal')).toMatchObject([{ consistency: 'given-up', stale: 1 }]);
+});

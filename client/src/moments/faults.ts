@@ -1,43 +1,19 @@
+import { faultRuleOf, isFaultIn, type FaultCommand } from '#shared/describe/fault-kinds.ts';
 import { unreachable } from '#shared/base/assert.ts';
 import { equal } from '#shared/base/json.ts';
 import type { Entry } from '#shared/engine/command.ts';
 import type { Simulation } from '#shared/engine/api.ts';
-import type { Flap, Traffic } from '#shared/sim/command.ts';
 import type { Fault, Links, Quality } from '#shared/sim/faults.ts';
-import type { NodeId } from '#shared/sim/operation.ts';
-import type { ShapeName } from '#shared/sim/shapes.ts';
 import type { InstructorCommand } from '#shared/wire/watch.ts';
 
-/** A fault as data; its words are in `fault-words.ts`. */
-export type FaultKind =
-  | CutKind
-  | { readonly kind: 'link'; readonly links: Links; readonly quality: Partial<Quality> }
-  | { readonly kind: 'crash'; readonly node: NodeId }
-  | { readonly kind: 'pause'; readonly node: NodeId }
-  | {
-      readonly kind: 'skew';
-      readonly node: NodeId;
-      readonly offset: number;
-      readonly drift: number | undefined;
-    };
-
-/** `partly`: some of its links have been healed since. */
-type CutKind = {
-  readonly partly: boolean;
-  readonly traffic: Traffic | undefined;
-  readonly flap: Flap | undefined;
-} & (
-  | { readonly kind: 'cut'; readonly links: Links }
-  | { readonly kind: 'isolate'; readonly node: NodeId }
-  | { readonly kind: 'shape'; readonly shape: ShapeName }
-  | { readonly kind: 'sever'; readonly pairs: readonly (readonly [NodeId, NodeId])[] }
-);
+/** A fault in force, as a command that would cause it. `isPartlyHealed`: some of a cut's links work again. */
+type FaultInForce = FaultCommand & { readonly isPartlyHealed?: boolean };
 
 /** A fault that is in effect, and the command that undoes it. */
 export type ActiveFault = {
   /** Names the fault as long as it stands. */
   readonly key: string;
-  readonly what: FaultKind;
+  readonly what: FaultInForce;
   /** The entry that made it; null when that lies before what this browser was told. */
   readonly made: Entry | null;
   readonly undo: InstructorCommand;
@@ -90,56 +66,45 @@ function isUsual(fault: Fault, network: Pick<Quality, 'delay' | 'jitter'>): bool
 }
 
 /** A fault of the network as data that there are words for. */
-export function describeNetworkFault(fault: Fault): FaultKind {
-  if (fault.kind === 'link') return { kind: 'link', links: fault.links, quality: fault.quality };
-  const how = { partly: fault.healed.length > 0, traffic: fault.traffic, flap: fault.flap };
+export function describeNetworkFault(fault: Fault): FaultInForce {
+  if (fault.kind === 'link') return { kind: 'link', ...fault.links, ...fault.quality };
+  const { traffic, flap, healed } = fault;
+  const how = { isPartlyHealed: healed.length > 0, ...(traffic && { traffic }), ...(flap && { flap }) };
   switch (fault.kind) {
     case 'cut':
-      return { kind: 'cut', links: fault.links, ...how };
+      return { kind: 'cut', ...fault.links, ...how };
     case 'isolate':
       return { kind: 'isolate', node: fault.node, ...how };
     case 'shape':
       return { kind: 'shape', shape: fault.shape, ...how };
     case 'sever':
-      return { kind: 'sever', pairs: fault.pairs, ...how };
+      return { kind: 'sever', pairs: fault.pairs.map(([from, to]) => [from, to]), ...how };
     default:
       return unreachable(fault);
   }
 }
 
-function nodeFaults(simulation: Simulation): Found[] {
-  const found: Found[] = [];
-  for (const id of simulation.header.nodes) {
-    const { up, paused, clockOffset, drift } = simulation.world.node(id);
-    if (!up) {
-      found.push({
-        key: `crash ${id}`,
-        what: { kind: 'crash', node: id },
-        undo: { kind: 'restart', node: id },
-      });
-      continue;
-    }
-    if (paused) {
-      found.push({
-        key: `pause ${id}`,
-        what: { kind: 'pause', node: id },
-        undo: { kind: 'resume', node: id },
-      });
-    }
-    if (clockOffset !== 0 || drift !== undefined) {
-      found.push({
-        key: `skew ${id} ${clockOffset} ${drift?.perMillion ?? 0}`,
-        what: { kind: 'skew', node: id, offset: clockOffset, drift: drift?.perMillion },
-        undo: { kind: 'skew', node: id, offset: 0 },
-      });
-    }
-  }
-  return found;
+function nodeFaults({ header, world }: Simulation): Found[] {
+  return header.nodes.flatMap((node) => {
+    const { up, paused, clockOffset: offset, drift } = world.node(node);
+    if (!up) return nodeFault(`crash ${node}`, { kind: 'crash', node, disk: 'kept' });
+    const skew = { kind: 'skew', node, offset, ...(drift && { drift: drift.perMillion }) } as const;
+    const isSkewed = offset !== 0 || drift !== undefined;
+    return [
+      ...(paused ? nodeFault(`pause ${node}`, { kind: 'pause', node }) : []),
+      ...(isSkewed ? nodeFault(`skew ${node} ${offset} ${drift?.perMillion ?? 0}`, skew) : []),
+    ];
+  });
+}
+
+function nodeFault(key: string, what: FaultCommand): Found[] {
+  const { repair } = faultRuleOf(what);
+  return repair === 'undo' ? [] : [{ key, what, undo: repair(what) }];
 }
 
 /** The latest entry that can have made this fault; null when it is not among these. */
 function lastMaker(
-  what: FaultKind,
+  what: FaultInForce,
   entries: readonly Entry[],
   seq: number,
   taken: ReadonlySet<Entry>,
@@ -152,10 +117,10 @@ function lastMaker(
   return null;
 }
 
-function makes({ command }: Entry, what: FaultKind): boolean {
+function makes({ command }: Entry, what: FaultInForce): boolean {
   switch (command.kind) {
     case 'cut':
-      return what.kind === 'cut' && equal(linksOf(command), what.links);
+      return what.kind === 'cut' && equal(linksOf(command), linksOf(what));
     case 'isolate':
       // `leader` meant whichever node led at the time, which only the simulation at that time knew.
       return what.kind === 'isolate' && (command.node === what.node || command.node === 'leader');
@@ -164,7 +129,7 @@ function makes({ command }: Entry, what: FaultKind): boolean {
     case 'sever':
       return what.kind === 'sever' && equal(command.pairs, what.pairs);
     case 'link':
-      return what.kind === 'link' && equal(linksOf(command), what.links);
+      return what.kind === 'link' && equal(linksOf(command), linksOf(what));
     case 'crash':
     case 'pause':
       return command.kind === what.kind && command.node === what.node;
@@ -183,7 +148,7 @@ function linksOf({ from, to, oneWay }: Links): Links {
 
 /** Whether it keeps messages from getting through: healing ends it. */
 export function isCut({ what }: ActiveFault): boolean {
-  return 'partly' in what;
+  return isFaultIn(what, 'cut');
 }
 
 /** The command that makes a cut again after it was healed; null where this browser does not know how it was made. */
@@ -191,7 +156,7 @@ export function again({ what, made }: ActiveFault): InstructorCommand | null {
   // Whoever led then may lead no more.
   if (what.kind === 'isolate') return { kind: 'isolate', node: what.node };
   const command = made?.command;
-  return command?.kind === 'cut' || command?.kind === 'shape' || command?.kind === 'sever' ? command : null;
+  return command !== undefined && isFaultIn(command, 'cut') ? command : null;
 }
 
 /** The commands that take back all these faults, in one go. Healing brings up all links at once. */

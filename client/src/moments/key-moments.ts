@@ -1,3 +1,4 @@
+import { faultRuleOf, isFault } from '#shared/describe/fault-kinds.ts';
 import type { Line } from '#shared/analysis/narrative/model.ts';
 import { unreachable } from '#shared/base/assert.ts';
 import type { Entry } from '#shared/engine/command.ts';
@@ -47,6 +48,10 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
   return entries.flatMap(({ at, command, ref }): KeyMoment[] => {
     // A lesson fast-forwards by itself, which is nobody's doing.
     if (command.kind === 'pace' && isLessonRef(ref)) return [];
+    if (isFault(command))
+      return [
+        { at, sign: faultRuleOf(command).symbol, node: nodeOf(command), text: describeCommand(command) },
+      ];
     switch (command.kind) {
       case 'operate':
       case 'decide':
@@ -54,21 +59,9 @@ export function momentsOf(entries: readonly Entry[]): KeyMoment[] {
       case 'horizon':
       case 'seat':
         return [];
-      case 'cut':
-      case 'isolate':
-      case 'shape':
-      case 'sever':
-        return [{ at, sign: 'cut', node: nodeOf(command), text: describeCommand(command) }];
       case 'heal':
       case 'undo':
         return [{ at, sign: 'heal', node: null, text: describeCommand(command) }];
-      case 'crash':
-        return [{ at, sign: 'crash', node: command.node, text: describeCommand(command) }];
-      case 'link':
-      case 'pause':
-      case 'skew':
-      case 'jump':
-        return [{ at, sign: 'fault', node: nodeOf(command), text: describeCommand(command) }];
       case 'restart':
       case 'resume':
       case 'timeout':

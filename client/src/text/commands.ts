@@ -1,10 +1,12 @@
+import { isFault } from '#shared/describe/fault-kinds.ts';
 import type { Command, Promised } from '#shared/engine/command.ts';
 import { paceText } from './format.ts';
-import { howText, linksName, shapeText, withDrift } from './faults.ts';
+import { faultText, linksName } from './faults.ts';
 import { operationText } from './operations.ts';
 
 /** A command in a few words: `Cut A ↔ B`. */
 export function describeCommand(command: Command): string {
+  if (isFault(command)) return faultText(command);
   switch (command.kind) {
     case 'operate':
       return `${command.node} requests: ${operationText(command.operation)}`;
@@ -12,33 +14,15 @@ export function describeCommand(command: Command): string {
       return `${command.node} chooses: ${command.option}`;
     case 'emit':
       return `Output of the program at ${command.node}`;
-    case 'cut':
-      return `Cut ${linksName(command)}${howText(command)}`;
-    case 'shape':
-      return `Cut into ${shapeText(command.shape).name}${howText(command)}`;
-    case 'sever':
-      return `Cut ${command.pairs.map((pair) => pair.join(' → ')).join(', ')}${howText(command)}`;
     case 'heal':
       if (command.between === null) return 'Healed all links';
       return `Healed ${linksName(command.between)}`;
     case 'undo':
       return `Fault ${command.fault} undone`;
-    case 'isolate':
-      return `Isolated ${command.node}`;
-    case 'link':
-      return `Links changed: ${linksName(command)}`;
-    case 'crash':
-      return `Crashed ${command.node}${partText(command)}${command.disk === 'lost' ? ', disk lost' : ''}`;
     case 'restart':
       return `Restarted ${command.node}`;
-    case 'pause':
-      return `Paused ${command.node}${partText(command)}`;
     case 'resume':
       return `Resumed ${command.node}`;
-    case 'skew':
-      return withDrift(`Clock of ${command.node} is off by ${command.offset} ms`, command.drift);
-    case 'jump':
-      return `Clock of ${command.node} jumped by ${command.by} ms`;
     case 'timeout':
       return `Election timeout at ${command.node}`;
     case 'group':
@@ -68,10 +52,6 @@ export function describeCommand(command: Command): string {
     case 'end':
       return 'The run ended';
   }
-}
-
-function partText({ only }: { readonly only?: 'server' | undefined }): string {
-  return only === 'server' ? ', server process only' : '';
 }
 
 function promiseText({ availabilityPerMille, window }: Promised): string {

@@ -1,9 +1,9 @@
+import type { FaultCommand } from '#shared/describe/fault-kinds.ts';
 import { unreachable } from '#shared/base/assert.ts';
 import type { SideReport } from '#shared/analysis/situation.ts';
-import type { Flap, Side, Traffic } from '#shared/sim/command.ts';
-import type { Links, Quality } from '#shared/sim/faults.ts';
+import type { Flap, Side, StoppedPart, Traffic } from '#shared/sim/command.ts';
+import type { Links } from '#shared/sim/faults.ts';
 import type { ShapeName } from '#shared/sim/shapes.ts';
-import type { FaultKind } from '../moments/faults.ts';
 import { t } from './faults/messages.ts';
 
 /** A virtual time or duration: `12.4 s`, `3 min 05 s`. */
@@ -35,7 +35,7 @@ export function linksName({ from, to, oneWay }: Links): string {
   return `${sideName(from)} ${oneWay ? '→' : '↔'} ${sideName(to)}`;
 }
 
-function qualityText({ delay, jitter, loss, duplication }: Partial<Quality>): string {
+function qualityText({ delay, jitter, loss, duplication }: Extract<FaultCommand, { kind: 'link' }>): string {
   const parts = [
     delay === undefined ? null : t('delay', { ms: delay }),
     jitter === undefined || (jitter === 0 && delay !== undefined) ? null : t('jitter', { ms: jitter }),
@@ -51,13 +51,7 @@ export function shapeText(shape: ShapeName): { readonly name: string; readonly m
 }
 
 /** How a cut is special: one kind of traffic only, or coming and going. */
-export function howText({
-  traffic,
-  flap,
-}: {
-  traffic?: Traffic | undefined;
-  flap?: Flap | undefined;
-}): string {
+function howText({ traffic, flap }: { traffic?: Traffic | undefined; flap?: Flap | undefined }): string {
   const parts = [
     traffic === undefined ? null : t('trafficOnly', { traffic }),
     flap === undefined ? null : t('flapping', { down: seconds(flap.down), up: seconds(flap.up) }),
@@ -65,38 +59,45 @@ export function howText({
   return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
 }
 
-/** Adds a clock's drift to the description of its fault, unless it keeps time. */
-export function withDrift(fault: string, drift: number | undefined): string {
-  return drift === undefined ? fault : t('drifting', { fault, share: share(drift) });
+/** A fault in words: `Cut Berlin ↔ Paris`. `isPartlyHealed`: some of a cut's links work again. */
+export function faultText(fault: FaultCommand & { readonly isPartlyHealed?: boolean }): string {
+  const text = unhealedText(fault);
+  return fault.isPartlyHealed === true ? t('partlyHealed', { fault: text }) : text;
 }
 
-/** A fault in words: `Cut Berlin ↔ Paris`. */
-export function faultText(what: FaultKind): string {
-  const fault = unhealedText(what);
-  return 'partly' in what && what.partly ? t('partlyHealed', { fault }) : fault;
-}
-
-function unhealedText(what: FaultKind): string {
-  switch (what.kind) {
+function unhealedText(fault: FaultCommand): string {
+  switch (fault.kind) {
     case 'cut':
-      return t('cut', { links: linksName(what.links) }) + howText(what);
+      return t('cut', { links: linksName(fault) }) + howText(fault);
     case 'shape':
-      return t('cutInto', { shape: shapeText(what.shape).name }) + howText(what);
+      return t('cutInto', { shape: shapeText(fault.shape).name }) + howText(fault);
     case 'sever':
-      return t('cut', { links: what.pairs.map((pair) => pair.join(' → ')).join(', ') }) + howText(what);
+      return t('cut', { links: fault.pairs.map((pair) => pair.join(' → ')).join(', ') }) + howText(fault);
     case 'isolate':
-      return t('isolated', { node: what.node });
+      return t('isolated', fault);
     case 'link':
-      return `${linksName(what.links)}: ${qualityText(what.quality)}`;
-    case 'crash':
-      return t('crashed', { node: what.node });
-    case 'pause':
-      return t('paused', { node: what.node });
-    case 'skew': {
-      const offset = `${what.offset < 0 ? '−' : '+'}${seconds(Math.abs(what.offset))}`;
-      return withDrift(t('skewed', { node: what.node, offset }), what.drift);
+      return `${linksName(fault)}: ${qualityText(fault)}`;
+    case 'crash': {
+      const text = withPart(t('crashed', fault), fault.only);
+      return fault.disk === 'lost' ? t('diskLost', { fault: text }) : text;
     }
+    case 'pause':
+      return withPart(t('paused', fault), fault.only);
+    case 'skew': {
+      const text = t('skewed', { node: fault.node, offset: signedSeconds(fault.offset) });
+      return fault.drift === undefined ? text : t('drifting', { fault: text, share: share(fault.drift) });
+    }
+    case 'jump':
+      return t('jumped', { node: fault.node, offset: signedSeconds(fault.by) });
     default:
-      return unreachable(what);
+      return unreachable(fault);
   }
+}
+
+function withPart(fault: string, only: StoppedPart | undefined): string {
+  return only === 'server' ? t('serverOnly', { fault }) : fault;
+}
+
+function signedSeconds(ms: number): string {
+  return `${ms < 0 ? '−' : '+'}${seconds(Math.abs(ms))}`;
 }

@@ -1,3 +1,4 @@
+import { blockingCutsOf } from '#shared/analysis/network/cuts.ts';
 import { failInvariant } from '#shared/base/assert.ts';
 import type { Entry } from '#shared/engine/command.ts';
 import type { Cluster } from '../../clusters/cluster.ts';
@@ -91,7 +92,9 @@ export class Activities {
   }
 }
 
-/** Identifies the active cuts. A slow or lossy link is not one. */
+/** Identifies the cuts that block a link. */
 function cutIdsOf({ sequencer }: Cluster): string {
-  return sequencer.simulation.world.faults.flatMap(({ kind, id }) => (kind === 'link' ? [] : id)).join();
+  return blockingCutsOf(sequencer.simulation.world)
+    .map(({ id }) => id)
+    .join();
 }

@@ -1,7 +1,7 @@
 import type { Command } from '#shared/engine/command.ts';
 import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts';
 import { hasActiveFault } from '#shared/teaching/grading/grading.ts';
-import { isFault, isRepair } from '#shared/teaching/grading/fault-commands.ts';
+import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
 import { latestOfLesson } from '#shared/teaching/questions/question-events.ts';
 import { isGradable, type Question } from '#shared/teaching/questions/question.ts';
 import type { Clock } from '../../base/clock.ts';

@@ -1,7 +1,7 @@
 import { canonical } from '#shared/base/json.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
 import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
-import { isFault, isRepair } from '#shared/teaching/grading/fault-commands.ts';
+import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
 import {
   completeStep,
   dueSteps,

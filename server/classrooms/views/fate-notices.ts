@@ -1,3 +1,4 @@
+import { isPartitioned } from '#shared/analysis/network/cuts.ts';
 import { fatesOf } from '#shared/analysis/fates/fates.ts';
 import { fateText } from '#shared/analysis/fates/words.ts';
 import { equal } from '#shared/base/json.ts';
@@ -31,7 +32,7 @@ export class FateNotices {
   refresh(cluster: Cluster, now: number): boolean {
     const { simulation } = cluster.sequencer;
     // During a partition, a notice would give the other side away.
-    if (simulation.world.wholeSince === null || cluster.connected === 0) return false;
+    if (isPartitioned(simulation.world) || cluster.connected === 0) return false;
     const state: State = this.#states.get(cluster) ?? {
       budget: new CpuBudget(this.#clock),
       refreshedAt: -Infinity,

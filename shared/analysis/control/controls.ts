@@ -1,7 +1,7 @@
+import { isFaultIn } from '../../describe/fault-kinds.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { Command } from '../../engine/command.ts';
 import type { NodeId } from '../../sim/operation.ts';
-import { isPartitioned } from '../network/cuts.ts';
 
 /* A control is a round replayed without some of its faults. Slow and lossy links stay in every control. */
 
@@ -13,15 +13,12 @@ export type Controls<T> = Partial<Record<Control, T>>;
 /** To what a harm is due. `neither`: it would have happened anyway. */
 export type Cause = 'cuts' | 'crashes' | 'neither';
 
-const CUTS: ReadonlySet<Command['kind']> = new Set(['cut', 'shape', 'sever', 'isolate']);
-const CRASHES: ReadonlySet<Command['kind']> = new Set(['crash', 'pause']);
-
-export function isCut({ kind }: Command): boolean {
-  return CUTS.has(kind);
+export function isCut(command: Command): boolean {
+  return isFaultIn(command, 'cut');
 }
 
-export function isCrash({ kind }: Command): boolean {
-  return CRASHES.has(kind);
+export function isCrash(command: Command): boolean {
+  return isFaultIn(command, 'stop');
 }
 
 /** The controls that a round with these faults needs. */
@@ -48,7 +45,9 @@ export function commandIn(control: Control, command: Command, node: NodeId): Com
 
 /** The commands that end the faults which are in force, as far as this control leaves them out. */
 export function repairsFor(control: Control, { world }: Simulation): Command[] {
-  const heal: Command[] = isPartitioned(world) ? [{ kind: 'heal', between: null }] : [];
+  // Also a cut that blocks no link now, because a node may yet be moved across it.
+  const hasCut = world.faults.some((fault) => isFaultIn(fault, 'cut'));
+  const heal: Command[] = hasCut ? [{ kind: 'heal', between: null }] : [];
   const restarts = world.nodes.flatMap((node): Command[] => {
     const { up, paused } = world.node(node);
     return up && !paused ? [] : [{ kind: up ? 'resume' : 'restart', node }];

@@ -1,3 +1,4 @@
+import { isPartitioned } from '../network/cuts.ts';
 import type { Simulation, WriteSnapshot } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
@@ -87,10 +88,9 @@ function appliedBy({ class: outcome, returned }: OperationRecord): number {
 /** A simulation knows only its latest heal. An earlier partition is known to have lasted until its last write. */
 function isConfirmedBeforeHeal({ world, writeSnapshots = [] }: Simulation, entry: Entry): boolean {
   const partition = entry.side?.partition;
-  const latest =
-    world.wholeSince === null
-      ? partitionId(world)
-      : writeSnapshots.findLast(({ side }) => side !== null)?.side?.partition;
+  const latest = isPartitioned(world)
+    ? partitionId(world)
+    : writeSnapshots.findLast(({ side }) => side !== null)?.side?.partition;
   if (partition === latest) return isConfirmedAt(entry, world.wholeSince ?? world.now);
   const lastWrite = writeSnapshots.findLast(({ side }) => side?.partition === partition);
   return isConfirmedAt(entry, (lastWrite?.at ?? 0) + PROMPT_MS);

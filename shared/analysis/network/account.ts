@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/operation.ts';
 import { hubsIn } from '../hubs.ts';
 import { abilityOf, disjointGroups, type Ability, type NamedGroup } from '../sides.ts';
 import { assess, isRunning, type ClusterStatus } from '../situation.ts';
-import { componentsOf, cutLayoutOf, isPartitioned } from './cuts.ts';
+import { componentsOf, cutLayoutOf, isFlapping, isPartitioned } from './cuts.ts';
 import { linksOf, type GroupLink } from './links.ts';
 import { servedSidesOf, type Obstacle, type ServedSide } from './service.ts';
 
@@ -102,8 +102,7 @@ function mixedAbilityOf(abilities: readonly Ability[]): Ability {
 export function faultKindOf(world: World): FaultKind {
   const hasCrashes = world.nodes.some((node) => !isRunning(world, node));
   if (!isPartitioned(world)) return { partition: null, isFlapping: false, hasCrashes };
-  const isFlapping = world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined);
-  return { partition: partitionKindOf(world), isFlapping, hasCrashes };
+  return { partition: partitionKindOf(world), isFlapping: isFlapping(world), hasCrashes };
 }
 
 function partitionKindOf(world: World): PartitionKind {

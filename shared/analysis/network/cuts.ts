@@ -15,14 +15,19 @@ export type CutLayout = {
   readonly blockage: (from: number, to: number) => Blockage;
 };
 
+type Network = Pick<World, 'nodes' | 'groups' | 'faults'>;
+
 const [REPLICAS, CLIENTS] = [1, 2];
 const ALL_TRAFFIC = REPLICAS | CLIENTS;
 /** The other bits of a link's byte tell flapping cuts apart, because each has its own rhythm. */
 const FLAP_BITS = 6;
 
-/** Whether any link is cut, in any direction. A flapping link counts throughout, and a slow one does not count. */
-export function isPartitioned({ faults }: Pick<World, 'faults'>): boolean {
-  return faults.some(({ kind }) => kind !== 'link');
+/**
+ * Whether any link is blocked, in any direction. A flapping link counts throughout. A slow link does not count, and
+ * neither does a cut that has no nodes on one side.
+ */
+export function isPartitioned({ wholeSince }: Pick<World, 'wholeSince'>): boolean {
+  return wholeSince === null;
 }
 
 /** Wraps a function of a world's faults and groups, so that it runs again only when those change. */
@@ -38,12 +43,26 @@ export function cachedByFaults<T>(compute: (world: World) => T): (world: World) 
   };
 }
 
+/** The cuts that block at least one link. */
+export const blockingCutsOf = cachedByFaults((world): readonly Cut[] => {
+  const cuts = world.faults.filter((fault) => fault.kind !== 'link');
+  if (!isPartitioned(world)) return [];
+  // Resolving a hall's cut is slow, and a lone one must be the partition's.
+  return cuts.length === 1 ? cuts : cuts.filter((cut) => resolverOf(world).linksCutBy(cut).length > 0);
+});
+
+export function isFlapping(world: World): boolean {
+  return blockingCutsOf(world).some(({ flap }) => flap !== undefined);
+}
+
+export const cutLayoutOf = cachedByFaults((world) => layOutCuts(world));
+
 /** This looks at every link once. What reads the result looks only at pairs of zones, of which there are few. */
-export const cutLayoutOf = cachedByFaults((world): CutLayout => {
-  const { nodes } = world;
-  if (!isPartitioned(world))
+export function layOutCuts(network: Network): CutLayout {
+  const { nodes } = network;
+  if (network.faults.every(({ kind }) => kind === 'link'))
     return { zones: [nodes], zoneOf: new Map(nodes.map((node) => [node, 0])), blockage: () => 'none' };
-  const flags = linkFlagsOf(world);
+  const flags = linkFlagsOf(network);
   const flagsAt = (from: number, to: number): number => flags[from * nodes.length + to] ?? 0;
   const areAlike = (one: number, other: number): boolean =>
     nodes.every(
@@ -61,13 +80,25 @@ export const cutLayoutOf = cachedByFaults((world): CutLayout => {
   }
   const table = firsts.map((from) => firsts.map((to) => blockageOf(flagsAt(from, to))));
   return { zones, zoneOf, blockage: (from, to) => table[from]?.[to] ?? 'none' };
-});
+}
 
-/** One byte for each directed link. */
-function linkFlagsOf({ nodes, groups, faults }: World): Uint8Array {
+/** The sets of nodes that reach each other in both directions, directly or through others, whether or not they run. */
+export function connectedSides({ zones, blockage }: CutLayout): NodeId[][] {
+  const areLinked = (one: number, other: number): boolean =>
+    blockage(one, other) === 'none' && blockage(other, one) === 'none';
+  return componentsOf([...zones.keys()], areLinked).map((side) => side.flatMap((zone) => zones[zone] ?? []));
+}
+
+function resolverOf({ nodes, groups }: Network): Faults {
   const members: Table<NodeId[]> = {};
   for (const name of keysOf(groups)) members[name] = [...(lookUp(groups, name) ?? [])];
-  const resolver = new Faults(nodes, members);
+  return new Faults(nodes, members);
+}
+
+/** One byte for each directed link. */
+function linkFlagsOf(network: Network): Uint8Array {
+  const { nodes, faults } = network;
+  const resolver = resolverOf(network);
   const flags = new Uint8Array(nodes.length ** 2);
   for (const [index, fault] of faults.entries()) {
     if (fault.kind === 'link') continue;

@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { hubsIn } from '../../analysis/hubs.ts';
 import { disjointGroups, type NamedGroup } from '../../analysis/sides.ts';
 import { findSides } from '../../analysis/situation.ts';
@@ -38,7 +39,7 @@ export function panelsOf(simulation: Simulation, picture: Picture, isRevealed: b
   const common = strokesOf(simulation, picture, isRevealed);
   const shared = isRevealed && world.faults.length === 0 ? copyAt(simulation, world.nodes, picture) : null;
   const hasOwnCopies = hasFullCopies(simulation, picture) || hubsIn(simulation) !== null;
-  const sides = world.wholeSince === null ? findSides(world) : [world.nodes];
+  const sides = isPartitioned(world) ? findSides(world) : [world.nodes];
   // A divided group shows the copy of its largest part. Where each node stores only some cells, a group sees those of
   // all the nodes that it reaches.
   const holdersFor = (nodes: readonly NodeId[]): readonly NodeId[] => {

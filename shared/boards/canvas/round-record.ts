@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { cutLayoutOf } from '../../analysis/network/cuts.ts';
+import { cutLayoutOf, isPartitioned } from '../../analysis/network/cuts.ts';
 import { RoundReview } from '../../analysis/review/model.ts';
 import { FATES } from '../../analysis/fates/model.ts';
 import { disjointGroups, sideName } from '../../analysis/sides.ts';
@@ -90,7 +90,7 @@ const SIDES_MAX = 4;
 
 /** Call it during the partition. Cut links that leave the nodes connected give no sides. */
 export function roundCutOf({ world }: Simulation): RoundCut {
-  const all = world.wholeSince === null ? findSides(world).map((nodes) => ({ nodes })) : [];
+  const all = isPartitioned(world) ? findSides(world).map((nodes) => ({ nodes })) : [];
   if (all.length < 2) return { sides: [], openWays: [] };
   const groups = disjointGroups(world.groups, world.nodes);
   const order = groups.flatMap(({ nodes }) => nodes);

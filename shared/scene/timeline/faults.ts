@@ -1,3 +1,4 @@
+import { connectedSides, layOutCuts, type CutLayout } from '../../analysis/network/cuts.ts';
 import { canonical, clone } from '../../base/json.ts';
 import type { Command } from '../../engine/command.ts';
 import { Faults } from '../../sim/faults.ts';
@@ -122,17 +123,17 @@ class FaultReplay {
 
   #partition(): Condition[] {
     const cuts = this.#network.active.filter((fault) => fault.kind !== 'link');
-    const links = cuts.flatMap((cut) => this.#network.linksCutBy(cut));
-    if (links.length === 0) return [];
     const { nodes } = this.#subject.simulation.world;
-    const { sides, isOneWay } = sidesOf(links, nodes);
+    const layout = layOutCuts({ nodes, groups: this.#network.groups, faults: cuts });
+    const { sides, isOneWay } = cutSidesOf(layout);
+    if (sides.length === 0) return [];
     const [from = '', to = ''] = sides.map((side) => this.#nameOf(side));
-    let label = words.partition;
-    if (sides.length === 1) label = words.partial;
-    else if (isOneWay) label = words.blocked(from, to);
+    const isPartial = connectedSides(layout).length === 1;
+    let label = isPartial ? words.partial : words.partition;
+    if (isOneWay) label = words.blocked(from, to);
     else if (cuts.every(({ traffic }) => traffic === 'clients')) label = words.clientsOnly;
     else if (cuts.every(({ traffic }) => traffic === 'replicas')) label = words.replicasOnly;
-    else if (sides.flat().length === 2 && nodes.length > 2) label = words.single;
+    else if (isPartial && sides.flat().length === 2) label = words.single;
     if (cuts.every(({ flap }) => flap !== undefined)) label = words.flapping(label);
     return [{ kind: 'partition', label, sides }];
   }
@@ -158,7 +159,7 @@ class FaultReplay {
     return [...byLabel].map(([label, links]) => ({
       kind: 'slow',
       label,
-      sides: sidesOf(links, world.nodes).sides,
+      sides: endsOf(links, world.nodes),
     }));
   }
 
@@ -172,13 +173,30 @@ export function sideName(side: readonly NodeId[], label: (node: NodeId) => strin
 }
 
 /**
- * Splits the ends of some directed links into sides that have exactly those links between them: from the first side to
- * the second if `isOneWay`. Where no such split exists, all ends form one side.
+ * The sides of a complete partition. Those of a partial one are the ends of its cuts: two if a single cut runs between
+ * them, the senders first if it is one-way, and otherwise all as one.
  */
-function sidesOf(
-  links: readonly number[],
-  nodes: readonly NodeId[],
-): { sides: NodeId[][]; isOneWay: boolean } {
+function cutSidesOf(layout: CutLayout): { sides: readonly (readonly NodeId[])[]; isOneWay: boolean } {
+  const { zones, blockage } = layout;
+  const isBlocked = (from: number, to: number): boolean => blockage(from, to) !== 'none';
+  const all = [...zones.keys()];
+  const ends = all.filter((one) => all.some((other) => isBlocked(one, other) || isBlocked(other, one)));
+  const [first, second] = ends;
+  if (first === undefined || second === undefined) return { sides: [], isOneWay: false };
+  if (ends.length === 2) {
+    const ordered = isBlocked(first, second) ? [first, second] : [second, first];
+    const isOneWay = isBlocked(first, second) !== isBlocked(second, first);
+    return { sides: ordered.map((zone) => zones[zone] ?? []), isOneWay };
+  }
+  const sides = connectedSides(layout);
+  return { sides: sides.length > 1 ? sides : [ends.flatMap((zone) => zones[zone] ?? [])], isOneWay: false };
+}
+
+/**
+ * Splits the ends of some directed links into sides that have exactly those links between them: from the first side to
+ * the second if they are one-way. Where no such split exists, all ends form one side.
+ */
+function endsOf(links: readonly number[], nodes: readonly NodeId[]): NodeId[][] {
   const all = new Set(links);
   const has = (from: number, to: number): boolean => all.has(from * nodes.length + to);
   const indices = nodes.map((_, i) => i);
@@ -190,7 +208,7 @@ function sidesOf(
     senders.length * receivers.length === all.size &&
     senders.every((one) => receivers.every((other) => has(one, other)))
   )
-    return { sides: [named(senders), named(receivers)], isOneWay: true };
+    return [named(senders), named(receivers)];
   const sides: number[][] = [];
   for (const end of ends) {
     const side = sides.find(([first = end]) => !has(first, end));
@@ -201,5 +219,5 @@ function sidesOf(
   const isExact = ends.every((one) =>
     ends.every((other) => has(one, other) === (sideOf.get(one) !== sideOf.get(other))),
   );
-  return { sides: (isExact ? sides : [ends]).map(named), isOneWay: false };
+  return (isExact ? sides : [ends]).map(named);
 }

@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { hubsIn } from '../../analysis/hubs.ts';
 import { keysOf } from '../../base/table.ts';
 import { isAdministration, type NodeId, type OperationRecord } from '../../sim/operation.ts';
@@ -42,8 +43,7 @@ export function quorum(subject: SceneContext): Overlay {
   const summary = [...(totals.summary ?? []), described];
   if (!rule.isMajority || subject.isQuestion) return { ...base, summary };
   const { world } = subject.simulation;
-  if (world.wholeSince === null)
-    return { ...base, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
+  if (isPartitioned(world)) return { ...base, summary, group: (nodes) => sideMeter(subject, rule, nodes) };
   // In live play the headline says so, and a line that comes and goes would move the nodes.
   if (subject.options.isLive === true) return { ...base, summary };
   return { ...base, summary, meter: sideMeter(subject, rule, world.nodes) };

@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { outcomeOf } from '../../describe/outcome.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { asKnownDecision } from '../../systems/decisions.ts';
@@ -24,7 +25,7 @@ export function seats(subject: SceneContext): Overlay {
       kind === 'reserve' && invoked >= options.since && (chosen?.includes(key) ?? true),
   );
   const twice = soldTwice(history).filter((seat) => orders.some(({ key }) => key === seat));
-  const isResolving = chosen === undefined && twice.length > 0 && simulation.world.wholeSince !== null;
+  const isResolving = chosen === undefined && twice.length > 0 && !isPartitioned(simulation.world);
   const disputed = isResolving ? twice.filter((seat) => isDisputed(subject, seat)) : [];
   const drawn = chosen ?? (isResolving ? [...new Set([...disputed, ...twice])].slice(0, SEATS_MAX) : []);
   const noteOf = (order: OperationRecord): Note => {

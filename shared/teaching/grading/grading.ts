@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { fatesOf } from '../../analysis/fates/fates.ts';
 import { damageByHand } from '../../analysis/find-damage.ts';
 import { keysOf } from '../../base/table.ts';
@@ -8,7 +9,7 @@ import type { OperationRecord } from '../../sim/operation.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
 import type { RunPredicate } from './fact.ts';
 import { find, type Evidence, type Runs } from './facts.ts';
-import { isFault, isRepair } from './fault-commands.ts';
+import { isFault, isRepair } from '../../describe/fault-kinds.ts';
 import { examine, type Examination } from '../../analysis/judge.ts';
 import { measure } from './measuring.ts';
 import { heldBy } from '../../analysis/observation.ts';
@@ -36,7 +37,9 @@ export function isIdleRun(world: World): boolean {
 
 /** Whether something is broken now. A slow link alone does not count: it may be the distance between two sites. */
 export function hasActiveFault(world: World): boolean {
-  const isLinkBroken = world.faults.some((fault) => fault.kind !== 'link' || (fault.quality.loss ?? 0) > 0);
+  const isLinkBroken =
+    isPartitioned(world) ||
+    world.faults.some((fault) => fault.kind === 'link' && (fault.quality.loss ?? 0) > 0);
   return (
     isLinkBroken ||
     world.nodes.some((id) => {

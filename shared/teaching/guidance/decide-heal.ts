@@ -1,3 +1,4 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { storedForOthers } from '../../analysis/copies.ts';
 import { fatesOf } from '../../analysis/fates/fates.ts';
 import type { Fate } from '../../analysis/fates/model.ts';
@@ -43,7 +44,7 @@ export function decideHeal(replay: PartitionReplay, key: string, question: Quest
     if (mayChangeFaults(entry) && !areSeparated(world, sides)) break;
   }
   if (areSeparated(world, sides)) return { awaits: 'heal' };
-  if (world.wholeSince === null) return { right: null, why: words.partlyHealed, at: simulation.now };
+  if (isPartitioned(world)) return { right: null, why: words.partlyHealed, at: simulation.now };
   const down = sides.find(({ nodes }) => !nodes.some((node) => isRunning(world, node)));
   if (down !== undefined) return { right: null, why: words.nodesDown(down.name), at: simulation.now };
 

@@ -1,7 +1,8 @@
+import { isPartitioned } from '../../analysis/network/cuts.ts';
 import { assess } from '../../analysis/situation.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { ClusterMoment } from '../questions/asked-question.ts';
-import { isFault } from '../grading/fault-commands.ts';
+import { isFault } from '../../describe/fault-kinds.ts';
 import type { Question, Topic } from '../questions/question.ts';
 import { mayChangeFaults, replayTo, seqAt } from '../rehearsal/replay-to.ts';
 import { decideHeal } from './decide-heal.ts';
@@ -24,7 +25,7 @@ export function decide(
   const seq = seqAt(recording, asked);
   const simulation = replayTo(recording, seq);
   const sides = twoSides(simulation, assess(simulation));
-  const isCut = (): boolean => simulation.world.wholeSince === null;
+  const isCut = (): boolean => isPartitioned(simulation.world);
   const wasCut = isCut();
   if (!wasCut && topic.kind === 'heal') return { right: null, why: words.alreadyHealed, at: asked.at };
   for (const entry of recording.entries.slice(seq)) {

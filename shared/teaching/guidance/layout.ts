@@ -1,6 +1,7 @@
 import { namedSides } from '../../analysis/narrative/partition.ts';
 import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
+import { isFlapping } from '../../analysis/network/cuts.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import { membersOf } from '../../sim/members.ts';
 import type { NodeId } from '../../sim/operation.ts';
@@ -34,7 +35,7 @@ function firstAndRest(groups: readonly NamedGroup[]): readonly NamedGroup[] {
 
 /** Whether nothing at all gets from one side to the other. */
 export function areSeparated(world: World, [a, b]: Sides): boolean {
-  if (world.faults.some((fault) => fault.kind !== 'link' && fault.flap !== undefined)) return false;
+  if (isFlapping(world)) return false;
   const isBlocked = (from: NodeId, to: NodeId): boolean =>
     world.isCut(from, to, 'replicas') && world.isCut(from, to, 'clients');
   return a.nodes.every((one) => b.nodes.every((other) => isBlocked(one, other) && isBlocked(other, one)));

@@ -4,7 +4,7 @@ import type { ClusterMoment } from './asked-question.ts';
 import type { RunPredicate, RequestFilter } from '../grading/fact.ts';
 import { select, type Evidence } from '../grading/facts.ts';
 import { faultsAfter, since } from '../grading/grading.ts';
-import { isFault } from '../grading/fault-commands.ts';
+import { isFault } from '../../describe/fault-kinds.ts';
 import type { Measure } from '../grading/measure.ts';
 import type { Question } from './question.ts';
 

@@ -1,3 +1,4 @@
+import { connectedSides, cutLayoutOf, isPartitioned } from '#shared/analysis/network/cuts.ts';
 import type { World } from '#shared/engine/api.ts';
 import { faultText } from '../../text/faults.ts';
 import { describeNetworkFault } from '../../moments/faults.ts';
@@ -51,31 +52,16 @@ function activeFaultsIn(world: World): [key: string, what: SpanWhat][] {
     const kind = !up ? 'down' : paused ? 'paused' : null;
     if (kind !== null) found.push([`${kind} ${node}`, { kind, node }]);
   });
-  if (world.wholeSince === null) {
+  if (isPartitioned(world)) {
     const sides = sidesOf(world);
     if (sides.some((side) => side > 0)) found.push([`sides ${sides.join()}`, { kind: 'sides', sides }]);
   }
   return found;
 }
 
-/** Which nodes reach each other both ways, directly or through others, be they running or not. */
+/** For each node, the number of its side. */
 function sidesOf(world: World): number[] {
-  const { nodes } = world;
-  const sides = new Array<number>(nodes.length).fill(-1);
-  let count = 0;
-  for (let first = 0; first < nodes.length; first++) {
-    if (sides[first] !== -1) continue;
-    const reached = [first];
-    sides[first] = count;
-    for (const node of reached) {
-      for (let other = first + 1; other < nodes.length; other++) {
-        const [a = '', b = ''] = [nodes[node], nodes[other]];
-        if (sides[other] !== -1 || world.isCut(a, b) || world.isCut(b, a)) continue;
-        sides[other] = count;
-        reached.push(other);
-      }
-    }
-    count++;
-  }
-  return sides;
+  const sides = connectedSides(cutLayoutOf(world));
+  const sideOf = new Map(sides.flatMap((nodes, side) => nodes.map((node) => [node, side] as const)));
+  return world.nodes.map((node) => sideOf.get(node) ?? 0);
 }

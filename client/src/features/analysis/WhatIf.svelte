@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isFault, isRepair } from '#shared/describe/fault-kinds.ts';
   import { moveOf } from '#shared/analysis/trace-damage.ts';
   import type { Entry } from '#shared/engine/command.ts';
   import type { Simulation } from '#shared/engine/api.ts';
@@ -28,10 +29,10 @@
   };
   let { analysis, script, at, moments, simulationAt }: Props = $props();
 
-  const FAULTS: readonly Entry['command']['kind'][] = [
-    ...(['cut', 'isolate', 'shape', 'sever', 'link', 'heal'] as const),
-    ...(['crash', 'restart', 'pause', 'resume', 'skew', 'jump', 'timeout'] as const),
-  ];
+  /** An `undo` is not offered: it names a fault of the recorded run, and goes with that fault. */
+  function canBeLeftOut(command: Entry['command']): boolean {
+    return isFault(command) || (isRepair(command) && command.kind !== 'undo') || command.kind === 'timeout';
+  }
 
   let change: Change = $state.raw(NO_CHANGE);
   const systems = $derived(engineOf(script.header).systems);
@@ -55,7 +56,7 @@
   );
   const faults = $derived([
     ...activeFaults,
-    ...script.entries.filter(({ at: time, command }) => time >= change.from && FAULTS.includes(command.kind)),
+    ...script.entries.filter(({ at: time, command }) => time >= change.from && canBeLeftOut(command)),
   ]);
   const knobs = $derived(
     (systems.find(({ id }) => id === system)?.knobs ?? []).map((knob) =>

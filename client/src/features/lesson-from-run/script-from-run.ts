@@ -3,7 +3,7 @@ import { DEFAULT_NETWORK, type Header } from '#shared/engine/header.ts';
 import { LEADER, type Side } from '#shared/sim/command.ts';
 import { isAboutNode } from '#shared/sim/operation.ts';
 import type { Script, Selector, ScriptStep } from '#shared/simulate/script.ts';
-import { isFault } from '#shared/teaching/grading/fault-commands.ts';
+import { isFault, isFaultIn, isRepair } from '#shared/describe/fault-kinds.ts';
 import { systemOf } from './system-of.ts';
 
 export type Run = { readonly header: Header; readonly entries: readonly Entry[] };
@@ -25,7 +25,6 @@ const STEPS_MAX = 100;
 const PAUSE_MAX = 60_000;
 const TIME_TO_FINISH = 20_000;
 const MILLION = 1_000_000;
-const NETWORK_FAULTS: readonly Command['kind'][] = ['cut', 'shape', 'sever', 'isolate', 'link'];
 
 /** A free-play run as a script. With the same seed and times, a short run repeats exactly. */
 export function scriptFromRun({ header, entries }: Run): RunScript {
@@ -89,8 +88,7 @@ function stepsOf({ header, entries }: Run, named: Groups): Taken[] {
   return entries.flatMap(({ at, command, ref }) => {
     groups = regroup(groups, command);
     const steps = command.kind === 'undo' ? (repairs[command.fault - 1] ?? []) : translate(command, select);
-    if (NETWORK_FAULTS.includes(command.kind))
-      repairs.push(steps.map((step) => repairOf(step, header.nodes)));
+    if (isFaultIn(command, 'cut', 'quality')) repairs.push(steps.map((step) => repairOf(step, header.nodes)));
     return steps.map((step) => ({ step: { ...step, at }, isByBot: ref === null }));
   });
 }
@@ -126,23 +124,12 @@ function translate(command: Command, select: (side: Side) => Selector): ScriptSt
       };
       return command.oneWay ? [there] : [there, { ...there, from: to, to: from }];
     }
-    case 'decide':
-    case 'timeout':
-    case 'shape':
-    case 'sever':
-    case 'isolate':
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-    case 'skew':
-    case 'jump': {
+    default: {
       // These steps have the fields of their commands.
       const { kind, ...fields } = command;
-      return [{ at, do: kind, ...fields } as ScriptStep];
+      const hasStep = isFault(command) || isRepair(command) || kind === 'decide' || kind === 'timeout';
+      return hasStep ? [{ at, do: kind, ...fields } as ScriptStep] : [];
     }
-    default:
-      return [];
   }
 }
 

@@ -1,4 +1,5 @@
-import type { RequestStep, Script, Selector, ScriptStep } from '#shared/simulate/script.ts';
+import { isFaultIn } from '#shared/describe/fault-kinds.ts';
+import type { RequestStep, Script, Selector } from '#shared/simulate/script.ts';
 
 /** The set-up of a lesson in outline, from its script alone. It shows what is asked, never how it turns out. */
 export type Sketch = {
@@ -16,12 +17,10 @@ type SketchNode = {
 
 const NODES_MAX = 6;
 const LABEL_MAX = 9;
-const PARTITIONS: readonly ScriptStep['do'][] = ['cut', 'cause', 'isolate', 'shape', 'sever'];
-const NODE_FAULTS: readonly ScriptStep['do'][] = ['crash', 'restart', 'pause', 'skew', 'jump'];
 
 export function sketchOf({ nodes, groups = {}, steps }: Script): Sketch {
   const all = typeof nodes === 'number' ? Array.from({ length: nodes }, (_, i) => `n${i + 1}`) : nodes;
-  const partition = steps.find((step) => PARTITIONS.includes(step.do));
+  const partition = steps.find((step) => step.do === 'cause' || isFaultIn({ kind: step.do }, 'cut'));
   const named = groupsOf(groups, partition?.do === 'cut' ? (partition.between ?? []) : []);
   const blocks = named.length > 0 ? named : [{ name: null, ids: all }];
   const shown = blocks.flatMap(({ ids }) => ids).slice(0, NODES_MAX);
@@ -43,7 +42,7 @@ export function sketchOf({ nodes, groups = {}, steps }: Script): Sketch {
   const nodeOf = (id: string): SketchNode => {
     const request = drawn.find((step) => step?.node === id);
     const isFaulty = steps.some(
-      (step) => NODE_FAULTS.includes(step.do) && 'node' in step && step.node === id,
+      (step) => isFaultIn({ kind: step.do }, 'stop', 'clock') && 'node' in step && step.node === id,
     );
     return { id, isFaulty, request: request === undefined ? null : labelOf(request) };
   };

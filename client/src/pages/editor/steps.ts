@@ -1,3 +1,4 @@
+import type { FaultCommand, RepairCommand } from '#shared/describe/fault-kinds.ts';
 import { requestWords } from '#shared/describe/request-words.ts';
 import { currentEngine } from '#shared/engine/engines.ts';
 import { isAboutNode, OPERATION_FIELDS, type OperationKind } from '#shared/sim/operation.ts';
@@ -8,10 +9,30 @@ import { nodesOf } from './edits.ts';
 import type { Option } from './values.ts';
 import { formWords } from './words.ts';
 
-/** The faults and repairs that the forms can create. Steps of other kinds are kept, and can be moved or removed. */
-const EVENTS = ['cut', 'heal', 'isolate', 'link', 'crash', 'restart', 'pause', 'resume', 'skew'] as const;
+type Places = { readonly at: number; readonly node: string; readonly from: string; readonly to: string };
 
-export type EditableKind = (typeof EVENTS)[number] | OperationKind;
+/** The faults and repairs that the forms can create. Steps of other kinds are kept, and can be moved or removed. */
+const NEW_EVENTS = {
+  cut: ({ at, from, to }) => ({ at, do: 'cut', between: [from, to] }),
+  heal: ({ at }) => ({ at, do: 'heal' }),
+  isolate: ({ at, node }) => ({ at, do: 'isolate', node }),
+  link: ({ at, from, to }) => ({ at, do: 'link', from, to, delay: 500 }),
+  crash: ({ at, node }) => ({ at, do: 'crash', node }),
+  restart: ({ at, node }) => ({ at, do: 'restart', node }),
+  pause: ({ at, node }) => ({ at, do: 'pause', node }),
+  resume: ({ at, node }) => ({ at, do: 'resume', node }),
+  skew: ({ at, node }) => ({ at, do: 'skew', node, offset: 10_000 }),
+} satisfies Record<
+  Exclude<(FaultCommand | RepairCommand)['kind'], 'shape' | 'sever' | 'jump' | 'undo'>,
+  (places: Places) => ScriptStep
+>;
+
+type EventKind = keyof typeof NEW_EVENTS;
+export type EditableKind = EventKind | OperationKind;
+
+function isEventKind(kind: string): kind is EventKind {
+  return Object.hasOwn(NEW_EVENTS, kind);
+}
 
 export const SYSTEM_OPTIONS = currentEngine.systems.map(({ id, title }): Option<string> => [id, title]);
 
@@ -32,7 +53,7 @@ function workloadOf({ workload = 'key-value' }: Script): Workload | undefined {
 export function stepKindsOf(script: Script): EditableKind[] {
   const workload = workloadOf(script);
   const requests = [...(workload === undefined ? [] : kindsOf(workload)), ...(systemOf(script)?.kinds ?? [])];
-  return [...new Set([...requests, ...EVENTS])];
+  return [...new Set([...requests, ...Object.keys(NEW_EVENTS).filter(isEventKind)])];
 }
 
 /** The keys that the script uses, then those that its workload suggests. */
@@ -50,26 +71,10 @@ export function placesOf(script: Script): string[] {
 export function stepOfKind(kind: EditableKind, at: number, script: Script, old?: ScriptStep): ScriptStep {
   const node = old !== undefined && 'node' in old ? old.node : 'n1';
   const [from = 'n1', to = 'n2'] = Object.keys(script.groups ?? {}).length > 1 ? placesOf(script) : [];
-  switch (kind) {
-    case 'cut':
-      return { at, do: kind, between: [from, to] };
-    case 'heal':
-      return { at, do: kind };
-    case 'link':
-      return { at, do: kind, from, to, delay: 500 };
-    case 'skew':
-      return { at, do: kind, node, offset: 10_000 };
-    case 'isolate':
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return { at, do: kind, node };
-    default:
-      return isAboutNode(kind)
-        ? { at, do: kind, node }
-        : { at, do: kind, node, ...requestFields(kind, script, old) };
-  }
+  if (isEventKind(kind)) return NEW_EVENTS[kind]({ at, node, from, to });
+  return isAboutNode(kind)
+    ? { at, do: kind, node }
+    : { at, do: kind, node, ...requestFields(kind, script, old) };
 }
 
 function requestFields(kind: OperationKind, script: Script, old: ScriptStep | undefined) {

@@ -1,4 +1,4 @@
-import { isFault } from '#shared/teaching/grading/fault-commands.ts';
+import { isFault } from '#shared/describe/fault-kinds.ts';
 import type { Recording } from '#shared/recording/recording.ts';
 
 /** Virtual milliseconds before something happens, so that it is seen to happen. */

@@ -4,7 +4,7 @@ import { LOBBY } from '#shared/boards/canvas/round.ts';
 import { strokesIn } from '#shared/boards/canvas/strokes.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import type { Entry } from '#shared/engine/command.ts';
-import { isRepair } from '#shared/teaching/grading/fault-commands.ts';
+import { isRepair } from '#shared/describe/fault-kinds.ts';
 
 /**
  * What to draw from a recording alone: the picture that was painted last, with its result once a partition has healed.

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isPartitioned } from '#shared/analysis/network/cuts.ts';
   import { accountOf } from '#shared/analysis/network/account.ts';
   import type { ClusterCommand } from '#shared/sim/command.ts';
   import type { NodeId } from '#shared/sim/operation.ts';
@@ -43,7 +44,7 @@
   );
   const { run } = $derived(whatIf);
   const isFull = $derived(steps.length >= WHAT_IF_STEPS_MAX);
-  const isCut = $derived(run?.simulation.world.faults.some(({ kind }) => kind !== 'link') ?? false);
+  const isCut = $derived(run ? isPartitioned(run.simulation.world) : false);
   const size = $derived(wall === null ? 'm' : 's');
   let selected = $state<NodeId | null>(null);
   let tool = $state<LinkTool>('cut');

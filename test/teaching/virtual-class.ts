@@ -20,6 +20,7 @@ const VIEWS = [
   'activity',
   'slide',
   'lesson',
+  'slow-motion',
   'part',
   'classroom',
   'turn',

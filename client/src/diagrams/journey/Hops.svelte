@@ -4,7 +4,7 @@
 </script>
 
 <script lang="ts">
-  import type { Size } from '../base/geometry.ts';
+  import { between, type Segment, type Size } from '../base/geometry.ts';
   import type { HopPath } from './hop-paths.ts';
 
   /** The messages of one step. Their trails stay, so that a still picture tells the same. */
@@ -12,6 +12,15 @@
   const { paths, size, isMoving }: Props = $props();
 
   const trails = $derived(paths.filter(({ kind, isStopped }) => kind !== 'answer' || isStopped));
+  /** One arrow beside the cable for each direction in which data crosses. */
+  const arrows = $derived(
+    new Set(trails.flatMap(({ crossing }) => (crossing === null ? [] : placeArrow(crossing)))),
+  );
+
+  function placeArrow([from, to]: Segment): string {
+    const { x, y } = between(from, to, 0.5);
+    return `translate(${x} ${y}) rotate(${(180 * Math.atan2(to.y - from.y, to.x - from.x)) / Math.PI})`;
+  }
 </script>
 
 <svg
@@ -22,6 +31,9 @@
 >
   {#each trails as { path, wave, isStopped } (path)}
     <path class={['trail', { isStopped }]} d={path} pathLength="1" style:--order={wave} data-hop />
+  {/each}
+  {#each arrows as transform (transform)}
+    <path class="arrow" d="M-0.6 -0.8H0.6m-0.4 -0.35l0.4 0.35l-0.4 0.35" {transform} />
   {/each}
   {#each paths as { path, end, kind, wave, isStopped } (path)}
     {#if isMoving}
@@ -52,10 +64,17 @@
     stroke: var(--ink-soft);
     stroke-dasharray: 1;
     stroke-linejoin: round;
-    stroke-width: 0.07;
+    stroke-width: 0.09;
   }
   .isStopped {
     stroke: var(--fail);
+    stroke-width: 0.14;
+  }
+  .arrow {
+    fill: none;
+    stroke: var(--ink);
+    stroke-linecap: round;
+    stroke-linejoin: round;
     stroke-width: 0.14;
   }
   .message {

@@ -1,20 +1,22 @@
 import type { Hop } from '#shared/analysis/journey/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
-import { between, type Point } from '../base/geometry.ts';
+import { between, type Point, type Segment } from '../base/geometry.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 
 export type PlacedSeat = Point & { readonly radius: number; readonly group: number };
 
-/** `end`: where the message arrives or is stopped. */
 export type HopPath = Pick<Hop, 'kind' | 'isStopped' | 'wave'> & {
   readonly path: string;
+  /** Where the message arrives or is stopped. */
   readonly end: Point;
+  /** The cable on which it crosses to another group, from its own end. */
+  readonly crossing: Segment | null;
 };
 
 /** A stopped message gets this share of the way to the cut, so that those from both sides stay apart. */
 const STOP_SHARE = 0.55;
 
-/** Between groups, messages go through the ports and the cable. Those that take the same way are drawn once. */
+/** As on the live wall, messages go through their group's port. Those that take the same way are drawn once. */
 export function hopPathsOf(
   hops: readonly Hop[],
   seats: ReadonlyMap<NodeId, PlacedSeat>,
@@ -27,13 +29,12 @@ export function hopPathsOf(
     const [exit = sender, entry = receiver] = [sender, receiver].map(({ group }) => cards[group]?.hall.port);
     const ends = [sender.group, receiver.group];
     const cut = cables.find(({ a, b }) => ends.includes(a) && ends.includes(b))?.mark ?? exit;
-    const inside = [sender, hop.isStopped ? between(sender, receiver, STOP_SHARE) : receiver];
-    const across = hop.isStopped
-      ? [sender, exit, between(exit, cut, STOP_SHARE)]
-      : [sender, exit, entry, receiver];
-    const points = sender.group === receiver.group ? inside : across;
+    const isInside = sender.group === receiver.group;
+    const onward = hop.isStopped ? [between(exit, isInside ? receiver : cut, STOP_SHARE)] : [entry, receiver];
+    const points = [sender, exit, ...onward];
+    const crossing: Segment | null = isInside || hop.isStopped ? null : [exit, entry];
     const path = `M${points.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;
-    if (!paths.has(path)) paths.set(path, { ...hop, path, end: points.at(-1) ?? receiver });
+    if (!paths.has(path)) paths.set(path, { ...hop, path, end: points.at(-1) ?? receiver, crossing });
   }
   return [...paths.values()];
 }

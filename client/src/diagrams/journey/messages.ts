@@ -5,7 +5,7 @@ export const t = defineMessages({
   empty: 'empty',
   noCopy: 'No copy here',
   inCopies: 'In {count, number} of {of, plural, one {# copy} other {# copies}}',
-  inAll: '{count, plural, one {In its only copy} other {In all # copies}}',
+  inAll: '{count, plural, one {In its only copy} =2 {In both copies} other {In all # copies}}',
   shownOnly: '{count, plural, one {In # copy shown} other {In # copies shown}}',
   hints: '{count, plural, one {# hint} other {# hints}}',
   timestamp: 'at {time}',

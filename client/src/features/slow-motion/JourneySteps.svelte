@@ -31,9 +31,11 @@
 
 <div class="steps">
   <div class="picture"><JourneyPicture {journey} {index} isCompact /></div>
-  <div class="key h-stack h-wrap text-s">
-    {#each values as look (look.text)}<ValueMark {look} />{/each}
-    <div class="pills"><RequestPills requests={requestStatesAt(journey, index)} /></div>
+  <div class="key text-xs">
+    <p class="h-stack">
+      {#each values as look (look.text)}<ValueMark {look} />{/each}
+    </p>
+    <RequestPills requests={requestStatesAt(journey, index)} />
   </div>
   <div class="text" aria-live="polite">
     {#if text !== undefined}
@@ -61,14 +63,16 @@
     gap: var(--space-2);
   }
   .picture {
-    height: clamp(160px, 36vh, 300px);
+    height: clamp(160px, 33vh, 300px);
     font-size: 14px;
   }
   .key {
-    min-height: 2em;
+    display: grid;
+    grid-template: 1.4em minmax(1.8em, auto) / minmax(0, 1fr);
+    gap: 0.2em;
   }
-  .pills {
-    margin-inline-start: auto;
+  .key p {
+    justify-content: center;
   }
   /* The buttons stay under the finger from step to step. */
   .text {

@@ -1,0 +1,171 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { stepTextsOf } from '#client/src/features/slow-motion/step-text.ts';
+import { JobQueue } from '#server/jobs/queue.ts';
+import { cellKey } from '#shared/boards/canvas/picture.ts';
+import { setupForm } from '#shared/boards/setups.ts';
+import { READS_SETUP } from '#shared/boards/reads/model.ts';
+import { byFeature } from '#shared/boards/shop/design.ts';
+import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
+import { cutBetween, FaultyClass } from './faulty-class.ts';
+
+const CONTESTED = 9;
+
+const onWall = ({ room }: FaultyClass) => room.wall.latest['slow-motion'].slowMotion;
+const sentencesOf = (journey, reader = null): string[] =>
+  stepTextsOf(journey, reader).map(({ text, term, detail }) =>
+    [text, term, detail].filter(Boolean).join(' '),
+  );
+const ask = ({ room }: FaultyClass, node: string, payload = {}) =>
+  room.settle(room.at(node).send('journey', payload));
+
+/** n1 in A and then n4 in B paint the same cell during a cut. n2 and n5 have cells of their own. */
+async function paintDuringCut(system: string): Promise<FaultyClass> {
+  const faulty = await FaultyClass.open({ system, workload: 'canvas', nodes: 6 }, 2);
+  await faulty.give(cutBetween('A', 'B'));
+  for (const [node, cell] of [
+    ['n1', CONTESTED],
+    ['n4', CONTESTED],
+    ['n2', 1],
+    ['n5', 2],
+    ['n1', 3],
+  ] as const) {
+    await faulty.send(faulty.room.at(node), 'paint', cell);
+    await faulty.room.pass(400);
+  }
+  return faulty;
+}
+
+async function revealed(system = 'last-write-wins'): Promise<FaultyClass> {
+  const faulty = await paintDuringCut(system);
+  await faulty.reveal();
+  return faulty;
+}
+
+test('the wall plays the lost stroke by itself, in less than 40 seconds', async () => {
+  const faulty = await revealed();
+  expect(onWall(faulty)).toMatchObject({ isSuggested: true, shown: null });
+  expect(await faulty.room.cue({ kind: 'slow-motion' })).toEqual({ ok: true });
+  const { journey } = onWall(faulty).shown;
+  expect(sentencesOf(journey)).toEqual([
+    expect.stringMatching(/^The network is cut between A and B\./),
+    expect.stringMatching(/^n1 paints the cell\. It is confirmed\. n1 answers without asking anybody\./),
+    expect.stringMatching(/^n4 paints the same cell\. It is confirmed\./),
+    expect.stringMatching(/^The network heals\./),
+    expect.stringMatching(/n1 was confirmed, and is lost\. Last write wins\..*n4 has the later timestamp/),
+  ]);
+  const authorsIn = ({ nodes }) =>
+    ['n3', 'n6'].map((node) => journey.versions[nodes[node].copy].authors.join());
+  expect(journey.steps.map(authorsIn)).toEqual([
+    ['', ''],
+    ['n1', ''],
+    ['n1', 'n4'],
+    ['n1', 'n4'],
+    ['n4', 'n4'],
+  ]);
+
+  await faulty.room.pass(40_000);
+  expect(onWall(faulty)).toMatchObject({ isSuggested: false, shown: { step: 4, isPlaying: false } });
+  expect(faulty.round.phase).toBe('reveal');
+});
+
+test('a clicker takes over, and a repeated press goes nowhere else', async () => {
+  const faulty = await revealed();
+  const goTo = (step) => faulty.room.cue({ kind: 'slow-motion-step', step });
+  expect(await goTo(1)).toMatchObject({ ok: false, reason: 'other-step' });
+  await faulty.room.cue({ kind: 'slow-motion' });
+  await goTo(1);
+  await goTo(1);
+  await faulty.room.pass(12_000);
+  expect(onWall(faulty).shown).toMatchObject({ step: 1, isPlaying: false });
+  expect(await goTo(5)).toMatchObject({ ok: false, message: expect.stringMatching(/has 5 steps/) });
+  expect([await goTo(null), await goTo(null), onWall(faulty).shown]).toEqual([
+    { ok: true },
+    { ok: true },
+    null,
+  ]);
+});
+
+test('the teacher chooses a cell or a request, and a program moves on without closing it', async () => {
+  const faulty = await revealed();
+  const show = (choice) => faulty.room.cue({ kind: 'slow-motion', ...choice });
+  await show({ key: cellKey(faulty.round.picture, 2) });
+  expect(onWall(faulty).shown.journey.requests.own.node).toBe('n5');
+  await show({ request: 'n4-1' });
+  expect(onWall(faulty).shown.journey.requests).toMatchObject({ own: { node: 'n4' }, rival: { node: 'n1' } });
+  for (const choice of [{ request: 'n4-2' }, { key: 'colour' }, { request: '__proto__' }])
+    expect(await show(choice)).toMatchObject({ ok: false, reason: 'unknown-request' });
+
+  await faulty.move('clear');
+  expect(onWall(faulty)).toBeNull();
+  await faulty.give(cutBetween('A', 'B'));
+  await faulty.send(faulty.room.at('n6'), 'paint', 0);
+  await faulty.reveal();
+  expect(onWall(faulty)).toMatchObject({ isSuggested: false, shown: null });
+  expect(await show({ request: 'n4-1' })).toMatchObject({ reason: 'unknown-request' });
+});
+
+test('nobody gets a journey before the reveal', async () => {
+  const faulty = await paintDuringCut('last-write-wins');
+  expect(await faulty.room.cue({ kind: 'slow-motion' })).toMatchObject({ reason: 'not-revealed' });
+  expect(await ask(faulty, 'n1')).toMatchObject({ reason: 'not-revealed' });
+  expect(onWall(faulty)).toBeNull();
+});
+
+test('a student gets their own requests, the same after a crash of the server, and nobody else’s', async () => {
+  const faulty = await revealed();
+  const reply = await ask(faulty, 'n1');
+  expect(reply.requests.map(({ id }) => id)).toEqual(['n1-1', 'n1-2']);
+  expect(sentencesOf(reply.journey, 'n1').at(-1)).toMatch(
+    /^The write from n1 \(you\) was confirmed, and is lost/,
+  );
+  expect(await ask(faulty, 'n1', { request: 'n4-1' })).toMatchObject({ reason: 'unknown-request' });
+  expect(await ask(faulty, 'n3')).toMatchObject({ reason: 'unknown-request' });
+  await faulty.room.restart('kill');
+  expect(await ask(faulty, 'n1')).toEqual(reply);
+});
+
+test('phones that ask at once share their replays', async () => {
+  const faulty = await revealed();
+  const add = vi.spyOn(JobQueue.prototype, 'add');
+  onTestFinished(() => add.mockRestore());
+  const { room } = faulty;
+  const nodes = ['n1', 'n2', 'n4', 'n5', 'n1', 'n2'];
+  const replies = await room.settle(Promise.all(nodes.map((node) => room.at(node).send('journey', {}))));
+  expect(replies.map(({ journey }) => journey.requests.own.node)).toEqual(nodes);
+  expect(add.mock.calls.filter(([job]) => job.request.task === 'followRequests')).toHaveLength(2);
+});
+
+test('the reads round and the shop have slow motions too', async () => {
+  const reads = await FaultyClass.open({ ...setupForm(READS_SETUP, 1), nodes: 7 }, 2);
+  await reads.give(cutBetween('A', 'B'));
+  await reads.room.pass(12_000);
+  await reads.send(reads.room.at('n7'), 'round-request', {
+    kind: 'read',
+    choice: 'own',
+    stage: 'cut',
+    number: 1,
+  });
+  await reads.room.pass(1000);
+  await reads.reveal();
+  expect(sentencesOf((await ask(reads, 'n7')).journey).at(-1)).toMatch(/out of date\. Stale read\./);
+
+  const shop = await FaultyClass.open({ ...setupForm(SHOP_SETUP, 1), nodes: 7 }, 2);
+  await shop.move('design');
+  await shop.send(shop.room.at('n1'), 'round-request', { kind: 'design', design: byFeature(() => 'cp') });
+  await shop.move('warm-up');
+  await shop.give(cutBetween('A', 'B'));
+  await shop.room.pass(4000);
+  const order = { feature: 'stock', product: 'lamp' };
+  await shop.send(shop.room.at('n7'), 'round-request', {
+    kind: 'errand',
+    trip: shop.round.content.trip.number,
+    order,
+    attempt: 1,
+  });
+  await shop.room.pass(11_000);
+  await shop.reveal();
+  await shop.room.cue({ kind: 'slow-motion' });
+  expect(sentencesOf(onWall(shop).shown.journey).join(' ')).toMatch(
+    /No quorum\..*n7 reaches only 3 of 7 nodes/,
+  );
+});

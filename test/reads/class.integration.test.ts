@@ -145,7 +145,7 @@ test.each(sweepCases([4, 30, 130], (size) => size < 130))(
     const stored = room.classroom.stored.history.current.round;
     expect(readsStory.chapters(stored)).toEqual([summary]);
     for (const student of room.students)
-      expect({ ...readsModule.story.ownPart(stored, 0, student.person, null), summary }).toEqual(
+      expect({ ...readsStory.ownPart(stored, 0, student.person, null), summary }).toEqual(
         ownOf(student).result,
       );
   },
@@ -192,7 +192,7 @@ test('requests are bounded and refused outside their step, and restarts lose and
   expect([student, latecomer].map((one) => ownOf(one).result.reads.length)).toEqual([READS_MAX + 2, 1]);
   await auction.move('warm-up');
   expect(ownOf(student)).toEqual({ sent: { own: [], majority: [] }, prediction: null, result: null });
-  expect(readsModule.story.chapters(room.classroom.stored.history.current.round)).toEqual([summary]);
+  expect(readsStory.chapters(room.classroom.stored.history.current.round)).toEqual([summary]);
 });
 
 test('without a majority anywhere the price stays, so bots get errors but no stale answer', async () => {

@@ -4,8 +4,12 @@ import { groupLabel } from '../base/group-label.ts';
 import { roleLabel } from './labels.ts';
 
 /** A node in one line, for ears and for the text beside the picture: `n3, Group A, leader, term 4`. */
-export function describeNode(node: NodeView, networkView: NetworkView, name: string | undefined): string {
-  const group = networkView.groups[node.group];
+export function describeNode(
+  node: NodeView,
+  groups: NetworkView['groups'],
+  name: string | undefined,
+): string {
+  const group = groups[node.group];
   return [node.id, name, group === undefined ? undefined : groupLabel(group.name), ...describeState(node)]
     .filter((part) => part !== undefined)
     .join(', ');

@@ -22,6 +22,8 @@
   };
   const { layout, networkView, names = {}, selected, onselect, onmove, onmark }: Props = $props();
 
+  // Derived, so that a change to one node does not label all the others again.
+  const { groups } = $derived(networkView);
   let frame = $state<HTMLElement>();
   /** The node that Tab comes to. */
   let roving = $state<NodeId | null>(null);
@@ -87,7 +89,7 @@
         class:round={layout.detail !== 'card'}
         data-control={node.id}
         tabindex={tabStop === node.id ? 0 : -1}
-        aria-label={describeNode(node, networkView, names[node.id])}
+        aria-label={describeNode(node, groups, names[node.id])}
         aria-pressed={selected === node.id}
         style="translate: calc({x}em - 50%) calc({y}em - 50%); width: {box.width}em; height: {box.height}em"
         onfocus={() => (roving = node.id)}

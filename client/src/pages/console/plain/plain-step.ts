@@ -7,7 +7,7 @@ import { CONTROL } from '../controls/controls.ts';
 import { t as dashboardText } from '../dashboard/messages.ts';
 import { endMerge, mergeableKey, mergeOptionsOf, startMerge } from '../guidance/merge-moves.ts';
 import { t as guideText } from '../guidance/messages.ts';
-import { nextStepOf } from '../guidance/next-step.ts';
+import { nextStepOf, type NextStep } from '../guidance/next-step.ts';
 import { askedIn, questionMoveOf } from '../guidance/suggested-question.ts';
 import type { Move, RoundStep } from '../modes/mode.ts';
 import { t as roundText } from '../round/messages.ts';
@@ -21,9 +21,10 @@ const OPTIONS_MAX = 3;
 
 /** The large button only suggests: predict, cut, heal, reveal, merge, compare, again. A lesson has no round. */
 export function plainStepOf(clusterConsole: ClusterConsole): RoundStep {
-  const { options = [], ...step } = suggestedStep(clusterConsole);
+  const next = nextStepOf(clusterConsole);
+  const { options = [], ...step } = suggestedStep(clusterConsole, next);
   const others = [
-    nextStepOf(clusterConsole)?.button ?? [],
+    next?.button ?? [],
     questionMoveOf(clusterConsole) ?? [],
     mergeOptionsOf(clusterConsole),
     options,
@@ -31,12 +32,12 @@ export function plainStepOf(clusterConsole: ClusterConsole): RoundStep {
   return { ...step, options: others.filter(({ label }) => label !== step.label).slice(0, OPTIONS_MAX) };
 }
 
-function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
+function suggestedStep(clusterConsole: ClusterConsole, next: NextStep | null): RoundStep {
   const { classroom, live, commands } = clusterConsole;
   const { merge, cues } = classroom;
   const { simulation, situation } = live;
   const round = classroom.roundOn('plain');
-  const hint = nextStepOf(clusterConsole)?.hint ?? '';
+  const hint = next?.hint ?? '';
   if (simulation !== null && isPartitioned(simulation.world))
     return networkStep(healAction(clusterConsole), hint);
   if (merge?.phase === 'open') {
@@ -75,7 +76,7 @@ function suggestedStep(clusterConsole: ClusterConsole): RoundStep {
     askedIn(clusterConsole) === null && classroom.drawer.panel === null
       ? questionMoveOf(clusterConsole)
       : null;
-  const isFresh = vote !== null && !simulation.class.held && nextStepOf(clusterConsole)?.button === undefined;
+  const isFresh = vote !== null && !simulation.class.held && next?.button === undefined;
   return isFresh ? { ...vote, hint: t('predict'), options: [cut, ...merging] } : { ...cut, options: merging };
 }
 

@@ -99,6 +99,7 @@ export class ClusterConsole {
       ? []
       : this.#sideTallies.read(simulation, situation.sides);
   });
+  readonly #readNames = stableResult(() => namesOf(this.roster));
   readonly #readClass = stableResult(() => this.live.simulation?.class ?? null);
 
   #lastNetworkView: NetworkView | null = null;
@@ -134,7 +135,7 @@ export class ClusterConsole {
   readonly inspection: Inspection | null = $derived.by(() => this.#track(this.#inspect));
   readonly tallies: readonly SideTally[] = $derived.by(() => this.#track(this.#readTallies));
   /** People's names by node, for labels; bots have none. */
-  readonly names: Readonly<Record<NodeId, string>> = $derived(namesOf(this.roster));
+  readonly names: Readonly<Record<NodeId, string>> = $derived.by(this.#readNames);
   /** Students who share a node, by node. */
   readonly sharers: ReadonlyMap<NodeId, readonly Sharer[]> = $derived.by(() =>
     sharersOf(this.classroom.summary, this.recording),

@@ -1,4 +1,4 @@
-import { partitionsIn, zonesIn } from './network/partitions.ts';
+import { partitionsIn, waitedForHeal, zonesIn } from './network/partitions.ts';
 import type { Json } from '../base/json.ts';
 import type { Table } from '../base/table.ts';
 import { anomaliesOf } from '../checker/anomalies.ts';
@@ -79,7 +79,10 @@ export type RunJudgement = {
   readonly fates: Fates;
   readonly stale: readonly string[];
   readonly lost: readonly string[];
-  /** Operations without an answer in time, and those at nodes that did not run: these count for nothing. */
+  /** The reads that show a change applied twice, and those that show a write that failed. */
+  readonly overcounted: readonly string[];
+  readonly dirty: readonly string[];
+  /** Operations that got no answer in time or only after a heal, and those at nodes that did not run: these count for nothing. */
   readonly late: readonly string[];
   readonly down: readonly string[];
 };
@@ -93,7 +96,10 @@ const EVERY = Infinity;
 const REPORTED_MAX = 20;
 
 /** Findings that take long in a long run: everything but the verdicts and the plain counts. */
-export type Findings = Pick<RunJudgement, 'anomalies' | 'untested' | 'stale' | 'lost'> & {
+export type Findings = Pick<
+  RunJudgement,
+  'anomalies' | 'untested' | 'stale' | 'lost' | 'overcounted' | 'dirty'
+> & {
   readonly window: TargetResult | null;
 };
 
@@ -138,12 +144,15 @@ export function count(
   const lost = new Set(found.lost);
   const asked = dataOperations(operations);
   const answered = asked.map((one) => (isCorrectRefusal(one) ? { ...one, class: 'ok' as const } : one));
-  const served = servedAs(
-    answered.map(({ node, kind, invoked, returned, class: outcome }) => {
-      return { node, invoked, returned, class: outcome, isPatient: PATIENT.includes(kind) };
-    }),
-    intervals,
-  );
+  const requests = answered.map(({ node, kind, invoked, returned, class: outcome }) => {
+    return { node, invoked, returned, class: outcome, isPatient: PATIENT.includes(kind) };
+  });
+  const partitions = partitionsIn(intervals);
+  const served = servedAs(requests, intervals).map((outcome, index): ServiceOutcome => {
+    const request = requests[index];
+    const isHeldUp = request !== undefined && !request.isPatient && waitedForHeal(request, partitions);
+    return outcome === 'ok' && isHeldUp ? 'late' : outcome;
+  });
   const idsOf = (wanted: ServiceOutcome) =>
     asked.flatMap(({ id }, index) => (served[index] === wanted ? [id] : []));
   const scorecard = score({
@@ -194,11 +203,17 @@ function find(run: AnalysedRun, judgeable: Judgeable, { window }: ServiceTargets
         };
       }),
   ];
+  const readsIn = (wanted: RunAnomaly['kind']): string[] =>
+    found
+      .flatMap(({ kind, operations: shown }) => (kind === wanted ? shown : []))
+      .flatMap((operation) => (operation.kind === 'read' ? idOf(operation) : []));
   return {
     anomalies: firstOfEach(anomalies),
     untested: judgeable.untested,
     stale: [...new Set(stale.flatMap((anomaly) => anomaly.operations.slice(-1).map(idOf)))],
     lost: idsWith(fates, 'lost'),
+    overcounted: readsIn('done twice'),
+    dirty: readsIn('dirty read'),
     window: window === null ? null : windowResult(judgeable, window),
   };
 }

@@ -1,4 +1,10 @@
-import { partitionsIn, type PastPartition } from './network/partitions.ts';
+import {
+  healAfter,
+  IN_FLIGHT_MS,
+  partitionsIn,
+  waitedForHeal,
+  type PastPartition,
+} from './network/partitions.ts';
 import { witnessOf, type WitnessRequest } from './review/witness.ts';
 import type { StableInterval } from '../checker/scorecard.ts';
 import { failureOf } from '../describe/failure.ts';
@@ -31,9 +37,6 @@ type JudgedRun = {
   readonly operations: readonly OperationRecord[];
   readonly intervals: readonly StableInterval[];
 };
-
-/** A request that had waited less than this at the heal may just have been on its way. Virtual milliseconds. */
-const IN_FLIGHT_MS = 1000;
 
 /** Null if the run had no partition, or tested neither guarantee. */
 export function tradeOffOf(run: JudgedRun): TradeOff | null {
@@ -86,20 +89,10 @@ export function unservedIn({ operations, intervals, judgement }: JudgedRun): Set
   const unserved = dataOperations(operations).filter((operation) => {
     const { id, kind, invoked, returned } = operation;
     if (late.has(id) || (returned !== null && !isAnswered(operation))) return true;
-    const waitedUntil = returned === null ? end : (healAfter(invoked, partitions) ?? invoked);
-    return (
-      (returned ?? Infinity) > waitedUntil && waitedUntil - invoked >= IN_FLIGHT_MS && !PATIENT.includes(kind)
-    );
+    if (PATIENT.includes(kind)) return false;
+    return returned === null ? end - invoked >= IN_FLIGHT_MS : waitedForHeal(operation, partitions);
   });
   return new Set(unserved.map(({ id }) => id));
-}
-
-/** When the network was next whole, however the cuts changed until then. Null if it was whole at that moment. */
-function healAfter(at: number, partitions: readonly PastPartition[]): number | null {
-  let healedAt: number | null = null;
-  for (const { from, until } of partitions)
-    if (healedAt === null ? from <= at && at < until : from === healedAt) healedAt = until;
-  return healedAt;
 }
 
 /** Null unless some run kept one guarantee and gave up the other, and none kept both. */

@@ -16,6 +16,8 @@ export type Round<B extends BoardId = BoardId> = {
   readonly hasBots: boolean;
   /** A node was down during the warm-up, which can therefore be revealed without a cut. */
   readonly hadCrash?: boolean | undefined;
+  /** The same for a slow or lossy link, on a board that reveals those. */
+  readonly hadSlowLink?: boolean | undefined;
   readonly state: States[B];
 };
 
@@ -31,6 +33,7 @@ export const StoredRound: v.GenericSchema<unknown, Round<RoundBoardId>> = v.unio
       phase: v.picklist(ROUND_BOARDS[board].phases),
       hasBots: v.boolean(),
       hadCrash: v.optional(v.boolean()),
+      hadSlowLink: v.optional(v.boolean()),
       state: ROUND_BOARDS[board].State,
     }),
   ),

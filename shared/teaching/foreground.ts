@@ -9,6 +9,8 @@ export type ActivityViews = {
     readonly number: number;
     readonly is: AskedQuestion['is'];
     readonly kind: string;
+    readonly right?: readonly number[] | null;
+    readonly why?: string | null;
   } | null;
   /** The slide, or a student's part in it. */
   readonly lesson: { readonly hasPoll: boolean; readonly whatIf?: readonly unknown[] } | null;
@@ -41,6 +43,15 @@ export function takesVotes(question: ActivityViews['question']): boolean {
   return question?.is === 'open' && question.kind !== 'goal';
 }
 
+/** One of the guide's questions that the run was no fair test of, such as one about another cut. */
+export function isVoid(question: ActivityViews['question']): boolean {
+  return (
+    question?.is === 'graded' &&
+    typeof question.why === 'string' &&
+    (question.right ?? []).every((clusters) => clusters === 0)
+  );
+}
+
 /** The activity that a page shows. This is the only order of precedence among them. */
 export function foregroundOf(
   { question: shown, ownPolls = [], lesson, merge, hasChallenge, canvas, round }: ActivityViews,
@@ -61,9 +72,11 @@ export function foregroundOf(
   // A closed poll waits for the cluster to decide it.
   // The canvas shows the votes on its prediction until the cut, and their result beside the picture.
   const isPredicting = poll?.is === 'open' || (poll?.is === 'revealed' && canvas?.phase === 'predict');
+  const isCutShown = viewpoint.role === 'screen' && viewpoint.isPartitioned;
+  if (isCutShown && isVoid(poll)) return 'cluster';
   if (poll !== null && (canvas?.isPredictionShown === true ? isPredicting : poll.is !== 'closed'))
     return 'poll';
-  if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
+  if (isCutShown) return 'cluster';
   if (canvas?.phase === 'compare') return 'comparison';
   if (merge !== null) return 'merge';
   return round?.phase === 'compare' ? 'comparison' : 'cluster';

@@ -18,6 +18,8 @@ export type RoundView<B extends RoundBoardId = RoundBoardId> = RoundInfo<B> & {
   readonly hasBots: boolean;
   /** A node was down during the warm-up, which can therefore be revealed without a cut. */
   readonly hadCrash?: true;
+  /** In free play, the same for a slow or lossy link. */
+  readonly hadSlowLink?: true;
   readonly content: Boards[B]['view'];
 };
 

@@ -133,3 +133,12 @@ describe('a cut that blocks no link', () => {
     expect(cluster.after(0).fault).toMatchObject({ partition: 'complete', isFlapping: false });
   });
 });
+
+test('nodes without a majority each count the nodes that they themselves reach', () => {
+  const cluster = regions('etcd');
+  cluster.give({ kind: 'cut', from: { nodes: ['n1'] }, to: { nodes: ['n2'] }, oneWay: false });
+  for (const node of ['n5', 'n6', 'n7', 'n8', 'n9']) cluster.give({ kind: 'crash', node, disk: 'kept' });
+  const { sides } = cluster.after(10_000);
+  const reachedBy = (node) => sides.find(({ nodes }) => nodes.includes(node)).votes.here;
+  expect(['n1', 'n2', 'n3'].map(reachedBy)).toEqual([3, 3, 4]);
+});

@@ -75,3 +75,16 @@ test.each([
   }
   expect(capEvidenceOf([tradeOffOf(judgeScript(run.script, NOTHING_PROMISED, () => undefined))])).toBe(shown);
 });
+
+test('a request that waits for the heal counts as unavailable in the scorecard too, however soon that comes', () => {
+  const run = new GuidedRun('etcd', 'key-value').give({ kind: 'timeout', node: 'n3' }).wait(3000);
+  run
+    .give(CUT, ...WRITES)
+    .wait(1500)
+    .give(HEAL)
+    .wait(12_000);
+  const judged = judgeScript(run.script, NOTHING_PROMISED, () => undefined);
+  expect(judged.operations.map((operation) => operation.class)).toEqual(['ok', 'ok']);
+  expect(tradeOffOf(judged)).toMatchObject({ requests: 2, unserved: 1 });
+  expect(judged.judgement.scorecard.everybody).toMatchObject({ availability: 0.5, late: 1 });
+});

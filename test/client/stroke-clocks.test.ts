@@ -36,3 +36,18 @@ test('the wall shows the clocks that the store gave to the first two rivals acro
 test('rivals on one side are no example of what the cut does', () => {
   expect(paint(['n3', 3], ['n4', 3]).container.textContent).toContain('Waiting for both sides');
 });
+
+test('a partial cut has rivals too, although a third node connects their sides', () => {
+  const played = new Played('vector-clock', 'canvas');
+  const cut = { kind: 'cut', from: { nodes: ['n1'] }, to: { nodes: ['n4'] }, oneWay: false } as const;
+  const { simulation } = played;
+  simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command: cut, ref: null });
+  for (const [node, group] of [
+    ['n1', 'A'],
+    ['n4', 'B'],
+  ])
+    played.request(node, { kind: 'reserve', key: cellKey(picture, 9), value: strokeValue(group, node) }, 0);
+  simulation.advance(simulation.now + 1000);
+  const { container } = render(StrokeClocks, { live: { simulation } as never, picture });
+  expect(container.textContent).toContain('row 2, column 3');
+});

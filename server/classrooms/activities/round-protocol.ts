@@ -50,10 +50,16 @@ export function roundEvents(current: Rounds | null): ActivityView | undefined {
   const rounds = current?.on(isRoundBoard);
   if (rounds === undefined) return undefined;
   const { act, setup, board, current: round } = rounds;
-  const { number, phase, hasBots, hadCrash } = round;
+  const { number, phase, hasBots, hadCrash, hadSlowLink } = round;
   const info = { board: round.board, setup, number, phase };
   const forScreens = once(() => {
-    const view = { ...info, hasBots, ...(hadCrash === true && { hadCrash }), content: board.view(round) };
+    const view = {
+      ...info,
+      hasBots,
+      ...(hadCrash === true && { hadCrash }),
+      ...(hadSlowLink === true && { hadSlowLink }),
+      content: board.view(round),
+    };
     return [message('round', { act, round: view })];
   });
   const ownPhase = board.hidesNetwork === true && !isRevealed(phase) ? 'warm-up' : phase;

@@ -6,7 +6,7 @@ import { withSupportedOptions } from '../../engine/supported-options.ts';
 import { readRecording } from '../../recording/read.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { Replay } from '../../recording/replay.ts';
-import { commandIn, isCrash, isCut, repairsFor, type Control } from './controls.ts';
+import { commandIn, isLeftOutOf, repairsFor, type Control } from './controls.ts';
 
 /* All times are virtual milliseconds. */
 
@@ -46,17 +46,25 @@ export function recordingOf({ text, until }: RecordedRound): Recording | null {
   };
 }
 
-/** A round as the class played it. It starts from a checkpoint at its first fault, since no control differs before. */
-export function playedScript(recording: Recording, from: number, end: number): RoundScript {
+/**
+ * A round as the class played it. It starts from a checkpoint at its first fault, since no control differs before.
+ * `widest`: of the controls that will be played, the one that leaves out most.
+ */
+export function playedScript(
+  recording: Recording,
+  from: number,
+  end: number,
+  widest: Control = 'no-faults',
+): RoundScript {
   const { header, entries } = recording;
   const replay = new Replay(recording);
   const before = (at: number): Simulation =>
     at <= 0 ? createSimulation(header) : replay.seek(at - 1, Infinity);
   const firstAt = (isWanted: (entry: Entry) => boolean): number =>
     Math.min(end, entries.find((entry) => entry.at >= from && isWanted(entry))?.at ?? end);
-  const faultAt = firstAt(({ command }) => isCut(command) || isCrash(command));
+  const faultAt = firstAt(({ command }) => isLeftOutOf(widest, command));
   const requestAt = firstAt(isRequest);
-  const hasEarlierFault = repairsFor('no-faults', before(Math.min(faultAt, requestAt))).length > 0;
+  const hasEarlierFault = repairsFor(widest, before(Math.min(faultAt, requestAt))).length > 0;
   // A control has to end a fault from before the round in time for the first request.
   const simulation = before(hasEarlierFault ? Math.min(faultAt, requestAt - LEAD_MS) : faultAt);
   const steps = entries.slice(simulation.seq).filter(({ command }) => !isClassCommand(command));

@@ -136,7 +136,10 @@ export function componentsOf<T>(items: readonly T[], areLinked: (one: T, other: 
 
 /** Whether a cut stops messages between two nodes, in either direction and at least at times. */
 export function areSeparated(world: World, one: NodeId, other: NodeId): boolean {
-  const { zoneOf, blockage } = cutLayoutOf(world);
+  return areCutIn(cutLayoutOf(world), one, other);
+}
+
+export function areCutIn({ zoneOf, blockage }: CutLayout, one: NodeId, other: NodeId): boolean {
   const [from, to] = [zoneOf.get(one) ?? 0, zoneOf.get(other) ?? 0];
   return blockage(from, to) !== 'none' || blockage(to, from) !== 'none';
 }

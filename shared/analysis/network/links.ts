@@ -38,6 +38,29 @@ export const linksOf = cachedByFaults((world): readonly GroupLink[] => {
   );
 });
 
+/** Whether any link is slower or less reliable than the cluster's usual one. */
+export const hasSlowLinks = cachedByFaults((world): boolean => {
+  const isWorse = (from: NodeId, to: NodeId): boolean => {
+    // No fault applies to a node's link to itself.
+    const [usual, { delay, jitter, loss, duplication }] = [
+      world.quality(from, from),
+      world.quality(from, to),
+    ];
+    return delay > usual.delay || jitter > usual.jitter || loss > 0 || duplication > 0;
+  };
+  return world.faults.some((fault) => {
+    if (fault.kind !== 'link') return false;
+    const receivers = membersOf(fault.links.to, world);
+    return membersOf(fault.links.from, world).some((from) =>
+      receivers.some((to) => isWorse(from, to) || isWorse(to, from)),
+    );
+  });
+});
+
+function membersOf(side: Side, { groups }: World): readonly NodeId[] {
+  return 'group' in side ? (lookUp(groups, side.group) ?? []) : side.nodes;
+}
+
 /** Whether a cut stops any message in this direction, at least at times. */
 export function isBroken({ state }: LinkDirection): boolean {
   return state === 'cut' || state === 'partly-cut' || state === 'flapping';
@@ -52,10 +75,10 @@ type GroupSample = {
 
 function sampleOf({ name, nodes }: NamedGroup, world: World): GroupSample {
   const { zoneOf } = cutLayoutOf(world);
-  const membersOf = (side: Side): Set<NodeId> =>
-    new Set('group' in side ? lookUp(world.groups, side.group) : side.nodes);
   const ends = world.faults.flatMap((fault) =>
-    fault.kind === 'link' ? [membersOf(fault.links.from), membersOf(fault.links.to)] : [],
+    fault.kind === 'link'
+      ? [fault.links.from, fault.links.to].map((side) => new Set(membersOf(side, world)))
+      : [],
   );
   const byEnds = new Map(nodes.map((node) => [ends.map((end) => end.has(node)).join(), node]));
   return {

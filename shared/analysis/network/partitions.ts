@@ -36,3 +36,23 @@ export function partitionsIn(intervals: readonly StableInterval[]): PastPartitio
   }
   return partitions;
 }
+
+/** When the network was next whole, however the cuts changed until then. Null if it was whole at that moment. */
+export function healAfter(at: number, partitions: readonly PastPartition[]): number | null {
+  let healedAt: number | null = null;
+  for (const { from, until } of partitions)
+    if (healedAt === null ? from <= at && at < until : from === healedAt) healedAt = until;
+  return healedAt;
+}
+
+/** A request that had waited less than this at the heal may just have been on its way. Virtual milliseconds. */
+export const IN_FLIGHT_MS = 1000;
+
+/** Whether a request that was sent during a partition was answered only after the heal. That is not available. */
+export function waitedForHeal(
+  { invoked, returned }: { readonly invoked: number; readonly returned: number | null },
+  partitions: readonly PastPartition[],
+): boolean {
+  const healedAt = healAfter(invoked, partitions);
+  return healedAt !== null && returned !== null && returned > healedAt && healedAt - invoked >= IN_FLIGHT_MS;
+}

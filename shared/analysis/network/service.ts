@@ -38,7 +38,9 @@ function divide(side: SideReport, leaders: readonly NodeId[], simulation: Simula
   const ids = new Map<Service, string>();
   for (const node of side.nodes) {
     const service = serviceAt(node);
-    const id = ids.get(service) ?? canonical([service.state, service.leader, service.obstacle, service.keys]);
+    const id =
+      ids.get(service) ??
+      canonical([service.state, service.leader, service.obstacle, service.keys, service.votes]);
     ids.set(service, id);
     const part = parts.get(id) ?? { service, nodes: [] };
     part.nodes.push(node);

@@ -1,9 +1,13 @@
 import { harmIn, HARMS, observeScript, scriptOn, type RoundHarm } from './round-harm.ts';
-import { harmOf } from './verdict.ts';
+import { EscapeWatcher } from './escape.ts';
+import { harmOf, isImpossible } from './verdict.ts';
 import { witnessOf } from '../../analysis/review/witness.ts';
 import { reviewRound, type JudgedRequest } from '../../analysis/review/review.ts';
 import { reasonsFor } from '../../analysis/review/model.ts';
 import { RequestTracer } from '../../analysis/journey/request-tracer.ts';
+import { accountOf } from '../../analysis/network/account.ts';
+import { hasSlowLinks } from '../../analysis/network/links.ts';
+import type { ClusterStatus } from '../../analysis/situation.ts';
 import { FaultLogger } from '../../analysis/network/fault-log.ts';
 import { copyOf, playedScript, recordingOf, type RecordedRound } from '../../analysis/control/script.ts';
 import { causeOf, controlsFor, type Controls } from '../../analysis/control/controls.ts';
@@ -25,16 +29,23 @@ export function judgeRound(round: RoundToJudge): JudgedRound | null {
   if (recording === null) return null;
   const { script, from } =
     round.system === null
-      ? { script: playedScript(recording, round.from, round.until.now), from: round.from }
+      ? { script: playedScript(recording, round.from, round.until.now, 'no-slow-links'), from: round.from }
       : scriptOn(round.system, recording, round.from);
   const played = copyOf(script);
   const logger = new FaultLogger(played.simulation);
   const tracer = new RequestTracer(played.simulation);
   played.simulation.world.observe = tracer.observe;
-  const actual = harmIn(observeScript(played, from, null, logger), from);
+  const escapes = new EscapeWatcher();
+  const links = { hasSlowLinks: false };
+  const onSample = (status: ClusterStatus): void => {
+    logger.add(accountOf(played.simulation, status));
+    escapes.sample(played.simulation);
+    links.hasSlowLinks ||= hasSlowLinks(played.simulation.world);
+  };
+  const actual = harmIn(observeScript(played, from, null, onSample), from);
   const { log } = logger;
   const controls: Controls<RoundHarm> = {};
-  for (const control of controlsFor(log))
+  for (const control of controlsFor({ ...log, ...links }))
     controls[control] = harmIn(observeScript(copyOf(script), from, control), from);
 
   const withoutCuts = controls['no-cuts'] ?? actual;
@@ -65,6 +76,7 @@ export function judgeRound(round: RoundToJudge): JudgedRound | null {
         ...truthOf(one),
         ...(cause === 'cuts' && { isUnserved: true }),
         ...(cause === 'crashes' && { isUnservedByCrash: true }),
+        ...(cause === 'slow-links' && { isUnservedBySlowLink: true }),
         ...(witnesses.has(one.id) && { isContradicted: true }),
       };
     });
@@ -76,7 +88,14 @@ export function judgeRound(round: RoundToJudge): JudgedRound | null {
   }
   const { id, title } = script.simulation.plan.system;
   const proof = needsProof && { witness: witnessOf(actual.witness, actual.run.operations) };
-  return { verdict: { system: id, title, ...counts, ...proof, finding: review.finding }, nodes };
+  const slowLinks = judged.filter(({ harm }) => harm?.cause === 'slow-links').length;
+  const finding = {
+    ...review.finding,
+    harmed: { ...review.finding.harmed, ...(links.hasSlowLinks && { slowLinks }) },
+  };
+  const hasEscaped = counts.consistency === 'kept' && counts.availability === 'kept';
+  const escape = hasEscaped && { escape: escapes.explain(actual.requests, finding) };
+  return { verdict: { system: id, title, ...counts, ...proof, ...escape, finding }, nodes };
 }
 
 /** What the cuts cost, and what they cannot be blamed for. */
@@ -108,7 +127,8 @@ function tallyOf(truths: readonly RequestTruth[]): Tally {
   const count = (wanted: Truth): number => truths.filter(({ truth }) => truth === wanted).length;
   const unserved = truths.filter(({ isUnserved }) => isUnserved).length;
   const unservedByCrash = truths.filter(({ isUnservedByCrash }) => isUnservedByCrash).length;
-  const contradicted = truths.filter(({ isContradicted }) => isContradicted).length;
+  const unservedBySlowLink = truths.filter(({ isUnservedBySlowLink }) => isUnservedBySlowLink).length;
+  const contradicted = truths.filter(isImpossible).length;
   return {
     requests: truths.length,
     unserved,
@@ -116,6 +136,7 @@ function tallyOf(truths: readonly RequestTruth[]): Tally {
     lost: count('lost'),
     conflicting: count('conflicting'),
     ...(unservedByCrash > 0 && { unservedByCrash }),
+    ...(unservedBySlowLink > 0 && { unservedBySlowLink }),
     ...(contradicted > 0 && { contradicted }),
   };
 }

@@ -8,6 +8,16 @@ import type { Board } from '../board.ts';
 const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const Guarantee = v.picklist(['kept', 'given-up', 'untested']);
 
+/**
+ * Why a cut forced no choice on a system. `nothing-to-cross`: no request depended on a write from across the cut. With
+ * the last three some did, and messages got across: through other nodes, one way, or while a flapping link was up.
+ */
+const Escape = v.variant('kind', [
+  v.strictObject({ kind: v.literal('leader-in-reach'), leader: v.string() }),
+  v.strictObject({ kind: v.picklist(['nothing-to-cross', 'detour', 'open-direction', 'between-outages']) }),
+]);
+export type Escape = v.InferOutput<typeof Escape>;
+
 /** What a round's partitions cost one system. It counts only harm that the same requests escape without them. */
 const Verdict = v.strictObject({
   /** Its ID and title. */
@@ -24,13 +34,18 @@ const Verdict = v.strictObject({
   unrelated: Count,
   /** Only if consistency was given up without a stale read, lost write or conflict: the requests that prove it. */
   witness: v.optional(v.array(WitnessRequest)),
+  /** Only if both guarantees were kept. */
+  escape: v.optional(Escape),
   /** Release 0.7.0 did not store it. */
   finding: v.optional(Finding),
 });
 export type Verdict = v.InferOutput<typeof Verdict>;
 
-/** A write's fate, or whether a read was up to date. `repeated`: a later write replaced it with the same value. */
-const TRUTHS = [...FATES, 'repeated', 'fresh', 'stale', 'unanswered'] as const;
+/**
+ * A write's fate, or whether a read was up to date. `repeated`: a later write replaced it with the same value. A read
+ * is `overcounted` if it shows a change that was applied twice, and `dirty` if it shows a write that failed.
+ */
+const TRUTHS = [...FATES, 'repeated', 'fresh', 'stale', 'overcounted', 'dirty', 'unanswered'] as const;
 export type Truth = (typeof TRUTHS)[number];
 
 /** What was true of one request. The phone has the request itself, and what it was told. */
@@ -43,6 +58,8 @@ const RequestTruth = v.strictObject({
   isUnserved: v.optional(v.literal(true)),
   /** The same, because of crashed nodes. */
   isUnservedByCrash: v.optional(v.literal(true)),
+  /** The same, because of slow or lossy links. */
+  isUnservedBySlowLink: v.optional(v.literal(true)),
   /** Because of a partition, no single copy could have given both its answer and those to the verdict's other witnesses. */
   isContradicted: v.optional(v.literal(true)),
 });
@@ -57,6 +74,7 @@ const Tally = v.strictObject({
   conflicting: Count,
   /** Only if there are any. */
   unservedByCrash: v.optional(Count),
+  unservedBySlowLink: v.optional(Count),
   contradicted: v.optional(Count),
 });
 export type Tally = v.InferOutput<typeof Tally>;

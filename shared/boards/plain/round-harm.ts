@@ -4,10 +4,8 @@ import { condense, playScript, type RoundScript } from '../../analysis/control/s
 import { coverageGapOf } from '../../analysis/coverage.ts';
 import { idsWith } from '../../analysis/fates/model.ts';
 import { examine, type AnalysedRun, type RunJudgement } from '../../analysis/judge.ts';
-import { accountOf } from '../../analysis/network/account.ts';
-import type { FaultLogger } from '../../analysis/network/fault-log.ts';
 import { Observation } from '../../analysis/observation.ts';
-import { assess } from '../../analysis/situation.ts';
+import { assess, type ClusterStatus } from '../../analysis/situation.ts';
 import { NOTHING_PROMISED } from '../../analysis/targets.ts';
 import { unservedIn } from '../../analysis/trade-off.ts';
 import { valuesOf } from '../../describe/values.ts';
@@ -64,14 +62,14 @@ export function observeScript(
   script: RoundScript,
   from: number,
   control: Control | null,
-  logger?: FaultLogger,
+  onSample?: (status: ClusterStatus) => void,
 ): AnalysedRun {
   const { simulation, steps, end } = script;
   const observation = new Observation();
   const sample = (): void => {
     const status = assess(simulation);
     observation.look(simulation.now, status);
-    logger?.add(accountOf(simulation, status));
+    onSample?.(status);
   };
   const times = sampleTimes(steps, end).filter((at) => at >= from);
   return runOf(playScript(script, { control, sampling: { times, sample } }), observation.intervals);

@@ -8,10 +8,15 @@ import type { RequestTruth } from './model.ts';
 /** Returns a function that says what was true of one of a run's requests. The reveal and the story both use it. */
 export function truthsIn(
   operations: readonly OperationRecord[],
-  { fates, stale, untested }: Pick<RunJudgement, 'fates' | 'stale' | 'untested'>,
+  { fates, stale, overcounted, dirty, untested, verdicts }: RunJudgement,
 ): (operation: OperationRecord) => RequestTruth {
   const byId = new Map(operations.map((operation) => [operation.id, operation]));
-  const staleIds = new Set(stale);
+  const [staleIds, overcountedIds, dirtyIds] = [new Set(stale), new Set(overcounted), new Set(dirty)];
+  const isLinearizable = verdicts.some((one) => one.consistency === 'linearizable' && one.verdict === 'ok');
+  const unchecked = new Set([
+    ...untested.map(({ key }) => key),
+    ...(isLinearizable ? [] : twoWayKeys(operations)),
+  ]);
   return (operation) => {
     const { id, kind, key, value } = operation;
     const { fate, cause: causeId } = fates.get(id) ?? {};
@@ -23,8 +28,17 @@ export function truthsIn(
     if (operation.returned === null || !isAnswered(operation)) return { id, truth: 'unanswered' };
     if (staleIds.has(id)) return { id, truth: 'stale', ...causeOf(missedBy(operation, operations)) };
     if (valuesOf(operation.result).length > 1) return { id, truth: 'conflicting' };
-    return { id, truth: kind !== 'read' || untested.some((one) => one.key === key) ? 'unknown' : 'fresh' };
+    if (overcountedIds.has(id)) return { id, truth: 'overcounted' };
+    if (dirtyIds.has(id)) return { id, truth: 'dirty' };
+    return { id, truth: kind !== 'read' || unchecked.has(key) ? 'unknown' : 'fresh' };
   };
+}
+
+/** The numbers that go both up and down. One read of such a number does not show whether it is right. */
+function twoWayKeys(operations: readonly OperationRecord[]): string[] {
+  return operations.flatMap(({ kind, key, to = key, value }) =>
+    kind === 'transfer' || (kind === 'increment' && Number(value) < 0) ? [key, to] : [],
+  );
 }
 
 /** The latest write that was confirmed before a read began, and that its answer does not show. */

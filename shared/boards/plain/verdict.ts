@@ -16,6 +16,7 @@ export function bySystem(verdicts: readonly Verdict[]): Verdict[] {
     .map(({ system, title }) => {
       const own = verdicts.filter((one) => one.system === system);
       const witness = own.find((one) => one.witness !== undefined)?.witness;
+      const escape = own.every((one) => one.escape !== undefined) && own[0]?.escape;
       const finding = combineFindings(own.flatMap((one) => one.finding ?? []));
       const sum = (field: 'requests' | 'unserved' | 'stale' | 'lost' | 'conflicts' | 'unrelated'): number =>
         own.reduce((total, one) => total + one[field], 0);
@@ -34,6 +35,7 @@ export function bySystem(verdicts: readonly Verdict[]): Verdict[] {
         conflicts: sum('conflicts'),
         unrelated: sum('unrelated'),
         ...(witness && { witness }),
+        ...(escape && { escape }),
         ...(finding && { finding }),
       };
     });
@@ -45,20 +47,23 @@ export const REQUEST_HARMS = [
   'stale',
   'unserved',
   'unservedByCrash',
+  'unservedBySlowLink',
   'conflicting',
   'contradicted',
 ] as const;
 export type RequestHarm = (typeof REQUEST_HARMS)[number];
 
-export function harmOf({
-  truth,
-  isUnserved,
-  isUnservedByCrash,
-  isContradicted,
-}: RequestTruth): RequestHarm | null {
+export function harmOf(request: RequestTruth): RequestHarm | null {
+  const { truth, isUnserved, isUnservedByCrash, isUnservedBySlowLink } = request;
   if (truth === 'lost' || truth === 'stale') return truth;
   if (isUnserved === true) return 'unserved';
   if (isUnservedByCrash === true) return 'unservedByCrash';
+  if (isUnservedBySlowLink === true) return 'unservedBySlowLink';
   if (truth === 'conflicting') return truth;
-  return isContradicted === true ? 'contradicted' : null;
+  return isImpossible(request) ? 'contradicted' : null;
+}
+
+/** No single copy could have given this answer together with the others. */
+export function isImpossible({ truth, isContradicted }: RequestTruth): boolean {
+  return isContradicted === true || truth === 'overcounted' || truth === 'dirty';
 }

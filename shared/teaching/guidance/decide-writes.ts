@@ -7,11 +7,8 @@ import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { attemptsOf, type Attempts } from './attempts.ts';
 import { areSeparated, countOn, describeLayout, votersOf } from './layout.ts';
 import { rulesOf } from './rules.ts';
-import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
+import { STEP_MS, type PartitionReplay, type Ruling, type Undecided } from './ruling.ts';
 import { whyWords as words } from './words.ts';
-
-/** The run is checked at fixed virtual times, so that the ruling does not depend on when it is requested. */
-const STEP_MS = 1000;
 
 type BothAttempts = readonly [Attempts, Attempts];
 

@@ -6,6 +6,7 @@ import { isFault } from '../../describe/fault-kinds.ts';
 import type { Question, Topic } from '../questions/question.ts';
 import { mayChangeFaults, replayTo, seqAt } from '../rehearsal/replay-to.ts';
 import { decideHeal } from './decide-heal.ts';
+import { decideServed } from './decide-served.ts';
 import { decideWrites } from './decide-writes.ts';
 import { areSeparated, twoSides, type Sides } from './layout.ts';
 import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
@@ -24,6 +25,8 @@ export function decide(
 ): Ruling | Undecided {
   const seq = seqAt(recording, asked);
   const simulation = replayTo(recording, seq);
+  if (topic.kind === 'served')
+    return decideServed({ simulation, entries: recording.entries.slice(seq), now }, topic);
   const sides = twoSides(simulation, assess(simulation));
   const isCut = (): boolean => isPartitioned(simulation.world);
   const wasCut = isCut();

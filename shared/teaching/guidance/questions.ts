@@ -6,6 +6,7 @@ import { TEXT_MAX, type Question } from '../questions/question.ts';
 import { attemptsIn, focusKey, writeOffer } from './attempts.ts';
 import { describeLayout, twoSides, type Sides } from './layout.ts';
 import { rulesOf, type Rules } from './rules.ts';
+import { whoIsServed } from './served-question.ts';
 import { HEAL_OUTCOMES } from './topic.ts';
 import { questionWords as words } from './words.ts';
 
@@ -17,7 +18,8 @@ export function suggestQuestion(
 ): Question | null {
   const rules = rulesOf(simulation.plan);
   const sides = twoSides(simulation, situation);
-  if (rules === null || sides === null) return null;
+  if (rules === null) return null;
+  if (sides === null) return whoIsServed(simulation, situation, rules);
   const key = partition === null ? null : focusKey(simulation, partition);
   if (partition === null || key === null) return whoCanWrite(simulation, rules, sides);
   if (partition.until !== null) return null;

@@ -2,6 +2,9 @@ import type { Simulation } from '../../engine/api.ts';
 import type { Entry } from '../../engine/command.ts';
 import type { Sides } from './layout.ts';
 
+/** The run is checked at fixed virtual times, so that the ruling does not depend on when it is requested. */
+export const STEP_MS = 1000;
+
 /** The answer to one of the guide's questions. Nothing that is recorded later changes it. */
 export type Ruling = {
   /** The right choice; null if the run was no fair test of the question. */

@@ -1,5 +1,5 @@
 import { isGradable, type Question, type Topic } from '../questions/question.ts';
-import { questionWords as words } from './words.ts';
+import { questionWords as words, servedWords } from './words.ts';
 
 /** The choices of the question about the heal. Stored votes depend on this order. */
 export const HEAL_OUTCOMES = ['adopted', 'overwritten', 'conflict', 'combined', 'diverged'] as const;
@@ -18,7 +18,10 @@ export function topicOf(question: Question): Topic | null {
 /** Released clients refuse new fields, so screens get no topic and recognise the guide's questions by their words. */
 export function isSuggested(text: string, choices: readonly string[]): boolean {
   return (
-    text.endsWith(words.whoCanWrite) || choices[0] === words.outcomes.adopted || legacyTopic(text) !== null
+    text.endsWith(words.whoCanWrite) ||
+    text.endsWith(servedWords.whoIsServed) ||
+    choices[0] === words.outcomes.adopted ||
+    legacyTopic(text) !== null
   );
 }
 

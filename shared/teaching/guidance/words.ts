@@ -1,3 +1,5 @@
+import { listText } from '../../describe/lists.ts';
+
 /* The guide's questions and their rulings are stored with the class and exported, so they stay English. */
 
 export const questionWords = {
@@ -13,6 +15,24 @@ export const questionWords = {
     combined: 'Both sides’ confirmed writes merge into one version',
     diverged: 'Nothing: the copies stay different',
   },
+} as const;
+
+export const servedWords = {
+  cuts: (links: readonly string[]): string =>
+    `The ${links.length === 1 ? 'link' : 'links'} ${listText(links)} ${links.length === 1 ? 'is' : 'are'} cut.`,
+  flapping: 'at times',
+  partly: 'in part',
+  leader: 'The leader',
+  storedIn: (key: string, groups: readonly string[]): string => `“${key}” is stored in ${listText(groups)}.`,
+  writesTo: (key: string): string => `Every group writes “${key}”.`,
+  whoIsServed: 'Which groups will have a write confirmed?',
+  everyGroup: 'Every group',
+  allExcept: (group: string): string => `All except ${group}`,
+  severalUnserved: 'Two or more groups will not',
+  noneOfThese: 'None of these answers',
+  allConfirmed: 'Every group had a write confirmed while the links were cut.',
+  noneConfirmed: (groups: readonly string[]): string =>
+    `No write was confirmed in ${listText(groups)} while the links were cut.`,
 } as const;
 
 export const layoutWords = {

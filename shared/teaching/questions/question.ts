@@ -36,10 +36,21 @@ const AskedNumber = v.pipe(
 );
 export const Unit = words(UNIT_MAX);
 
-/** What one of the guide's questions is about: which sides confirm `writes`, or what the `heal` does to a key. */
+/** Each has a choice of its own, between “every group” and “anything else”. */
+export const SERVED_GROUPS_MAX = CHOICES_MAX - 2;
+
+/**
+ * What one of the guide's questions is about: which of two sides confirm `writes`, what the `heal` does to a key, or
+ * which groups are `served` under the cuts in force.
+ */
 const Topic = v.variant('kind', [
   v.strictObject({ kind: v.literal('writes'), key: v.optional(Name) }),
   v.strictObject({ kind: v.literal('heal'), key: Name }),
+  v.strictObject({
+    kind: v.literal('served'),
+    groups: v.pipe(v.array(Name), v.maxLength(SERVED_GROUPS_MAX)),
+    key: v.optional(Name),
+  }),
 ]);
 export type Topic = v.InferOutput<typeof Topic>;
 
@@ -96,8 +107,13 @@ export const Question = v.pipe(
     'choices: there must be either choices, a number or a goal',
   ),
   v.check(
-    ({ topic, choices }) => topic === undefined || choices?.length === TOPIC_CHOICES[topic.kind],
+    ({ topic, choices }) =>
+      topic === undefined || topic.kind === 'served' || choices?.length === TOPIC_CHOICES[topic.kind],
     `choices: the topic "writes" needs ${TOPIC_CHOICES.writes} choices, and "heal" needs ${TOPIC_CHOICES.heal} ("canvas": ${TOPIC_CHOICES.canvas}, "canvas-vote": ${TOPIC_CHOICES['canvas-vote']})`,
+  ),
+  v.check(
+    ({ topic, choices }) => topic?.kind !== 'served' || choices?.length === topic.groups.length + 2,
+    'choices: the topic "served" needs two more choices than it has groups',
   ),
 );
 export type Question = v.InferOutput<typeof Question>;

@@ -1,3 +1,4 @@
+import { ANSWER_MAX } from '#shared/checker/served.ts';
 import { outcomeClassOf, servedClassOf } from '#shared/describe/outcome.ts';
 import { isAdministration, type OperationRecord } from '#shared/sim/operation.ts';
 import { judgeWords as words } from './words.ts';
@@ -30,7 +31,8 @@ export function operationRows(
     const text = describeOutcome(operation);
     const took = returned === null ? '' : String(returned - invoked);
     const served = isDown.has(id) ? 'down' : isLate.has(id) ? 'late' : servedClassOf(operation);
-    const counts = isAdministration(operation.kind) ? '' : words.countsAs[served];
+    const waitedForHeal = served === 'late' && returned !== null && returned - invoked <= ANSWER_MAX;
+    const counts = isAdministration(operation.kind) ? '' : words.countsAs[waitedForHeal ? 'waited' : served];
     return [String(invoked), node, names?.[id] ?? '', operationText(operation), text, took, mark, counts];
   });
   const table = [[...words.reportColumns], ...rows];

@@ -94,6 +94,8 @@ export interface ServerBoard<B extends BoardId> {
   reconciled?(round: Round<B>): Promise<void>;
   /** Phones are not told of cuts and heals: for them, the warm-up lasts until the reveal. */
   readonly hidesNetwork?: boolean;
+  /** Its reveal says what slow or lossy links did, so they are enough for a round. */
+  readonly revealsSlowLinks?: boolean;
   /** Holds the reveal back after a heal. */
   isCatchingUp(round: Round<B>): boolean;
   /** One of the teacher's moves. `ref`: the cue's request ID. */

@@ -1,5 +1,6 @@
 import { faultKindOf } from '#shared/analysis/network/account.ts';
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import { hasSlowLinks } from '#shared/analysis/network/links.ts';
 import { isRoundBoard, ROUND_BOARDS, type BoardId, type SetupId } from '#shared/boards/boards.ts';
 import { isRoundOn, type Round } from '#shared/boards/stored-round.ts';
 import { FULL_MEMBERS_MAX } from '#shared/round/class-size.ts';
@@ -100,10 +101,11 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
 
   afterMove(round: Round<B>, move: PhaseMove): Round<B> | Refusal {
     if (move === 'reveal' && isRevealed(round.phase)) return round;
-    const { phase, hadCrash } = move === 'reveal' ? this.#afterNetwork(round) : round;
-    // No heal ends a round of crashes alone, so this move does. It may have to be repeated after the catch-up.
-    if (move === 'reveal' && phase === 'warm-up' && hadCrash === true)
-      return { ...round, hadCrash, phase: this.board.isCatchingUp(round) ? 'catch-up' : move };
+    const latest = move === 'reveal' ? this.#afterNetwork(round) : round;
+    const { phase, hadCrash = false, hadSlowLink = false } = latest;
+    // No heal ends a round without a cut, so this move does. It may have to be repeated after the catch-up.
+    if (move === 'reveal' && phase === 'warm-up' && (hadCrash || hadSlowLink))
+      return { ...latest, phase: this.board.isCatchingUp(round) ? 'catch-up' : move };
     if (!PHASES[phase].moves.includes(move)) return move === 'reveal' ? ROUND_NOT_PLAYED : NOT_REVEALED;
     if (move === 'reveal' && this.board.isCatchingUp(round)) return CATCHING_UP;
     if (isRevealed(move)) return { ...round, phase: move };
@@ -135,7 +137,7 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
 
   /** Goes to a phase before the reveal. */
   #begin(before: Round<B>, phase: Phase): Round<B> {
-    const round = withoutCrash(before);
+    const round = withoutFaults(before);
     const state = this.board.begin?.(round, phase);
     const isNew = state !== undefined || PHASE_ORDER.indexOf(phase) < PHASE_ORDER.indexOf(round.phase);
     return { ...round, phase, number: round.number + Number(isNew), state: state ?? round.state };
@@ -145,12 +147,18 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     const { isCut } = this;
     if (isCut && this.board.restartsAtCut?.(round) === true) return this.#begin(round, 'paint');
     const phase = PHASES[round.phase][isCut ? 'afterCut' : 'afterHeal'];
-    if (phase !== undefined) return { ...withoutCrash(round), phase };
-    const isFirstCrash =
-      round.phase === 'warm-up' &&
-      round.hadCrash !== true &&
-      this.#deps.act.clusters.some(({ sequencer }) => faultKindOf(sequencer.simulation.world).hasCrashes);
-    return isFirstCrash ? { ...round, hadCrash: true } : round;
+    if (phase !== undefined) return { ...withoutFaults(round), phase };
+    if (round.phase !== 'warm-up') return round;
+    const worlds = this.#deps.act.clusters.map(({ sequencer }) => sequencer.simulation.world);
+    const isFirstCrash = round.hadCrash !== true && worlds.some((world) => faultKindOf(world).hasCrashes);
+    const isFirstSlowLink =
+      this.board.revealsSlowLinks === true && round.hadSlowLink !== true && worlds.some(hasSlowLinks);
+    if (!isFirstCrash && !isFirstSlowLink) return round;
+    return {
+      ...round,
+      ...(isFirstCrash && { hadCrash: true }),
+      ...(isFirstSlowLink && { hadSlowLink: true }),
+    };
   }
 
   readonly #logFailure = (error: unknown): void => {
@@ -159,7 +167,7 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
   };
 }
 
-function withoutCrash<B extends BoardId>({ hadCrash: _, ...round }: Round<B>): Round<B> {
+function withoutFaults<B extends BoardId>({ hadCrash: _, hadSlowLink: __, ...round }: Round<B>): Round<B> {
   return round;
 }
 

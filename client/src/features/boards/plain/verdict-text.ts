@@ -1,7 +1,7 @@
 import type { WitnessRequest } from '#shared/analysis/review/witness.ts';
 import { harmlessCutHeadline, harmText, joinSentences } from '../review/finding-text.ts';
 import type { GuaranteeResult, TradeOff } from '#shared/analysis/trade-off.ts';
-import type { Replayed, RequestTruth, Verdict } from '#shared/boards/plain/model.ts';
+import type { Escape, Replayed, RequestTruth, Verdict } from '#shared/boards/plain/model.ts';
 import { sacrificeOf } from '#shared/boards/plain/verdict.ts';
 import type { Phase } from '#shared/round/phases.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
@@ -9,7 +9,7 @@ import { operationText } from '../../../text/operations.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { t } from './messages.ts';
 
-type JudgedRun = TradeOff & Partial<Pick<Verdict, 'finding' | 'unrelated'>>;
+type JudgedRun = TradeOff & Partial<Pick<Verdict, 'finding' | 'unrelated' | 'escape'>>;
 
 type GuaranteeLine = { readonly result: GuaranteeResult; readonly title: string; readonly evidence: string };
 
@@ -24,7 +24,13 @@ export function resultHeadline(phase: Phase, verdicts: Replayed<readonly Verdict
   return {
     text: phase === 'compare' ? t('compared', { count: verdicts.length }) : t('several'),
     tone: 'info',
-    detail: t(haveChosen ? 'theorem' : 'inconclusive'),
+    detail: t(
+      haveChosen
+        ? 'theorem'
+        : verdicts.some(({ escape }) => escape !== undefined)
+          ? 'escaped'
+          : 'inconclusive',
+    ),
   };
 }
 
@@ -32,19 +38,21 @@ export function resultHeadline(phase: Phase, verdicts: Replayed<readonly Verdict
 export function verdictHeadline(verdict: Verdict): HeadlineText {
   const { finding } = verdict;
   const sacrifice = sacrificeOf(verdict);
-  const unrelated = verdict.unrelated - (finding?.harmed.crashes ?? 0);
+  const unrelated = verdict.unrelated - (finding?.harmed.crashes ?? 0) - (finding?.harmed.slowLinks ?? 0);
   const uncounted = unrelated > 0 && t('unrelated', { unrelated });
+  const escape = escapeText(verdict.escape);
   const harmless = sacrifice === 'untested' ? harmlessCutHeadline(finding) : null;
   // A complete partition forces a choice, so no harm only means that nobody put it to the test.
   if (
     harmless !== null &&
     (harmless.tone === 'fail' || finding?.partition !== 'complete' || finding.isFlapping)
   )
-    return { ...harmless, detail: joinSentences(harmless.detail, uncounted) };
+    return { ...harmless, detail: joinSentences(escape === '' ? harmless.detail : escape, uncounted) };
   const detail = joinSentences(
     verdict.consistency === 'given-up' && consistencyText(verdict).replaceAll('\n', ' '),
     verdict.availability === 'given-up' && t('unserved', verdict),
     sacrifice !== 'untested' && harmText(finding),
+    escape,
     sacrifice === 'untested' && verdict.unrelated === 0 && t('howToTest'),
     uncounted,
   );
@@ -74,8 +82,14 @@ export function guaranteeLines(run: JudgedRun): GuaranteeLine[] {
   ];
 }
 
-function consistencyText(run: TradeOff): string {
-  if (run.consistency === 'kept') return t('evidence.oneCopy');
+/** Why a system kept both guarantees, which it cannot promise. Empty if it did not. */
+export function escapeText(escape: Escape | undefined): string {
+  if (escape === undefined) return '';
+  return escape.kind === 'leader-in-reach' ? t('escape.leader-in-reach', escape) : t(`escape.${escape.kind}`);
+}
+
+function consistencyText(run: JudgedRun): string {
+  if (run.consistency === 'kept') return joinSentences(t('evidence.oneCopy'), escapeText(run.escape));
   if (run.consistency === 'untested') return t('evidence.unsettled');
   const costs = (['lost', 'stale', 'conflicts'] as const).filter((cost) => run[cost] > 0);
   if (costs.length > 0) return costs.map((cost) => t(`evidence.${cost}`, run)).join('\n');
@@ -89,6 +103,6 @@ function witnessText({ node, request, outcome, told }: WitnessRequest): string {
 
 function availabilityText({ availability, requests, unserved, finding, unrelated = 0 }: JudgedRun): string {
   if (availability !== 'untested') return t('evidence.served', { served: requests - unserved, requests });
-  if (finding?.partition === null) return t('evidence.noCut');
+  if (finding?.partition === null) return joinSentences(t('evidence.noCut'), harmText(finding));
   return t(unrelated > 0 ? 'evidence.unsettled' : 'evidence.untried');
 }

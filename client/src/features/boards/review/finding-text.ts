@@ -14,11 +14,14 @@ export function joinSentences(...sentences: readonly (string | false | undefined
 
 /** Whom the faults harmed and why, where a board's own words for one clean cut would not tell. */
 export function harmText(finding: Finding | undefined): string {
-  if (finding === undefined || isSimplePartition(finding)) return '';
-  const count = finding.harmed.crashes;
+  if (finding === undefined) return '';
+  const { crashes: count, slowLinks = 0 } = finding.harmed;
+  const slowText = slowLinks > 0 && t('slowLinks.count', { count: slowLinks });
+  if (isSimplePartition(finding)) return joinSentences(slowText);
   return joinSentences(
     groupsText(finding.groups.filter(({ harmed }) => harmed > 0)),
     count > 0 && t('crashes.count', { count }),
+    slowText,
   );
 }
 
@@ -37,8 +40,13 @@ export function sparedText({ groups }: Finding): string {
 
 /** The headline of a round in which requests met faults, and no cut harmed them. Null for any other. */
 export function harmlessCutHeadline(finding: Finding | undefined): HeadlineText | null {
-  if (finding === undefined || finding.requests === 0 || finding.harmed.cuts > 0) return null;
-  if (finding.harmed.crashes > 0) return { text: t('crashes'), tone: 'fail', detail: harmText(finding) };
+  if (finding === undefined || finding.harmed.cuts > 0) return null;
+  const { crashes, slowLinks } = finding.harmed;
+  if (crashes > 0) return { text: t('crashes'), tone: 'fail', detail: harmText(finding) };
+  if ((slowLinks ?? 0) > 0) return { text: t('slowLinks'), tone: 'fail', detail: harmText(finding) };
+  if (slowLinks === 0 && finding.partition === null && !finding.hasCrashes)
+    return { text: t('noHarm.slowLinks'), tone: 'ok', detail: t('noHarm.slowLinks.detail') };
+  if (finding.requests === 0) return null;
   const text = t(finding.partition === null ? 'noHarm.crashes' : 'noHarm.cuts');
   return { text, tone: 'ok', detail: sparedText(finding) };
 }

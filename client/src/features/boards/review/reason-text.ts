@@ -10,6 +10,7 @@ export function whyParts(reasons: readonly Reason[]): MessagePart[] {
   const sentences = reasons.flatMap((reason) => [
     ...sentencesOf(reason),
     ...(reason.cause === 'crashes' && reason.kind !== 'down' ? [t.parts('own.crashes')] : []),
+    ...(reason.cause === 'slow-links' ? [t.parts('own.slowLinks')] : []),
   ]);
   return [
     { text: t('why'), isBold: true, isName: false },

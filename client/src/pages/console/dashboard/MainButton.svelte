@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { withCrashReveal } from '../round/steps.ts';
+  import { withUncutReveal } from '../round/steps.ts';
   import Button from '../../../ui/Button.svelte';
   import { CONTROL } from '../controls/controls.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
@@ -14,7 +14,7 @@
 
   const { classroom, commands } = $derived(clusterConsole);
   const { lesson, cues, isPresenting } = $derived(classroom);
-  const move = $derived(withCrashReveal(mode.stepOf(clusterConsole), clusterConsole));
+  const move = $derived(withUncutReveal(mode.stepOf(clusterConsole), clusterConsole));
 
   /** The button's own cue for a question is unanswered. Closing a vote elsewhere must not swallow a press. */
   let isAwaitingQuestion = false;

@@ -1,3 +1,4 @@
+import { isVoid } from '#shared/teaching/foreground.ts';
 import { suggestQuestion } from '#shared/teaching/guidance/questions.ts';
 import { isSuggested } from '#shared/teaching/guidance/topic.ts';
 import type { Question } from '#shared/teaching/questions/question.ts';
@@ -16,16 +17,23 @@ export function suggestionFor(clusterConsole: ClusterConsole): Question | null {
   return suggestQuestion(narrative.current, simulation, situation);
 }
 
+/** The class's current question, unless other cuts have voided it and there is one to ask about them. */
+function currentPoll(clusterConsole: ClusterConsole): QuestionView | null {
+  const { poll } = clusterConsole.classroom;
+  return isVoid(poll) && suggestionFor(clusterConsole)?.topic?.kind === 'served' ? null : poll;
+}
+
 /** The class's current question, if it is a suggested one. */
-export function askedIn({ classroom: { poll } }: ClusterConsole): QuestionView | null {
+export function askedIn(clusterConsole: ClusterConsole): QuestionView | null {
+  const poll = currentPoll(clusterConsole);
   return poll?.gradable === true && isSuggested(poll.text, poll.choices) ? poll : null;
 }
 
 /** Takes a suggested question to its next state. Null if there is none, or the teacher has asked their own. */
 export function questionMoveOf(clusterConsole: ClusterConsole): Required<Move> | null {
-  const { cues, poll } = clusterConsole.classroom;
+  const { cues } = clusterConsole.classroom;
   const asked = askedIn(clusterConsole);
-  const suggested = poll === null ? suggestionFor(clusterConsole) : null;
+  const suggested = currentPoll(clusterConsole) === null ? suggestionFor(clusterConsole) : null;
   if (asked === null && suggested === null) return null;
   return {
     label: t(`advance.${asked?.is ?? 'suggested'}`),

@@ -19,5 +19,6 @@ export const t = defineMessages({
   retry: 'Try again',
   'retry.hint': 'The server could not finish the replays.',
   bots: 'Bots play at the empty nodes',
+  revealSlowLinks: 'Reveal what the slow links did',
   revealCrashes: 'Reveal what the crashes did',
 });

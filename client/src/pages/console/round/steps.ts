@@ -34,12 +34,18 @@ export function revealStep(clusterConsole: ClusterConsole, step: CatchUpStep, hi
     : { label: t('reveal'), hint, press: step.perform };
 }
 
-/** Crashes alone start no phase and need no heal, so on every board their reveal is offered beside the large button. */
-export function withCrashReveal(step: RoundStep, { classroom }: ClusterConsole): RoundStep {
+/** Crashes and slow links start no phase and need no heal, so their reveal is offered beside the large button. */
+export function withUncutReveal(step: RoundStep, { classroom }: ClusterConsole): RoundStep {
   const { phase, hadCrash } = classroom.progress ?? {};
-  if (phase !== 'warm-up' || hadCrash !== true) return step;
+  if (phase !== 'warm-up' || (hadCrash !== true && classroom.round?.hadSlowLink !== true)) return step;
   const press = (): unknown => sendMove(classroom, 'reveal');
-  return { ...step, options: [{ label: t('revealCrashes'), press }, ...(step.options ?? [])] };
+  return {
+    ...step,
+    options: [
+      { label: t(hadCrash === true ? 'revealCrashes' : 'revealSlowLinks'), press },
+      ...(step.options ?? []),
+    ],
+  };
 }
 
 export function retryStep(press: Move['press']): RoundStep {

@@ -30,6 +30,7 @@ export const plainModule: BoardModule<'plain'> = {
 class PlainBoard implements ServerBoard<'plain'> {
   readonly opensUnstored = true;
   readonly hidesNetwork = true;
+  readonly revealsSlowLinks = true;
   readonly #context: BoardContext<'plain'>;
   /** The replays that were started last. */
   #attempt: { readonly task: string; hasFailed: boolean } | null = null;

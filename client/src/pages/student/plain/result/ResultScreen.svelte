@@ -4,6 +4,7 @@
   import type { OwnRoundView } from '#shared/wire/own-round.ts';
   import { STUDENT_EVENTS } from '#shared/wire/student.ts';
   import {
+    escapeText,
     resultHeadline,
     truthText,
     verdictHeadline,
@@ -38,7 +39,13 @@
   const own = $derived(atNode.filter(({ operation }) => seat.pendingRequests.sent.has(operation)));
   const lines = $derived(own.length > 0 ? own : atNode);
   const worst = $derived(worstOf(own));
-  const hadCut = $derived(runs === null || runs === 'failed' || runs[0]?.verdict.finding?.partition !== null);
+  const finding = $derived(runs === null || runs === 'failed' ? undefined : runs[0]?.verdict.finding);
+  const fineHeading = $derived.by(() => {
+    if (finding?.partition !== null) return 'heading.fine';
+    return finding.hasCrashes || finding.harmed.slowLinks === undefined
+      ? 'heading.spared'
+      : 'heading.sparedBySlowLinks';
+  });
   // The student may have sent some all the same: from another tab, or beyond the few that are listed.
   const isNodeOnly = $derived(own.length === 0 && truths.length > 0);
   const undelivered = $derived(student.round.undelivered(STUDENT_EVENTS.client.operate.schema));
@@ -54,6 +61,7 @@
       <section class="card">
         <h3 lang="en">{shortTitle(verdict.title)}</h3>
         <p class={['text-strong', { 'text-fail': tone === 'fail' }]}>{text}</p>
+        {#if verdict.escape}<p class="text-s">{escapeText(verdict.escape)}</p>{/if}
         {#if tally !== null && tally.requests > 0}<p class="text-s">{tallyText(tally)}</p>{/if}
       </section>
     {/each}
@@ -63,7 +71,7 @@
   <RoundFrame
     heading={hasNoneArrived
       ? roundText('undelivered.heading')
-      : t(isNodeOnly ? 'atNode' : worst === 'fine' && !hadCut ? 'heading.spared' : `heading.${worst}`)}
+      : t(isNodeOnly ? 'atNode' : worst === 'fine' ? fineHeading : `heading.${worst}`)}
     tone={worst === 'idle' ? 'plain' : worst === 'fine' ? 'ok' : 'fail'}
     {buttons}
   >
@@ -80,8 +88,12 @@
           <dt class="text-soft">{t('true')}</dt>
           <dd class={['text-strong', { 'text-fail': harmOf(line) !== null }]}>
             {truthText(operation, line)}
-            {#if (line.isUnserved ?? line.isUnservedByCrash) && operation.class === 'ok'}{t('waited')}{/if}
-            {#if line.isContradicted}{t('contradicted')}{/if}
+            {#if (line.isUnserved ?? line.isUnservedByCrash ?? line.isUnservedBySlowLink) && operation.class === 'ok'}{t(
+                'waited',
+              )}{/if}
+            {#if line.isContradicted && line.truth !== 'overcounted' && line.truth !== 'dirty'}{t(
+                'contradicted',
+              )}{/if}
           </dd>
         </dl>
       </section>

@@ -1,5 +1,4 @@
 import type { BoardId, RoundBoardId, SetupId } from '#shared/boards/boards.ts';
-import { canvasBoardOf } from '#shared/boards/canvas/board-of-view.ts';
 import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
 import type { Plot } from '#shared/challenges/class/round.ts';
 import type { Phase } from '#shared/round/phases.ts';
@@ -9,11 +8,13 @@ import type { CanvasView } from '#shared/wire/canvas.ts';
 import type { ActClusterSummary } from '#shared/wire/classroom.ts';
 import type { ServerPayload } from '#shared/wire/events.ts';
 import type { RoundView } from '#shared/wire/round.ts';
+import type { SlowMotionView } from '#shared/wire/slow-motion.ts';
 import type { Connection } from '../net/connection.ts';
 import { onQuestion } from '../net/on-question.ts';
 import type { QuestionView } from '../text/questions.ts';
 import type { MergeView } from '#shared/wire/merge.ts';
 import type { LiveCluster } from './live-cluster.svelte.ts';
+import { progressOf, type RoundProgress } from './round-progress.ts';
 
 /** The server that owns the class, and the previous owner if it changed while this page was open. */
 type Owner = { readonly name: string; readonly killable: boolean; readonly before: string | null };
@@ -60,19 +61,20 @@ export class ClassroomState {
   readonly round: RoundView | null = $derived(
     this.#round?.act === this.summary?.act ? (this.#round?.round ?? null) : null,
   );
+  #slowMotion: ServerPayload<'slow-motion'> | null = $state.raw(null);
+  /** Null unless a round with requests is revealed. */
+  readonly slowMotion: SlowMotionView | null = $derived(
+    this.#slowMotion?.act === this.summary?.act ? (this.#slowMotion?.slowMotion ?? null) : null,
+  );
+  /** Code that serves every board reads this, not `canvas` or `round`. Null in a lesson. */
+  readonly progress: RoundProgress | null = $derived(progressOf(this.round, this.canvas));
   /** Outside a lesson, the board that the class plays. */
-  readonly roundMode: BoardId = $derived(
-    this.canvas === null ? (this.round?.board ?? 'plain') : canvasBoardOf(this.canvas),
-  );
-  /** What every board's round has, whichever event it came in. Null in a lesson. */
-  readonly progress: Pick<CanvasView | RoundView, 'phase' | 'hasBots' | 'hadCrash'> | null = $derived(
-    this.canvas ?? this.round,
-  );
+  readonly roundMode: BoardId = $derived(this.progress?.board ?? 'plain');
   readonly phase: Phase | null = $derived(this.progress?.phase ?? null);
   /** The ready set-up that every cluster plays, if any. */
   readonly setup: SetupId | null = $derived.by(() => {
     const [first = null, ...others] = this.summary?.clusters.map(canvasSetupOf) ?? [];
-    const named = this.round?.setup ?? this.canvas?.regions?.setup;
+    const named = this.progress?.setup;
     return named ?? (others.every((other) => other === first) ? (first?.id ?? null) : null);
   });
 
@@ -100,9 +102,8 @@ export class ClassroomState {
       lesson: summary?.ended === true ? null : slide,
       merge,
       hasChallenge: challengePlot !== null,
-      ownPolls: this.canvas?.votes,
-      canvas: this.canvas,
-      round: this.round,
+      ownPolls: this.progress?.votes,
+      round: this.progress,
     };
   }
 
@@ -133,6 +134,7 @@ export class ClassroomState {
       connection.on('merge', (merge) => (this.#merge = merge)),
       connection.on('canvas', (canvas) => (this.#canvas = canvas)),
       connection.on('round', (round) => (this.#round = round)),
+      connection.on('slow-motion', (slowMotion) => (this.#slowMotion = slowMotion)),
       connection.on('ending', (ending) => (this.ending = ending)),
       onQuestion(connection, (question) => (this.question = question)),
       connection.on('slide', ({ slide, notes }) => {

@@ -2,8 +2,6 @@ import type { NetworkAccount } from '#shared/analysis/network/account.ts';
 import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import { isBroken, type GroupLink } from '#shared/analysis/network/links.ts';
 import { isBrokenPromise, isServing, type Finding } from '#shared/analysis/review/model.ts';
-import type { Trip } from '#shared/boards/shop/trip.ts';
-import type { Simulation } from '#shared/engine/api.ts';
 import type { MapGroup, MapLink, MapView, Service } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;
@@ -29,13 +27,21 @@ export function findingMapOf(finding: Finding | undefined, atLeast: Service = 'n
     groups: groups.map((group) =>
       raised({ name: group.name, leaders: group.leaders ?? [], ...serviceOf(group) }, atLeast),
     ),
-    links: groups.flatMap(({ name: a }, i) =>
-      groups.slice(i + 1).map(({ name: b }): MapLink => {
-        const broken = brokenLinks.find(({ from, to }) => from === a && to === b);
-        return broken === undefined ? { a, b, state: 'up', delay: 0, loss: 0 } : mapLinkOf(broken);
-      }),
+    links: mapLinksOf(
+      groups.map(({ name }) => name),
+      brokenLinks,
     ),
   };
+}
+
+/** The link of each pair of groups. Those that are not among the `faulty` ones are healthy. */
+export function mapLinksOf(groups: readonly string[], faulty: readonly GroupLink[]): MapLink[] {
+  return groups.flatMap((a, i) =>
+    groups.slice(i + 1).map((b): MapLink => {
+      const link = faulty.find(({ from, to }) => from === a && to === b);
+      return link === undefined ? { a, b, state: 'up', delay: 0, loss: 0 } : mapLinkOf(link);
+    }),
+  );
 }
 
 /** By what became of its requests. A group that sent none is judged by the state of its nodes. */
@@ -48,24 +54,14 @@ function serviceOf({
     return { service: 'yes', obstacle: null };
   const obstacle =
     reason === 'ignored-votes' ? 'no-route-to-leader' : (OBSTACLES.find((one) => one === reason) ?? null);
-  return { service: obstacle === null || harmed < requests ? 'partly' : 'no', obstacle };
+  const wasOnlySlowed = reason === 'interrupted' || reason === 'delayed';
+  return { service: wasOnlySlowed || harmed < requests ? 'partly' : 'no', obstacle };
 }
 
 function raised(group: MapGroup, atLeast: Service): MapGroup {
   if (group.obstacle === 'down') return group;
   if (atLeast === 'yes') return { ...group, service: 'yes', obstacle: null };
   return group.service === 'no' ? { ...group, service: atLeast } : group;
-}
-
-/** Any running node serves the shop's features that are AP. */
-export function shopServiceOf({ design }: Trip): Service {
-  const choices = Object.values(design);
-  return !choices.includes('ap') ? 'no' : choices.includes('cp') ? 'partly' : 'yes';
-}
-
-/** Any running node answers a local read, and the shop's requests to its AP store. */
-export function leastServiceOf({ header }: Simulation): Service {
-  return header.setup === 'reads' || header.setup === 'shop' ? 'partly' : 'no';
 }
 
 function mapLinkOf(link: GroupLink): MapLink {

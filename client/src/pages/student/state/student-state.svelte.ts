@@ -1,3 +1,5 @@
+import type { BoardId, SetupId } from '#shared/boards/boards.ts';
+import { canvasInfoOf } from '#shared/boards/canvas/view-info.ts';
 import type { OwnResult } from '#shared/challenges/class/round.ts';
 import { foregroundOf, type Foreground } from '#shared/teaching/foreground.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
@@ -32,6 +34,8 @@ const WAIT_MS = 3000;
 
 /** Refusals that say nothing about the seat. */
 const PASSING: ReadonlySet<string> = new Set(['offline', 'no-answer', 'too-fast']);
+
+const JOURNEY_TRIES = 8;
 
 /** One student in one classroom: the connection, the seat and the token that leads back to it. */
 export class StudentState {
@@ -131,6 +135,11 @@ export class StudentState {
     return status.kind === 'gone' && status.reason === 'ended';
   }
 
+  /** The board that the class plays, whichever event its round came in. Null in a lesson, and until the server has said. */
+  get playing(): { readonly board: BoardId; readonly setup: SetupId | null } | null {
+    return this.painting.view === null ? this.round.view : canvasInfoOf(this.painting.view);
+  }
+
   get foreground(): Foreground {
     if (this.ended) return 'cluster';
     return foregroundOf(
@@ -207,6 +216,14 @@ export class StudentState {
 
   rename(name: string): Promise<RequestResult<'rename'>> {
     return this.#connection.request('rename', { name });
+  }
+
+  /** In a hall, a journey can take longer than an acknowledgement may. Asking again keeps its place in the queue. */
+  async journey(request: string | undefined): Promise<RequestResult<'journey'>> {
+    for (let tries = 1; ; tries++) {
+      const reply = await this.#connection.request('journey', request === undefined ? {} : { request });
+      if (reply.ok || reply.code !== 'no-answer' || tries === JOURNEY_TRIES) return reply;
+    }
   }
 
   /** Returns the student's ID, after changing it if one is given. */

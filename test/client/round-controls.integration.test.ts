@@ -118,3 +118,26 @@ test('in free play, the class predicts the large button’s cut among three grou
   await after(key(' '));
   expect([classroom.phase, connected.clusterConsole.class.held]).toEqual(['catch-up', true]);
 });
+
+test('after a partial cut, the console replaces the vote on the large button’s cut with one on those links', async () => {
+  const form = { system: 'last-write-wins', workload: 'key-value', nodes: 6, groups: 3 };
+  const { classroom, connected, after, pass } = await openConsole(form);
+  const { commands, live } = connected.clusterConsole;
+  await after(click('Put to the vote'));
+  void commands.send('test', { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false });
+  await pass(6000);
+  expect([classroom.poll.is, classroom.wallForeground(live)]).toEqual(['graded', 'cluster']);
+  await after(click('Put to the vote'));
+  expect(classroom.poll).toMatchObject({ is: 'open', text: expect.stringContaining('The link A–B is cut.') });
+  button('Close the vote');
+});
+
+test('in free play, a slow link gets a reveal beside the large button', async () => {
+  const form = { system: 'last-write-wins', workload: 'key-value', nodes: 4 };
+  const { classroom, connected, after, pass } = await openConsole(form);
+  const link = { kind: 'link', from: { group: 'A' }, to: { group: 'B' }, oneWay: false, delay: 500 } as const;
+  void connected.clusterConsole.commands.send('test', link);
+  await pass(3000);
+  await after(click('Reveal what the slow links did'));
+  expect(classroom.phase).toBe('reveal');
+});

@@ -110,7 +110,7 @@ describe('a prediction for a partial cut', () => {
     for (const group of ['A', 'B', 'C']) await send(group, write(group), 3000);
     await faulty.give(HEAL);
     await faulty.room.until(() => shownIn(faulty).is === 'graded', 10_000);
-    expect(shownIn(faulty).right.map((index) => choices[index].text)).toEqual([answer]);
+    expect(choices[shownIn(faulty).right.indexOf(1)].text).toBe(answer);
   });
 
   test('marks nobody if a group has not written', async () => {

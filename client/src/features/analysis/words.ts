@@ -149,7 +149,7 @@ export const judgeWords = {
     waited: 'no: it waited for the heal',
     open: 'not counted: pending',
     down: 'not counted: node down',
-  } satisfies Record<ServiceOutcome, string>,
+  } satisfies Record<ServiceOutcome | 'waited', string>,
   notTested: 'not tested',
   share: (share: number | null): string =>
     share === null ? 'not tested' : `${Math.floor(share * 1000) / 10} %`,

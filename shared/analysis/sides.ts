@@ -13,15 +13,24 @@ export type NamedGroup = { readonly name: string; readonly nodes: readonly NodeI
 /** What a side can do about writes. */
 export type Ability = 'can' | 'partly' | 'not yet' | 'cannot';
 
+/**
+ * Where a side's `state` comes from. `rule`: the system's rule explains it, and no request shows otherwise. `requests`:
+ * only its requests do. `none`: nothing is known, and `state` is a guess that no screen may show.
+ */
+export type Basis = 'rule' | 'requests' | 'none';
+
 /** A side, or a part of one that a partial partition treats differently. */
 export type SideView = Omit<SideReport, 'text'> & {
   /** The engine's sentence, which a part lacks. */
   readonly text?: string;
   /** The leader that the rest of the side still follows. */
   readonly unreachableLeader?: NodeId;
+  /** Absent unless its requests were looked at. */
+  readonly basis?: Basis;
 };
 export type SituationView = Omit<ClusterStatus, 'sides'> & { readonly sides: readonly SideView[] };
 
+/** What the system's rule expects of a side. */
 export function abilityOf({
   state,
   unreachableLeader,
@@ -52,9 +61,12 @@ export function disjointGroups(groups: World['groups'], nodes: readonly NodeId[]
 }
 
 /** Sides in the order of the picture: they come by size, which changes. */
-export function inOrder(sides: readonly SideView[], groups: readonly NamedGroup[]): readonly SideView[] {
+export function inOrder<T extends Pick<SideView, 'nodes'>>(
+  sides: readonly T[],
+  groups: readonly NamedGroup[],
+): readonly T[] {
   const drawn = groups.flatMap(({ nodes }) => nodes);
-  const placeOf = ({ nodes }: SideView): number => {
+  const placeOf = ({ nodes }: T): number => {
     const members = new Set(nodes);
     return drawn.findIndex((node) => members.has(node));
   };

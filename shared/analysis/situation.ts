@@ -192,9 +192,9 @@ function lateIn(world: World): ClusterStatus['late'] {
   };
 }
 
-function pickHeadline(
+export function pickHeadline(
   world: World,
-  sides: readonly SideReport[],
+  sides: readonly Pick<SideReport, 'state'>[],
   rivals: number,
   conflicts: number,
   diverged: number,

@@ -4,7 +4,7 @@ import type { StableInterval } from '../checker/scorecard.ts';
 import { failureOf } from '../describe/failure.ts';
 import { dataOperations, isWrite, type OperationRecord } from '../sim/operation.ts';
 import { PATIENT, type RunJudgement } from './judge.ts';
-import { ANSWERS } from './narrative/partition.ts';
+import { ANSWERS } from './network/request-results.ts';
 
 export type GuaranteeResult = 'kept' | 'given-up' | 'untested';
 

@@ -49,6 +49,7 @@ export function holdingsOf(subject: SceneContext, node: NodeId, tagOf?: Overlay[
         ...changeOf(old?.values ?? [], values, hadNoCopy && wasInView),
         ...(pending && { pending }),
         ...(showsHint && { hint }),
+        ...(copy.isStandIn && lookUp(view.data, key) === undefined && { isHintOnly: true }),
         ...(hasSeveralStores(subject) && { store: storeName(subject, key) }),
       },
     ];

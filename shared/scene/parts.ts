@@ -81,6 +81,8 @@ export type Holding = {
   readonly pending?: SceneValue;
   /** What it keeps for other nodes, besides its own copy. The tag names them. */
   readonly hint?: SceneValue;
+  /** The values are only a hint for other nodes: this one is no replica of the key. */
+  readonly isHintOnly?: true;
   /** Items that its cart had in the previous picture and has no more. */
   readonly removed?: readonly string[];
   /** The system that holds the key, in a cluster with several stores. */

@@ -35,12 +35,12 @@ export type ClusterFact =
       readonly ability: Exclude<WriteAbility, 'can' | 'partly'>;
     }
   | { readonly kind: 'all-down' }
-  /** `rest` is null for a student's program: nobody knows what it can do. */
+  /** `rest` is null if nobody knows what the other nodes can do, as with a student's program. */
   | { readonly kind: 'some-down'; readonly down: readonly NodeId[]; readonly rest: WriteAbility | null };
 
 export type PartitionFact =
   | { readonly kind: 'links-cut' }
-  /** Of a student's program, only the sides are known. */
+  /** Only the sides are known: of a student's program, or until each side has tried to write. */
   | { readonly kind: 'partitioned'; readonly sides: readonly string[] }
   | {
       readonly kind: 'abilities';
@@ -87,8 +87,8 @@ export type OutcomeFact =
 export type Fact = ClusterFact | PartitionFact | CopiesFact | OutcomeFact;
 
 export function writeAbilityOf(side: {
-  readonly ability: Ability;
+  readonly ability: Ability | null;
   readonly lacksQuorum: boolean;
-}): WriteAbility {
+}): WriteAbility | null {
   return side.lacksQuorum ? 'no-quorum' : side.ability;
 }

@@ -14,7 +14,10 @@ export type Statement = Omit<Line, 'at'>;
 export type PartitionSide = {
   readonly name: string;
   readonly nodes: readonly NodeId[];
-  readonly ability: Ability;
+  /** Null if nothing is known. */
+  readonly ability: Ability | null;
+  /** What the system's rule expects, which may be wrong. */
+  readonly expected: Ability;
   readonly lacksQuorum: boolean;
   readonly values: readonly StoredValue[];
 };

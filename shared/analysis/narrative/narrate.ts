@@ -1,10 +1,9 @@
-import { accountOf } from '../network/account.ts';
+import { accountOf, type NetworkAccount } from '../network/account.ts';
 import { equal } from '../../base/json.ts';
 import type { Simulation } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
 import { storedForOthers } from '../copies.ts';
-import type { SituationView } from '../sides.ts';
 import type { ClusterStatus } from '../situation.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import { writeAbilityOf, type CopiesFact } from './facts.ts';
@@ -17,7 +16,7 @@ const LINES_MAX = 4000;
 
 type Cluster = {
   readonly simulation: Simulation;
-  readonly situation: SituationView;
+  readonly situation: NetworkAccount;
   readonly running: readonly NodeId[];
 };
 
@@ -85,7 +84,7 @@ function afterHeal(cluster: Cluster, partition: Partition): Partition {
 }
 
 function conflictKeyIn(
-  { conflictingKeys: keys }: SituationView,
+  { conflictingKeys: keys }: NetworkAccount,
   { conflictKey, partition }: Narrative,
 ): string | null {
   return [conflictKey, partition?.key, keys[0]].find((key) => keys.includes(key ?? '')) ?? conflictKey;

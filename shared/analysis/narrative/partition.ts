@@ -1,27 +1,14 @@
 import type { NetworkAccount } from '../network/account.ts';
+import { isUnserved } from '../network/request-results.ts';
 import { groupBy } from '../../checker/history.ts';
-import { outcomeOf } from '../../describe/outcome.ts';
-import type { FailureCause } from '../../describe/failure.ts';
 import type { Simulation } from '../../engine/api.ts';
 import { partitionId } from '../../engine/partition-sides.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import { isCanvas } from '../../workloads/canvas.ts';
-import { abilityOf, disjointGroups, inOrder, sideName, type SituationView } from '../sides.ts';
+import { disjointGroups, inOrder, sideName } from '../sides.ts';
 import { isConfirmed, valuesAt, writesIn } from './data.ts';
 import { NAMED_MAX, writeAbilityOf, type PartitionFact, type SplitBrainFact } from './facts.ts';
 import type { Partition, PartitionSide, Statement } from './model.ts';
-
-/** Answers of the application, which say nothing about availability. */
-export const ANSWERS: readonly FailureCause[] = [
-  'taken',
-  'sold-out',
-  'insufficient-funds',
-  'conflict',
-  'locked',
-];
-
-/** A write that has waited this long is worth telling of. Virtual milliseconds. */
-const STALLED_MS = 3000;
 
 type Side = Omit<PartitionSide, 'values'>;
 
@@ -89,13 +76,14 @@ function periodOf(
   return { from, countedFrom: haveSidesChanged ? (firstWrite ?? now + 1) : from };
 }
 
-export function namedSides({ world }: Simulation, situation: SituationView): Side[] {
+export function namedSides({ world }: Simulation, situation: NetworkAccount): Side[] {
   const groups = disjointGroups(world.groups, world.nodes);
   return inOrder(situation.sides, groups).map((side) => ({
     name: sideName(side, groups, situation.sides),
     nodes: side.nodes,
-    ability: abilityOf(side),
-    lacksQuorum: side.state === 'no-quorum',
+    ability: side.ability,
+    expected: side.expected,
+    lacksQuorum: side.state === 'no-quorum' && side.basis === 'rule',
   }));
 }
 
@@ -106,12 +94,6 @@ function sideOf<T extends Side>({ node }: OperationRecord, sides: readonly T[]):
 /** A node that is down is on no side, and its failures are not the partition's doing. Nor are those during an election. */
 function canWrite(side: Side | undefined): boolean {
   return side === undefined || side.ability === 'can' || side.ability === 'not yet';
-}
-
-function isUnserved(write: OperationRecord, now: number): boolean {
-  const outcome = outcomeOf(write, now);
-  if (outcome.kind === 'pending') return outcome.waitedMs >= STALLED_MS;
-  return (outcome.kind === 'failed' || outcome.kind === 'unknown') && !ANSWERS.includes(outcome.cause);
 }
 
 function writersOf<T extends Side>(
@@ -182,8 +164,10 @@ function refusedFact(sides: readonly Side[], writes: readonly OperationRecord[],
 
 function cutFact({ plan }: Simulation, sides: readonly Side[], isSplit: boolean): PartitionFact {
   if (sides.length < 2) return { kind: 'links-cut' };
-  if (plan.system.isExternal) return { kind: 'partitioned', sides: namesOf(sides) };
-  const groups = [...new Set(sides.map(writeAbilityOf))].map((ability) => {
+  const abilities = sides.flatMap((side) => writeAbilityOf(side) ?? []);
+  if (plan.system.isExternal || abilities.length < sides.length)
+    return { kind: 'partitioned', sides: namesOf(sides) };
+  const groups = [...new Set(abilities)].map((ability) => {
     const alike = sides.filter((side) => writeAbilityOf(side) === ability);
     const areRivals = isSplit && alike.length > 1 && ability === 'can';
     return { sides: namesOf(alike), ability: areRivals ? ('independent' as const) : ability };

@@ -2,11 +2,12 @@ import type { PARTITION_KINDS } from './kinds.ts';
 import type { Simulation, World } from '../../engine/api.ts';
 import type { NodeId } from '../../sim/operation.ts';
 import { hubsIn } from '../hubs.ts';
-import { abilityOf, disjointGroups, type Ability, type NamedGroup } from '../sides.ts';
-import { assess, isRunning, type ClusterStatus } from '../situation.ts';
+import { disjointGroups, type Ability, type NamedGroup } from '../sides.ts';
+import { assess, isRunning, pickHeadline, type ClusterStatus } from '../situation.ts';
 import { componentsOf, cutLayoutOf, isPartitioned } from './cuts.ts';
 import { linksOf, type GroupLink } from './links.ts';
-import { servedSidesOf, type Obstacle, type ServedSide } from './service.ts';
+import { servedSidesOf, type Obstacle } from './service.ts';
+import { judgeSides, type JudgedSide, type NodesStatus, type Symptom } from './status.ts';
 
 export type PartitionKind = (typeof PARTITION_KINDS)[number];
 
@@ -21,10 +22,14 @@ export type FaultKind = {
 export type GroupAccount = NamedGroup & {
   readonly down: readonly NodeId[];
   readonly leaders: readonly NodeId[];
-  /** What the clients of its running nodes can do about writes. `partly` also if those nodes differ. */
-  readonly ability: Ability;
-  /** Null if `ability` is `can`. */
-  readonly obstacle: Obstacle | null;
+  /** What the clients of its running nodes can do about writes. `partly` also if those nodes differ. Null if unknown. */
+  readonly ability: Ability | null;
+  /** The same about reads, if it has sent any recently. */
+  readonly reads: NodesStatus['reads'];
+  /** Why it is not served, or not always. */
+  readonly obstacle: Obstacle | Symptom | null;
+  /** Its running nodes on each side. */
+  readonly shares: readonly NodesStatus[];
   /** A cut runs between its own nodes. */
   readonly isDivided: boolean;
 };
@@ -32,7 +37,7 @@ export type GroupAccount = NamedGroup & {
 /** The state of a cluster and its network at one moment. */
 export type NetworkAccount = Omit<ClusterStatus, 'sides'> & {
   /** The running nodes by what they can do. */
-  readonly sides: readonly ServedSide[];
+  readonly sides: readonly JudgedSide[];
   readonly fault: FaultKind;
   /** In the order of the picture. */
   readonly groups: readonly GroupAccount[];
@@ -51,39 +56,46 @@ export function accountOf(
   const known = accounts.get(status);
   if (known !== undefined) return known;
   const { world } = simulation;
-  const sides = servedSidesOf(simulation, status);
-  const sideOf = new Map(sides.flatMap((side) => side.nodes.map((node) => [node, side] as const)));
+  const named = disjointGroups(world.groups, world.nodes);
+  const running = new Set(status.sides.flatMap(({ nodes }) => nodes));
+  const down = world.nodes.filter((node) => !running.has(node));
+  const sides = judgeSides(simulation, servedSidesOf(simulation, status), named, down);
+  const shareOf = new Map(
+    sides
+      .flatMap(({ shares }) => shares)
+      .flatMap((share) => share.nodes.map((node) => [node, share] as const)),
+  );
   const hubs = hubsIn(simulation)?.nodes ?? [];
   const { zoneOf, blockage } = cutLayoutOf(world);
 
-  const groups = disjointGroups(world.groups, world.nodes).map(({ name, nodes }): GroupAccount => {
+  const groups = named.map(({ name, nodes }): GroupAccount => {
     // No student sits at a hub, so hubs count only in a group that has nothing else.
     const seats = nodes.filter((node) => !hubs.includes(node));
-    const own = [...new Set((seats.length > 0 ? seats : nodes).flatMap((node) => sideOf.get(node) ?? []))];
-    const [ability = 'cannot', ...others] = new Set(own.map(abilityOf));
+    const own = [...new Set((seats.length > 0 ? seats : nodes).flatMap((node) => shareOf.get(node) ?? []))];
     const zones = [...new Set(nodes.map((node) => zoneOf.get(node) ?? 0))];
     return {
       name,
       nodes,
-      down: nodes.filter((node) => !sideOf.has(node)),
+      down: nodes.filter((node) => !running.has(node)),
       leaders: status.leaders.filter((leader) => nodes.includes(leader)),
-      ability: others.length === 0 ? ability : mixedAbilityOf([ability, ...others]),
-      obstacle: own.length === 0 ? 'down' : (own.find(({ obstacle }) => obstacle !== null)?.obstacle ?? null),
+      ...combineShares(own),
+      shares: own,
       isDivided: zones.some((one) => zones.some((other) => blockage(one, other) !== 'none')),
     };
   });
-  const down = world.nodes.filter((node) => !sideOf.has(node));
-  // Where a leader needs no majority, a partial partition is enough for two of them.
-  const { family } = simulation.plan.system;
-  const rivals =
-    family === 'textbook'
-      ? new Set(sides.flatMap((side) => (side.obstacle === null ? (side.leader ?? []) : []))).size
-      : 0;
-  const split =
-    rivals > Math.max(1, status.rivals) && ({ headline: 'split-brain', isSplit: true, rivals } as const);
+  const rivals = countRivals(simulation, status, sides);
+  const judged = sides.filter(({ ability }) => ability !== null);
   const account = {
     ...status,
-    ...split,
+    headline: pickHeadline(
+      world,
+      judged.length > 0 ? judged : sides,
+      rivals,
+      status.conflicts,
+      status.diverged,
+    ),
+    isSplit: rivals > 1,
+    rivals,
     sides,
     groups,
     down,
@@ -94,8 +106,34 @@ export function accountOf(
   return account;
 }
 
-function mixedAbilityOf(abilities: readonly Ability[]): Ability {
-  return abilities.includes('can') || abilities.includes('partly') ? 'partly' : 'not yet';
+/** The sides that the rule lets write independently, as far as they do write. */
+function countRivals({ plan }: Simulation, status: ClusterStatus, sides: readonly JudgedSide[]): number {
+  // Where a leader needs no majority, a partial partition is enough for two of them.
+  const leaders =
+    plan.system.family === 'textbook'
+      ? new Set(sides.flatMap((side) => (side.obstacle === null ? (side.leader ?? []) : []))).size
+      : 0;
+  const writers = sides.filter(({ ability }) => ability === 'can' || ability === 'partly');
+  if (leaders > Math.max(1, status.rivals)) return Math.min(leaders, writers.length);
+  const writing = new Set(writers.flatMap(({ nodes }) => nodes));
+  return Math.min(
+    status.rivals,
+    status.sides.filter(({ nodes }) => nodes.some((node) => writing.has(node))).length,
+  );
+}
+
+/** A group's status from that of its running nodes on each side. */
+function combineShares(shares: readonly NodesStatus[]): Pick<GroupAccount, 'ability' | 'reads' | 'obstacle'> {
+  if (shares.length === 0) return { ability: 'cannot', reads: null, obstacle: 'down' };
+  const abilities = new Set(shares.flatMap(({ ability }) => ability ?? []));
+  const [ability = null] = abilities;
+  const mixed = abilities.has('can') || abilities.has('partly') ? 'partly' : 'not yet';
+  const [reads = null, otherReads] = new Set(shares.flatMap((share) => share.reads ?? []));
+  return {
+    ability: abilities.size > 1 ? mixed : ability,
+    reads: otherReads === undefined ? reads : 'some',
+    obstacle: shares.find(({ hindrance }) => hindrance !== null)?.hindrance ?? null,
+  };
 }
 
 /** Needs no assessment, so it is cheap enough for every change of a cluster. */

@@ -18,8 +18,9 @@ export type ServedSide = SideView & { readonly obstacle: Obstacle | null };
 type Service = Pick<ServedSide, 'state' | 'leader' | 'keys' | 'votes' | 'obstacle' | 'unreachableLeader'>;
 
 /**
- * The running nodes by what their clients can do. Nodes that are connected only through others are one side of the
- * `ClusterStatus`, but no system passes requests on that way, so a partial partition can divide such a side further.
+ * The running nodes by what their system's rules expect of them. `status.ts` checks that against their requests.
+ * Nodes that are connected only through others are one side of the `ClusterStatus`, but the rules assume that no
+ * request takes such a detour, so a partial partition can divide that side further.
  */
 export function servedSidesOf(simulation: Simulation, { sides, leaders }: ClusterStatus): ServedSide[] {
   const { world } = simulation;

@@ -136,8 +136,10 @@ function duringPartition(
   // A node may answer “taken” from its own copy, which does not show that it can paint.
   const lastAttemptOn = (side: Side): Stroke | undefined =>
     strokesOn(side).findLast((stroke) => isTroubled(stroke) || stroke.answer === 'yours');
+  // The headline gives the rule's reason, so the rule and the requests must agree.
   const blocked = sides.filter(
-    (side) => side.ability === 'cannot' && lastAttemptOn(side)?.answer !== 'yours',
+    (side) =>
+      side.ability === 'cannot' && side.expected === 'cannot' && lastAttemptOn(side)?.answer !== 'yours',
   );
   // Saying it before they have tried would keep them from trying.
   if (blocked.some((side) => lastAttemptOn(side) !== undefined)) {

@@ -58,7 +58,7 @@ export function shopSidesOf(
     if (feature !== null && !isPriceDrop && !replaced.has(operation.id)) requests[feature].push(operation);
   }
   const reviewKeys = [...new Set(requests.review.map(({ key }) => key))];
-  return accountOf(simulation, status).groups.map(({ name, nodes, obstacle, ability }) => {
+  return accountOf(simulation, status).groups.map(({ name, nodes, shares }) => {
     const members = new Set(nodes);
     const own = byFeature((feature) => requests[feature].filter(({ node }) => members.has(node)));
     const copy = copyAt(simulation, witnessAmong(simulation, nodes));
@@ -68,7 +68,9 @@ export function shopSidesOf(
       name,
       nodes,
       hasMajority: reached.some((side) => hasMajority(simulation, side.nodes)),
-      isServed: ability !== 'cannot' && obstacle !== 'no-majority',
+      isServed:
+        shares.some(({ expected }) => expected !== 'cannot') &&
+        !shares.some(({ obstacle }) => obstacle === 'no-majority'),
       price: priceOf(copy(keyOf(trip, 'price'))),
       reviews: Array.from({ length: STARS_MAX }, (_, i) => stars.filter((value) => value === i + 1).length),
       ...countersIn(copy, trip, cardsOf(simulation.header).holders.length, [...own.stock, ...own.card]),

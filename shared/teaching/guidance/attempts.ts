@@ -23,7 +23,7 @@ export const CATCH_UP_MS = 8000;
 
 /** What one side of a partition has tried to write. */
 export type Attempts = {
-  readonly side: Pick<PartitionSide, 'name' | 'nodes' | 'ability'>;
+  readonly side: Pick<PartitionSide, 'name' | 'nodes' | 'expected'>;
   readonly writes: readonly OperationRecord[];
   /** `tried`: the class has seen what a write does on this side. */
   readonly state: 'untried' | 'pending' | 'tried';
@@ -60,7 +60,7 @@ export function attemptsOf(
   const writes = all.filter(({ node }) => side.nodes.includes(node));
   const over = writes.filter((write) => isOver(write, now));
   // Early failures on a side that can write prove nothing: any number of them may have met an election.
-  const mayRecover = side.ability === 'can' || side.ability === 'not yet';
+  const mayRecover = side.expected === 'can' || side.expected === 'not yet';
   const isTried = over.some(
     (write) => !mayRecover || isConfirmed(write) || write.invoked >= from + PATIENCE_MS,
   );

@@ -53,8 +53,8 @@ function attemptsNow(replay: PartitionReplay, key: string | undefined): BothAtte
   const reports = writes.length === 0 ? [] : assess(simulation).sides;
   const attemptsOn = (side: NamedGroup): Attempts => {
     const report = reports.find(({ nodes }) => countOn(side, nodes) > 0);
-    const ability = report === undefined ? 'cannot' : abilityOf(report);
-    return attemptsOf({ ...side, ability }, writes, from, simulation.now);
+    const expected = report === undefined ? 'cannot' : abilityOf(report);
+    return attemptsOf({ ...side, expected }, writes, from, simulation.now);
   };
   return [attemptsOn(sides[0]), attemptsOn(sides[1])];
 }
@@ -80,8 +80,8 @@ function objectionTo({ simulation }: PartitionReplay, { side, writes, state }: A
   if (counted.every(({ options }) => keysOf(options ?? {}).length > 0)) return words.ownOptions(side.name);
   if (confirmed.length > 0) return null;
   if (!side.nodes.every((node) => isRunning(simulation.world, node))) return words.nodesDown(side.name);
-  if (side.ability === 'cannot' || (side.ability === 'partly' && state === 'tried')) return null;
-  return side.ability === 'not yet' ? words.electing(side.name) : words.unconfirmed(side.name);
+  if (side.expected === 'cannot' || (side.expected === 'partly' && state === 'tried')) return null;
+  return side.expected === 'not yet' ? words.electing(side.name) : words.unconfirmed(side.name);
 }
 
 /** Reads the layout now, because a failover may change it before the question is decided. */

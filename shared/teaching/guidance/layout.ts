@@ -1,4 +1,5 @@
 import { namedSides } from '../../analysis/narrative/partition.ts';
+import { accountOf } from '../../analysis/network/account.ts';
 import { disjointGroups, sideName, type NamedGroup } from '../../analysis/sides.ts';
 import { isRunning, type ClusterStatus } from '../../analysis/situation.ts';
 import type { Simulation, World } from '../../engine/api.ts';
@@ -17,7 +18,7 @@ export function twoSides(simulation: Simulation, situation: ClusterStatus): Side
   const isCut = world.wholeSince === null;
   const running = world.nodes.filter((node) => isRunning(world, node));
   const [a, b, third] = isCut
-    ? namedSides(simulation, situation)
+    ? namedSides(simulation, accountOf(simulation, situation))
     : firstAndRest(disjointGroups(world.groups, running));
   if (a === undefined || b === undefined || third !== undefined) return null;
   if (a.name === b.name || b.name === '') return null;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { hubsIn } from '#shared/analysis/hubs.ts';
-  import type { NetworkAccount } from '#shared/analysis/network/account.ts';
+  import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
   import type { NamedGroup } from '#shared/analysis/sides.ts';
   import type { Simulation } from '#shared/engine/api.ts';
   import type { NodeId } from '#shared/sim/operation.ts';
@@ -42,7 +42,9 @@
     /** Students' names by node, where they may be shown. */
     readonly names?: Readonly<Record<NodeId, string>> | undefined;
     /** What a group can do, in the board's words. Null says nothing. */
-    readonly statusText: (service: Service) => string | null;
+    readonly statusText: (service: Service, group: GroupAccount) => string | null;
+    /** The same for a group whose requests have shown nothing yet. */
+    readonly unknownText?: string | null;
     /** The service that any running node gives on this board. */
     readonly leastService?: Service;
     readonly copyShape: CopyShape;
@@ -64,6 +66,7 @@
     feed = null,
     names = {},
     statusText,
+    unknownText = null,
     leastService = 'no',
     copyShape,
     copy: copyOf,
@@ -137,11 +140,12 @@
   <div class="field" bind:this={field}>
     {#each seated as { name, nodes: members, card }, i (name)}
       {@const group = map.groups[i]}
-      {#if group !== undefined}
+      {@const status = account.groups[i]}
+      {#if group !== undefined && status !== undefined}
         <GroupCard
           {group}
           nodeCount={members.length}
-          status={group.service && statusText(group.service)}
+          status={group.service === null ? unknownText : statusText(group.service, status)}
           mechanism={copyShape === 'none' ? null : (states[i]?.mechanism ?? null)}
           layout={card}
         >

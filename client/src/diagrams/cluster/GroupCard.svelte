@@ -88,9 +88,12 @@
     white-space: nowrap;
   }
   .status {
-    color: var(--ok);
+    color: var(--ink-soft);
     font-weight: 750;
     line-height: 1.25;
+  }
+  .yes {
+    color: var(--ok);
   }
   .partly {
     color: var(--info);

@@ -1,6 +1,5 @@
 import { hubsIn, type Hubs } from '#shared/analysis/hubs.ts';
 import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
-import type { Obstacle } from '#shared/analysis/network/service.ts';
 import { findSides } from '#shared/analysis/situation.ts';
 import type { Simulation, World } from '#shared/engine/api.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
@@ -8,7 +7,7 @@ import type { NodeId } from '#shared/sim/operation.ts';
 /** What explains a group's state, under its nodes. */
 export type Mechanism =
   | { readonly kind: 'majority'; readonly has: number; readonly needs: number; readonly of: number }
-  | { readonly kind: 'obstacle'; readonly obstacle: Obstacle }
+  | { readonly kind: 'obstacle'; readonly obstacle: NonNullable<GroupAccount['obstacle']> }
   | { readonly kind: 'hints'; readonly count: number }
   | { readonly kind: 'queued'; readonly count: number; readonly isCut: boolean }
   | { readonly kind: 'inner-cut' }

@@ -1,4 +1,4 @@
-import type { NetworkAccount } from '#shared/analysis/network/account.ts';
+import type { GroupAccount, NetworkAccount } from '#shared/analysis/network/account.ts';
 import { OBSTACLES } from '#shared/analysis/network/kinds.ts';
 import { isBroken, type GroupLink } from '#shared/analysis/network/links.ts';
 import { isBrokenPromise, isServing, type Finding } from '#shared/analysis/review/model.ts';
@@ -7,18 +7,27 @@ import type { Simulation } from '#shared/engine/api.ts';
 import type { MapGroup, MapLink, MapView, Service } from './model.ts';
 
 const SERVICES = { can: 'yes', partly: 'partly', 'not yet': 'no', cannot: 'no' } as const;
+const READ_SERVICES = { all: 'yes', some: 'partly', none: 'no' } as const;
 
 /**
- * What the map draws of an account, which judges writes. `atLeast`: the service that any running node gives, on a board
- * whose requests do not all need what a write needs.
+ * What the map draws of an account. `atLeast`: the service that any running node gives, on a board whose requests do
+ * not all need what a write needs.
  */
 export function mapViewOf({ groups, links }: NetworkAccount, atLeast: Service = 'no'): MapView {
   return {
-    groups: groups.map(({ name, leaders, ability, obstacle }) =>
-      raised({ name, leaders, service: SERVICES[ability], obstacle }, atLeast),
-    ),
+    groups: groups.map((group) => {
+      const { name, leaders, obstacle } = group;
+      return raised({ name, leaders, service: liveServiceOf(group), obstacle }, atLeast);
+    }),
     links: links.map(mapLinkOf),
   };
+}
+
+/** Of reads and writes together. */
+function liveServiceOf({ ability, reads }: GroupAccount): Service | null {
+  const ofWrites = ability && SERVICES[ability];
+  const ofReads = reads && READ_SERVICES[reads];
+  return ofWrites === null || ofReads === null || ofWrites === ofReads ? (ofWrites ?? ofReads) : 'partly';
 }
 
 /** The map of a round that is over. Null if no link was cut, or its clusters fared differently. */

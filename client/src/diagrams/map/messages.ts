@@ -31,6 +31,10 @@ export const t = defineMessages({
   'reason.no-route-to-owner': 'owner out of reach',
   'reason.too-few-replicas': 'too few replicas',
   'reason.down': 'down',
+  'reason.waiting': 'requests are waiting',
+  'reason.timeout': 'requests time out',
+  'reason.no-connection': 'connections fail',
+  'reason.refused': 'requests are refused',
 
   'action.cut': 'Press to cut.',
   'action.heal': 'Press to heal.',

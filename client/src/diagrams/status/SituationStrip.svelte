@@ -1,5 +1,6 @@
 <script lang="ts">
   import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
   import Crown from '@lucide/svelte/icons/crown';
   import Hourglass from '@lucide/svelte/icons/hourglass';
   import Layers2 from '@lucide/svelte/icons/layers-2';
@@ -11,7 +12,7 @@
   import type { Headline } from '#shared/analysis/situation.ts';
   import KeyServices from './KeyServices.svelte';
   import { headlineTones as tones } from './tones.ts';
-  import { sideStateText, situationText } from './situation-text.ts';
+  import { headlineSideOf, sideStateText, sideTerm, situationText } from './situation-text.ts';
   import { t } from './messages.ts';
   import { sentence } from '../../text/format.ts';
   import { sideName } from '../../text/faults.ts';
@@ -36,28 +37,39 @@
   } as const;
   /** While a majority works on, the news is the side that has lost it. */
   const minority = $derived(
-    situation.headline === 'quorum' ? situation.sides.find(({ state }) => state === 'no-quorum') : undefined,
+    situation.headline === 'quorum'
+      ? situation.sides.find(({ state, basis }) => state === 'no-quorum' && basis !== 'none')
+      : undefined,
   );
-  const unserved = $derived(minority ?? situation.sides.find((side) => side.unreachableLeader !== undefined));
+  const unserved = $derived(minority ?? situation.sides.find(isStranded));
   const headline = $derived(minority?.state ?? situation.headline);
-  const title = $derived(
-    headline === 'conflicts' ? t('conflictCount', situation) : t(`headline.${headline}`),
-  );
+  const mainSide = $derived(minority ?? headlineSideOf(situation));
+  const title = $derived.by(() => {
+    if (mainSide !== undefined) return sideTerm(mainSide);
+    return headline === 'conflicts' ? t('conflictCount', situation) : t(`headline.${headline}`);
+  });
   const Mark = $derived(marks[headline]);
   const shown = $derived(
     situation.sides.slice(0, SIDES_MAX).toSorted((a, b) => sideName(a).localeCompare(sideName(b))),
   );
 
+  function isStranded({ unreachableLeader, basis = 'rule' }: SideView): boolean {
+    return unreachableLeader !== undefined && basis === 'rule';
+  }
+
   function markOf(side: SideView): (typeof marks)[Headline] {
-    return marks[side.unreachableLeader === undefined ? side.state : 'no-quorum'];
+    if (side.basis === 'none') return CircleQuestionMark;
+    return marks[isStranded(side) ? 'no-quorum' : side.state];
   }
 </script>
 
 <section class="situation" aria-label={t('status.title')}>
-  <p class="headline {tones[headline]}" data-headline={headline}>
-    <Mark size={22} aria-hidden="true" />
-    <strong>{title}</strong>
-  </p>
+  {#if title !== ''}
+    <p class="headline {tones[headline]}" data-headline={headline}>
+      <Mark size={22} aria-hidden="true" />
+      <strong>{title}</strong>
+    </p>
+  {/if}
   <p class="text">
     {unserved === undefined
       ? situationText(situation)
@@ -67,15 +79,19 @@
     {#each shown as side (side.nodes.join(' '))}
       {@const SideMark = markOf(side)}
       <!-- The engine's own account has more detail, but only in English. -->
-      <li class={tones[side.state]} title={side.text && sentence(side.text)} lang="en">
+      <li
+        class={side.basis === 'none' ? 'info' : tones[side.state]}
+        title={(side.basis ?? 'rule') === 'rule' ? side.text && sentence(side.text) : undefined}
+        lang="en"
+      >
         <div lang={currentLanguage()}>
           {#each side.groups as group (group)}<GroupShape {group} size={18} />{/each}
           <span class="name" translate="no">{sideName(side)}</span>
           <span class="count tabular text-soft">{t('status.nodes', { count: side.nodes.length })}</span>
           <span class="state"
-            ><SideMark size={15} aria-hidden="true" />{side.unreachableLeader === undefined
-              ? t(`headline.${side.state}`)
-              : sideStateText(side)}</span
+            ><SideMark size={15} aria-hidden="true" />{isStranded(side) || side.basis === 'none'
+              ? sideStateText(side)
+              : sideTerm(side)}</span
           >
           {#if side.leader !== null}
             <span class="leader text-soft"

@@ -39,6 +39,7 @@ export const t = defineMessages({
   'headline.split-brain': 'SPLIT BRAIN',
   'headline.healing': 'HEALING',
   'headline.conflicts': 'CONFLICTS',
+  unavailable: 'UNAVAILABLE',
   conflictCount: 'CONFLICTS {conflicts}',
 
   'status.title': 'Cluster status',
@@ -83,5 +84,9 @@ export const t = defineMessages({
   'side.serving': 'The nodes are serving requests.',
   'side.partly': 'Service is limited, so some requests may fail.',
   'side.down': 'Too few of the nodes that hold the data are reachable.',
+  'observed.all': 'The latest writes were confirmed.',
+  'observed.some': 'Some of the latest writes were not confirmed.',
+  'observed.none': 'The latest writes were not confirmed.',
+  'observed.nothing': 'No recent write has a result.',
   stranded: 'The leader, {leader}, is out of reach.',
 });

@@ -13,15 +13,30 @@ export function situationText(situation: SituationView): string {
 }
 
 function stateText(situation: SituationView): string {
-  const { headline, sides } = situation;
+  const { headline } = situation;
   if (headline === 'split-brain' || headline === 'healing' || headline === 'conflicts')
     return t(`situation.${headline}`, situation);
-  const side = sides.find(({ state }) => state === headline);
+  const side = headlineSideOf(situation);
   return side === undefined ? t('situation.down') : sideStateText(side);
 }
 
+/** The side whose state is the headline; if possible, one of which it is known. */
+export function headlineSideOf({ headline, sides }: SituationView): SideView | undefined {
+  const alike = sides.filter(({ state }) => state === headline);
+  return alike.find(({ basis }) => basis !== 'none') ?? alike[0];
+}
+
+/** A side's state as a term in capitals. Empty if it is unknown. */
+export function sideTerm({ state, basis }: SideView): string {
+  if (basis === 'none') return '';
+  return basis === 'requests' && state === 'down' ? t('unavailable') : t(`headline.${state}`);
+}
+
 /** What a side can do, from the engine's enumerated fields. The engine's own sentence is English only. */
-export function sideStateText({ state, leader, votes, unreachableLeader }: SideView): string {
+export function sideStateText({ state, leader, votes, unreachableLeader, basis }: SideView): string {
+  if (basis === 'none') return t('observed.nothing');
+  if (basis === 'requests')
+    return t(state === 'serving' ? 'observed.all' : state === 'partly' ? 'observed.some' : 'observed.none');
   if (unreachableLeader !== undefined) return t('stranded', { leader: unreachableLeader });
   if (votes !== null && (state === 'quorum' || state === 'no-quorum' || state === 'electing')) {
     const needed = Math.floor(votes.of / 2) + 1;

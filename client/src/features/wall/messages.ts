@@ -18,9 +18,14 @@ export const t = defineMessages({
 
   'nobody.not yet': 'Nobody can write yet.',
   'nobody.cannot': 'Nobody can write.',
+  'nobody.stopped': 'Nobody can write any more.',
+  'nobody.unknown': 'Who can write?',
 
   notYet: '{who} cannot write yet.',
   cannot: '{who} cannot.',
+  cannotWrite: '{who} cannot write.',
+  stopped: '{who} can no longer write.',
+  unknown: 'No result from {who} yet.',
   apart: '{who} accept writes independently.',
   healing: 'The partition has healed. Replicas still differ.',
   meet: '{keys, plural, one {Conflict: choose which version to keep.} other {Conflicts: choose which versions to keep.}}',

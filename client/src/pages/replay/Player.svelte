@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { accountOf } from '#shared/analysis/network/account.ts';
   import { lineAt } from '#shared/analysis/narrative/chapters.ts';
   import { planOf } from '#shared/engine/engines.ts';
   import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
@@ -66,7 +67,8 @@
   }
 
   const sentence = $derived.by(() => {
-    if (!isNarrated) return run.situation === null ? '' : situationText(run.situation);
+    if (!isNarrated)
+      return run.situation === null ? '' : situationText(accountOf(run.simulation, run.situation));
     const line = lineAt(run.lines, run.at);
     return line === null ? '' : factText(line.fact);
   });

@@ -55,7 +55,8 @@ function judgePlan(start: Simulation, cuts: readonly Link[]): PlanOutcome {
   const hasAlwaysLed = (node: NodeId): boolean => samples.every((leaders) => leaders.includes(node));
   const { groups } = accountOf(simulation);
   const regions = REGIONS.map((region): PlanOutcome['regions'][number] => {
-    const { nodes = [], leaders = [], obstacle = null } = groups.find(({ name }) => name === region) ?? {};
+    const { nodes = [], leaders = [], shares = [] } = groups.find(({ name }) => name === region) ?? {};
+    const obstacle = shares.find((share) => share.obstacle !== null)?.obstacle ?? null;
     const own = probes.filter(({ node }) => nodes.includes(node));
     const confirmed = own.filter((probe) => answerTo(probe) === 'yours').length;
     const service = confirmed === 0 ? 'no' : confirmed === own.length ? 'yes' : 'partly';

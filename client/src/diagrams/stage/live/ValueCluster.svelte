@@ -7,6 +7,7 @@
   import { leastServiceOf } from '../../map/map-view.ts';
   import { swatchesOf, textsOf, type Swatches } from '../marks/crowd-values.ts';
   import { ownerColoursOf, provideOwnerColours } from '../parts/owner-colours.ts';
+  import { groupStatusText } from './group-status.ts';
   import { t } from './messages.ts';
   import { countRequests } from './request-counts.ts';
   import ValueCopy from './ValueCopy.svelte';
@@ -17,7 +18,7 @@
     readonly scene: Scene;
     readonly statusText?: ViewProps['statusText'] | undefined;
   };
-  const { scene, statusText = (service) => t(`status.${service}`), ...view }: Props = $props();
+  const { scene, statusText = (_, group) => groupStatusText(group), ...view }: Props = $props();
 
   /** A value keeps its colour while it is on screen. */
   let shownSwatches: Swatches = new Map();
@@ -35,7 +36,14 @@
   provideOwnerColours(() => ownerColours);
 </script>
 
-<ClusterView {...view} {statusText} {fills} leastService={leastServiceOf(simulation)} copyShape="wide">
+<ClusterView
+  {...view}
+  {statusText}
+  unknownText={t('status.unknown')}
+  {fills}
+  leastService={leastServiceOf(simulation)}
+  copyShape="wide"
+>
   {#snippet copy(group)}
     <ValueCopy nodes={account.groups[group]?.nodes.flatMap((id) => nodes.get(id) ?? []) ?? []} {swatches} />
   {/snippet}

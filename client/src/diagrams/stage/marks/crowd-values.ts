@@ -7,8 +7,14 @@ export type Swatches = ReadonlyMap<string, Swatch>;
 
 const CORNERS = ['50%', '18%', '50% 50% 8%', '8% 50%'];
 
+/** A small node has no room to mark a hint as one, and its colour would make it look like a replica. */
+function copiesOn({ holdings }: SceneNode): readonly Holding[] {
+  return holdings.map((holding) => (holding.isHintOnly === true ? { ...holding, values: [] } : holding));
+}
+
 /** The key that colours a node, if there is only one or it holds a colour. Otherwise all keys count together. */
-export function colouredHolding({ holdings }: SceneNode): Holding | undefined {
+export function colouredHolding(node: SceneNode): Holding | undefined {
+  const holdings = copiesOn(node);
   const [first] = holdings;
   return holdings.length === 1 || first?.values.some(({ text }) => namedColour(text) !== undefined)
     ? first
@@ -21,7 +27,7 @@ export function textsOf(node: SceneNode): string[] {
     values.flatMap(({ text, isEmpty }) => (isEmpty ? [] : text));
   const coloured = colouredHolding(node);
   if (coloured !== undefined) return filled(coloured.values).sort();
-  const all = node.holdings.flatMap(({ key, values }) => filled(values).map((text) => `${key}=${text}`));
+  const all = copiesOn(node).flatMap(({ key, values }) => filled(values).map((text) => `${key}=${text}`));
   return all.length === 0 ? [] : [all.sort().join()];
 }
 
@@ -72,7 +78,7 @@ type Version = { readonly values: readonly SceneValue[]; readonly node: SceneNod
 export function versionsOf(nodes: readonly SceneNode[]): { holding: Holding; versions: Version[] }[] {
   const keys = new Map<string, { holding: Holding; versions: Map<string, Version> }>();
   for (const node of nodes.filter(({ status }) => status === 'up'))
-    for (const holding of node.holdings.filter(({ values }) => values.length > 0)) {
+    for (const holding of copiesOn(node).filter(({ values }) => values.length > 0)) {
       const entry = keys.get(holding.key) ?? { holding, versions: new Map<string, Version>() };
       const text = JSON.stringify(holding.values.map((value) => value.text).sort());
       const version = entry.versions.get(text) ?? { values: holding.values, node, count: 0 };

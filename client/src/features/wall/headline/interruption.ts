@@ -1,3 +1,4 @@
+import { accountOf } from '#shared/analysis/network/account.ts';
 import type { LiveCluster } from '../../../live/live-cluster.svelte.ts';
 import { clockTime } from '../../../text/format.ts';
 import { t as momentText } from '../../../text/moments/messages.ts';
@@ -18,7 +19,7 @@ export function interruptionOf({
   return (
     pastView && {
       word: momentText('wallAt', { time: clockTime(pastView.at) }),
-      text: situationText(pastView.situation),
+      text: situationText(accountOf(pastView.simulation, pastView.situation)),
     }
   );
 }

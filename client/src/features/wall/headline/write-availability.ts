@@ -1,69 +1,104 @@
-import {
-  abilityOf,
-  inOrder,
-  sideName,
-  type Ability,
-  type SideView,
-  type SituationView,
-} from '#shared/analysis/sides.ts';
+import type { NetworkAccount } from '#shared/analysis/network/account.ts';
+import type { JudgedSide, NodesStatus } from '#shared/analysis/network/status.ts';
+import { inOrder, sideName, type SideView } from '#shared/analysis/sides.ts';
 import type { GroupView } from '../../../diagrams/status/groups.ts';
 import { headlineTones } from '../../../diagrams/status/tones.ts';
 import { t as statusText } from '../../../diagrams/status/messages.ts';
-import { sideStateText, situationText } from '../../../diagrams/status/situation-text.ts';
+import {
+  headlineSideOf,
+  sideStateText,
+  sideTerm,
+  situationText,
+} from '../../../diagrams/status/situation-text.ts';
 import type { HeadlineText } from '../../round/headline.ts';
 import { formatList } from '../../../text/lists.ts';
 import { t } from '../messages.ts';
 import { sidesLabel } from '../../../text/narrative/sides-label.ts';
 
-const ORDER: readonly Ability[] = ['can', 'partly', 'not yet', 'cannot'];
+/** From best to worst, and last what is not known. `stopped`: cannot write, although it could since the last fault. */
+const ORDER = ['can', 'partly', 'not yet', 'stopped', 'cannot', 'unknown'] as const;
+type WriteStatus = (typeof ORDER)[number];
+
+/** The nodes of one side that have the same status. `example`: those of them in one group. */
+type Party = {
+  readonly nodes: SideView['nodes'];
+  readonly status: WriteStatus;
+  readonly example: NodesStatus;
+};
+
 /** So many names have room in a line that is read from afar. */
 const NAMES_MAX = 3;
 
 /** Says who can write. Nodes that are cut off from those that can are always mentioned. */
-export function writeAvailabilityOf(situation: SituationView, groups: readonly GroupView[]): HeadlineText {
-  const { headline, conflicts, isSplit } = situation;
-  const sides = inOrder(situation.sides, groups);
+export function writeAvailabilityOf(account: NetworkAccount, groups: readonly GroupView[]): HeadlineText {
+  const { headline, conflicts, isSplit, sides } = account;
+  const mainSide = headlineSideOf(account);
   const whole = {
-    tone: headlineTones[headline],
-    term: statusText(`headline.${headline}`),
-    detail: situationText(situation),
+    tone: mainSide?.basis === 'none' ? 'info' : headlineTones[headline],
+    term: mainSide === undefined ? statusText(`headline.${headline}`) : sideTerm(mainSide),
+    detail: situationText(account),
   };
   const saying = (text: string): HeadlineText => ({ ...whole, text });
   if (headline === 'healing') return saying(t('healing'));
   if (headline === 'conflicts')
     return { ...saying(t('meet', { keys: conflicts })), term: statusText('conflictCount', { conflicts }) };
-  const sidesThat = (ability: Ability): readonly SideView[] =>
-    sides.filter((side) => abilityOf(side) === ability);
-  const nameAll = (some: readonly SideView[]): string =>
-    sidesLabel(some.map((side) => sideName(side, groups, sides)));
-  const shut = sidesThat('cannot');
+
+  const parties = inOrder(sides.flatMap(partiesOf), groups);
+  const nameAll = (some: readonly Pick<Party, 'nodes'>[]): string =>
+    sidesLabel(some.map((party) => sideName(party, groups, parties)));
+  const present = ORDER.filter((status) => parties.some((party) => party.status === status));
+  const sentenceOn = (status: WriteStatus): string =>
+    sentenceOf(status, nameAll(parties.filter((party) => party.status === status)), present.some(isWriting));
   if (isSplit) {
-    const apart = nameAll(sides.filter((side) => !shut.includes(side)));
-    const rest = shut.length === 0 ? '' : ` ${t('cannot', { who: nameAll(shut) })}`;
-    return saying(t('apart', { who: apart }) + rest);
-  }
-  const present = ORDER.filter((ability) => sidesThat(ability).length > 0);
-  const [best = 'cannot'] = present;
-  if (sides.length < 2 || (present.length === 1 && best !== 'can')) {
+    const writers = sides
+      .map(({ shares }) => ({
+        nodes: shares.flatMap((share) => (isWriting(statusOf(share)) ? share.nodes : [])),
+      }))
+      .filter(({ nodes }) => nodes.length > 0);
+    const others = present.filter((status) => !isWriting(status) && status !== 'unknown');
     return saying(
-      best === 'can' || best === 'partly'
-        ? t(`can.${best}`, { who: runners(groups, sides) })
-        : t(`nobody.${best}`),
+      [t('apart', { who: nameAll(inOrder(writers, groups)) }), ...others.map(sentenceOn)].join(' '),
     );
   }
-  const parts = present.map((ability) => {
-    const names = nameAll(sidesThat(ability));
-    if (ability === 'cannot') return t('cannot', { who: names });
-    return ability === 'not yet' ? t('notYet', { who: names }) : t(`can.${ability}`, { who: names });
+  const [best = 'cannot'] = present;
+  if (parties.length < 2 || (present.length === 1 && best !== 'can'))
+    return saying(isWriting(best) ? t(`can.${best}`, { who: runners(groups, sides) }) : t(`nobody.${best}`));
+
+  const text = present.map(sentenceOn).join(' ');
+  const worstStatus = present.findLast((status) => status !== 'unknown');
+  const worst = parties.find(({ status }) => status === worstStatus);
+  if (worst === undefined) return saying(text);
+  const { example } = worst;
+  const isStranded = example.unreachableLeader !== undefined && example.basis === 'rule';
+  return {
+    text,
+    tone: 'info',
+    term: isStranded ? '' : sideTerm(example),
+    detail: statusText('namedSide', { side: nameAll([worst]), state: sideStateText(example) }),
+  };
+}
+
+function partiesOf({ shares }: JudgedSide): Party[] {
+  return ORDER.flatMap((status) => {
+    const alike = shares.filter((share) => statusOf(share) === status);
+    const [example] = alike;
+    return example === undefined ? [] : { nodes: alike.flatMap(({ nodes }) => nodes), status, example };
   });
-  const worst = sidesThat(present.at(-1) ?? 'cannot')[0];
-  const detail =
-    worst === undefined
-      ? ''
-      : statusText('namedSide', { side: sideName(worst, groups, sides), state: sideStateText(worst) });
-  const term =
-    worst === undefined || worst.unreachableLeader !== undefined ? '' : statusText(`headline.${worst.state}`);
-  return { text: parts.join(' '), tone: 'info', term, detail };
+}
+
+function statusOf({ ability, hasConfirmed }: NodesStatus): WriteStatus {
+  return ability === 'cannot' && hasConfirmed ? 'stopped' : (ability ?? 'unknown');
+}
+
+function isWriting(status: WriteStatus): status is 'can' | 'partly' {
+  return status === 'can' || status === 'partly';
+}
+
+/** `followsWriters`: an earlier sentence says who can write, so this one need not repeat the verb. */
+function sentenceOf(status: WriteStatus, who: string, followsWriters: boolean): string {
+  if (isWriting(status)) return t(`can.${status}`, { who });
+  if (status === 'cannot') return t(followsWriters ? 'cannot' : 'cannotWrite', { who });
+  return t(status === 'not yet' ? 'notYet' : status, { who });
 }
 
 /** Who is meant where there is one side: everybody, or all but those whose nodes are down. */

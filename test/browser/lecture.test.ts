@@ -4,7 +4,7 @@ import { teach } from '../support/browser-teacher.ts';
 import { latestOperation, operate } from '../support/browser.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { join } from '../support/browser-line.ts';
-import { CUT } from '../support/guided-run.ts';
+import { CUT, request } from '../support/guided-run.ts';
 
 const stage = new SteppedStage();
 
@@ -35,6 +35,8 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
 
   await wall.getByRole('button', { name: /^Cluster 4:/ }).waitFor();
   await teacher.everywhere(CUT);
+  await teacher.everywhere(request('n1', 'write', 'colour', 'red'));
+  await teacher.everywhere(request('n4', 'write', 'colour', 'blue'));
   await stage.clock.pass(4000);
   await wall.getByRole('heading', { name: /^4 clusters accept writes on more than one side/ }).waitFor();
   await expectAccessible(wall);
@@ -42,7 +44,7 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
   // A press on a small picture shows it large, and Escape leads back.
   await wall.getByRole('button', { name: /^Cluster 3:/ }).click();
   await wall.getByText('Cluster 3 of 4').waitFor();
-  await wall.getByText('SPLIT BRAIN').first().waitFor();
+  await wall.getByText('Split brain').first().waitFor();
   await wall.keyboard.press('Escape');
   await wall.getByRole('button', { name: /^Cluster 3:/ }).waitFor();
 

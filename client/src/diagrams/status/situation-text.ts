@@ -26,7 +26,7 @@ export function headlineSideOf({ headline, sides }: SituationView): SideView | u
   return alike.find(({ basis }) => basis !== 'none') ?? alike[0];
 }
 
-/** A side's state as a term in capitals. Empty if it is unknown. */
+/** A side's state as a term. Empty if it is unknown. */
 export function sideTerm({ state, basis }: SideView): string {
   if (basis === 'none') return '';
   return basis === 'requests' && state === 'down' ? t('unavailable') : t(`headline.${state}`);

@@ -74,11 +74,15 @@ function stripesOf(carts: readonly (readonly string[])[]): string {
 /** One state of a key, with a node that has it. Several values are siblings. */
 type Version = { readonly values: readonly SceneValue[]; readonly node: SceneNode; count: number };
 
-/** What running nodes hold, key by key, the most common version first. */
+/** What running nodes hold, key by key, the most common version first. Hints count only if none has a copy. */
 export function versionsOf(nodes: readonly SceneNode[]): { holding: Holding; versions: Version[] }[] {
   const keys = new Map<string, { holding: Holding; versions: Map<string, Version> }>();
-  for (const node of nodes.filter(({ status }) => status === 'up'))
-    for (const holding of copiesOn(node).filter(({ values }) => values.length > 0)) {
+  const running = nodes.filter(({ status }) => status === 'up');
+  const isFilled = ({ values }: Holding): boolean => values.length > 0;
+  const copied = new Set(running.flatMap((node) => copiesOn(node).filter(isFilled)).map(({ key }) => key));
+  for (const node of running)
+    for (const holding of node.holdings.filter(isFilled)) {
+      if (holding.isHintOnly === true && copied.has(holding.key)) continue;
       const entry = keys.get(holding.key) ?? { holding, versions: new Map<string, Version>() };
       const text = JSON.stringify(holding.values.map((value) => value.text).sort());
       const version = entry.versions.get(text) ?? { values: holding.values, node, count: 0 };

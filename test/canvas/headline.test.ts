@@ -38,6 +38,19 @@ function cluster(system: string) {
 }
 
 describe('during a partition', () => {
+  test('a divided group has a copy for each part', () => {
+    const run = cluster('last-write-wins');
+    run.give({ kind: 'isolate', node: 'n5' });
+    run.paint('n3', 0);
+    run.paint('n5', 1);
+    run.pass(500);
+    const [a, b] = run.pictures(false).panels;
+    const painted = ({ cells }) => cells.flatMap(({ length }, cell) => (length > 0 ? cell : []));
+    expect(a.smallerParts).toEqual([]);
+    expect(painted(b)).toEqual([0]);
+    expect(b.smallerParts.map((part) => [part.nodes, painted(part)])).toEqual([[['n5'], [1]]]);
+  });
+
   test.each([
     ['A', 'B', 'right', 'n1', 'n3'],
     ['B', 'A', 'left', 'n3', 'n1'],
@@ -74,7 +87,7 @@ describe('during a partition', () => {
     run.pass(500);
     expect(run.headline('paint')).toMatchObject({
       text: '1 cell promised twice: neither stroke saw the other.',
-      term: 'CONCURRENT WRITES',
+      term: 'Concurrent writes',
       detail,
     });
     run.give(HEAL);
@@ -94,7 +107,7 @@ describe('during a partition', () => {
     expect(run.headline('paint').text).toBe('The network is cut. Paint!');
     run.paint('n1', 1);
     run.pass(2000);
-    expect(run.headline('paint')).toMatchObject({ text: 'B can paint. A cannot.', term: 'NO QUORUM' });
+    expect(run.headline('paint')).toMatchObject({ text: 'B can paint. A cannot.', term: 'No quorum' });
   });
 
   test('several blocked sides are counted', () => {
@@ -220,7 +233,7 @@ describe('at the reveal', () => {
     run.give(HEAL);
     run.pass(90_000);
     expect(run.headline('reveal')).toMatchObject({
-      term: 'GAVE UP AVAILABILITY',
+      term: 'Gave up availability',
       detail: 'No cell was promised twice, but this system does not guarantee that.',
     });
   });

@@ -33,10 +33,12 @@ export class PlainClass {
     return this.room.cue({ kind: 'round', act: this.room.wall.latest['round'].act, round, move });
   }
 
+  trySend(student: Screen, request: object) {
+    return this.room.settle(student.send('operate', { ref: newRef(), request }));
+  }
+
   async send(student: Screen, request: object, waitMs = 500): Promise<void> {
-    expect(await this.room.settle(student.send('operate', { ref: newRef(), request }))).toMatchObject({
-      ok: true,
-    });
+    expect(await this.trySend(student, request)).toMatchObject({ ok: true });
     await this.room.pass(waitMs);
   }
 

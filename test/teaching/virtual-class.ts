@@ -36,6 +36,7 @@ const VIEWS = [
   'painting',
   'round',
   'own-round',
+  'slow-motion',
   'ending',
   'class',
 ];

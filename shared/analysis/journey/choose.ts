@@ -11,6 +11,9 @@ import type { Fates } from '../fates/model.ts';
 /** An answer that takes longer has waited for something other than the network. Virtual milliseconds. */
 export const WAIT_MS = 1000;
 
+/** No system reacts to a fault sooner, so a shorter wait or a later request shows little. Virtual milliseconds. */
+const REACTION_MS = 3000;
+
 type Interest = 'lost' | 'conflicting' | 'outdated' | 'unserved' | 'none';
 
 export type RankedRequest = { readonly request: OperationRecord; readonly isHarmed: boolean };
@@ -37,9 +40,12 @@ export function showsWrite(values: readonly StoredValue[] | null, { value }: Ope
   return value !== null && values !== null && values.flat().includes(value);
 }
 
+/** From a fault to the next repair, in virtual milliseconds. */
+export type FaultSpan = { readonly from: number; readonly until: number };
+
 /**
  * The requests from the most telling to the least. A broken promise comes first, and then the commoner kind of harm.
- * Within a kind, it prefers a request whose rival came from another group, and a write to a read.
+ * Within a kind, it prefers the request whose journey is clearest.
  */
 export function rankRequests(
   world: World,
@@ -48,29 +54,58 @@ export function rankRequests(
 ): RankedRequest[] {
   const keys = new Set(requests.map(({ key }) => key));
   const writes = groupBy(
-    world.operations.filter((one) => keys.has(one.key) && isConfirmedWrite(one)),
+    world.operations.filter((one) => keys.has(one.key) && isWrite(one) && one.class !== 'fail'),
     ({ key }) => key,
   );
-  const groupOf = groupsByNode(world);
-  const nodeOf = new Map([...writes.values()].flat().map(({ id, node }) => [id, node]));
   const kinds = groupBy(requests, (one) => interestOf(one, fates, writes.get(one.key) ?? []));
-  const isContested = ({ id, node, key }: OperationRecord): boolean => {
-    const winner = nodeOf.get(fates.get(id)?.cause ?? '');
-    const others = winner === undefined ? (writes.get(key) ?? []).map((one) => one.node) : [winner];
-    return others.some((other) => groupOf.get(other) !== groupOf.get(node));
-  };
-  const scoreOf = (one: OperationRecord): number =>
-    4 * Number(!isServed(one)) + 2 * Number(isWrite(one)) + Number(isContested(one));
+  const groupOf = groupsByNode(world);
   const countOf = (kind: Interest): number => kinds.get(kind)?.length ?? 0;
   const harms = (['outdated', 'unserved'] as const).toSorted((a, b) => countOf(b) - countOf(a));
   return (['lost', 'conflicting', ...harms, 'none'] as const).flatMap((kind) => {
-    const scored = (kinds.get(kind) ?? []).map((request) => ({ request, score: scoreOf(request) }));
-    // The first requests of a round often come before its fault.
-    const ordered = kind === 'none' ? scored.reverse() : scored;
+    const alike = kinds.get(kind) ?? [];
+    const byKey = groupBy(alike, ({ key }) => key);
+    const scored = alike.map((request) => {
+      const setting = { fates, groupOf, writes: writes.get(request.key) ?? [], healedAt: world.wholeSince };
+      return { request, clarity: clarityOf(request, kind, setting), onKey: byKey.get(request.key)?.length ?? 0 };
+    });
+    // An early failure is followed by the system's reaction. Otherwise, later writes would hide what became of it.
+    const ordered = kind === 'unserved' ? scored : scored.reverse();
     return ordered
-      .sort((a, b) => b.score - a.score)
+      .sort((a, b) => b.clarity - a.clarity || b.onKey - a.onKey)
       .map(({ request }) => ({ request, isHarmed: kind !== 'none' }));
   });
+}
+
+type Setting = {
+  readonly fates: Fates;
+  readonly groupOf: ReadonlyMap<NodeId, string>;
+  /** Those of the request's key that may have taken effect. */
+  readonly writes: readonly OperationRecord[];
+  readonly healedAt: number | null;
+};
+
+function clarityOf(request: OperationRecord, kind: Interest, { fates, groupOf, writes, healedAt }: Setting): number {
+  const { id, node, value, invoked, returned } = request;
+  const confirmed = writes.filter(isConfirmedWrite);
+  const winner = confirmed.find((one) => one.id === fates.get(id)?.cause);
+  const isContested = (winner === undefined ? confirmed : [winner]).some(
+    (one) => groupOf.get(one.node) !== groupOf.get(node) && !equal(one.value, value),
+  );
+  const isStuck = !isServed(request) || (returned ?? Infinity) - invoked > REACTION_MS;
+  // A write of the value that is already there changes no picture, and one of the final value seems to have won.
+  const write = (kind === 'outdated' ? missedWriteOf(request, writes) : undefined) ?? request;
+  const previous = confirmed.findLast((one) => one.invoked < write.invoked && groupOf.get(one.node) === groupOf.get(write.node));
+  const last = confirmed.at(-1);
+  const mostImportantFirst = [
+    invoked + REACTION_MS < (healedAt ?? Infinity),
+    kind === 'unserved' ? isStuck : !hasWaited(request),
+    isWrite(request),
+    isContested,
+    !isServed(request),
+    previous === undefined || !equal(previous.value, write.value),
+    last === undefined || last === write || !equal(last.value, write.value),
+  ];
+  return mostImportantFirst.reduce((score, isMet) => 2 * score + Number(isMet), 0);
 }
 
 function interestOf(request: OperationRecord, fates: Fates, writes: readonly OperationRecord[]): Interest {
@@ -80,20 +115,29 @@ function interestOf(request: OperationRecord, fates: Fates, writes: readonly Ope
   return request.kind === 'read' && missedWriteOf(request, writes) !== undefined ? 'outdated' : 'none';
 }
 
-/** The last write that was confirmed before a read, unless the answer shows it. */
+/** The last write that was confirmed before a read, unless the answer shows it or one that may have come after it. */
 function missedWriteOf(
   read: OperationRecord,
   writes: readonly OperationRecord[],
 ): OperationRecord | undefined {
-  const last = writes.findLast(({ returned }) => (returned ?? Infinity) < read.invoked);
-  return last === undefined || showsWrite(valuesOf(read.result), last) ? undefined : last;
+  const last = writes.findLast((one) => isConfirmedWrite(one) && (one.returned ?? Infinity) < read.invoked);
+  if (last === undefined) return undefined;
+  const values = valuesOf(read.result);
+  const mayBeNewer = (one: OperationRecord): boolean =>
+    one.kind === 'write' &&
+    one.class !== 'fail' &&
+    one.invoked <= (read.returned ?? Infinity) &&
+    (!isConfirmedWrite(one) || (one.returned ?? Infinity) >= last.invoked);
+  const isCurrent = showsWrite(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
+  return isCurrent ? undefined : last;
 }
 
-/** The request to show beside one: that which decided its fate, or else what another group wrote meanwhile. */
+/** The request to show beside one: that which decided its fate, or else a write that got through the same fault. */
 export function rivalOf(
   own: OperationRecord,
-  { world, fates, since }: { readonly world: World; readonly fates: Fates; readonly since: number },
+  context: { readonly world: World; readonly fates: Fates; readonly since: number; readonly fault: FaultSpan },
 ): OperationRecord | null {
+  const { world, fates, since, fault } = context;
   const others = world.operations.filter((one) => one.key === own.key && one !== own && one.invoked >= since);
   const writes = others.filter(isConfirmedWrite);
   const { fate, cause } = fates.get(own.id) ?? {};
@@ -101,16 +145,21 @@ export function rivalOf(
   if (winner !== undefined && (fate === 'lost' || fate === 'conflicting')) return winner;
   const loser = writes.find(({ id }) => fates.get(id)?.cause === own.id && fates.get(id)?.fate === 'lost');
   if (loser !== undefined) return loser;
-  if (own.kind === 'read' && isServed(own)) return missedWriteOf(own, writes) ?? null;
+  if (own.kind === 'read' && isServed(own) && !hasWaited(own)) return missedWriteOf(own, others) ?? null;
   if (own.class === 'fail' && isServed(own))
     return writes.findLast(({ invoked }) => invoked <= own.invoked) ?? null;
+
   const groupOf = groupsByNode(world);
+  const isNeighbour = ({ node }: OperationRecord): boolean => groupOf.get(node) === groupOf.get(own.node);
   const distanceOf = ({ invoked }: OperationRecord): number => Math.abs(invoked - own.invoked);
-  const elsewhere = writes.filter(
-    (one) =>
-      groupOf.get(one.node) !== groupOf.get(own.node) && !hasWaited(one) && !equal(one.value, own.value),
-  );
-  return elsewhere.sort((a, b) => distanceOf(a) - distanceOf(b))[0] ?? null;
+  const candidates = writes
+    .filter((one) => !hasWaited(one) && !equal(one.value, own.value))
+    .filter(({ invoked }) => invoked >= fault.from && invoked < fault.until)
+    .sort((a, b) => distanceOf(a) - distanceOf(b));
+  // If the same group succeeds later in the fault, the system has found a way around it.
+  const retry = candidates.find((one) => isNeighbour(one) && one.invoked > own.invoked);
+  const wasHeldUp = !isServed(own) || hasWaited(own);
+  return (wasHeldUp ? retry : undefined) ?? candidates.find((one) => !isNeighbour(one)) ?? null;
 }
 
 function groupsByNode({ groups }: World): Map<NodeId, string> {

@@ -6,12 +6,16 @@ import type { NodeId, StoredValue } from '../../sim/operation.ts';
 import type { MarkName, ReplicaView } from '../../sim/protocol.ts';
 import type { TimelineEvent } from '../../sim/timeline.ts';
 import { keepsCopies } from '../empty-copy.ts';
+import { leadsKey } from './key-owner.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Transfer } from './model.ts';
 
 /** What one node holds of a key. `values` is null if it does not store the key. */
 export type Holding = {
   readonly values: readonly StoredValue[] | null;
+  /** The version of each value. With `revision` and `timestamp`, it tells equal values apart. */
+  readonly ids: readonly string[];
+  readonly revision: number | undefined;
   readonly timestamp: number | undefined;
   /** Stored for a replica that is out of reach. */
   readonly hint: readonly StoredValue[] | null;
@@ -108,7 +112,7 @@ export class CopyHistory {
       const whole = watched.holdings.size > SINGLE_VIEWS_MAX ? world.view(node) : undefined;
       for (const [watchedKey, before] of watched.holdings) {
         const { key, probe, changes } = watchedKey;
-        const after = holdingOf(probe, node, probe.view(node, whole), key);
+        const after = holdingOf(this.#simulation, watchedKey, node, probe.view(node, whole));
         if (before !== null && isSame(before, after)) continue;
         watched.holdings.set(watchedKey, after);
         changes.push({ at: now, node, before, after, ...causeOf(watched, key) });
@@ -126,7 +130,7 @@ export class CopyHistory {
 
 const NOTHING: readonly StoredValue[] = [];
 
-function holdingOf(probe: KeyProbe, node: NodeId, view: ReplicaView, key: string): Holding {
+function holdingOf(simulation: Simulation, { probe, key }: WatchedKey, node: NodeId, view: ReplicaView): Holding {
   const data = lookUp(view.data, key);
   const hint = view.hints?.findLast((one) => one.key === key)?.values ?? null;
   const isOwner = probe.owners?.includes(node);
@@ -134,12 +138,14 @@ function holdingOf(probe: KeyProbe, node: NodeId, view: ReplicaView, key: string
   const isExpected = isOwner ?? (probe.system.family !== 'owner' && keepsCopies(view));
   const isStandIn = hint !== null && isOwner === false;
   const values = isStandIn ? null : (data?.values ?? (isExpected ? NOTHING : null));
-  return { values, timestamp: data?.timestamp, hint, leads: probe.leads(node, view) };
+  const ids = data?.versions?.map(({ id }) => id) ?? (data === undefined ? [] : [data.version]);
+  const leads = leadsKey(simulation, probe, key, node, view);
+  return { values, ids, revision: data?.revision, timestamp: data?.timestamp, hint, leads };
 }
 
 function isSame(a: Holding, b: Holding): boolean {
   return (
-    a.leads === b.leads && a.timestamp === b.timestamp && equal(a.values, b.values) && equal(a.hint, b.hint)
+    a.leads === b.leads && a.timestamp === b.timestamp && equal(a.ids, b.ids) && equal(a.values, b.values) && equal(a.hint, b.hint)
   );
 }
 

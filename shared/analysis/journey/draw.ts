@@ -36,7 +36,7 @@ export function drawJourney(simulation: Simulation, observed: Observations, plan
   const groups = disjointGroups(world.groups, world.nodes).map(({ name, nodes }) => {
     return { name, size: nodes.length, nodes: nodes.filter((node) => shown.has(node)) };
   });
-  return { requests: { own, rival }, groups, hubs, owners: probe.owners, versions: versions.all, steps };
+  return { system: probe.system.id, requests: { own, rival }, groups, hubs, owners: probe.owners, versions: versions.all, steps };
 }
 
 function involvedNodes({ own, rival, probe, changes }: Observations, planned: readonly PlannedStep[]): NodeId[] {
@@ -53,7 +53,7 @@ function drawStep(
   shown: ReadonlySet<NodeId>,
   versions: VersionTable,
 ): JourneyStep {
-  const { links = [], isCut = false, down = [] } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
+  const { links = [], isCut = false, isolated = null, down = [] } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
   const holdings = new Map<NodeId, Holding>();
   for (const { at, node, before, after } of changes)
     if (shown.has(node) && (at <= shownAt || before === null)) holdings.set(node, after);
@@ -65,7 +65,7 @@ function drawStep(
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
     };
   const hops = hopsOf(messages.filter(({ from, to }) => shown.has(from) && shown.has(to)));
-  return { event, at: shownAt, links, isCut, nodes, hops };
+  return { event, at: shownAt, links, isCut, isolated, nodes, hops };
 }
 
 /** Retransmissions and later rounds fold into the first message on each link. */

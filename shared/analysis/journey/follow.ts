@@ -6,7 +6,7 @@ import { isClassCommand, type Entry } from '../../engine/command.ts';
 import { createSimulation } from '../../engine/engines.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { Replay } from '../../recording/replay.ts';
-import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import { isWrite, type NodeId, type OperationRecord } from '../../sim/operation.ts';
 import type { InFlightMessage } from '../../sim/timeline.ts';
 import { runOf } from '../analysed-run.ts';
 import {
@@ -29,7 +29,7 @@ import { CopyHistory } from './copy-history.ts';
 import { drawJourney, sampleOf } from './draw.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
-import { planSteps, type NetworkState, type Observations, type SentMessage } from './plan-steps.ts';
+import { faultSpanAt, planSteps, type NetworkState, type Observations, type SentMessage } from './plan-steps.ts';
 import { RequestTracer } from './request-tracer.ts';
 
 export type RequestToFollow = Pick<OperationRecord, 'id' | 'key'>;
@@ -63,7 +63,8 @@ export function followRequests(
     if (own === undefined) continue;
     const observations: Observations = {
       own,
-      rival: rivalOf(own, { world, fates, since }),
+      rival: rivalOf(own, { world, fates, since, fault: faultSpanAt(networks, own.invoked) }),
+      writes: operations.filter((one) => one.key === own.key && isWrite(one)),
       fate: fates.get(id)?.fate ?? null,
       isStale: stale.includes(id),
       probe: new KeyProbe(simulation, own.key),
@@ -145,6 +146,7 @@ function networkOf({ world, now }: Simulation): NetworkState {
       ({ forward, backward }) => forward.state !== 'up' || backward.state !== 'up',
     ),
     isCut: isPartitioned(world),
+    isolated: world.nodes.find((node) => world.nodes.every((other) => other === node || world.isCut(node, other))) ?? null,
     down: world.nodes.filter((node) => !isRunning(world, node)),
   };
 }

@@ -74,11 +74,15 @@ export type JourneyStep = {
   readonly links: readonly GroupLink[];
   /** A cut is in force, if only inside a group. */
   readonly isCut: boolean;
+  /** A node that is cut off from all others. */
+  readonly isolated: NodeId | null;
   readonly nodes: Readonly<Table<NodeState>>;
   readonly hops: readonly Hop[];
 };
 
 export type Journey = {
+  /** The ID of the system that stores the key. */
+  readonly system: string;
   readonly requests: { readonly own: OperationRecord; readonly rival: OperationRecord | null };
   /** A large group has only some of its `size` nodes here. */
   readonly groups: readonly { readonly name: string; readonly size: number; readonly nodes: readonly NodeId[] }[];

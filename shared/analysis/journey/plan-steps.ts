@@ -3,22 +3,25 @@ import { lookUp } from '../../base/table.ts';
 import type { NodeId, OperationRecord } from '../../sim/operation.ts';
 import type { Fate } from '../fates/model.ts';
 import type { Reason } from '../review/model.ts';
-import { hasWaited, isConfirmedWrite, isServed, showsWrite, WAIT_MS } from './choose.ts';
-import type { Change } from './copy-history.ts';
+import { hasWaited, isConfirmedWrite, isServed, showsWrite, WAIT_MS, type FaultSpan } from './choose.ts';
+import type { Change, Holding } from './copy-history.ts';
+import { hasMovingCopy } from './key-owner.ts';
 import type { KeyProbe } from './key-probe.ts';
 import { STEPS_MAX, type Ending, type Hop, type JourneyStep, type Role, type StepEvent, type Transfer } from './model.ts';
-import type { Trace } from './route.ts';
+import type { Takeover, Trace } from './route.ts';
 
 /* Chooses the few moments that explain a request, from all that a replay has observed. Times are virtual milliseconds. */
 
 export type SentMessage = Omit<Hop, 'wave'> & { readonly at: number };
 
 /** The network from `at` on. */
-export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut'> & { readonly down: readonly NodeId[] };
+export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolated'> & { readonly down: readonly NodeId[] };
 
 export type Observations = {
   readonly own: OperationRecord;
   readonly rival: OperationRecord | null;
+  /** All writes to the key. */
+  readonly writes: readonly OperationRecord[];
   /** Null for a read. */
   readonly fate: Fate | null;
   readonly isStale: boolean;
@@ -37,10 +40,14 @@ export type PlannedStep = {
   readonly at: number;
   readonly shownAt: number;
   readonly messages: readonly SentMessage[];
+  /** When the changes that it starts are over. */
+  readonly endsAt?: number;
 };
 
 /** A write has spread as far as it can within this time of its answer. */
 const SPREAD_MS = 1500;
+/** A hint is stored at the latest when the message to the replica has timed out. */
+const HINT_MS = 15_000;
 /** The most specific first. */
 const TRANSFERS: readonly Transfer[] = ['rollback', 'handoff', 'read-repair', 'anti-entropy', 'catch-up'];
 /** If there are too many steps, these are left out, in this order. */
@@ -53,7 +60,7 @@ export function planSteps(observed: Observations): PlannedStep[] {
   const fault = laterFault(observed, firstAt);
   const recovery = recoveryStep(observed, Math.max(own.invoked, fault[0]?.at ?? 0));
   const lastAt = Math.max(...[...requests, ...recovery].map(({ shownAt }) => shownAt));
-  const takeover = takeoverStep(observed, lastAt);
+  const takeover = takeoverStep(observed, firstAt, lastAt);
   const middle = [...requests, ...fault, ...takeover, ...hintsStep(observed), ...recovery].sort((a, b) => a.at - b.at);
   // A picture must not run ahead of the next step.
   const steps = middle.map((step, index) => {
@@ -62,7 +69,7 @@ export function planSteps(observed: Observations): PlannedStep[] {
   });
   const startAt = (steps[0]?.at ?? firstAt) - 1;
   const start: PlannedStep = { event: { kind: 'start' }, at: startAt, shownAt: startAt, messages: [] };
-  return shortened([start, ...steps, endingStep(observed, Math.max(lastAt, recovery[0]?.messages.at(-1)?.at ?? 0))]);
+  return shortened([start, ...steps, endingStep(observed, Math.max(lastAt, recovery[0]?.endsAt ?? 0))]);
 }
 
 function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
@@ -71,11 +78,25 @@ function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
   return steps.filter(({ event }) => !dropped.includes(event.kind));
 }
 
-/** The changes by which copies came to show a write. */
-function arrivalsOf({ changes }: Observations, write: OperationRecord): Change[] {
-  return changes.filter(
+/** Whether a copy has a write's value, and does not have it from another write. */
+function holdsWrite({ writes }: Observations, holding: Holding | null, write: OperationRecord): boolean {
+  if (holding === null || holding.values === null) return false;
+  const { values, ids, revision, timestamp } = holding;
+  return values.some((value, index) => {
+    const isAuthor = ({ value: written, result }: OperationRecord): boolean =>
+      written === value &&
+      ((result?.version !== undefined && result.version === ids[index]) ||
+        (revision !== undefined && result?.revision === revision) ||
+        (timestamp !== undefined && result?.timestamp === timestamp));
+    return showsWrite([value], write) && (isAuthor(write) || !writes.some(isAuthor));
+  });
+}
+
+/** The changes by which copies came to hold a write. */
+function arrivalsOf(observed: Observations, write: OperationRecord): Change[] {
+  return observed.changes.filter(
     ({ at, before, after }) =>
-      at >= write.invoked && before !== null && !showsWrite(before.values, write) && showsWrite(after.values, write),
+      at >= write.invoked && before !== null && holdsWrite(observed, after, write) && !holdsWrite(observed, before, write),
   );
 }
 
@@ -88,7 +109,10 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
   const { invoked, returned } = request;
   const route = lookUp(observed.trace.routes, request.id);
   const service: Reason = route?.service ?? { kind: 'untouched' };
-  const obstacle: Reason = route?.obstacle ?? { kind: 'unexplained' };
+  // A request that is served before any repair had enough replicas, and only waited for the others.
+  const hadEnough = isServed(request) && (returned ?? Infinity) < faultSpanAt(observed.networks, invoked).until;
+  const found: Reason = route?.obstacle ?? { kind: 'unexplained' };
+  const obstacle: Reason = hadEnough && found.kind === 'too-few-replicas' ? { kind: 'interrupted' } : found;
   const answeredAt = returned ?? invoked;
   // Another request may write the same value, so only changes around the answer count.
   const spread = isConfirmedWrite(request)
@@ -98,8 +122,10 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
   const shownAt = Math.max(answeredAt, spread.at(-1)?.at ?? 0);
   const reason = isServed(request) ? service : obstacle;
   const isQuick = !hasWaited(request) || (isServed(request) && service.kind === 'stand-in');
-  if (isQuick || (of === 'rival' && returned !== null))
-    return [{ event: { kind: 'request', of, isAnswered: true, reason }, at: invoked, shownAt, messages }];
+  if (isQuick || (of === 'rival' && returned !== null)) {
+    const at = isQuick ? invoked : answeredAt;
+    return [{ event: { kind: 'request', of, isAnswered: true, reason }, at, shownAt, messages }];
+  }
 
   const lastTryAt = isServed(request) ? (returned ?? Infinity) - WAIT_MS : Infinity;
   const waiting: PlannedStep = {
@@ -122,11 +148,19 @@ function isWorse(after: NetworkState, before: NetworkState): boolean {
   return (after.isCut && !before.isCut) || after.links.length > before.links.length || after.down.length > before.down.length;
 }
 
-function networkChanges({ networks }: Observations): { readonly before: NetworkState; readonly after: NetworkState }[] {
+function networkChanges({ networks }: Pick<Observations, 'networks'>): { readonly before: NetworkState; readonly after: NetworkState }[] {
   return networks.slice(1).flatMap((after, index) => {
     const before = networks[index];
     return before === undefined ? [] : { before, after };
   });
+}
+
+/** The time around a moment in which nothing was repaired, from the fault that was then the first in force. */
+export function faultSpanAt(networks: readonly NetworkState[], at: number): FaultSpan {
+  const changes = networkChanges({ networks });
+  const began = changes.findLast(({ before, after }) => after.at <= at && isFaulty(before) !== isFaulty(after));
+  const repair = changes.find(({ before, after }) => after.at > at && isWorse(before, after));
+  return { from: began?.after.at ?? 0, until: repair?.after.at ?? Infinity };
 }
 
 /** The first fault that came after the first request, if the followed one can have met it. */
@@ -140,14 +174,12 @@ function laterFault(observed: Observations, firstAt: number): PlannedStep[] {
   return [{ event: { kind: 'fault' }, at, shownAt: at, messages: [] }];
 }
 
-/** The last time that another node took the key over. */
-function takeoverStep({ trace, probe, changes, own }: Observations, until: number): PlannedStep[] {
-  const takeover = trace.takeovers.findLast(({ at, node, kind }) => {
-    if (at > until) return false;
-    if (kind === 'election') return probe.hasSingleLeader && hadOtherLeader(changes, node, at);
-    // Without a fixed placement, the new owner shows by getting a copy.
-    return probe.owners?.includes(node) ?? changes.some((one) => one.node === node && one.at >= at && one.before?.values === null);
-  });
+/** The last time since the request's fault began that another node took the key over. */
+function takeoverStep(observed: Observations, firstAt: number, until: number): PlannedStep[] {
+  const { trace, probe, networks, own } = observed;
+  const { from } = faultSpanAt(networks, firstAt);
+  const takeovers = probe.hasSingleLeader ? leaderChanges(observed) : ownerChanges(observed);
+  const takeover = takeovers.findLast(({ at }) => at >= from && at <= until);
   if (takeover === undefined) return [];
   const { at, node, kind } = takeover;
   const hasStayed = lookUp(trace.routes, own.id)?.leader === node && at > (own.returned ?? Infinity);
@@ -155,22 +187,55 @@ function takeoverStep({ trace, probe, changes, own }: Observations, until: numbe
   return [{ event: { kind: 'takeover', by: kind, node }, at, shownAt: at + WAIT_MS / 2, messages: [] }];
 }
 
-function hadOtherLeader(changes: readonly Change[], node: NodeId, until: number): boolean {
-  return changes.some((one) => one.at <= until && one.after.leads && one.node !== node);
+function leaderChanges({ trace, changes }: Observations): Takeover[] {
+  return trace.takeovers.filter(({ at, node }) => changes.some((one) => one.at <= at && one.after.leads && one.node !== node));
 }
 
-function hintsStep({ changes, own, rival }: Observations): PlannedStep[] {
-  const storedFor = (write: OperationRecord | null): Change[] =>
-    changes.filter(
-      ({ at, before, after }) =>
-        write !== null && at >= write.invoked && showsWrite(after.hint, write) && !showsWrite(before?.hint ?? null, write),
-    );
-  const [first, ...others] = [storedFor(own), storedFor(rival)].find(({ length }) => length > 0) ?? [];
+/** A mark does not say which keys have a new owner, but the copies do. A move without a fault only balances the load. */
+function ownerChanges({ probe, changes, networks }: Observations): Takeover[] {
+  const isInCharge = ({ leads, values }: Holding): boolean => leads || (hasMovingCopy(probe) && values !== null);
+  const kind = probe.system.family === 'majority' ? 'election' : 'failover';
+  return changes.flatMap(({ at, node, before, after }): Takeover[] => {
+    if (before === null || isInCharge(before) || !isInCharge(after)) return [];
+    const network = networks.findLast((one) => one.at <= at);
+    const hadOtherOwner = changes.some((one) => one.at < at && one.node !== node && isInCharge(one.after));
+    return hadOtherOwner && network !== undefined && isFaulty(network) ? [{ at, node, kind }] : [];
+  });
+}
+
+function hintsStep(observed: Observations): PlannedStep[] {
+  const writes = [observed.own, observed.rival].filter((one) => one !== null);
+  const [first, ...others] = writes.map((write) => hintsFor(observed, write)).find(({ length }) => length > 0) ?? [];
   if (first === undefined) return [];
   const stored = [first, ...others.filter(({ at }) => at <= first.at + SPREAD_MS)];
   const at = stored.at(-1)?.at ?? first.at;
   const holders = [...new Set(stored.map(({ node }) => node))];
   return [{ event: { kind: 'hints', holders }, at, shownAt: at, messages: [] }];
+}
+
+/** Where and when a write was stored as a hint. A hint has no version, so only its value and time identify it. */
+function hintsFor({ changes, writes, messages }: Observations, write: OperationRecord): Pick<Change, 'at' | 'node'>[] {
+  const next = writes.find((one) => one.invoked > write.invoked && one.class === 'ok' && equal(one.value, write.value));
+  const until = Math.min(write.invoked + HINT_MS, next?.invoked ?? Infinity);
+  const stored = changes.filter(
+    ({ at, before, after }) =>
+      at >= write.invoked && at <= until && showsWrite(after.hint, write) && !showsWrite(before?.hint ?? null, write),
+  );
+  if (stored.length > 0 || !isConfirmedWrite(write)) return stored;
+  // A stand-in that already has a hint with this value shows no change.
+  const at = write.returned ?? write.invoked;
+  const receivers = (messages.get(write.id) ?? []).flatMap(({ to, kind, isStopped }) => (kind === 'data' && !isStopped ? to : []));
+  return [...new Set(receivers)].flatMap((node) => {
+    const holding = changes.findLast((one) => one.node === node && one.at <= at)?.after;
+    return holding?.values === null && showsWrite(holding.hint, write) ? { at, node } : [];
+  });
+}
+
+/** Whether a change only spreads a write that was sent after `since`, and has nothing to do with a repair. */
+function isFresh(observed: Observations, { at, after, transfer }: Change, since: number): boolean {
+  const isCause = (write: OperationRecord): boolean =>
+    write.invoked >= Math.max(since, at - WAIT_MS / 2) && write.invoked <= at && holdsWrite(observed, after, write);
+  return transfer === 'catch-up' && observed.writes.some(isCause);
 }
 
 /** The repair that followed the request, with the messages by which the copies then changed. */
@@ -179,16 +244,18 @@ function recoveryStep(observed: Observations, since: number): PlannedStep[] {
   const repair = networkChanges(observed).find(({ before, after }) => after.at > since && isWorse(before, after));
   const metFault = repair !== undefined && isFaulty(repair.before);
   const from = metFault ? repair.after.at : (own.returned ?? Infinity) + SPREAD_MS;
-  const moved = changes.filter(({ at, before, after }) => at >= from && before !== null && !equal(before.values, after.values));
+  const moved = changes.filter(
+    (one) => one.at >= from && one.before !== null && !equal(one.before.values, one.after.values) && !isFresh(observed, one, from),
+  );
   const removals = removalsOf(observed).filter(({ at }) => at >= from);
   const decisive = fate === 'lost' && removals.length > 0 ? removals : moved;
   const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
   const first = decisive.find((one) => one.transfer === transfer);
-  const endedWait = metFault && (own.returned ?? Infinity) >= from;
-  if (first === undefined ? !endedWait : !metFault && transfer === 'catch-up') return [];
+  const isAwaited = metFault && ((own.returned ?? Infinity) >= from || fate === 'conflicting');
+  if (first === undefined ? !isAwaited : !metFault && transfer === 'catch-up') return [];
   const at = metFault ? from : (first?.at ?? from) - 1;
   const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
-  return [{ event: { kind: 'recovery', isRepair: metFault, transfer }, at, shownAt: at, messages: messagesOf(burst) }];
+  return [{ event: { kind: 'recovery', isRepair: metFault, transfer }, at, shownAt: at, messages: messagesOf(burst), endsAt: burst.at(-1)?.at ?? at }];
 }
 
 /** Later writes would hide how this one ended, so the last picture is taken as early as it can be. */
@@ -200,26 +267,34 @@ function endingStep(observed: Observations, earliestAt: number): PlannedStep {
   return { event: { kind: 'ending', ending }, at, shownAt: at, messages: [] };
 }
 
-/** The changes by which copies ceased to show the followed write. */
-function removalsOf({ own, changes }: Observations): Change[] {
+/** The changes by which copies lost the followed write. A rollback also undoes the writes that had replaced it. */
+function removalsOf(observed: Observations): Change[] {
+  const { own, changes } = observed;
+  const arrivals = arrivalsOf(observed, own);
+  const rollbacks = changes.filter(
+    ({ at, node, transfer }) => transfer === 'rollback' && arrivals.some((one) => one.node === node && one.at < at),
+  );
+  if (rollbacks.length > 0) return rollbacks;
   return changes.filter(
-    ({ at, before, after }) => at >= own.invoked && showsWrite(before?.values ?? null, own) && !showsWrite(after.values, own),
+    ({ at, before, after }) => at >= own.invoked && holdsWrite(observed, before, own) && !holdsWrite(observed, after, own),
   );
 }
 
 function endingOf(observed: Observations): Ending {
   const { own, rival, fate, isStale, changes } = observed;
   if (fate === null) return { kind: isStale ? 'stale' : 'read' };
-  const hasSiblings = changes.some(({ after: { values } }) => (values?.length ?? 0) > 1 && showsWrite(values, own));
+  const hasSiblings = changes.some(({ after }) => (after.values?.length ?? 0) > 1 && holdsWrite(observed, after, own));
   if (fate === 'conflicting' && hasSiblings) return { kind: 'siblings' };
   const wouldShow = own.kind === 'write' || own.kind === 'reserve';
-  const wasShown = changes.some(({ at, after }) => at >= own.invoked && showsWrite(after.values ?? after.hint, own));
+  const wasShown = changes.some(
+    ({ at, after }) => at >= own.invoked && (holdsWrite(observed, after, own) || showsWrite(after.hint, own)),
+  );
   if (fate === 'unknown' && wouldShow && !wasShown) return { kind: 'never-stored' };
   if (fate !== 'lost') return { kind: fate };
   const removals = removalsOf(observed);
   if (removals.some(({ transfer }) => transfer === 'rollback')) return { kind: fate, rule: 'rollback' };
   const timestampOf = (write: OperationRecord): number | undefined =>
-    write.result?.timestamp ?? changes.find(({ at, after }) => at >= write.invoked && showsWrite(after.values, write))?.after.timestamp;
+    write.result?.timestamp ?? arrivalsOf(observed, write)[0]?.after.timestamp;
   const isOlder = rival !== null && (timestampOf(own) ?? Infinity) < (timestampOf(rival) ?? -Infinity);
   return { kind: fate, rule: isOlder ? 'timestamp' : 'other' };
 }

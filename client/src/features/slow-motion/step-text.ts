@@ -10,6 +10,7 @@ import { operationText, optionText } from '../../text/operations.ts';
 import type { HeadlineText } from '../round/headline.ts';
 import { t } from './messages.ts';
 import { reasonText } from './reason-text.ts';
+import { systemTextOf } from './system-text.ts';
 
 /** `label`: a word or two for the track of steps. */
 export type StepText = HeadlineText & { readonly label: string };
@@ -50,6 +51,7 @@ function textOf(event: StepEvent, context: Context): StepText {
         tone: 'info',
         term: t(`${by}.term`),
         detail: t(`${by}.detail`),
+        ...systemTextOf(journey.system).takeover,
       };
     }
     case 'request':
@@ -65,6 +67,7 @@ function textOf(event: StepEvent, context: Context): StepText {
         tone: 'info',
         term: t('hints.term'),
         detail: t('hints.detail'),
+        ...systemTextOf(journey.system).hints,
       };
     }
     case 'recovery': {
@@ -87,7 +90,7 @@ function join(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter((sentence) => typeof sentence === 'string' && sentence !== '').join(' ');
 }
 
-function networkText({ links, isCut, nodes }: JourneyStep): {
+function networkText({ links, isCut, isolated, nodes }: JourneyStep): {
   readonly text: string;
   readonly isFaulty: boolean;
 } {
@@ -97,7 +100,7 @@ function networkText({ links, isCut, nodes }: JourneyStep): {
   const down = Object.keys(nodes).filter((node) => nodes[node]?.isDown);
   const [first] = cuts;
   const cutText = (): string => {
-    if (first === undefined) return t('network.inner');
+    if (first === undefined) return isolated === null ? t('network.inner') : t('network.isolated', { node: isolated });
     if (cuts.length === 1) return t('network.cut', { a: first.from, b: first.to });
     return t('network.cuts', { links: formatList(cuts.map(({ from, to }) => `${from}–${to}`)) });
   };
@@ -108,7 +111,7 @@ function networkText({ links, isCut, nodes }: JourneyStep): {
   return { text: text === '' ? t('network.healthy') : text, isFaulty: text !== '' };
 }
 
-/** Where the key is stored, and who leads. */
+/** Where the key is stored, who leads, and how the system works. */
 function placementText({ journey, step, nameOf }: Context): string {
   const shown = journey.groups.flatMap(({ nodes }) => nodes);
   const holders = journey.owners ?? shown.filter((node) => step.nodes[node]?.copy !== undefined);
@@ -120,7 +123,8 @@ function placementText({ journey, step, nameOf }: Context): string {
       ? t('stored.on', { nodes: formatList(holders.map(nameOf)) })
       : isEverywhere && t('stored.everywhere'),
     leaders.length === 1 &&
-      t(journey.owners === null ? 'stored.leader' : 'stored.owner', { node: nameOf(leaders[0] ?? '') }),
+      t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', { node: nameOf(leaders[0] ?? '') }),
+    systemTextOf(journey.system).design,
   );
 }
 
@@ -184,7 +188,7 @@ function answerText(request: OperationRecord, reason: Reason, { nameOf }: Contex
   };
 }
 
-function endingText(ending: Ending, { journey, nameOf }: Context): HeadlineText {
+function endingText(ending: Ending, { journey, step, nameOf }: Context): HeadlineText {
   const { own, rival } = journey.requests;
   const node = nameOf(own.node);
   const { kind } = ending;
@@ -200,6 +204,7 @@ function endingText(ending: Ending, { journey, nameOf }: Context): HeadlineText 
         tone: 'fail',
         term: t(`${kind}.term`),
         detail: t(`${kind}.detail`),
+        ...(kind === 'siblings' && systemTextOf(journey.system).siblings),
       };
     case 'replaced':
     case 'unknown':
@@ -212,8 +217,12 @@ function endingText(ending: Ending, { journey, nameOf }: Context): HeadlineText 
         tone: 'info',
         detail: '',
       };
+    case 'conflicting': {
+      const hasHints = Object.values(step.nodes).some((state) => state?.hint !== undefined);
+      const cause = hasHints ? { term: t('hints.term'), detail: t('conflicting.hints') } : { detail: '' };
+      return { text: t('conflicting.text'), tone: 'info', ...cause };
+    }
     case 'kept':
-    case 'conflicting':
     case 'not-applied':
       return { text: t(`${kind}.text`, { node }), tone: 'info', detail: '' };
   }

@@ -11,6 +11,7 @@
   import RoundGuide from '../round/RoundGuide.svelte';
   import Refused from '../shell/Refused.svelte';
   import SideSection from '../shell/SideSection.svelte';
+  import { faultSuggestionOf } from './fault-suggestion.ts';
   import { plainStepOf } from './plain-step.ts';
 
   /** For a teacher who is no expert: what is happening, what to do next, and what to ask. */
@@ -28,6 +29,6 @@
   </SideSection>
 {/if}
 <MergeGuide {clusterConsole} />
-<RoundGuide {clusterConsole} step={plainStepOf(clusterConsole)} />
+<RoundGuide {clusterConsole} step={plainStepOf(clusterConsole)} note={faultSuggestionOf(clusterConsole)?.note ?? null} />
 <Refused {commands} control={MOVE_CONTROL} />
 <ClassQuestion {clusterConsole} />

@@ -10,4 +10,11 @@ export const t = defineMessages({
   'compare.hint': 'Ask for a show of hands: whose phone is red? Would another system have done better?',
   'again.untested': 'Give both sides time to write and to read between the cut and the heal.',
   'again.compared': 'Ask: which of these systems would you choose for this application, and why?',
+
+  'fault.election': 'To show an election, isolate the leader, {node}, and let the class write for {seconds, number} s.',
+  'fault.failover':
+    'To show a failover, isolate {node}, which is in charge of “{key}”, and let the class write for {seconds, number} s.',
+  'fault.fallback': 'To show a sloppy quorum, keep the cut for {seconds, number} s while the class writes.',
+  'fault.wait': 'Let the class write for another {seconds, number} s, so that the system has time to react.',
+  'fault.isolate': 'Isolate {node}',
 });

@@ -14,6 +14,7 @@ import { t as roundText } from '../round/messages.ts';
 import { catchUpStep, cutAction, healAction } from '../round/sequence.ts';
 import { networkStep, retryStep, revealStep } from '../round/steps.ts';
 import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
+import { faultSuggestionOf } from './fault-suggestion.ts';
 import { t } from './messages.ts';
 
 /** With the menu and “All controls”, that makes five controls beside the large button. */
@@ -27,6 +28,7 @@ export function plainStepOf(clusterConsole: ClusterConsole): RoundStep {
     questionMoveOf(clusterConsole) ?? [],
     mergeOptionsOf(clusterConsole),
     options,
+    faultSuggestionOf(clusterConsole)?.move ?? [],
   ].flat();
   return { ...step, options: others.filter(({ label }) => label !== step.label).slice(0, OPTIONS_MAX) };
 }

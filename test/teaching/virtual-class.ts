@@ -37,6 +37,7 @@ const VIEWS = [
   'painting',
   'round',
   'own-round',
+  'slow-motion',
   'ending',
   'class',
 ];

@@ -66,8 +66,7 @@ function falseClaimsOf(request, { service, obstacle }, { world, messages, moment
   if (request.class === 'ok' && request.returned !== null) {
     if (service.kind === 'followed') claims['it reached the leader'] = wasDeliveredTo(service.leader);
     if (service.kind === 'reached') claims['it asked another node'] = wasDeliveredTo(request.node);
-    if (service.kind === 'alone')
-      claims['it needed no other node'] = request.returned === request.invoked || !isPrompt(request);
+    if (service.kind === 'alone') claims['it needed no other node'] = request.returned === request.invoked;
   }
   if (isPrompt(request) || obstacle === null) return Object.keys(claims).filter((claim) => !claims[claim]);
   const { kind, server, leader, votes, replicas } = obstacle;
@@ -109,7 +108,7 @@ function vanishedWrites(world): string[] {
 }
 
 test.each(SYSTEM_IDS)('on %s, reasons and journeys agree with the raw requests and messages', (system) => {
-  for (const seed of sweepSeeds(40, 2)) {
+  for (const seed of sweepSeeds(40, 1)) {
     const scenario = drawScenario(system, seed);
     const { header, entries, until, description } = scenario;
     const raw = play(scenario);

@@ -20,6 +20,7 @@ import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
 import { restart, restartMany } from './restart.ts';
 import { screens } from './screens.ts';
+import { slowMotion } from './slow-motion.ts';
 import { solo } from './solo.ts';
 import { spacetime } from './spacetime.ts';
 import { story } from './story.ts';
@@ -31,6 +32,7 @@ const BENCHES: readonly Bench[] = [
   canvas,
   regions,
   shop,
+  slowMotion,
   story,
   boxOffice,
   kernel,

@@ -135,6 +135,44 @@ async function splitBrain(live: LiveClass, reached: Checkpoint): Promise<void> {
   await live.heading(phone, 'You were promised 2 cells. You lost 2.');
   await live.heading(wall, 'strokes were confirmed, then lost');
   await reached('reveal 2');
+  await watchInSlowMotion(live, reached);
+}
+
+async function watchInSlowMotion(live: LiveClass, reached: Checkpoint): Promise<void> {
+  const { phone, wall, stage } = live;
+  await stage.clock.request(() => live.press('Watch one in slow motion'));
+  await live.heading(wall, 'The network is cut between');
+  await stage.clock.pass(6000);
+  for (const screen of [wall, live.console]) await live.heading(screen, 'paints the cell');
+  await wall.locator('[data-stopped]').first().waitFor();
+  for (const heading of ['paints the same cell', 'The network heals', 'was confirmed, and is lost']) {
+    await stage.clock.request(() => live.press('Next step'));
+    await live.heading(wall, heading);
+  }
+  await live.tap(live.button(phone, 'Slow motion'));
+  for (let step = 1; step < 5; step++) await live.button(phone, 'Next').tap();
+  await live.heading(phone, 'was confirmed, and is lost');
+  await reached('slow motion');
+  await live.button(phone, 'Done').tap();
+  await stage.clock.request(() => live.console.keyboard.press('PageUp'));
+  await live.heading(wall, 'The network heals');
+  await stage.clock.request(() => live.press('Back to the result'));
+  await live.heading(wall, 'strokes were confirmed, then lost');
+
+  const picker = live.console.locator('[data-cell-picker]');
+  await stage.clock.request(() => picker.click());
+  await live.shows(wall, 'Slow motion');
+  await stage.clock.request(() => live.press('Back to the result'));
+  await live.press('Slow motion of any request…');
+  await stage.clock.request(() =>
+    live.console
+      .getByRole('dialog')
+      .getByRole('button', { name: /^n\d+:/ })
+      .first()
+      .click(),
+  );
+  await live.shows(wall, 'Slow motion');
+  await stage.clock.request(() => live.press('Back to the result'));
 }
 
 async function merge(live: LiveClass, reached: Checkpoint): Promise<void> {

@@ -1,7 +1,13 @@
 import type { Table } from '../../base/table.ts';
 import { labelMessage, type MessageLabel } from '../../describe/messages/index.ts';
 import type { Simulation } from '../../engine/api.ts';
-import { isAdministration, isWrite, type NodeId, type OperationRecord } from '../../sim/operation.ts';
+import {
+  isAdministration,
+  isWrite,
+  type NodeId,
+  type OperationRecord,
+  type Value,
+} from '../../sim/operation.ts';
 import type { MarkName } from '../../sim/protocol.ts';
 import type { InFlightMessage, TimelineEvent } from '../../sim/timeline.ts';
 import { longestOf, type Reason, type ReasonSpan } from '../review/model.ts';
@@ -18,13 +24,16 @@ const SLOW_MESSAGE_MS = 250;
 const ROUTES_MAX = 50_000;
 const TAKEOVERS_MAX = 200;
 
-type Request = Pick<OperationRecord, 'id' | 'kind' | 'key' | 'node' | 'invoked'>;
+type Request = Pick<OperationRecord, 'id' | 'kind' | 'key' | 'node' | 'invoked'> & {
+  readonly value?: Value | undefined;
+};
 
 type Pending = Progress & {
   readonly request: Request;
   readonly probe: KeyProbe;
   /** Its messages that have not arrived. */
   readonly messages: Set<string>;
+  lastSent: InFlightMessage | null;
   /** What has held it up, by kind. */
   readonly delays: Map<Reason['kind'], ReasonSpan>;
   last: { readonly at: number; readonly reason: Reason | null } | null;
@@ -57,7 +66,8 @@ export class RequestTracer {
   constructor(simulation: Simulation, onMessage?: MessageListener) {
     this.#simulation = simulation;
     this.#onMessage = onMessage;
-    for (const operation of simulation.world.operations) if (operation.returned === null) this.#begin(operation);
+    for (const operation of simulation.world.operations)
+      if (operation.returned === null) this.#begin(operation);
   }
 
   /** The routes of the requests so far, including those that still wait. */
@@ -102,6 +112,7 @@ export class RequestTracer {
       stops: new Map(),
       usedStandIn: false,
       messages: new Set(),
+      lastSent: null,
       delays: new Map(),
       last: null,
       mishap: null,
@@ -125,29 +136,38 @@ export class RequestTracer {
   }
 
   #sent(flight: InFlightMessage, at: number): void {
-    const input = this.#inputAt(flight.from, at);
+    const cause = this.#inputAt(flight.from, at)?.request ?? null;
     const isFromClient = flight.body.kind === 'request';
-    // A timer resumes a request after a timeout, and a client retries whenever it learns of another server.
-    const pending = input?.request ?? (input === null || isFromClient ? this.#resumedBy(flight) : null);
+    const pending = cause === null || isFromClient ? (this.#resumedBy(flight, cause) ?? cause) : cause;
     if (pending === null || !this.#pending.has(pending.request.id)) return;
     if (isFromClient && flight.from === pending.client && this.#labelOf(flight).role !== 'background') {
       if (pending.server !== flight.to) pending.leader = null;
       pending.server = flight.to;
     }
     pending.hasSentAny = true;
+    pending.lastSent = flight;
     if (flight.at - at >= SLOW_MESSAGE_MS) pending.mishap ??= 'delayed';
     pending.messages.add(idOf(flight));
     this.#owners.set(idOf(flight), pending);
     this.#onMessage?.(pending.request.id, flight);
   }
 
-  /** The request of the sender's own client that a message is about. */
-  #resumedBy(flight: InFlightMessage): Pending | null {
+  /**
+   * The request of the sender's own client that a message is about. A timeout resumes a request, and so does the news of
+   * another leader, which may release several at once.
+   */
+  #resumedBy(flight: InFlightMessage, cause: Pending | null): Pending | null {
     const waiting = this.#pendingAt.get(flight.from);
     if (waiting === undefined) return null;
-    const { role, key } = this.#labelOf(flight);
+    const { role, key, values } = this.#labelOf(flight);
     if (role === 'background' || (key === null && flight.body.kind !== 'request')) return null;
-    return [...waiting].find(({ request }) => key === null || key === request.key) ?? null;
+    const matching = [...waiting].filter(({ request, lastSent }) => {
+      const hasKnownValue = request.kind === 'read' || request.kind === 'write';
+      const carriesOther = hasKnownValue && values.length > 0 && !values.includes(request.value ?? null);
+      const hasJustSent = lastSent?.sentAt === flight.sentAt && lastSent.to === flight.to;
+      return (key === null || key === request.key) && !carriesOther && !hasJustSent;
+    });
+    return matching.find((one) => one === cause) ?? matching[0] ?? null;
   }
 
   #delivered(flight: InFlightMessage, at: number): void {
@@ -216,11 +236,17 @@ function routeOf(pending: Pending, at: number): Route {
   const { server, leader, delays, mishap } = pending;
   // A request dies with its node, whatever held it up before.
   const obstacle = delays.get('down')?.reason ?? longestOf([...delays.values()]);
-  return { server, leader, service: serviceOf(pending, at), obstacle: obstacle ?? (mishap && { kind: mishap }) };
+  return {
+    server,
+    leader,
+    service: serviceOf(pending, at),
+    obstacle: obstacle ?? (mishap && { kind: mishap }),
+  };
 }
 
 function serviceOf({ request, probe, client, leader, reached, usedStandIn }: Pending, at: number): Reason {
-  const isAlone = at === request.invoked || reached.size === 0;
+  // A request may wait for a leader without sending anything.
+  const isAlone = at === request.invoked || (reached.size === 0 && !probe.system.hasLeader);
   if (leader === client && (!isAlone || isWrite(request))) {
     const hasVoted = !isAlone && probe.system.family === 'majority';
     return { kind: 'led', ...(hasVoted && { votes: probe.votesAt(client) }) };

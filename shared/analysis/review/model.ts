@@ -5,7 +5,7 @@ import { LINK_STATES, OBSTACLES, PARTITION_KINDS } from '../network/kinds.ts';
 
 const Count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/** Why a request was not served, beyond the account's obstacles. docs/reference/formats.md explains each kind. */
+/** Why a request was not served, beyond the account's obstacles. docs/teaching/faults.md explains each kind. */
 const DELAY_REASONS = [
   'ignored-votes',
   'old-leader',
@@ -32,7 +32,13 @@ const BROKEN_PROMISES = [
 /** How a request got through. `untouched`: it met no fault. */
 const SERVICE_REASONS = ['led', 'followed', 'alone', 'stand-in', 'reached', 'untouched'] as const;
 
-const ReasonKind = v.picklist([...OBSTACLES, ...DELAY_REASONS, ...BROKEN_PROMISES, 'anyway', ...SERVICE_REASONS]);
+const ReasonKind = v.picklist([
+  ...OBSTACLES,
+  ...DELAY_REASONS,
+  ...BROKEN_PROMISES,
+  'anyway',
+  ...SERVICE_REASONS,
+]);
 export type ReasonKind = v.InferOutput<typeof ReasonKind>;
 
 const Votes = v.strictObject({ here: Count, of: Count, areAllNodes: v.boolean() });

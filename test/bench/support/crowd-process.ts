@@ -88,6 +88,17 @@ const ORDERS = {
 
   tokens: (): string[] => phones.flatMap(({ token }) => token ?? []),
 
+  /** Everybody asks at once. Returns the milliseconds until each journey, for those who had sent a request. */
+  async askForJourneys(): Promise<number[]> {
+    const begin = monotonicMs();
+    const waits = phones.map(async ({ client }) => {
+      const answer = await client.emitWithAck('journey', {});
+      if (!answer.ok && !answer.message.includes('no such request')) throw new Error(answer.message);
+      return answer.ok ? [monotonicMs() - begin] : [];
+    });
+    return (await Promise.all(waits)).flat();
+  },
+
   groups: (): Groups => phones.map(({ group }) => group),
 
   /** What each student has received since the last call, with WebSocket's framing. */

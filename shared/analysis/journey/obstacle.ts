@@ -3,6 +3,8 @@ import type { Reason } from '../review/model.ts';
 import { isMajority, type KeyProbe } from './key-probe.ts';
 import type { Progress, Stop, Takeover } from './route.ts';
 
+/** A client may take this long to learn of a new leader. Virtual milliseconds. */
+const NEW_LEADER_MS = 30_000;
 /** The roles of a node that calls for votes. */
 const CAMPAIGNING_ROLES = ['pre-candidate', 'candidate'];
 
@@ -10,17 +12,26 @@ const CAMPAIGNING_ROLES = ['pre-candidate', 'candidate'];
  * What stands in the way of a request now, judged by where it is: the server that has it, and the messages that were
  * stopped. Null if nothing does.
  */
-export function obstacleOf(probe: KeyProbe, request: Progress, takeovers: readonly Takeover[]): Reason | null {
+export function obstacleOf(
+  probe: KeyProbe,
+  request: Progress,
+  takeovers: readonly Takeover[],
+): Reason | null {
   if (!probe.isRunning(request.client)) return { kind: 'down' };
   const stops = [...request.stops.values()].filter(
     ({ from, peer, traffic }) => !probe.reaches(from, peer, traffic),
   );
   return probe.hasSingleLeader
-    ? obstacleBeforeLeader(probe, request, stops)
+    ? obstacleBeforeLeader(probe, request, stops, takeovers)
     : obstacleBeforeOwners(probe, request, stops, takeovers);
 }
 
-function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonly Stop[]): Reason | null {
+function obstacleBeforeLeader(
+  probe: KeyProbe,
+  request: Progress,
+  stops: readonly Stop[],
+  takeovers: readonly Takeover[],
+): Reason | null {
   const { client, leader } = request;
   const needsMajority = probe.system.family === 'majority';
   const server = probe.view(request.server).hub?.node ?? request.server;
@@ -53,7 +64,12 @@ function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonl
       : { kind: 'no-route-to-leader', leader: wanted };
   }
   if (!isAtServer) return { kind: 'unreachable-server', server };
-  return request.hasSentAny || wanted === undefined ? null : { kind: 'leader-not-found', leader: wanted };
+  const isNewLeader = takeovers.some(
+    ({ at, node }) => node === wanted && at >= request.invoked - NEW_LEADER_MS,
+  );
+  return wanted !== undefined && isNewLeader && !request.hasSentAny
+    ? { kind: 'leader-not-found', leader: wanted }
+    : null;
 }
 
 function obstacleBeforeOwners(

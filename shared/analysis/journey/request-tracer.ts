@@ -105,6 +105,7 @@ export class RequestTracer {
       request,
       probe,
       client,
+      invoked: request.invoked,
       server: client,
       leader: probe.leads(client) ? client : null,
       hasSentAny: false,

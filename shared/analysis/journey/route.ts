@@ -15,6 +15,8 @@ export type Stop = {
 /** How far a request that is under way has got. */
 export type Progress = {
   readonly client: NodeId;
+  /** Virtual milliseconds. */
+  readonly invoked: number;
   /** The server that its client turned to last. That is often the client's own node. */
   server: NodeId;
   /** The first leader that had it. */

@@ -3,6 +3,7 @@ import { textsOf } from '#client/src/diagrams/stage/marks/crowd-values.ts';
 import { groupsOf } from '#client/src/diagrams/status/groups.ts';
 import { writeAvailabilityOf } from '#client/src/features/wall/headline/write-availability.ts';
 import { accountOf } from '#shared/analysis/network/account.ts';
+import { assess } from '#shared/analysis/situation.ts';
 import { nodesOf } from '#shared/scene/contents.ts';
 import { sceneOf } from '#shared/scene/scene.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
@@ -87,12 +88,16 @@ test('Riak has no split brain while one side’s writes wait', () => {
 });
 
 test('HBase does not list a key as working while its writes wait', () => {
-  const steps = [write(8000, 'n1'), cut(10_000), write(11_000, 'n1'), write(11_000, 'n6')];
-  const { account } = play({
-    system: 'hbase',
-    groups: { A: nodes(1, 3), B: nodes(4, 6) },
-    steps,
-    until: 15_000,
+  const steps = [write(8000, 'n1'), cut(10_000), ...nodes(1, 6).map((node) => write(11_000, node))];
+  const wronglyExpected = [1, 2, 3, 4, 5].flatMap((size) => {
+    const groups = { A: nodes(1, size), B: nodes(size + 1, 6) };
+    const { simulation, account } = play({ system: 'hbase', groups, steps, until: 15_000 });
+    const confirmed = simulation.world.operations.slice(1).filter((one) => one.class === 'ok');
+    return account.sides.filter((side, i) => {
+      const works = confirmed.some(({ node }) => side.nodes.includes(node));
+      expect(side.keys['colour']).toBe(works ? 'read-write' : 'none');
+      return !works && assess(simulation).sides[i].keys['colour'] === 'read-write';
+    });
   });
-  expect(account.sides.map(({ keys }) => ({ ...keys }))).toEqual(Array(2).fill({ colour: 'none' }));
+  expect(wronglyExpected).not.toEqual([]);
 });

@@ -92,6 +92,21 @@ test('the large button works while the closing of a vote is still on its way', a
   expect(sides()).toHaveLength(2);
 });
 
+test('in free play, one press isolates the leader, and the guide says how long to wait', async () => {
+  const form = { system: 'etcd', workload: 'key-value', nodes: 5 };
+  const { classroom, connected, after, pass } = await openConsole(form);
+  await pass(2000);
+  const world = () => connected.clusterConsole.live.simulation.world;
+  const { leader } = world();
+  screen.getByText(`To show an election, isolate the leader, ${leader}, and let the class write for 20 s.`);
+  await after(click(`Isolate ${leader}`));
+  await pass(4000);
+  expect(classroom.phase).toBe('paint');
+  expect(world().leaders.at(-1).node).not.toBe(leader);
+  expect(screen.queryByRole('button', { name: /^Isolate n/ })).toBeNull();
+  screen.getByText(/^Let the class write for another 1\d s/);
+});
+
 test('in free play, the class predicts the large button’s cut among three groups, and can skip the wait', async () => {
   const form = { system: 'last-write-wins', workload: 'key-value', nodes: 6, groups: 3 };
   const { classroom, connected, after, pass } = await openConsole(form);

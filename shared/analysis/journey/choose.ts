@@ -66,7 +66,11 @@ export function rankRequests(
     const byKey = groupBy(alike, ({ key }) => key);
     const scored = alike.map((request) => {
       const setting = { fates, groupOf, writes: writes.get(request.key) ?? [], healedAt: world.wholeSince };
-      return { request, clarity: clarityOf(request, kind, setting), onKey: byKey.get(request.key)?.length ?? 0 };
+      return {
+        request,
+        clarity: clarityOf(request, kind, setting),
+        onKey: byKey.get(request.key)?.length ?? 0,
+      };
     });
     // An early failure is followed by the system's reaction. Otherwise, later writes would hide what became of it.
     const ordered = kind === 'unserved' ? scored : scored.reverse();
@@ -84,17 +88,26 @@ type Setting = {
   readonly healedAt: number | null;
 };
 
-function clarityOf(request: OperationRecord, kind: Interest, { fates, groupOf, writes, healedAt }: Setting): number {
+function clarityOf(
+  request: OperationRecord,
+  kind: Interest,
+  { fates, groupOf, writes, healedAt }: Setting,
+): number {
   const { id, node, value, invoked, returned } = request;
   const confirmed = writes.filter(isConfirmedWrite);
   const winner = confirmed.find((one) => one.id === fates.get(id)?.cause);
-  const isContested = (winner === undefined ? confirmed : [winner]).some(
+  const meanwhile = confirmed.filter(
+    (one) => one.invoked > invoked && one.invoked < (healedAt ?? Infinity) && !hasWaited(one),
+  );
+  const isContested = (winner === undefined ? meanwhile : [winner]).some(
     (one) => groupOf.get(one.node) !== groupOf.get(node) && !equal(one.value, value),
   );
   const isStuck = !isServed(request) || (returned ?? Infinity) - invoked > REACTION_MS;
   // A write of the value that is already there changes no picture, and one of the final value seems to have won.
   const write = (kind === 'outdated' ? missedWriteOf(request, writes) : undefined) ?? request;
-  const previous = confirmed.findLast((one) => one.invoked < write.invoked && groupOf.get(one.node) === groupOf.get(write.node));
+  const previous = confirmed.findLast(
+    (one) => one.invoked < write.invoked && groupOf.get(one.node) === groupOf.get(write.node),
+  );
   const last = confirmed.at(-1);
   const mostImportantFirst = [
     invoked + REACTION_MS < (healedAt ?? Infinity),
@@ -128,14 +141,20 @@ function missedWriteOf(
     one.class !== 'fail' &&
     one.invoked <= (read.returned ?? Infinity) &&
     (!isConfirmedWrite(one) || (one.returned ?? Infinity) >= last.invoked);
-  const isCurrent = showsWrite(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
+  const isCurrent =
+    showsWrite(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
   return isCurrent ? undefined : last;
 }
 
 /** The request to show beside one: that which decided its fate, or else a write that got through the same fault. */
 export function rivalOf(
   own: OperationRecord,
-  context: { readonly world: World; readonly fates: Fates; readonly since: number; readonly fault: FaultSpan },
+  context: {
+    readonly world: World;
+    readonly fates: Fates;
+    readonly since: number;
+    readonly fault: FaultSpan;
+  },
 ): OperationRecord | null {
   const { world, fates, since, fault } = context;
   const others = world.operations.filter((one) => one.key === own.key && one !== own && one.invoked >= since);

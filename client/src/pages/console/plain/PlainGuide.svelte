@@ -29,6 +29,10 @@
   </SideSection>
 {/if}
 <MergeGuide {clusterConsole} />
-<RoundGuide {clusterConsole} step={plainStepOf(clusterConsole)} note={faultSuggestionOf(clusterConsole)?.note ?? null} />
+<RoundGuide
+  {clusterConsole}
+  step={plainStepOf(clusterConsole)}
+  note={faultSuggestionOf(clusterConsole)?.note ?? null}
+/>
 <Refused {commands} control={MOVE_CONTROL} />
 <ClassQuestion {clusterConsole} />

@@ -1,4 +1,5 @@
 import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+import type { Simulation } from '#shared/engine/api.ts';
 import { isolationOf, tellingFaultOf } from '#shared/teaching/guidance/telling-fault.ts';
 import { MOVE_CONTROL } from '../guidance/next-step.ts';
 import type { Move } from '../modes/mode.ts';
@@ -9,24 +10,22 @@ import { t } from './messages.ts';
 export type FaultSuggestion = { readonly note: string; readonly move?: Move };
 
 /** Before a round's cut: the fault that shows the system's own mechanism. During that fault: how long to keep it. */
-export function faultSuggestionOf({ classroom, live, narrative, commands }: ClusterConsole): FaultSuggestion | null {
-  const { simulation } = live;
-  const round = classroom.roundOn('plain');
-  const fault = simulation && tellingFaultOf(simulation);
-  if (simulation === null || round === null || fault === null) return null;
+export function faultSuggestionOf(clusterConsole: ClusterConsole): FaultSuggestion | null {
+  const { simulation } = clusterConsole.live;
+  const round = clusterConsole.classroom.roundOn('plain');
+  if (simulation === null || round === null) return null;
+  if (isPartitioned(simulation.world)) return countdown(clusterConsole, simulation);
+  return round.phase === 'warm-up' ? offer(clusterConsole, simulation) : null;
+}
+
+function offer({ classroom, commands }: ClusterConsole, simulation: Simulation): FaultSuggestion | null {
+  const fault = tellingFaultOf(simulation);
+  if (fault === null) return null;
   const { shows, seconds } = fault;
-  if (isPartitioned(simulation.world)) {
-    const { partition } = narrative.current;
-    if (partition?.until !== null) return null;
-    const isTelling = shows === 'fallback' || partition.sides.some(({ nodes }) => nodes.length === 1);
-    const left = seconds - Math.floor((simulation.now - partition.from) / 1000);
-    return isTelling && left > 0 ? { note: t('fault.wait', { seconds: left }) } : null;
-  }
-  if (round.phase !== 'warm-up') return null;
   if (shows === 'fallback') return { note: t('fault.fallback', { seconds }) };
-  const isolation = isolationOf(simulation);
   // A prediction is about the cut between the groups.
-  if (isolation === null || classroom.poll !== null) return null;
+  const isolation = classroom.poll === null ? isolationOf(simulation) : null;
+  if (isolation === null) return null;
   const { node, key, command } = isolation;
   return {
     note: t(`fault.${shows}`, { node, key, seconds }),
@@ -35,4 +34,13 @@ export function faultSuggestionOf({ classroom, live, narrative, commands }: Clus
       press: () => commands.isPending(MOVE_CONTROL) || commands.send(MOVE_CONTROL, command),
     },
   };
+}
+
+function countdown({ narrative }: ClusterConsole, simulation: Simulation): FaultSuggestion | null {
+  const fault = tellingFaultOf(simulation);
+  const { partition } = narrative.current;
+  if (fault === null || partition?.until !== null) return null;
+  const isTelling = fault.shows === 'fallback' || partition.sides.some(({ nodes }) => nodes.length === 1);
+  const seconds = fault.seconds - Math.floor((simulation.now - partition.from) / 1000);
+  return isTelling && seconds > 0 ? { note: t('fault.wait', { seconds }) } : null;
 }

@@ -7,11 +7,8 @@ import { mayChangeFaults } from '../rehearsal/replay-to.ts';
 import { attemptsOf, type Attempts } from './attempts.ts';
 import { areSeparated, countOn, describeLayout, votersOf } from './layout.ts';
 import { rulesOf } from './rules.ts';
-import type { PartitionReplay, Ruling, Undecided } from './ruling.ts';
+import { STEP_MS, type PartitionReplay, type Ruling, type Undecided } from './ruling.ts';
 import { whyWords as words } from './words.ts';
-
-/** The run is checked at fixed virtual times, so that the ruling does not depend on when it is requested. */
-const STEP_MS = 1000;
 
 type BothAttempts = readonly [Attempts, Attempts];
 
@@ -53,8 +50,8 @@ function attemptsNow(replay: PartitionReplay, key: string | undefined): BothAtte
   const reports = writes.length === 0 ? [] : assess(simulation).sides;
   const attemptsOn = (side: NamedGroup): Attempts => {
     const report = reports.find(({ nodes }) => countOn(side, nodes) > 0);
-    const ability = report === undefined ? 'cannot' : abilityOf(report);
-    return attemptsOf({ ...side, ability }, writes, from, simulation.now);
+    const expected = report === undefined ? 'cannot' : abilityOf(report);
+    return attemptsOf({ ...side, expected }, writes, from, simulation.now);
   };
   return [attemptsOn(sides[0]), attemptsOn(sides[1])];
 }
@@ -80,8 +77,8 @@ function objectionTo({ simulation }: PartitionReplay, { side, writes, state }: A
   if (counted.every(({ options }) => keysOf(options ?? {}).length > 0)) return words.ownOptions(side.name);
   if (confirmed.length > 0) return null;
   if (!side.nodes.every((node) => isRunning(simulation.world, node))) return words.nodesDown(side.name);
-  if (side.ability === 'cannot' || (side.ability === 'partly' && state === 'tried')) return null;
-  return side.ability === 'not yet' ? words.electing(side.name) : words.unconfirmed(side.name);
+  if (side.expected === 'cannot' || (side.expected === 'partly' && state === 'tried')) return null;
+  return side.expected === 'not yet' ? words.electing(side.name) : words.unconfirmed(side.name);
 }
 
 /** Reads the layout now, because a failover may change it before the question is decided. */

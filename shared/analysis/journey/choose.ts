@@ -64,13 +64,18 @@ export function rankRequests(
   return (['lost', 'conflicting', ...harms, 'none'] as const).flatMap((kind) => {
     const alike = kinds.get(kind) ?? [];
     const byKey = groupBy(alike, ({ key }) => key);
+    const mostOnKey = Math.max(0, ...[...byKey.values()].map(({ length }) => length));
     const scored = alike.map((request) => {
-      const setting = { fates, groupOf, writes: writes.get(request.key) ?? [], healedAt: world.wholeSince };
-      return {
-        request,
-        clarity: clarityOf(request, kind, setting),
-        onKey: byKey.get(request.key)?.length ?? 0,
+      const onKey = byKey.get(request.key)?.length ?? 0;
+      const isOnHarmedKey = 2 * onKey >= mostOnKey;
+      const setting = {
+        fates,
+        groupOf,
+        writes: writes.get(request.key) ?? [],
+        healedAt: world.wholeSince,
+        isOnHarmedKey,
       };
+      return { request, clarity: clarityOf(request, kind, setting), onKey };
     });
     // An early failure is followed by the system's reaction. Otherwise, later writes would hide what became of it.
     const ordered = kind === 'unserved' ? scored : scored.reverse();
@@ -86,12 +91,14 @@ type Setting = {
   /** Those of the request's key that may have taken effect. */
   readonly writes: readonly OperationRecord[];
   readonly healedAt: number | null;
+  /** Many requests for its key fared alike, so the fault hit the key and not just this client. */
+  readonly isOnHarmedKey: boolean;
 };
 
 function clarityOf(
   request: OperationRecord,
   kind: Interest,
-  { fates, groupOf, writes, healedAt }: Setting,
+  { fates, groupOf, writes, healedAt, isOnHarmedKey }: Setting,
 ): number {
   const { id, node, value, invoked, returned } = request;
   const confirmed = writes.filter(isConfirmedWrite);
@@ -112,6 +119,7 @@ function clarityOf(
   const mostImportantFirst = [
     invoked + REACTION_MS < (healedAt ?? Infinity),
     kind === 'unserved' ? isStuck : !hasWaited(request),
+    kind !== 'unserved' || isOnHarmedKey,
     isWrite(request),
     isContested,
     !isServed(request),

@@ -7,7 +7,15 @@ import { hasWaited, isConfirmedWrite, isServed, showsWrite, WAIT_MS, type FaultS
 import type { Change, Holding } from './copy-history.ts';
 import { hasMovingCopy } from './key-owner.ts';
 import type { KeyProbe } from './key-probe.ts';
-import { STEPS_MAX, type Ending, type Hop, type JourneyStep, type Role, type StepEvent, type Transfer } from './model.ts';
+import {
+  STEPS_MAX,
+  type Ending,
+  type Hop,
+  type JourneyStep,
+  type Role,
+  type StepEvent,
+  type Transfer,
+} from './model.ts';
 import type { Takeover, Trace } from './route.ts';
 
 /* Chooses the few moments that explain a request, from all that a replay has observed. Times are virtual milliseconds. */
@@ -15,7 +23,9 @@ import type { Takeover, Trace } from './route.ts';
 export type SentMessage = Omit<Hop, 'wave'> & { readonly at: number };
 
 /** The network from `at` on. */
-export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolated'> & { readonly down: readonly NodeId[] };
+export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolated'> & {
+  readonly down: readonly NodeId[];
+};
 
 export type Observations = {
   readonly own: OperationRecord;
@@ -48,6 +58,10 @@ export type PlannedStep = {
 const SPREAD_MS = 1500;
 /** A hint is stored at the latest when the message to the replica has timed out. */
 const HINT_MS = 15_000;
+/** A change of a copy is dated at most this late. */
+const LOOK_DELAY_MS = 50;
+/** The requests whose `value` is what they store. */
+const STORING_KINDS: readonly OperationRecord['kind'][] = ['write', 'reserve', 'cas', 'add'];
 /** The most specific first. */
 const TRANSFERS: readonly Transfer[] = ['rollback', 'handoff', 'read-repair', 'anti-entropy', 'catch-up'];
 /** If there are too many steps, these are left out, in this order. */
@@ -55,13 +69,18 @@ const OPTIONAL_STEPS: readonly StepEvent['kind'][] = ['answer', 'hints', 'fault'
 
 export function planSteps(observed: Observations): PlannedStep[] {
   const { own, rival } = observed;
-  const requests = [...requestSteps(observed, own, 'own'), ...(rival ? requestSteps(observed, rival, 'rival') : [])];
+  const requests = [
+    ...requestSteps(observed, own, 'own'),
+    ...(rival ? requestSteps(observed, rival, 'rival') : []),
+  ];
   const firstAt = Math.min(own.invoked, rival?.invoked ?? Infinity);
   const fault = laterFault(observed, firstAt);
   const recovery = recoveryStep(observed, Math.max(own.invoked, fault[0]?.at ?? 0));
   const lastAt = Math.max(...[...requests, ...recovery].map(({ shownAt }) => shownAt));
   const takeover = takeoverStep(observed, firstAt, lastAt);
-  const middle = [...requests, ...fault, ...takeover, ...hintsStep(observed), ...recovery].sort((a, b) => a.at - b.at);
+  const middle = [...requests, ...fault, ...takeover, ...hintsStep(observed), ...recovery].sort(
+    (a, b) => a.at - b.at,
+  );
   // A picture must not run ahead of the next step.
   const steps = middle.map((step, index) => {
     const nextAt = middle[index + 1]?.at ?? Infinity;
@@ -78,30 +97,63 @@ function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
   return steps.filter(({ event }) => !dropped.includes(event.kind));
 }
 
-/** Whether a copy has a write's value, and does not have it from another write. */
-function holdsWrite({ writes }: Observations, holding: Holding | null, write: OperationRecord): boolean {
-  if (holding === null || holding.values === null) return false;
-  const { values, ids, revision, timestamp } = holding;
-  return values.some((value, index) => {
-    const isAuthor = ({ value: written, result }: OperationRecord): boolean =>
-      written === value &&
-      ((result?.version !== undefined && result.version === ids[index]) ||
-        (revision !== undefined && result?.revision === revision) ||
-        (timestamp !== undefined && result?.timestamp === timestamp));
-    return showsWrite([value], write) && (isAuthor(write) || !writes.some(isAuthor));
-  });
+/** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
+function recognise(
+  { writes, changes }: Observations,
+  write: OperationRecord,
+): (holding: Holding | null) => boolean {
+  if (!STORING_KINDS.includes(write.kind)) {
+    // What it stores cannot be read from the request, so it is known by the version that it made at its own node.
+    const until = isConfirmedWrite(write) ? (write.returned ?? 0) + LOOK_DELAY_MS : -1;
+    const made = changes.find(
+      ({ at, node, before }) => node === write.node && before !== null && at >= write.invoked && at <= until,
+    );
+    return (holding) => made !== undefined && holding !== null && equal(holding.ids, made.after.ids);
+  }
+  const alike = writes.filter(({ value }) => value === write.value);
+  return (holding) =>
+    holding?.values?.some((value, index) => {
+      const isAuthor = ({ result }: OperationRecord): boolean =>
+        (result?.version !== undefined && result.version === holding.ids[index]) ||
+        (result?.revision !== undefined && result.revision === holding.revision) ||
+        (result?.timestamp !== undefined && result.timestamp === holding.timestamp);
+      return (
+        showsWrite([value], write) && (value !== write.value || isAuthor(write) || !alike.some(isAuthor))
+      );
+    }) ?? false;
 }
 
 /** The changes by which copies came to hold a write. */
 function arrivalsOf(observed: Observations, write: OperationRecord): Change[] {
+  const holds = recognise(observed, write);
   return observed.changes.filter(
-    ({ at, before, after }) =>
-      at >= write.invoked && before !== null && holdsWrite(observed, after, write) && !holdsWrite(observed, before, write),
+    ({ at, before, after }) => at >= write.invoked && before !== null && holds(after) && !holds(before),
   );
 }
 
 function messagesOf(changes: readonly Change[]): SentMessage[] {
-  return changes.flatMap(({ at, from, node }) => (from === null ? [] : { at, from, to: node, kind: 'data', isStopped: false }));
+  return changes.flatMap(({ at, from, node }) =>
+    from === null ? [] : { at, from, to: node, kind: 'data', isStopped: false },
+  );
+}
+
+/** What held a request up, in the light of what the copies and its answer show. */
+function obstacleFor(observed: Observations, request: OperationRecord): Reason {
+  const { trace, networks, changes } = observed;
+  const { id, invoked, returned } = request;
+  const obstacle: Reason = lookUp(trace.routes, id)?.obstacle ?? { kind: 'unexplained' };
+  // A request that is served before any repair had enough replicas, and only waited for the others.
+  const hadEnough = isServed(request) && (returned ?? Infinity) < faultSpanAt(networks, invoked).until;
+  if (obstacle.kind === 'too-few-replicas' && hadEnough) return { kind: 'interrupted' };
+  if (obstacle.kind !== 'no-route-to-owner' || obstacle.server === undefined) return obstacle;
+  const successor = ownerChanges(observed).findLast(({ at }) => at <= invoked)?.node;
+  const holding = changes.findLast(({ at, node }) => at <= invoked && node === successor)?.after;
+  const isSuperseded =
+    successor !== undefined &&
+    successor !== obstacle.server &&
+    holding !== undefined &&
+    isInCharge(observed, holding);
+  return isSuperseded ? { kind: 'old-leader', leader: obstacle.server, server: successor } : obstacle;
 }
 
 /** One step for a request that is answered at once, and for the rival. Otherwise the answer has its own. */
@@ -109,10 +161,7 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
   const { invoked, returned } = request;
   const route = lookUp(observed.trace.routes, request.id);
   const service: Reason = route?.service ?? { kind: 'untouched' };
-  // A request that is served before any repair had enough replicas, and only waited for the others.
-  const hadEnough = isServed(request) && (returned ?? Infinity) < faultSpanAt(observed.networks, invoked).until;
-  const found: Reason = route?.obstacle ?? { kind: 'unexplained' };
-  const obstacle: Reason = hadEnough && found.kind === 'too-few-replicas' ? { kind: 'interrupted' } : found;
+  const obstacle = obstacleFor(observed, request);
   const answeredAt = returned ?? invoked;
   // Another request may write the same value, so only changes around the answer count.
   const spread = isConfirmedWrite(request)
@@ -145,10 +194,16 @@ function isFaulty({ links, isCut, down }: NetworkState): boolean {
 
 /** Whether `after` has a fault that `before` lacks. */
 function isWorse(after: NetworkState, before: NetworkState): boolean {
-  return (after.isCut && !before.isCut) || after.links.length > before.links.length || after.down.length > before.down.length;
+  return (
+    (after.isCut && !before.isCut) ||
+    after.links.length > before.links.length ||
+    after.down.length > before.down.length
+  );
 }
 
-function networkChanges({ networks }: Pick<Observations, 'networks'>): { readonly before: NetworkState; readonly after: NetworkState }[] {
+function networkChanges({
+  networks,
+}: Pick<Observations, 'networks'>): { readonly before: NetworkState; readonly after: NetworkState }[] {
   return networks.slice(1).flatMap((after, index) => {
     const before = networks[index];
     return before === undefined ? [] : { before, after };
@@ -158,7 +213,9 @@ function networkChanges({ networks }: Pick<Observations, 'networks'>): { readonl
 /** The time around a moment in which nothing was repaired, from the fault that was then the first in force. */
 export function faultSpanAt(networks: readonly NetworkState[], at: number): FaultSpan {
   const changes = networkChanges({ networks });
-  const began = changes.findLast(({ before, after }) => after.at <= at && isFaulty(before) !== isFaulty(after));
+  const began = changes.findLast(
+    ({ before, after }) => after.at <= at && isFaulty(before) !== isFaulty(after),
+  );
   const repair = changes.find(({ before, after }) => after.at > at && isWorse(before, after));
   return { from: began?.after.at ?? 0, until: repair?.after.at ?? Infinity };
 }
@@ -168,7 +225,9 @@ function laterFault(observed: Observations, firstAt: number): PlannedStep[] {
   const { own, rival, fate } = observed;
   const isUndone = fate === 'lost' || fate === 'conflicting';
   const until = isUndone ? Infinity : Math.max(own.returned ?? Infinity, rival?.invoked ?? 0);
-  const found = networkChanges(observed).find(({ before, after }) => after.at > firstAt && after.at <= until && isWorse(after, before));
+  const found = networkChanges(observed).find(
+    ({ before, after }) => after.at > firstAt && after.at <= until && isWorse(after, before),
+  );
   if (found === undefined) return [];
   const { at } = found.after;
   return [{ event: { kind: 'fault' }, at, shownAt: at, messages: [] }];
@@ -188,24 +247,33 @@ function takeoverStep(observed: Observations, firstAt: number, until: number): P
 }
 
 function leaderChanges({ trace, changes }: Observations): Takeover[] {
-  return trace.takeovers.filter(({ at, node }) => changes.some((one) => one.at <= at && one.after.leads && one.node !== node));
+  return trace.takeovers.filter(({ at, node }) =>
+    changes.some((one) => one.at <= at && one.after.leads && one.node !== node),
+  );
+}
+
+function isInCharge({ probe }: Observations, { leads, values }: Holding): boolean {
+  return leads || (hasMovingCopy(probe) && values !== null);
 }
 
 /** A mark does not say which keys have a new owner, but the copies do. A move without a fault only balances the load. */
-function ownerChanges({ probe, changes, networks }: Observations): Takeover[] {
-  const isInCharge = ({ leads, values }: Holding): boolean => leads || (hasMovingCopy(probe) && values !== null);
+function ownerChanges(observed: Observations): Takeover[] {
+  const { probe, changes, networks } = observed;
   const kind = probe.system.family === 'majority' ? 'election' : 'failover';
   return changes.flatMap(({ at, node, before, after }): Takeover[] => {
-    if (before === null || isInCharge(before) || !isInCharge(after)) return [];
+    if (before === null || isInCharge(observed, before) || !isInCharge(observed, after)) return [];
     const network = networks.findLast((one) => one.at <= at);
-    const hadOtherOwner = changes.some((one) => one.at < at && one.node !== node && isInCharge(one.after));
+    const hadOtherOwner = changes.some(
+      (one) => one.at < at && one.node !== node && isInCharge(observed, one.after),
+    );
     return hadOtherOwner && network !== undefined && isFaulty(network) ? [{ at, node, kind }] : [];
   });
 }
 
 function hintsStep(observed: Observations): PlannedStep[] {
   const writes = [observed.own, observed.rival].filter((one) => one !== null);
-  const [first, ...others] = writes.map((write) => hintsFor(observed, write)).find(({ length }) => length > 0) ?? [];
+  const [first, ...others] =
+    writes.map((write) => hintsFor(observed, write)).find(({ length }) => length > 0) ?? [];
   if (first === undefined) return [];
   const stored = [first, ...others.filter(({ at }) => at <= first.at + SPREAD_MS)];
   const at = stored.at(-1)?.at ?? first.at;
@@ -214,55 +282,87 @@ function hintsStep(observed: Observations): PlannedStep[] {
 }
 
 /** Where and when a write was stored as a hint. A hint has no version, so only its value and time identify it. */
-function hintsFor({ changes, writes, messages }: Observations, write: OperationRecord): Pick<Change, 'at' | 'node'>[] {
-  const next = writes.find((one) => one.invoked > write.invoked && one.class === 'ok' && equal(one.value, write.value));
+function hintsFor(
+  { changes, writes, messages }: Observations,
+  write: OperationRecord,
+): Pick<Change, 'at' | 'node'>[] {
+  const next = writes.find(
+    (one) => one.invoked > write.invoked && one.class === 'ok' && equal(one.value, write.value),
+  );
   const until = Math.min(write.invoked + HINT_MS, next?.invoked ?? Infinity);
   const stored = changes.filter(
     ({ at, before, after }) =>
-      at >= write.invoked && at <= until && showsWrite(after.hint, write) && !showsWrite(before?.hint ?? null, write),
+      at >= write.invoked &&
+      at <= until &&
+      showsWrite(after.hint, write) &&
+      !showsWrite(before?.hint ?? null, write),
   );
   if (stored.length > 0 || !isConfirmedWrite(write)) return stored;
   // A stand-in that already has a hint with this value shows no change.
   const at = write.returned ?? write.invoked;
-  const receivers = (messages.get(write.id) ?? []).flatMap(({ to, kind, isStopped }) => (kind === 'data' && !isStopped ? to : []));
+  const receivers = (messages.get(write.id) ?? []).flatMap(({ to, kind, isStopped }) =>
+    kind === 'data' && !isStopped ? to : [],
+  );
   return [...new Set(receivers)].flatMap((node) => {
     const holding = changes.findLast((one) => one.node === node && one.at <= at)?.after;
     return holding?.values === null && showsWrite(holding.hint, write) ? { at, node } : [];
   });
 }
 
+/** Whether a node's copy got other values. A copy that only moves to another node has not. */
+function isUpdate({ before, after }: Change): boolean {
+  return (
+    before !== null && before.values !== null && after.values !== null && !equal(before.values, after.values)
+  );
+}
+
 /** Whether a change only spreads a write that was sent after `since`, and has nothing to do with a repair. */
 function isFresh(observed: Observations, { at, after, transfer }: Change, since: number): boolean {
   const isCause = (write: OperationRecord): boolean =>
-    write.invoked >= Math.max(since, at - WAIT_MS / 2) && write.invoked <= at && holdsWrite(observed, after, write);
+    write.invoked >= Math.max(since, at - WAIT_MS / 2) &&
+    write.invoked <= at &&
+    recognise(observed, write)(after);
   return transfer === 'catch-up' && observed.writes.some(isCause);
 }
 
 /** The repair that followed the request, with the messages by which the copies then changed. */
 function recoveryStep(observed: Observations, since: number): PlannedStep[] {
   const { own, changes, fate } = observed;
-  const repair = networkChanges(observed).find(({ before, after }) => after.at > since && isWorse(before, after));
+  const repair = networkChanges(observed).find(
+    ({ before, after }) => after.at > since && isWorse(before, after),
+  );
   const metFault = repair !== undefined && isFaulty(repair.before);
   const from = metFault ? repair.after.at : (own.returned ?? Infinity) + SPREAD_MS;
-  const moved = changes.filter(
-    (one) => one.at >= from && one.before !== null && !equal(one.before.values, one.after.values) && !isFresh(observed, one, from),
-  );
+  const moved = changes.filter((one) => one.at >= from && isUpdate(one) && !isFresh(observed, one, from));
   const removals = removalsOf(observed).filter(({ at }) => at >= from);
   const decisive = fate === 'lost' && removals.length > 0 ? removals : moved;
   const transfer = TRANSFERS.find((kind) => decisive.some((one) => one.transfer === kind)) ?? null;
   const first = decisive.find((one) => one.transfer === transfer);
-  const isAwaited = metFault && ((own.returned ?? Infinity) >= from || fate === 'conflicting');
+  const isAwaited =
+    metFault && ((own.returned ?? Infinity) >= from || fate === 'conflicting' || fate === 'lost');
   if (first === undefined ? !isAwaited : !metFault && transfer === 'catch-up') return [];
   const at = metFault ? from : (first?.at ?? from) - 1;
   const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
-  return [{ event: { kind: 'recovery', isRepair: metFault, transfer }, at, shownAt: at, messages: messagesOf(burst), endsAt: burst.at(-1)?.at ?? at }];
+  return [
+    {
+      event: { kind: 'recovery', isRepair: metFault, transfer },
+      at,
+      shownAt: at,
+      messages: messagesOf(burst),
+      endsAt: burst.at(-1)?.at ?? at,
+    },
+  ];
 }
 
 /** Later writes would hide how this one ended, so the last picture is taken as early as it can be. */
 function endingStep(observed: Observations, earliestAt: number): PlannedStep {
   const ending = endingOf(observed);
   const isOpen = ending.kind === 'conflicting' || ending.kind === 'siblings' || ending.kind === 'replaced';
-  const settledAt = isOpen ? observed.end : ending.kind === 'lost' ? removalsOf(observed).at(-1)?.at : undefined;
+  const settledAt = isOpen
+    ? observed.end
+    : ending.kind === 'lost'
+      ? removalsOf(observed).at(-1)?.at
+      : undefined;
   const at = Math.max(earliestAt, settledAt ?? 0);
   return { event: { kind: 'ending', ending }, at, shownAt: at, messages: [] };
 }
@@ -272,22 +372,23 @@ function removalsOf(observed: Observations): Change[] {
   const { own, changes } = observed;
   const arrivals = arrivalsOf(observed, own);
   const rollbacks = changes.filter(
-    ({ at, node, transfer }) => transfer === 'rollback' && arrivals.some((one) => one.node === node && one.at < at),
+    ({ at, node, transfer }) =>
+      transfer === 'rollback' && arrivals.some((one) => one.node === node && one.at < at),
   );
   if (rollbacks.length > 0) return rollbacks;
-  return changes.filter(
-    ({ at, before, after }) => at >= own.invoked && holdsWrite(observed, before, own) && !holdsWrite(observed, after, own),
-  );
+  const holdsOwn = recognise(observed, own);
+  return changes.filter(({ at, before, after }) => at >= own.invoked && holdsOwn(before) && !holdsOwn(after));
 }
 
 function endingOf(observed: Observations): Ending {
   const { own, rival, fate, isStale, changes } = observed;
   if (fate === null) return { kind: isStale ? 'stale' : 'read' };
-  const hasSiblings = changes.some(({ after }) => (after.values?.length ?? 0) > 1 && holdsWrite(observed, after, own));
+  const holdsOwn = recognise(observed, own);
+  const hasSiblings = changes.some(({ after }) => (after.values?.length ?? 0) > 1 && holdsOwn(after));
   if (fate === 'conflicting' && hasSiblings) return { kind: 'siblings' };
   const wouldShow = own.kind === 'write' || own.kind === 'reserve';
   const wasShown = changes.some(
-    ({ at, after }) => at >= own.invoked && (holdsWrite(observed, after, own) || showsWrite(after.hint, own)),
+    ({ at, after }) => at >= own.invoked && (holdsOwn(after) || showsWrite(after.hint, own)),
   );
   if (fate === 'unknown' && wouldShow && !wasShown) return { kind: 'never-stored' };
   if (fate !== 'lost') return { kind: fate };

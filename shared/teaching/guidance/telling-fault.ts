@@ -22,7 +22,7 @@ const TELLING_FAULTS: Table<TellingFault> = {
   mongodb: { shows: 'election', seconds: 30 },
   dynamodb: { shows: 'election', seconds: 30 },
   'redis-cluster': { shows: 'failover', seconds: 40 },
-  hbase: { shows: 'failover', seconds: 120 },
+  hbase: { shows: 'failover', seconds: 60 },
   riak: { shows: 'fallback', seconds: 90 },
 };
 
@@ -42,7 +42,11 @@ export function isolationOf(simulation: Simulation): Isolation | null {
   const node = key === undefined ? null : ownerOf(simulation, key);
   if (key === undefined || node === null) return null;
   const others = simulation.world.nodes.filter((other) => other !== node);
-  return { node, key, command: { kind: 'cut', from: { nodes: [node] }, to: { nodes: others }, oneWay: false } };
+  return {
+    node,
+    key,
+    command: { kind: 'cut', from: { nodes: [node] }, to: { nodes: others }, oneWay: false },
+  };
 }
 
 function busiestKey({ world, plan }: Simulation): string | undefined {

@@ -60,7 +60,7 @@ export const t = defineMessages({
   'why.leaderOutOfReach': 'The leader, {leader}, is out of reach.',
   'why.ignored-votes':
     'The leader, {leader}, is out of reach. Nodes that still hear it ignore the calls for votes.',
-  'why.electing': 'There is no working leader, so it waits for an election.',
+  'why.electing': 'There is no working leader until an election is over.',
   'why.old-leader': 'It goes to {leader}, and still waits there when {server} has taken over.',
   'why.leader-not-found': 'It is not passed on to the leader, {leader}, although that is within reach.',
   'why.uncovered-slots': '{node} refuses every request while some keys have no working master.',
@@ -138,7 +138,8 @@ export const t = defineMessages({
   'lost.other': 'No copy has it any more. Nobody gets an error.',
 
   'design.etcd': 'Raft commits a write once a majority has it in its log.',
-  'design.zookeeper': 'Zab commits a write once a quorum has it. Each server answers reads from its own copy.',
+  'design.zookeeper':
+    'Zab commits a write once a quorum has it. Each server answers reads from its own copy.',
   'design.mongodb': 'In a replica set, the leader is called the primary, and the secondaries copy its oplog.',
   'design.dynamodb': 'The replicas of each partition elect a leader, which holds a lease.',
   'design.redis-cluster': 'A master is the leader for its hash slots, and replicates asynchronously.',
@@ -155,10 +156,12 @@ export const t = defineMessages({
   'takeover.redis-cluster': 'A majority of the masters has voted to promote this replica.',
   'takeover.hbase': 'The master has reassigned the region, and its new server replays the write-ahead log.',
   'sloppy.term': 'Sloppy quorum.',
-  'hints.dynamo': 'The next nodes on the ring stand in for replicas that are out of reach, and count towards the quorum.',
+  'hints.dynamo':
+    'The next nodes on the ring stand in for replicas that are out of reach, and count towards the quorum.',
   'hints.riak': 'Fallback vnodes stand in for primaries that are out of reach, and count towards the quorum.',
   'hints.cassandra': 'The coordinator keeps the write for replicas that are out of reach.',
   'hints.voldemort': 'Such a hint is called a slop. It does not count towards the quorum.',
   'revisions.term': 'Conflicting revisions.',
-  'revisions.detail': 'Every replica picks the same revision as the winner. The others stay until somebody resolves the conflict.',
+  'revisions.detail':
+    'Every replica picks the same revision as the winner. The others stay until somebody resolves the conflict.',
 });

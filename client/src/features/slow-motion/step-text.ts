@@ -100,7 +100,8 @@ function networkText({ links, isCut, isolated, nodes }: JourneyStep): {
   const down = Object.keys(nodes).filter((node) => nodes[node]?.isDown);
   const [first] = cuts;
   const cutText = (): string => {
-    if (first === undefined) return isolated === null ? t('network.inner') : t('network.isolated', { node: isolated });
+    if (first === undefined)
+      return isolated === null ? t('network.inner') : t('network.isolated', { node: isolated });
     if (cuts.length === 1) return t('network.cut', { a: first.from, b: first.to });
     return t('network.cuts', { links: formatList(cuts.map(({ from, to }) => `${from}–${to}`)) });
   };
@@ -123,7 +124,9 @@ function placementText({ journey, step, nameOf }: Context): string {
       ? t('stored.on', { nodes: formatList(holders.map(nameOf)) })
       : isEverywhere && t('stored.everywhere'),
     leaders.length === 1 &&
-      t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', { node: nameOf(leaders[0] ?? '') }),
+      t(journey.system === 'redis-cluster' ? 'stored.owner' : 'stored.leader', {
+        node: nameOf(leaders[0] ?? ''),
+      }),
     systemTextOf(journey.system).design,
   );
 }
@@ -223,6 +226,11 @@ function endingText(ending: Ending, { journey, step, nameOf }: Context): Headlin
       return { text: t('conflicting.text'), tone: 'info', ...cause };
     }
     case 'kept':
+      return {
+        text: t('kept.text', { node }),
+        tone: 'info',
+        detail: own.class === 'ok' ? '' : t('unknown.detail'),
+      };
     case 'not-applied':
       return { text: t(`${kind}.text`, { node }), tone: 'info', detail: '' };
   }

@@ -130,7 +130,12 @@ export class CopyHistory {
 
 const NOTHING: readonly StoredValue[] = [];
 
-function holdingOf(simulation: Simulation, { probe, key }: WatchedKey, node: NodeId, view: ReplicaView): Holding {
+function holdingOf(
+  simulation: Simulation,
+  { probe, key }: WatchedKey,
+  node: NodeId,
+  view: ReplicaView,
+): Holding {
   const data = lookUp(view.data, key);
   const hint = view.hints?.findLast((one) => one.key === key)?.values ?? null;
   const isOwner = probe.owners?.includes(node);
@@ -145,7 +150,11 @@ function holdingOf(simulation: Simulation, { probe, key }: WatchedKey, node: Nod
 
 function isSame(a: Holding, b: Holding): boolean {
   return (
-    a.leads === b.leads && a.timestamp === b.timestamp && equal(a.ids, b.ids) && equal(a.values, b.values) && equal(a.hint, b.hint)
+    a.leads === b.leads &&
+    a.timestamp === b.timestamp &&
+    equal(a.ids, b.ids) &&
+    equal(a.values, b.values) &&
+    equal(a.hint, b.hint)
   );
 }
 

@@ -6,7 +6,8 @@ import { hubsIn } from '../hubs.ts';
 import { disjointGroups } from '../sides.ts';
 import type { Holding } from './copy-history.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
-import type { Observations, PlannedStep, SentMessage } from './plan-steps.ts';
+import type { Observations, SentMessage } from './observations.ts';
+import type { PlannedStep } from './plan-steps.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -25,22 +26,41 @@ export function sampleOf(world: World): NodeId[] {
   );
 }
 
-export function drawJourney(simulation: Simulation, observed: Observations, planned: readonly PlannedStep[]): Journey {
+export function drawJourney(
+  simulation: Simulation,
+  observed: Observations,
+  planned: readonly PlannedStep[],
+): Journey {
   const { world } = simulation;
   const { own, rival, probe } = observed;
   const hubs = hubsIn(simulation);
   const shown = new Set([...sampleOf(world), ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
   const writes = world.operations.filter((one) => one.key === own.key && isWrite(one));
-  const versions = new VersionTable([own, ...(rival === null ? [] : [rival]), ...writes.reverse()].filter(isWrite));
+  const versions = new VersionTable(
+    [own, ...(rival === null ? [] : [rival]), ...writes.reverse()].filter(isWrite),
+  );
   const steps = planned.map((step) => drawStep(observed, step, shown, versions));
   const groups = disjointGroups(world.groups, world.nodes).map(({ name, nodes }) => {
     return { name, size: nodes.length, nodes: nodes.filter((node) => shown.has(node)) };
   });
-  return { system: probe.system.id, requests: { own, rival }, groups, hubs, owners: probe.owners, versions: versions.all, steps };
+  return {
+    system: probe.system.id,
+    requests: { own, rival },
+    groups,
+    hubs,
+    owners: probe.owners,
+    versions: versions.all,
+    steps,
+  };
 }
 
-function involvedNodes({ own, rival, probe, changes }: Observations, planned: readonly PlannedStep[]): NodeId[] {
-  const named = planned.flatMap(({ event }) => ('reason' in event ? [event.reason.leader, event.reason.server] : []));
+function involvedNodes(
+  { own, rival, probe, changes }: Observations,
+  planned: readonly PlannedStep[],
+): NodeId[] {
+  const named = planned.flatMap(({ event }) =>
+    'reason' in event ? [event.reason.leader, event.reason.server] : [],
+  );
   const special = changes.filter(({ after }) => after.leads || after.hint !== null).map(({ node }) => node);
   const owners = probe.owners !== null && probe.owners.length <= SAMPLE_SIZE ? probe.owners : [];
   const unique = [...new Set([own.node, rival?.node, ...named, ...owners, ...special])];
@@ -53,7 +73,12 @@ function drawStep(
   shown: ReadonlySet<NodeId>,
   versions: VersionTable,
 ): JourneyStep {
-  const { links = [], isCut = false, isolated = null, down = [] } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
+  const {
+    links = [],
+    isCut = false,
+    isolated = null,
+    down = [],
+  } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
   const holdings = new Map<NodeId, Holding>();
   for (const { at, node, before, after } of changes)
     if (shown.has(node) && (at <= shownAt || before === null)) holdings.set(node, after);
@@ -101,7 +126,10 @@ class VersionTable {
     if (known !== undefined) return known;
     const authors = values.map((value) => {
       const alike = this.#writes.filter((write) => write.value !== null && write.value === value);
-      return (alike.find(({ result }) => timestamp !== undefined && result?.timestamp === timestamp) ?? alike[0])?.node ?? null;
+      return (
+        (alike.find(({ result }) => timestamp !== undefined && result?.timestamp === timestamp) ?? alike[0])
+          ?.node ?? null
+      );
     });
     this.#indexes.set(id, this.all.length);
     return this.all.push({ values, authors, ...(timestamp !== undefined && { timestamp }) }) - 1;

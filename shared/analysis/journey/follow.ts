@@ -29,7 +29,8 @@ import { CopyHistory } from './copy-history.ts';
 import { drawJourney, sampleOf } from './draw.ts';
 import { KeyProbe } from './key-probe.ts';
 import type { Journey } from './model.ts';
-import { faultSpanAt, planSteps, type NetworkState, type Observations, type SentMessage } from './plan-steps.ts';
+import { faultSpanAt, type NetworkState, type Observations, type SentMessage } from './observations.ts';
+import { planSteps } from './plan-steps.ts';
 import { RequestTracer } from './request-tracer.ts';
 
 export type RequestToFollow = Pick<OperationRecord, 'id' | 'key'>;
@@ -146,7 +147,9 @@ function networkOf({ world, now }: Simulation): NetworkState {
       ({ forward, backward }) => forward.state !== 'up' || backward.state !== 'up',
     ),
     isCut: isPartitioned(world),
-    isolated: world.nodes.find((node) => world.nodes.every((other) => other === node || world.isCut(node, other))) ?? null,
+    isolated:
+      world.nodes.find((node) => world.nodes.every((other) => other === node || world.isCut(node, other))) ??
+      null,
     down: world.nodes.filter((node) => !isRunning(world, node)),
   };
 }

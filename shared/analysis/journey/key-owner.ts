@@ -6,7 +6,13 @@ import { partitionOf } from '../../systems/dynamodb/placement.ts';
 import { KeyProbe } from './key-probe.ts';
 
 /** Whether a node leads the key. A DynamoDB node leads some partitions and follows in others, so its role says nothing. */
-export function leadsKey({ plan }: Simulation, probe: KeyProbe, key: string, node: NodeId, view: ReplicaView): boolean {
+export function leadsKey(
+  { plan }: Simulation,
+  probe: KeyProbe,
+  key: string,
+  node: NodeId,
+  view: ReplicaView,
+): boolean {
   if (plan.system.id !== 'dynamodb') return probe.leads(node, view);
   const partition = `p${partitionOf(key, Number(plan.knobs['partitions']))}`;
   const groups = view.facts.find(([label]) => label === 'leads')?.[1].split(', ') ?? [];
@@ -24,7 +30,11 @@ export function ownerOf(simulation: Simulation, key: string): NodeId | null {
   if (probe.hasSingleLeader) return probe.leaders()[0] ?? null;
   const isInCharge = (node: NodeId): boolean => {
     const view = probe.view(node);
-    return hasMovingCopy(probe) ? lookUp(view.data, key) !== undefined : leadsKey(simulation, probe, key, node, view);
+    return hasMovingCopy(probe)
+      ? lookUp(view.data, key) !== undefined
+      : leadsKey(simulation, probe, key, node, view);
   };
-  return (probe.owners ?? simulation.world.nodes).find((node) => probe.isRunning(node) && isInCharge(node)) ?? null;
+  return (
+    (probe.owners ?? simulation.world.nodes).find((node) => probe.isRunning(node) && isInCharge(node)) ?? null
+  );
 }

@@ -85,7 +85,11 @@ export type Journey = {
   readonly system: string;
   readonly requests: { readonly own: OperationRecord; readonly rival: OperationRecord | null };
   /** A large group has only some of its `size` nodes here. */
-  readonly groups: readonly { readonly name: string; readonly size: number; readonly nodes: readonly NodeId[] }[];
+  readonly groups: readonly {
+    readonly name: string;
+    readonly size: number;
+    readonly nodes: readonly NodeId[];
+  }[];
   readonly hubs: Hubs | null;
   /** The nodes on which the system places the key; null if it has no fixed ones. */
   readonly owners: readonly NodeId[] | null;

@@ -1,48 +1,23 @@
 import { equal } from '../../base/json.ts';
 import { lookUp } from '../../base/table.ts';
-import type { NodeId, OperationRecord } from '../../sim/operation.ts';
-import type { Fate } from '../fates/model.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
 import type { Reason } from '../review/model.ts';
-import { hasWaited, isConfirmedWrite, isServed, showsWrite, WAIT_MS, type FaultSpan } from './choose.ts';
+import { hasWaited, isConfirmedWrite, isServed, showsWrite, WAIT_MS } from './choose.ts';
 import type { Change, Holding } from './copy-history.ts';
 import { hasMovingCopy } from './key-owner.ts';
-import type { KeyProbe } from './key-probe.ts';
+import { STEPS_MAX, type Ending, type Role, type StepEvent, type Transfer } from './model.ts';
 import {
-  STEPS_MAX,
-  type Ending,
-  type Hop,
-  type JourneyStep,
-  type Role,
-  type StepEvent,
-  type Transfer,
-} from './model.ts';
-import type { Takeover, Trace } from './route.ts';
+  faultSpanAt,
+  isFaulty,
+  isWorse,
+  networkChanges,
+  type Observations,
+  type SentMessage,
+} from './observations.ts';
+import type { Takeover } from './route.ts';
+import { arrivalsOf, hintsFor, recognise, removalsOf } from './write-trail.ts';
 
 /* Chooses the few moments that explain a request, from all that a replay has observed. Times are virtual milliseconds. */
-
-export type SentMessage = Omit<Hop, 'wave'> & { readonly at: number };
-
-/** The network from `at` on. */
-export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolated'> & {
-  readonly down: readonly NodeId[];
-};
-
-export type Observations = {
-  readonly own: OperationRecord;
-  readonly rival: OperationRecord | null;
-  /** All writes to the key. */
-  readonly writes: readonly OperationRecord[];
-  /** Null for a read. */
-  readonly fate: Fate | null;
-  readonly isStale: boolean;
-  readonly probe: KeyProbe;
-  readonly changes: readonly Change[];
-  readonly trace: Trace;
-  readonly networks: readonly NetworkState[];
-  /** By request ID. */
-  readonly messages: ReadonlyMap<string, readonly SentMessage[]>;
-  readonly end: number;
-};
 
 /** `at` orders the steps, and `shownAt` is the moment of the picture. */
 export type PlannedStep = {
@@ -56,12 +31,6 @@ export type PlannedStep = {
 
 /** A write has spread as far as it can within this time of its answer. */
 const SPREAD_MS = 1500;
-/** A hint is stored at the latest when the message to the replica has timed out. */
-const HINT_MS = 15_000;
-/** A change of a copy is dated at most this late. */
-const LOOK_DELAY_MS = 50;
-/** The requests whose `value` is what they store. */
-const STORING_KINDS: readonly OperationRecord['kind'][] = ['write', 'reserve', 'cas', 'add'];
 /** The most specific first. */
 const TRANSFERS: readonly Transfer[] = ['rollback', 'handoff', 'read-repair', 'anti-entropy', 'catch-up'];
 /** If there are too many steps, these are left out, in this order. */
@@ -95,40 +64,6 @@ function shortened(steps: readonly PlannedStep[]): PlannedStep[] {
   const present = OPTIONAL_STEPS.filter((kind) => steps.some(({ event }) => event.kind === kind));
   const dropped = present.slice(0, Math.max(0, steps.length - STEPS_MAX));
   return steps.filter(({ event }) => !dropped.includes(event.kind));
-}
-
-/** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
-function recognise(
-  { writes, changes }: Observations,
-  write: OperationRecord,
-): (holding: Holding | null) => boolean {
-  if (!STORING_KINDS.includes(write.kind)) {
-    // What it stores cannot be read from the request, so it is known by the version that it made at its own node.
-    const until = isConfirmedWrite(write) ? (write.returned ?? 0) + LOOK_DELAY_MS : -1;
-    const made = changes.find(
-      ({ at, node, before }) => node === write.node && before !== null && at >= write.invoked && at <= until,
-    );
-    return (holding) => made !== undefined && holding !== null && equal(holding.ids, made.after.ids);
-  }
-  const alike = writes.filter(({ value }) => value === write.value);
-  return (holding) =>
-    holding?.values?.some((value, index) => {
-      const isAuthor = ({ result }: OperationRecord): boolean =>
-        (result?.version !== undefined && result.version === holding.ids[index]) ||
-        (result?.revision !== undefined && result.revision === holding.revision) ||
-        (result?.timestamp !== undefined && result.timestamp === holding.timestamp);
-      return (
-        showsWrite([value], write) && (value !== write.value || isAuthor(write) || !alike.some(isAuthor))
-      );
-    }) ?? false;
-}
-
-/** The changes by which copies came to hold a write. */
-function arrivalsOf(observed: Observations, write: OperationRecord): Change[] {
-  const holds = recognise(observed, write);
-  return observed.changes.filter(
-    ({ at, before, after }) => at >= write.invoked && before !== null && holds(after) && !holds(before),
-  );
 }
 
 function messagesOf(changes: readonly Change[]): SentMessage[] {
@@ -186,38 +121,6 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
   if (returned === null) return [waiting];
   const lastTry = messages.filter((message) => !waiting.messages.includes(message));
   return [waiting, { event: { kind: 'answer', reason }, at: returned, shownAt, messages: lastTry }];
-}
-
-function isFaulty({ links, isCut, down }: NetworkState): boolean {
-  return isCut || links.length > 0 || down.length > 0;
-}
-
-/** Whether `after` has a fault that `before` lacks. */
-function isWorse(after: NetworkState, before: NetworkState): boolean {
-  return (
-    (after.isCut && !before.isCut) ||
-    after.links.length > before.links.length ||
-    after.down.length > before.down.length
-  );
-}
-
-function networkChanges({
-  networks,
-}: Pick<Observations, 'networks'>): { readonly before: NetworkState; readonly after: NetworkState }[] {
-  return networks.slice(1).flatMap((after, index) => {
-    const before = networks[index];
-    return before === undefined ? [] : { before, after };
-  });
-}
-
-/** The time around a moment in which nothing was repaired, from the fault that was then the first in force. */
-export function faultSpanAt(networks: readonly NetworkState[], at: number): FaultSpan {
-  const changes = networkChanges({ networks });
-  const began = changes.findLast(
-    ({ before, after }) => after.at <= at && isFaulty(before) !== isFaulty(after),
-  );
-  const repair = changes.find(({ before, after }) => after.at > at && isWorse(before, after));
-  return { from: began?.after.at ?? 0, until: repair?.after.at ?? Infinity };
 }
 
 /** The first fault that came after the first request, if the followed one can have met it. */
@@ -281,34 +184,6 @@ function hintsStep(observed: Observations): PlannedStep[] {
   return [{ event: { kind: 'hints', holders }, at, shownAt: at, messages: [] }];
 }
 
-/** Where and when a write was stored as a hint. A hint has no version, so only its value and time identify it. */
-function hintsFor(
-  { changes, writes, messages }: Observations,
-  write: OperationRecord,
-): Pick<Change, 'at' | 'node'>[] {
-  const next = writes.find(
-    (one) => one.invoked > write.invoked && one.class === 'ok' && equal(one.value, write.value),
-  );
-  const until = Math.min(write.invoked + HINT_MS, next?.invoked ?? Infinity);
-  const stored = changes.filter(
-    ({ at, before, after }) =>
-      at >= write.invoked &&
-      at <= until &&
-      showsWrite(after.hint, write) &&
-      !showsWrite(before?.hint ?? null, write),
-  );
-  if (stored.length > 0 || !isConfirmedWrite(write)) return stored;
-  // A stand-in that already has a hint with this value shows no change.
-  const at = write.returned ?? write.invoked;
-  const receivers = (messages.get(write.id) ?? []).flatMap(({ to, kind, isStopped }) =>
-    kind === 'data' && !isStopped ? to : [],
-  );
-  return [...new Set(receivers)].flatMap((node) => {
-    const holding = changes.findLast((one) => one.node === node && one.at <= at)?.after;
-    return holding?.values === null && showsWrite(holding.hint, write) ? { at, node } : [];
-  });
-}
-
 /** Whether a node's copy got other values. A copy that only moves to another node has not. */
 function isUpdate({ before, after }: Change): boolean {
   return (
@@ -365,19 +240,6 @@ function endingStep(observed: Observations, earliestAt: number): PlannedStep {
       : undefined;
   const at = Math.max(earliestAt, settledAt ?? 0);
   return { event: { kind: 'ending', ending }, at, shownAt: at, messages: [] };
-}
-
-/** The changes by which copies lost the followed write. A rollback also undoes the writes that had replaced it. */
-function removalsOf(observed: Observations): Change[] {
-  const { own, changes } = observed;
-  const arrivals = arrivalsOf(observed, own);
-  const rollbacks = changes.filter(
-    ({ at, node, transfer }) =>
-      transfer === 'rollback' && arrivals.some((one) => one.node === node && one.at < at),
-  );
-  if (rollbacks.length > 0) return rollbacks;
-  const holdsOwn = recognise(observed, own);
-  return changes.filter(({ at, before, after }) => at >= own.invoked && holdsOwn(before) && !holdsOwn(after));
 }
 
 function endingOf(observed: Observations): Ending {

@@ -15,7 +15,10 @@ export function reasonText(reason: Reason, client: string): ReasonText {
       return { term: t(`term.${kind}`), detail: [unreached ?? [], counted ?? []].flat().join(' ') };
     }
     case 'too-few-replicas':
-      return { term: t(replicas?.here === 0 ? 'term.no-replica' : 'term.replicas'), detail: replicas ? t('why.replicas', replicas) : t(`why.${kind}`) };
+      return {
+        term: t(replicas?.here === 0 ? 'term.no-replica' : 'term.replicas'),
+        detail: replicas ? t('why.replicas', replicas) : t(`why.${kind}`),
+      };
     case 'no-route-to-leader':
       return { detail: t('why.leaderOutOfReach', { leader }) };
     case 'ignored-votes':

@@ -11,10 +11,11 @@ export type SystemText = {
   readonly siblings?: Explanation;
 };
 
-const withTakeover = (system: 'etcd' | 'zookeeper' | 'mongodb' | 'dynamodb' | 'redis-cluster' | 'hbase') => (): SystemText => ({
-  design: t(`design.${system}`),
-  takeover: { detail: t(`takeover.${system}`) },
-});
+const withTakeover =
+  (system: 'etcd' | 'zookeeper' | 'mongodb' | 'dynamodb' | 'redis-cluster' | 'hbase') => (): SystemText => ({
+    design: t(`design.${system}`),
+    takeover: { detail: t(`takeover.${system}`) },
+  });
 
 const withSloppyQuorum = (system: 'dynamo' | 'riak') => (): SystemText => ({
   design: t(`design.${system}`),

@@ -11,7 +11,8 @@ export const t = defineMessages({
   'again.untested': 'Give both sides time to write and to read between the cut and the heal.',
   'again.compared': 'Ask: which of these systems would you choose for this application, and why?',
 
-  'fault.election': 'To show an election, isolate the leader, {node}, and let the class write for {seconds, number} s.',
+  'fault.election':
+    'To show an election, isolate the leader, {node}, and let the class write for {seconds, number} s.',
   'fault.failover':
     'To show a failover, isolate {node}, which is in charge of “{key}”, and let the class write for {seconds, number} s.',
   'fault.fallback': 'To show a sloppy quorum, keep the cut for {seconds, number} s while the class writes.',

@@ -1,0 +1,65 @@
+import type { NodeId, OperationRecord } from '../../sim/operation.ts';
+import type { Fate } from '../fates/model.ts';
+import type { FaultSpan } from './choose.ts';
+import type { Change } from './copy-history.ts';
+import type { KeyProbe } from './key-probe.ts';
+import type { Hop, JourneyStep } from './model.ts';
+import type { Trace } from './route.ts';
+
+/* What a replay has observed of one request, its key and the network. Times are virtual milliseconds. */
+
+export type SentMessage = Omit<Hop, 'wave'> & { readonly at: number };
+
+/** The network from `at` on. */
+export type NetworkState = Pick<JourneyStep, 'at' | 'links' | 'isCut' | 'isolated'> & {
+  readonly down: readonly NodeId[];
+};
+
+export type Observations = {
+  readonly own: OperationRecord;
+  readonly rival: OperationRecord | null;
+  /** All writes to the key. */
+  readonly writes: readonly OperationRecord[];
+  /** Null for a read. */
+  readonly fate: Fate | null;
+  readonly isStale: boolean;
+  readonly probe: KeyProbe;
+  readonly changes: readonly Change[];
+  readonly trace: Trace;
+  readonly networks: readonly NetworkState[];
+  /** By request ID. */
+  readonly messages: ReadonlyMap<string, readonly SentMessage[]>;
+  readonly end: number;
+};
+
+export function isFaulty({ links, isCut, down }: NetworkState): boolean {
+  return isCut || links.length > 0 || down.length > 0;
+}
+
+/** Whether `after` has a fault that `before` lacks. */
+export function isWorse(after: NetworkState, before: NetworkState): boolean {
+  return (
+    (after.isCut && !before.isCut) ||
+    after.links.length > before.links.length ||
+    after.down.length > before.down.length
+  );
+}
+
+export function networkChanges({
+  networks,
+}: Pick<Observations, 'networks'>): { readonly before: NetworkState; readonly after: NetworkState }[] {
+  return networks.slice(1).flatMap((after, index) => {
+    const before = networks[index];
+    return before === undefined ? [] : { before, after };
+  });
+}
+
+/** The time around a moment in which nothing was repaired, from the fault that was then the first in force. */
+export function faultSpanAt(networks: readonly NetworkState[], at: number): FaultSpan {
+  const changes = networkChanges({ networks });
+  const began = changes.findLast(
+    ({ before, after }) => after.at <= at && isFaulty(before) !== isFaulty(after),
+  );
+  const repair = changes.find(({ before, after }) => after.at > at && isWorse(before, after));
+  return { from: began?.after.at ?? 0, until: repair?.after.at ?? Infinity };
+}

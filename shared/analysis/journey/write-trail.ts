@@ -1,0 +1,89 @@
+import { equal } from '../../base/json.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { isConfirmedWrite, showsWrite } from './choose.ts';
+import type { Change, Holding } from './copy-history.ts';
+import type { Observations } from './observations.ts';
+
+/* Finds one write among the changes of its key's copies. Times are virtual milliseconds. */
+
+/** A hint is stored at the latest when the message to the replica has timed out. */
+const HINT_MS = 15_000;
+/** A change of a copy is dated at most this late. */
+const LOOK_DELAY_MS = 50;
+/** The requests whose `value` is what they store. */
+const STORING_KINDS: readonly OperationRecord['kind'][] = ['write', 'reserve', 'cas', 'add'];
+
+/** Returns a test of whether a copy has a write. Equal values from other writes do not count, as far as versions tell. */
+export function recognise(
+  { writes, changes }: Observations,
+  write: OperationRecord,
+): (holding: Holding | null) => boolean {
+  if (!STORING_KINDS.includes(write.kind)) {
+    // What it stores cannot be read from the request, so it is known by the version that it made at its own node.
+    const until = isConfirmedWrite(write) ? (write.returned ?? 0) + LOOK_DELAY_MS : -1;
+    const made = changes.find(
+      ({ at, node, before }) => node === write.node && before !== null && at >= write.invoked && at <= until,
+    );
+    return (holding) => made !== undefined && holding !== null && equal(holding.ids, made.after.ids);
+  }
+  const alike = writes.filter(({ value }) => value === write.value);
+  return (holding) =>
+    holding?.values?.some((value, index) => {
+      const isAuthor = ({ result }: OperationRecord): boolean =>
+        (result?.version !== undefined && result.version === holding.ids[index]) ||
+        (result?.revision !== undefined && result.revision === holding.revision) ||
+        (result?.timestamp !== undefined && result.timestamp === holding.timestamp);
+      return (
+        showsWrite([value], write) && (value !== write.value || isAuthor(write) || !alike.some(isAuthor))
+      );
+    }) ?? false;
+}
+
+/** The changes by which copies came to hold a write. */
+export function arrivalsOf(observed: Observations, write: OperationRecord): Change[] {
+  const holds = recognise(observed, write);
+  return observed.changes.filter(
+    ({ at, before, after }) => at >= write.invoked && before !== null && holds(after) && !holds(before),
+  );
+}
+
+/** The changes by which copies lost the followed write. A rollback also undoes the writes that had replaced it. */
+export function removalsOf(observed: Observations): Change[] {
+  const { own, changes } = observed;
+  const arrivals = arrivalsOf(observed, own);
+  const rollbacks = changes.filter(
+    ({ at, node, transfer }) =>
+      transfer === 'rollback' && arrivals.some((one) => one.node === node && one.at < at),
+  );
+  if (rollbacks.length > 0) return rollbacks;
+  const holdsOwn = recognise(observed, own);
+  return changes.filter(({ at, before, after }) => at >= own.invoked && holdsOwn(before) && !holdsOwn(after));
+}
+
+/** Where and when a write was stored as a hint. A hint has no version, so only its value and time identify it. */
+export function hintsFor(
+  { changes, writes, messages }: Observations,
+  write: OperationRecord,
+): Pick<Change, 'at' | 'node'>[] {
+  const next = writes.find(
+    (one) => one.invoked > write.invoked && one.class === 'ok' && equal(one.value, write.value),
+  );
+  const until = Math.min(write.invoked + HINT_MS, next?.invoked ?? Infinity);
+  const stored = changes.filter(
+    ({ at, before, after }) =>
+      at >= write.invoked &&
+      at <= until &&
+      showsWrite(after.hint, write) &&
+      !showsWrite(before?.hint ?? null, write),
+  );
+  if (stored.length > 0 || !isConfirmedWrite(write)) return stored;
+  // A stand-in that already has a hint with this value shows no change.
+  const at = write.returned ?? write.invoked;
+  const receivers = (messages.get(write.id) ?? []).flatMap(({ to, kind, isStopped }) =>
+    kind === 'data' && !isStopped ? to : [],
+  );
+  return [...new Set(receivers)].flatMap((node) => {
+    const holding = changes.findLast((one) => one.node === node && one.at <= at)?.after;
+    return holding?.values === null && showsWrite(holding.hint, write) ? { at, node } : [];
+  });
+}

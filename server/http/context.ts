@@ -14,6 +14,7 @@ import { LessonTitles } from './lesson-titles.ts';
 import { RequestPacer } from './request-pacer.ts';
 import type { Route } from './route.ts';
 import { Stories } from './stories/stories.ts';
+import { StoryJourneys } from './stories/story-journeys.ts';
 
 /** What the monitoring routes report. */
 export interface Monitor {
@@ -47,6 +48,7 @@ export interface ApiContext extends ApiDeps {
   readonly headers: HeaderCache;
   readonly titles: LessonTitles;
   readonly stories: Stories;
+  readonly journeys: StoryJourneys;
   readonly pacer: RequestPacer;
 }
 
@@ -60,6 +62,7 @@ export function createContext(deps: ApiDeps): ApiContext {
     headers: new HeaderCache(registry),
     titles: new LessonTitles(registry),
     stories: new Stories(deps),
+    journeys: new StoryJourneys({ ...deps, store: registry.store }),
     // Turns of the event loop pass in real time, even if the classes use another clock.
     pacer: new RequestPacer(realClock),
   };

@@ -8,7 +8,7 @@ const CLASSROOM = /^\/api\/classrooms\/([^/]+)/;
 /** Only a class's owner may change it. Anyone can read it from the store. */
 const CHANGE = /^\/api\/(?:recordings|classes)\/([^/]+)(?:\/link)?$/;
 /** The owner has a running class in memory. Any other process would load its file again after every vote. */
-const WHOLE_CLASS_READS = /^\/api\/classes\/([^/]+)\/(?:story|linked-story|membership)$/;
+const WHOLE_CLASS_READS = /^\/api\/classes\/([^/]+)\/(?:story|linked-story|linked-journey|membership)$/;
 
 /** Null for a request that any process can answer: a page, the list of recordings, a download. */
 export function nameIn({

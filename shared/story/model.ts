@@ -176,6 +176,8 @@ export type OwnStory = {
   readonly questionsBefore: number;
   /** One for each chapter in which they had a seat. */
   readonly parts: readonly OwnPart[];
+  /** How many students the class has. */
+  readonly classSize: number;
   /** Some parts wait for a replay. */
   readonly isPreparing: boolean;
 };

@@ -100,10 +100,7 @@ describe('who can do what', () => {
         [room.token, student],
       ];
       if (!route.endsWith('/questions'))
-        callers.push(
-          [other.secret, visitor],
-          [room.storyKey, route.endsWith('/linked-story') ? 'yes' : visitor],
-        );
+        callers.push([other.secret, visitor], [room.storyKey, route.includes('/linked-') ? 'yes' : visitor]);
       callers.push(
         ...(isLocked
           ? [
@@ -119,7 +116,8 @@ describe('who can do what', () => {
         const { status } = await request(edge, path, bearer, BODIES[route]);
         const isAllowed =
           verdict === 'yes' || (!isShared && (verdict === 'local' || (verdict === 'open' && !isLocked)));
-        const allowed = /^POST .+:code\/(?:lesson|challenge)$/.test(route) ? [400] : [200, 201, 204];
+        const lacksInput = /^POST .+:code\/(?:lesson|challenge)$|-journey$/.test(route);
+        const allowed = lacksInput ? [400] : [200, 201, 204];
         expect(isAllowed ? allowed : [401, 403], `${route} with ${bearer}`).toContain(status);
       }
       if (route.startsWith('DELETE')) room = await open();

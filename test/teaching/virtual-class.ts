@@ -198,6 +198,10 @@ export class VirtualClass {
     return student;
   }
 
+  get secret(): string {
+    return this.#secret;
+  }
+
   /** Connects a browser that has its token, as the handshake does. */
   async comeBack(student: Screen): Promise<void> {
     const isSeated = await this.settle(this.classroom.studentSessions.ensureSeat(student.person));

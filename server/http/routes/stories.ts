@@ -9,7 +9,7 @@ import { jsonResponse } from '../json-response.ts';
 import { ok, type RouteRequest } from '../route.ts';
 import { isClassOver, type PreparedStory } from '../stories/stories.ts';
 
-type Reader = { readonly stored: StoredClassroom; readonly person: PersonId };
+export type Reader = { readonly stored: StoredClassroom; readonly person: PersonId };
 
 export const CLASS_STORY_ROUTE: ApiRoute = {
   method: 'GET',
@@ -39,12 +39,10 @@ export const LINKED_STORY_ROUTE: ApiRoute = {
     response: 'Returns `{story, own}`, as the routes `story` and `own-story` do.',
     errors: '403 `not-allowed`, 503 `overloaded`',
   },
-  async handle({ registry, stories }, { param, bearer }) {
-    const stored = await classById(registry, param);
-    const person = stored?.roster.storyKeys.find(bearer ?? '') ?? null;
-    if (stored === null || person === null) throw noSuchClass();
-    const prepared = await stories.of(stored);
-    return jsonResponse({ story: prepared.story, own: await ownStoryIn(prepared, { stored, person }) });
+  async handle(context, request) {
+    const reader = await linkedReader(context, request);
+    const prepared = await context.stories.of(reader.stored);
+    return jsonResponse({ story: prepared.story, own: await ownStoryIn(prepared, reader) });
   },
 };
 
@@ -57,11 +55,9 @@ export const REVOKE_LINK_ROUTE: ApiRoute = {
     response: 'Returns 204.',
     errors: '403 `not-allowed`',
   },
-  async handle({ registry }, { param, bearer }) {
-    const stored = await classById(registry, param);
-    const person = stored?.roster.storyKeys.find(bearer ?? '') ?? null;
-    if (stored === null || person === null) throw noSuchClass();
-    await registry.edit(stored.id, ({ roster }) => roster.storyKeys.revoke(person));
+  async handle(context, request) {
+    const { stored, person } = await linkedReader(context, request);
+    await context.registry.edit(stored.id, ({ roster }) => roster.storyKeys.revoke(person));
     return { status: 204 };
   },
 };
@@ -96,7 +92,7 @@ export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
     doc: {
       request: "Returns a student's own part in their class's story.",
       response:
-        "Returns `{id, name, painter, questions, questionsBefore, parts, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter. If a lesson or free play shows another cluster, the part has their own in `cluster`. While `isPreparing` is true, ask again in a second.",
+        "Returns `{id, name, painter, questions, questionsBefore, parts, classSize, isPreparing}` in the form of `shared/story/model.ts`: the class's ID, their answers and marks, and their seat and strokes in each chapter. If a lesson or free play shows another cluster, the part has their own in `cluster`. While `isPreparing` is true, ask again in a second.",
       errors: '403 `not-allowed`, 404 `no-room`, 503 `overloaded`',
     },
     async handle(context, request) {
@@ -127,14 +123,25 @@ export const OWN_STORY_ROUTES: readonly ApiRoute[] = [
 ];
 
 /** The student whose seat token a request has. Throws ApiError. */
-async function seatedReader(context: ApiContext, request: RouteRequest): Promise<Reader> {
+export async function seatedReader(context: ApiContext, request: RouteRequest): Promise<Reader> {
   const stored = await classByCode(context, request);
   const person = stored?.roster.find(request.bearer ?? '') ?? null;
   if (stored === null || person === null) throw noSuchRoom();
   return { stored, person };
 }
 
-async function ownStoryIn(
+/** The student whose story link a request has. Throws ApiError. */
+export async function linkedReader(
+  { registry }: ApiContext,
+  { param, bearer }: RouteRequest,
+): Promise<Reader> {
+  const stored = await classById(registry, param);
+  const person = stored?.roster.storyKeys.find(bearer ?? '') ?? null;
+  if (stored === null || person === null) throw noSuchClass();
+  return { stored, person };
+}
+
+export async function ownStoryIn(
   { ownStories, runsOf }: PreparedStory,
   { stored, person }: Reader,
 ): Promise<OwnStory> {

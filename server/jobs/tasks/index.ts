@@ -2,6 +2,7 @@ import { watchRound } from '#shared/analysis/control/watch-round.ts';
 import { followRequests } from '#shared/analysis/journey/follow.ts';
 import { BOARD_JOBS } from '#shared/boards/jobs.ts';
 import { replayStrokes, harmedStrokes } from '#shared/boards/canvas/replay-strokes.ts';
+import { listRound } from '#shared/story/list-round.ts';
 import { reviewRun } from '#shared/story/review-run.ts';
 import { countLostAt, summarizeRecording } from './act-summary.ts';
 import { castSinglePlayer } from './cast.ts';
@@ -28,6 +29,7 @@ export const TASKS = {
   replayStrokes,
   harmedStrokes,
   reviewRun,
+  listRound,
   ...BOARD_JOBS,
 };
 

@@ -2,7 +2,9 @@
   import AnswerList from './AnswerList.svelte';
   import { t } from './messages.ts';
   import Notes from './Notes.svelte';
+  import { journeyLoaderOf } from './own-journeys.ts';
   import { sectionsOf } from './sections.ts';
+  import SlowMotionButton from './SlowMotionButton.svelte';
   import type { LoadedStory } from './story-loader.svelte.ts';
   import { storyPath } from './story-path.ts';
 
@@ -21,7 +23,8 @@
   <p>{t('empty')}</p>
 {:else}
   <ol aria-label={t('chapters')}>
-    {#each sections as { id, title, lang, outcome, questions } (id)}
+    {#each sections as { id, title, lang, outcome, questions, chapter } (id)}
+      {@const load = journeyLoaderOf(loaded, chapter)}
       <li>
         <h3 dir="auto" {lang}>
           {#if target === null}{title}{:else}<a
@@ -30,6 +33,7 @@
             >{/if}
         </h3>
         <Notes notes={outcome} />
+        {#if load !== null}<SlowMotionButton {load} />{/if}
         {#if loaded.own !== null}<AnswerList {questions} isBrief />{/if}
       </li>
     {/each}

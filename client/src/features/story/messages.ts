@@ -2,6 +2,7 @@ import { defineMessages } from '../../text/define-messages.ts';
 
 /** A class’s story: in the replay, the saved file, the report and the summaries after class. */
 export const t = defineMessages({
+  slowMotion: 'Slow motion',
   myClass: 'My class',
   theClass: 'The class',
   'intro.canvas':

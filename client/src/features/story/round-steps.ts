@@ -136,6 +136,7 @@ function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): S
           : t.parts('result.class', { text: `${headline.text} ${headline.detail}` }),
       ),
     ],
+    hasOwnResult: true,
     at: round.revealedAt,
   };
 }

@@ -35,6 +35,7 @@ export function freePlaySteps(
     map: findingMapOf(verdicts.at(-1)?.finding),
     notes: [...outcome, ...reasonNotes(own?.reasons), ...requestNotes(own)],
     questions,
+    hasOwnResult: true,
     at: moments.at(-1)?.at,
   };
   const isEmpty = result.notes.length + questions.length === 0;

@@ -28,6 +28,8 @@ export type StoryStep = {
   readonly notes: readonly Note[];
   /** Shown below the notes, with their answers. */
   readonly questions?: readonly Question[];
+  /** It has the reader's own result, so their slow motions are offered here. */
+  readonly hasOwnResult?: boolean;
   /** Where the tools open, in virtual milliseconds. */
   readonly at?: number;
 };

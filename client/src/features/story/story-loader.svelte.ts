@@ -2,13 +2,15 @@ import { parseRoomCode } from '#shared/classroom/room-code.ts';
 import type { OwnStory, Story } from '#shared/story/model.ts';
 import { findMembership } from '../../net/membership.ts';
 import { storedSeats, type StoredSeat } from '../../net/seat-tokens.ts';
-import { fetchOwnStory, fetchStory, type StoryFailure } from '../../net/story.ts';
+import { fetchLinkedStory, fetchOwnStory, fetchStory, type StoryFailure } from '../../net/story.ts';
 
 /** `own`: null for everyone but a student of the class. `seat`: set if it is this browser's student. */
 export type LoadedStory = {
   readonly story: Story;
   readonly own: OwnStory | null;
   readonly seat?: StoredSeat;
+  /** Set if a student's link has opened it. */
+  readonly linkKey?: string;
 };
 
 export type StoryRequest = () => Promise<LoadedStory | StoryFailure>;
@@ -24,6 +26,12 @@ export async function loadForSeat(seat: StoredSeat): Promise<LoadedStory | Story
   if (typeof own === 'string') return own;
   const story = await fetchStory(own.id, seat.token);
   return typeof story === 'string' ? story : { story, own, seat };
+}
+
+/** The story that a student's link opens. */
+export async function loadForLink(id: string, linkKey: string): Promise<LoadedStory | StoryFailure> {
+  const linked = await fetchLinkedStory(id, linkKey);
+  return typeof linked === 'string' ? linked : { ...linked, linkKey };
 }
 
 /** The story of a class, without anybody's own part. */

@@ -1,4 +1,5 @@
 import type { Chapter, OwnPart } from '#shared/story/model.ts';
+import type { RoundScope } from '#shared/story/round-scope.ts';
 import type { RunSource } from '#shared/story/run-chapters.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
 import type { Act, NodeAddress } from '../../state/classroom-state.ts';
@@ -28,6 +29,8 @@ export interface ActStory {
   hasResults(act: Act): boolean;
   /** Called once for each chapter, so that a student's part costs the same in a class of any size. `index`: within the act. */
   ownParts?(sources: ActSources, chapter: Chapter, index: number): OwnParts;
+  /** Where a chapter's round lies in one of the act's recordings. Null until it is revealed. `index`: within the act. */
+  scopeOf(sources: ActSources, chapter: Chapter, index: number, recording: string): RoundScope | null;
   /** The numbers of the pictures that the teacher has hidden. */
   hiddenPictures?(act: Act): number[];
 }

@@ -2,6 +2,7 @@ import type { BoardId, Boards, CanvasBoardId, RoundBoardId, SetupId } from '#sha
 import type { Round } from '#shared/boards/stored-round.ts';
 import type { Phase, PhaseMove } from '#shared/round/phases.ts';
 import type { NodeId, OperationRequest } from '#shared/sim/operation.ts';
+import type { RoundScope } from '#shared/story/round-scope.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Clock } from '../../../base/clock.ts';
 import type { Cluster } from '../../../clusters/cluster.ts';
@@ -117,6 +118,8 @@ export interface BoardStory<B extends RoundBoardId> {
   chapters(round: Round<B>): readonly Boards[B]['chapter'][];
   /** `index`: among the chapters. */
   ownPart(round: Round<B>, index: number, person: PersonId, place: NodeAddress): Boards[B]['ownChapter'];
+  /** Which requests a chapter tells, for its slow motions. Null if there is no such chapter. */
+  scopeOf(round: Round<B>, index: number): RoundScope | null;
 }
 
 export interface BoardModule<B extends BoardId> {

@@ -21,6 +21,10 @@ export function storedStory<B extends RoundBoardId>(board: B, story: BoardStory<
       return contents.map((content, i) => ({ ...base, id: `${base.id}-${i + 1}`, content }));
     },
     hasResults: (act) => contentsOf(act).length > 0,
+    scopeOf({ act }, _chapter, index) {
+      const round = roundOf(act);
+      return round === undefined ? null : story.scopeOf(round, index);
+    },
     ownParts({ act }, _chapter, index) {
       const round = roundOf(act);
       return (person, place) => ({ content: round && story.ownPart(round, index, person, place) });

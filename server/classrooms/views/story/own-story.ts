@@ -8,6 +8,7 @@ import type {
   OwnStory,
   Story,
 } from '#shared/story/model.ts';
+import type { RoundScope } from '#shared/story/round-scope.ts';
 import { freePlayChapter, type RunSource } from '#shared/story/run-chapters.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
 import type { NodeAddress } from '../../state/classroom-state.ts';
@@ -51,8 +52,22 @@ export class OwnStories {
       questions: pastQuestions(stored, { is: 'student', person }),
       questionsBefore: stored.roster.questionsBefore(person),
       parts,
+      classSize: stored.roster.size,
       isPreparing: [...chapters, ...reader.runs.values()].some(({ state }) => state === 'preparing'),
     };
+  }
+
+  /** Where a part's round lies in its recording. Null unless its chapter has a revealed round. */
+  scopeOf({ chapter: id, recording }: OwnPart): RoundScope | null {
+    const chapter = this.#story.chapters.find((one) => one.id === id);
+    const act = chapter && this.#sources.stored.history.all[chapter.act - 1];
+    if (chapter === undefined || act === undefined || chapter.kind === 'lesson') return null;
+    const sources = { ...this.#sources, act, number: chapter.act };
+    return storyOf(act).scopeOf(sources, chapter, this.#positionInAct(chapter), recording);
+  }
+
+  #positionInAct(chapter: Chapter): number {
+    return this.#story.chapters.filter(({ act }) => act === chapter.act).indexOf(chapter);
   }
 
   #partIn(chapter: Chapter, { stored, person, runs }: Reader): OwnPart | null {
@@ -86,7 +101,7 @@ export class OwnStories {
     const number = chapter.act;
     const act = this.#sources.stored.history.all[number - 1];
     if (act !== undefined && !this.#indexes.has(chapter)) {
-      const index = this.#story.chapters.filter((one) => one.act === number).indexOf(chapter);
+      const index = this.#positionInAct(chapter);
       this.#indexes.set(chapter, storyOf(act).ownParts?.({ ...this.#sources, act, number }, chapter, index));
     }
     return this.#indexes.get(chapter);

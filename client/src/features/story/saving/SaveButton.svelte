@@ -8,6 +8,7 @@
   import Sentence from '../../../ui/Sentence.svelte';
   import { isComplete, loadComplete, type LoadedStory, type StoryRequest } from '../story-loader.svelte.ts';
   import { t } from './messages.ts';
+  import { SavedJourneys } from './saved-journeys.ts';
   import StoryLink from './StoryLink.svelte';
 
   /**
@@ -30,6 +31,11 @@
   let outcome = $state.raw<Outcome>({ kind: 'failed' });
   let seat = $state.raw<StoredSeat>();
 
+  const journeys = new SavedJourneys();
+  $effect(() => {
+    if (loaded !== null) void journeys.collect(loaded);
+  });
+
   async function latestStory(): Promise<LoadedStory | null> {
     const complete = loaded !== null && isComplete(loaded) ? loaded : null;
     if (complete?.story.isOver === true) return complete;
@@ -44,7 +50,7 @@
     seat = latest?.seat;
     if (latest === null) return { kind: 'failed' };
     if (latest.story.chapters.length === 0) return { kind: 'empty' };
-    const { name, html } = await (await loadStoryFile()).storyFile(latest);
+    const { name, html } = await (await loadStoryFile()).storyFile(latest, journeys);
     saveText(name, 'text/html', html);
     return { kind: 'started', file: name };
   }

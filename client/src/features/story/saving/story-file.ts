@@ -4,6 +4,7 @@ import { t as storyText } from '../messages.ts';
 import { t } from './messages.ts';
 import { sectionsOf } from '../sections.ts';
 import { renderStatic } from './static-html.ts';
+import type { SavedJourneys } from './saved-journeys.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
 
 const PAGE_STYLE = `
@@ -17,9 +18,15 @@ footer { margin-top: 2rem; color: var(--ink-soft); font-size: 0.85rem; }
 /** One HTML file with a reader's whole story. It has no script, token or link, and needs no network. */
 export async function storyFile(
   loaded: LoadedStory,
+  journeys: SavedJourneys,
 ): Promise<{ readonly name: string; readonly html: string }> {
   const { story, own } = loaded;
-  const { chapters, style } = await renderStatic(sectionsOf(loaded));
+  const sections = sectionsOf(loaded).map((section) => {
+    const journey = journeys.stepFor(loaded, section.id);
+    const steps = section.steps.flatMap((step) => (journey && step.hasOwnResult ? [step, journey] : step));
+    return { ...section, steps };
+  });
+  const { chapters, style } = await renderStatic(sections);
   const title = storyText(own === null ? 'theClass' : 'myClass');
   const opened = new Date(story.opened ?? NaN);
   const date = Number.isNaN(opened.getTime())

@@ -2,16 +2,15 @@
   import { t } from '../../../features/story/messages.ts';
   import { t as savingText } from '../../../features/story/saving/messages.ts';
   import RevokeLink from '../../../features/story/saving/RevokeLink.svelte';
-  import { StoryLoader } from '../../../features/story/story-loader.svelte.ts';
+  import { loadForLink, StoryLoader } from '../../../features/story/story-loader.svelte.ts';
   import StoryStatus from '../../../features/story/StoryStatus.svelte';
-  import { fetchLinkedStory } from '../../../net/story.ts';
   import Page from '../../../ui/Page.svelte';
   import StoryPlayer from './StoryPlayer.svelte';
 
   /** One student's story, opened by their link. It uses nothing that this browser has stored, and stores nothing. */
   const { id, storyKey }: { readonly id: string; readonly storyKey: string } = $props();
 
-  const request = () => fetchLinkedStory(id, storyKey);
+  const request = () => loadForLink(id, storyKey);
   const loader = new StoryLoader(() => id, request);
   const { loaded, failure } = $derived(loader);
   let isRevoked = $state(false);

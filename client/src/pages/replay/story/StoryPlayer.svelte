@@ -2,8 +2,10 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { t } from '../../../features/story/messages.ts';
+  import { journeyLoaderOf } from '../../../features/story/own-journeys.ts';
   import SaveButton from '../../../features/story/saving/SaveButton.svelte';
   import { sectionsOf } from '../../../features/story/sections.ts';
+  import SlowMotionButton from '../../../features/story/SlowMotionButton.svelte';
   import StepView from '../../../features/story/StepView.svelte';
   import type { LoadedStory, StoryRequest } from '../../../features/story/story-loader.svelte.ts';
   import { storyPath, toolsPath } from '../../../features/story/story-path.ts';
@@ -51,6 +53,8 @@
   /** A presenter's clicker sends these keys. */
   function onkeydown(event: KeyboardEvent): void {
     if (event.target instanceof HTMLSelectElement || event.altKey || event.ctrlKey || event.metaKey) return;
+    // The story waits behind a dialog.
+    if (document.querySelector('dialog[open]') !== null) return;
     const direction = Number(FORWARD.includes(event.key)) - Number(BACKWARD.includes(event.key));
     if (direction === 0) return;
     event.preventDefault();
@@ -64,6 +68,7 @@
 {#if place !== undefined}
   {@const { section, step } = place}
   {@const { chapter } = section}
+  {@const loadJourney = step.hasOwnResult ? journeyLoaderOf(loaded, chapter) : null}
   <div class={['player', { wide: wide.current }]}>
     <header>
       <h1>
@@ -105,6 +110,7 @@
       <main tabindex="0" data-step={step.key}>
         {@render notice?.(index === 0 || index === places.length - 1)}
         <StepView {step} isWide={wide.current} />
+        {#if loadJourney !== null}<SlowMotionButton load={loadJourney} />{/if}
         {#if step.figure?.kind === 'cut' || step.figure?.kind === 'moment'}
           <button class="again" type="button" onclick={() => showing++}>{playerText('again')}</button>
         {:else if chapter === null}

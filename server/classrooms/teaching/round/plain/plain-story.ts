@@ -16,5 +16,12 @@ export const plainStory: ActStory = {
       };
       return freePlayChapter(run, totals ?? null, act.round);
     }),
+  scopeOf({ stored, isOver, act, number }, _chapter, _index, recording) {
+    if (isOver || number < stored.history.number) return { board: 'plain', revealedAt: null };
+    if (!isRoundOn(act.round, 'plain')) return null;
+    const { from, until } = act.round.state;
+    const reveal = until[recording] ?? from[recording];
+    return reveal === undefined ? null : { board: 'plain', revealedAt: reveal.now };
+  },
   hasResults: ({ round }) => isRoundOn(round, 'plain') && round.state.verdicts.length > 0,
 };

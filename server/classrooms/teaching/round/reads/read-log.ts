@@ -1,12 +1,12 @@
 import { isRunning } from '#shared/analysis/situation.ts';
 import { readRequest } from '#shared/boards/reads/auction.ts';
-import { CHOICES, READS_MAX, STAGES, type Choice, type Stage } from '#shared/boards/reads/model.ts';
+import { READS_MAX, type Choice, type Stage } from '#shared/boards/reads/model.ts';
+import { readOfRef, refOfRead, type ReadKey } from '#shared/boards/reads/read-ref.ts';
 import type { Entry } from '#shared/engine/command.ts';
 import { operationId, type NodeId, type OperationRecord } from '#shared/sim/operation.ts';
 import type { Refusal } from '#shared/wire/refusals.ts';
 import type { Cluster } from '../../../../clusters/cluster.ts';
 import { refusal, type RequestResult } from '../../../../clusters/recording/request-result.ts';
-import { BOARD_REF_PREFIX } from '../board.ts';
 import { NODE_DOWN } from '../refusals.ts';
 
 const NO_READS_LEFT = refusal(
@@ -19,14 +19,6 @@ const STILL_WAITING = refusal(
   'Wait for the answer to your last read, then ask again.',
   'still-waiting',
 );
-
-/** `reader`: a person, or the node of a bot. */
-export type ReadKey = {
-  readonly reader: string;
-  readonly stage: Stage;
-  readonly choice: Choice;
-  readonly number: number;
-};
 
 /** `id` is null while the read is being recorded. */
 export type Read = ReadKey & { readonly node: NodeId; id: string | null };
@@ -91,9 +83,8 @@ export class ReadLog {
     const problem = known === undefined ? this.#check(key, node) : null;
     if (problem !== null) return problem;
     const read = known ?? this.#add({ ...key, node, id: null });
-    const ref = `${BOARD_REF_PREFIX}${this.round}-${stage[0]}${choice[0]}${number}-${reader}`;
     try {
-      const result = await this.cluster.operate(node, ref, readRequest(choice));
+      const result = await this.cluster.operate(node, refOfRead(this.round, key), readRequest(choice));
       if (result.ok) read.id = result.id;
       return result;
     } finally {
@@ -117,18 +108,14 @@ export class ReadLog {
   }
 
   #addRecorded(entries: readonly Entry[]): void {
-    const pattern = new RegExp(`^${BOARD_REF_PREFIX}${this.round}-(\\w)(\\w)(\\d+)-(.+)$`);
     const counts = new Map<NodeId, number>();
     for (const { command, ref } of entries) {
       if (command.kind !== 'operate') continue;
       const { node } = command;
       const count = (counts.get(node) ?? 0) + 1;
       counts.set(node, count);
-      const [, stageLetter, choiceLetter, number, reader] = pattern.exec(ref ?? '') ?? [];
-      const stage = STAGES.find((name) => name[0] === stageLetter);
-      const choice = CHOICES.find((name) => name[0] === choiceLetter);
-      if (stage !== undefined && choice !== undefined && reader !== undefined)
-        this.#add({ reader, stage, choice, number: Number(number), node, id: operationId(node, count) });
+      const key = readOfRef(ref, this.round);
+      if (key !== null) this.#add({ ...key, node, id: operationId(node, count) });
     }
     this.#isLoaded = true;
   }

@@ -41,6 +41,10 @@ const STARTUP_MS = 30_000;
 export const readsStory: BoardStory<'reads'> = {
   chapters: ({ state }) => state.results.map(({ summary }) => summary),
   ownPart: ({ state }, index, person) => ownResultOf(state.results[index], person),
+  scopeOf({ state }, index) {
+    const result = state.results[index];
+    return result === undefined ? null : { board: 'reads', round: result.round, revealedAt: null };
+  },
 };
 
 export const readsModule: BoardModule<'reads'> = {

@@ -148,4 +148,8 @@ export const shopStory: BoardStory<'shop'> = {
     const record = state.records[index];
     return record === undefined ? { design: null, receipt: [] } : ownPartOf(record, person);
   },
+  scopeOf({ state }, index) {
+    const { trip, revealedAt = null } = state.records[index] ?? {};
+    return trip === undefined ? null : { board: 'shop', trip, revealedAt };
+  },
 };

@@ -48,6 +48,7 @@ export const chapterSteps: ChapterSteps<'reads'> = ({ content: summary }, own, q
       tone: headline.tone,
       figure,
       notes: reasonNotes(reasons),
+      hasOwnResult: true,
     });
     outcome.push({ kind: 'own', text: headline.text });
   }

@@ -54,6 +54,7 @@ export const chapterSteps: ChapterSteps<'shop'> = ({ content }, own, questions) 
       tone,
       figure: boardFigure(Receipt, { receipt, trip, reasons }),
       notes: [],
+      hasOwnResult: true,
     });
     outcome.unshift(ownNote(heading));
   }

@@ -1,0 +1,83 @@
+import { locationOf } from '#shared/classroom/recording-id.ts';
+import type { ApiContext, ApiRoute } from '../context.ts';
+import { jsonResponse } from '../json-response.ts';
+import { ApiError, type RouteRequest } from '../route.ts';
+import type { JourneyQuery } from '../stories/story-journeys.ts';
+import { linkedReader, ownStoryIn, seatedReader, type Reader } from './stories.ts';
+
+const REFUSALS =
+  '404 `unknown-chapter`, 404 `unknown-request`, 409 `not-revealed`, 409 `cannot-replay`, 410 `recording-gone`, 503 `overloaded`';
+
+export const OWN_JOURNEY_ROUTE: ApiRoute = {
+  method: 'GET',
+  path: '/api/classrooms/:code/own-journey',
+  access: 'student',
+  doc: {
+    request:
+      "Returns one of a student's requests in slow motion, during or after the class. `?chapter=` is the ID of a revealed round or of free play in their story. `?request=` chooses one of `requests`, by default the first.",
+    response:
+      "Returns `{journey, requests}`: the journey in the form of `shared/analysis/journey/model.ts`, and up to 12 of their requests in that chapter, the most telling first. In free play, these are their node's requests, up to the last reveal while it goes on. The reply waits for a replay, which can take seconds in a large class.",
+    errors: `400 \`malformed\`, 403 \`not-allowed\`, 404 \`no-room\`, ${REFUSALS}`,
+  },
+  handle: journeyHandler(seatedReader),
+};
+
+export const LINKED_JOURNEY_ROUTE: ApiRoute = {
+  method: 'GET',
+  path: '/api/classes/:id/linked-journey',
+  access: 'story-link',
+  doc: {
+    request: "Returns a slow motion for the link to a student's story. It takes the query of `own-journey`.",
+    response: 'Returns `{journey, requests}`, as that route does.',
+    errors: `400 \`malformed\`, 403 \`not-allowed\`, ${REFUSALS}`,
+  },
+  handle: journeyHandler(linkedReader),
+};
+
+/** Only the work before and after the replay is paced. Readers who wait for one must not hold up anybody's story. */
+function journeyHandler(
+  readerOf: (context: ApiContext, request: RouteRequest) => Promise<Reader>,
+): ApiRoute['handle'] {
+  return async (context, request) => {
+    const { pacer, journeys } = context;
+    const query = await pacer.run(async () =>
+      queryOf(context, await readerOf(context, request), request.query),
+    );
+    const found = await journeys.find(query);
+    return pacer.run(() => Promise.resolve(jsonResponse(found)));
+  };
+}
+
+/** A student can ask only about a part of their own story. Throws ApiError. */
+async function queryOf(
+  { registry, stories }: ApiContext,
+  reader: Reader,
+  query: URLSearchParams,
+): Promise<JourneyQuery> {
+  const { stored, person } = reader;
+  const chapter = query.get('chapter');
+  if (chapter === null)
+    throw new ApiError(400, 'malformed', "Add ?chapter= with the ID of a chapter in the student's story.");
+  const prepared = await stories.of(stored);
+  const part = (await ownStoryIn(prepared, reader)).parts.find((one) => one.chapter === chapter);
+  // A deleted recording takes its chapters with it, but their IDs still name the act.
+  const isInAct = (recording: string): boolean => chapter.startsWith(`${locationOf(recording).act}-`);
+  const recording = part?.recording ?? stored.roster.clustersOf(person).findLast(isInAct);
+  if (recording === undefined) throw unknownChapter();
+  const header = await registry.store.firstLine(recording);
+  if (header === undefined)
+    throw new ApiError(410, 'recording-gone', "This round's recording has expired or was deleted.");
+  if (part === undefined) throw unknownChapter();
+  const scope = prepared.ownStories.scopeOf(part);
+  if (scope === null) throw new ApiError(409, 'not-revealed', 'This chapter has no revealed round.');
+  const sender = scope.board === 'plain' ? part.node : person;
+  return { recording, header, scope, sender, request: query.get('request') };
+}
+
+function unknownChapter(): ApiError {
+  return new ApiError(
+    404,
+    'unknown-chapter',
+    "The student's story has no such chapter. A round gets its chapter when it is revealed.",
+  );
+}

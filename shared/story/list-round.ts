@@ -1,0 +1,92 @@
+import { isCrash, isCut } from '../analysis/control/controls.ts';
+import { isRequest, type RecordedRound } from '../analysis/control/script.ts';
+import { fatesOf } from '../analysis/fates/fates.ts';
+import { rankRequests } from '../analysis/journey/choose.ts';
+import { isPartitioned } from '../analysis/network/cuts.ts';
+import { isRepair } from '../describe/fault-kinds.ts';
+import type { Entry } from '../engine/command.ts';
+import { readRecording } from '../recording/read.ts';
+import { Replay, ReplayError } from '../recording/replay.ts';
+import { dataOperations, operationId, type NodeId, type OperationRecord } from '../sim/operation.ts';
+import { senderOf, type RoundScope } from './round-scope.ts';
+
+/** Where a round lies in its recording, and each sender's most telling requests, the best first. */
+export type ListedRound = Omit<RecordedRound, 'text'> & {
+  readonly bySender: ReadonlyMap<string, readonly OperationRecord[]>;
+};
+
+/** `id`: of its operation. `at`: virtual milliseconds. */
+type Sent = { readonly id: string; readonly at: number; readonly sender: string };
+
+/** A story offers this many of a student's requests in one round. */
+const OWN_REQUESTS_MAX = 12;
+
+/** Finds a round of a story in its recording. Null if the recording cannot be replayed that far. */
+export function listRound({ text, scope }: { text: string; scope: RoundScope }): ListedRound | null {
+  const { recording, damage } = readRecording(text);
+  if (recording === null) return null;
+  try {
+    const replay = new Replay(recording);
+    const { entries } = recording;
+    const sent = requestsIn(entries, scope);
+    const isFreePlay = scope.board === 'plain';
+    const endsAt = scope.revealedAt ?? (isFreePlay ? Infinity : endOfRound(replay, sent));
+    // A request would seem unanswered only because the rest of its round is missing.
+    if (endsAt > replay.end && damage !== null && !damage.torn) return null;
+
+    const now = Math.min(endsAt, replay.end);
+    const simulation = replay.seek(now, Infinity);
+    const senders = new Map(sent.map(({ id, sender }) => [id, sender]));
+    const requests = dataOperations(simulation.world.operations).filter(({ id }) => senders.has(id));
+    const bySender = new Map<string, OperationRecord[]>();
+    for (const { request } of rankRequests(simulation.world, fatesOf(simulation), requests)) {
+      const sender = senders.get(request.id) ?? '';
+      const own = bySender.get(sender) ?? [];
+      if (own.length < OWN_REQUESTS_MAX) bySender.set(sender, [...own, request]);
+    }
+    const from = isFreePlay ? 0 : startOfRound(entries, sent[0]?.at ?? now);
+    return { from, until: { seq: simulation.seq, now }, bySender };
+  } catch (error) {
+    if (error instanceof ReplayError) return null;
+    throw error;
+  }
+}
+
+/** A node numbers its operations in recording order. */
+function requestsIn(entries: readonly Entry[], scope: RoundScope): Sent[] {
+  const counts = new Map<NodeId, number>();
+  return entries.flatMap((entry) => {
+    if (entry.command.kind !== 'operate') return [];
+    const { node } = entry.command;
+    const count = (counts.get(node) ?? 0) + 1;
+    counts.set(node, count);
+    const sender = senderOf(entry, scope);
+    return sender === null ? [] : { id: operationId(node, count), at: entry.at, sender };
+  });
+}
+
+/** The round's first request, or the faults that it met, since they may have caused an election. */
+function startOfRound(entries: readonly Entry[], firstAt: number): number {
+  const earlier = entries.filter(({ at }) => at <= firstAt);
+  const unrepaired = earlier.slice(earlier.findLastIndex(({ command }) => isRepair(command)) + 1);
+  return unrepaired.find(isBreaking)?.at ?? firstAt;
+}
+
+/** Stands in for the reveal: just before the first sign of another round after the heal. Infinity if there is none. */
+function endOfRound(replay: Replay, sent: readonly Sent[]): number {
+  const lastAt = sent.at(-1)?.at ?? Infinity;
+  const ids = new Set(sent.map(({ id }) => id));
+  const next = replay.recording.entries.find((entry) => {
+    if (entry.at <= lastAt || !(isRequest(entry) || isBreaking(entry))) return false;
+    const { world } = replay.seek(entry.at - 1, Infinity);
+    if (isPartitioned(world)) return false;
+    return (
+      isBreaking(entry) || !world.operations.some(({ id, returned }) => returned === null && ids.has(id))
+    );
+  });
+  return (next?.at ?? Infinity) - 1;
+}
+
+function isBreaking({ command }: Entry): boolean {
+  return isCut(command) || isCrash(command);
+}

@@ -9,6 +9,8 @@ import { Visitor } from './playing-alone.ts';
 
 const stage = new SteppedStage();
 
+const LOST = /^The write from n\d+ \(you\) was confirmed, and is lost/;
+
 async function open(address: string, options: BrowserContextOptions): Promise<Page> {
   stage.keepTapGuard();
   const page = await stage.newPage(options);
@@ -57,6 +59,7 @@ async function playAsHomework(): Promise<void> {
   const visitor = new Visitor(page, async (step) => {
     if (step === 'reveal 1') await expectAccessible(page);
     if (step === 'partition 2') await page.reload();
+    if (step === 'reveal 2') expect(await visitor.watchSlowMotion(visitor.phone)).toMatch(LOST);
     // The phone comes back by itself for the next turn.
     if (step === 'reveal 1') await visitor.guide.getByRole('button', { name: 'Wall' }).click();
   });
@@ -113,6 +116,24 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   });
   await visitor.playReads();
   await visitor.phone.getByRole('heading', { name: '1 stale answer and 1 error' }).waitFor();
+  const inClass = await visitor.watchSlowMotion(visitor.phone);
+
+  await visitor.phone.getByRole('button', { name: 'Menu' }).click();
+  await visitor.phone.getByRole('button', { name: 'My class', exact: true }).click();
+  const myClass = visitor.phone.getByRole('dialog', { name: 'My class' });
+  expect(await visitor.watchSlowMotion(visitor.phone, myClass)).toBe(inClass);
+  expect(
+    await downloadedBy(page, () => myClass.getByRole('button', { name: 'Save my class' }).click()),
+  ).toContain(inClass);
+  await page.keyboard.press('Escape');
+  await myClass.getByRole('link', { name: 'Watch my class' }).click();
+  const player = page.frameLocator('iframe[title="Your story"]');
+  for (const step of ['result', 'prediction']) {
+    await player.locator(`main[data-step=${step}]`).waitFor();
+    await player.getByRole('contentinfo').getByRole('button').last().click();
+  }
+  expect(await visitor.watchSlowMotion(player)).toBe(inClass);
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
 
   await visitor.guide.getByRole('link', { name: 'Next: The shop' }).click();
   await visitor.playShop();

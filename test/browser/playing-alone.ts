@@ -1,5 +1,6 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { expectNow } from '../support/browser-now.ts';
 import { stepSoloClock } from '../support/solo-clock.ts';
 
 /** Somebody who plays a live round alone, and does what the guide says. */
@@ -31,6 +32,26 @@ export class Visitor {
 
   press(name: string): Promise<void> {
     return this.guide.getByRole('button', { name }).dblclick();
+  }
+
+  /** Steps through the slow motion that `opener` offers while the class's time passes, and returns its last headline. */
+  async watchSlowMotion(screen: FrameLocator, opener: FrameLocator | Locator = screen): Promise<string> {
+    await opener.getByRole('button', { name: 'Slow motion' }).last().click();
+    const dialog = screen.getByRole('dialog', { name: 'Slow motion' });
+    const steps = Number((await dialog.getByText(/^Step 1 of/).innerText()).at(-1));
+    // On a narrow screen, the story hides the guide.
+    const status = this.page.getByLabel('What to do next').locator('[role=status]');
+    const prompt = await status.textContent();
+    for (let step = 1; step < steps; step++) {
+      await stepSoloClock(this.page);
+      await dialog.getByRole('button', { name: 'Next' }).click();
+      await dialog.getByText(`Step ${step + 1} of`).waitFor();
+    }
+    const headline = await dialog.getByRole('heading', { level: 3 }).innerText();
+    await dialog.getByRole('button', { name: 'Done' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await expectNow(status.textContent()).toBe(prompt);
+    return headline;
   }
 
   /** Predicts wrongly in the second round only. */

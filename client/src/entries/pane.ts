@@ -1,6 +1,7 @@
 import { linkControlsContext } from '../diagrams/map/controls.ts';
 import { InstructorKey } from '../net/instructor-key.ts';
 import { portTransport } from '../net/port-transport.ts';
+import { useOnlySeat } from '../net/seat-tokens.ts';
 import { useLocalTransport } from '../net/transport.ts';
 import { startPage } from './page.ts';
 import { downloadApiLinks } from '../pages/solo/downloads.ts';
@@ -19,7 +20,7 @@ if (host === null) location.replace(serverPath('/solo.html'));
 else void start(host);
 
 async function start(host: PaneHost): Promise<void> {
-  const { code, secret } = host.keys;
+  const { code, secret, tokens } = host.keys;
   if (location.hash !== '') history.replaceState(null, '', `${location.pathname}?${location.hash.slice(1)}`);
   const target = paneTarget(location.search);
   keepInMemory(code);
@@ -31,6 +32,10 @@ async function start(host: PaneHost): Promise<void> {
     return startPage(Phone, { host, index: target.index });
   }
   new InstructorKey(code).store(secret);
-  const links = parseRoute(target.path).name === 'screen' ? host.links : undefined;
+  const route = parseRoute(target.path).name;
+  // A single player's story is their own. A rehearsal has several phones, and shows the class's.
+  const [token, ...others] = tokens;
+  if (route === 'replay' && token !== undefined && others.length === 0) useOnlySeat({ code, token });
+  const links = route === 'screen' ? host.links : undefined;
   startPage((await import('./App.svelte')).default, {}, linkControlsContext(links));
 }

@@ -13,7 +13,7 @@ const CONTESTED = 9;
 const onWall = ({ room }: FaultyClass) => room.wall.latest['slow-motion'].slowMotion;
 const sentencesOf = (journey, reader = null): string[] =>
   stepTextsOf(journey, reader).map(({ text, term, detail }) =>
-    [text, term, detail].filter(Boolean).join(' '),
+    [text, term && `${term}.`, detail].filter(Boolean).join(' '),
   );
 const ask = ({ room }: FaultyClass, node: string, payload = {}) =>
   room.settle(room.at(node).send('journey', payload));

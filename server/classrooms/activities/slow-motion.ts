@@ -11,6 +11,7 @@ export function slowMotionActivity({ stored, slowMotions }: ActivityDeps): Class
     giveWay: () => Promise.resolve(slowMotions.stop()),
     tick: (_, now) => slowMotions.tick(now),
     view() {
+      if (stored.history.current.lesson !== null) return () => [];
       const shared = once(() => [
         message('slow-motion', { act: stored.history.number, slowMotion: slowMotions.view }),
       ]);

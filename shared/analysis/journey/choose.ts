@@ -1,4 +1,5 @@
 import { equal } from '../../base/json.ts';
+import { keysOf } from '../../base/table.ts';
 import { groupBy } from '../../checker/history.ts';
 import { servedClassOf } from '../../describe/outcome.ts';
 import { valuesOf } from '../../describe/values.ts';
@@ -190,7 +191,5 @@ export function rivalOf(
 }
 
 function groupsByNode({ groups }: World): Map<NodeId, string> {
-  return new Map(
-    Object.entries(groups).flatMap(([name, nodes = []]) => nodes.map((node) => [node, name] as const)),
-  );
+  return new Map(keysOf(groups).flatMap((name) => (groups[name] ?? []).map((node) => [node, name] as const)));
 }

@@ -82,6 +82,12 @@
     font-size: var(--text-m);
     line-height: 1.25;
   }
+  .text b::after {
+    content: '.';
+  }
+  .text b:lang(zh)::after {
+    content: '。';
+  }
   .buttons {
     position: sticky;
     bottom: 0;

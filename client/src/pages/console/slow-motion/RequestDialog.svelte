@@ -7,6 +7,8 @@
 
   const { clusterConsole }: ModeProps = $props();
 
+  const loadList = () => retryLoad(() => import('./RequestList.svelte'));
+
   const { classroom } = $derived(clusterConsole);
   const isOpen = $derived(classroom.overlay === 'slow-motion' && classroom.slowMotion !== null);
 </script>
@@ -16,7 +18,7 @@
   bind:open={() => isOpen, (open: boolean) => classroom.setOverlay('slow-motion', open)}
 >
   {#if isOpen}
-    {#await retryLoad(() => import('./RequestList.svelte')) then { default: RequestList }}
+    {#await loadList() then { default: RequestList }}
       <RequestList {clusterConsole} onchosen={() => classroom.setOverlay('slow-motion', false)} />
     {:catch}
       <LoadFailed />

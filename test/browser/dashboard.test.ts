@@ -239,6 +239,8 @@ test('the guide tells, asks, grades and leads on, and the wall looks back while 
   await healNetwork(page);
   await stage.clock.pass(CATCH_UP_MS);
   await button(page, 'Reveal').click();
+  await button(page, 'Watch one in slow motion').click();
+  await button(page, 'Back to the result').click();
   await guideSays(/^Start a merge: /);
   await button(page, 'Compare other systems').click();
   await wall.getByRole('heading', { name: 'The same requests on 3 systems' }).waitFor();

@@ -10,7 +10,7 @@ export function journeyStep(journey: Journey): StoryStep {
       kind: 'own',
       text: [
         { text: `${index + 1}. ${text} `, isBold: true, isName: false },
-        { text: term === undefined ? detail : `${term} ${detail}`, isBold: false, isName: false },
+        { text: term === undefined ? detail : `${term}: ${detail}`, isBold: false, isName: false },
       ],
     }),
   );

@@ -138,6 +138,7 @@ test('in free play, a slow link gets a reveal beside the large button', async ()
   const link = { kind: 'link', from: { group: 'A' }, to: { group: 'B' }, oneWay: false, delay: 500 } as const;
   void connected.clusterConsole.commands.send('test', link);
   await pass(3000);
+  expect(classroom.round).toMatchObject({ phase: 'warm-up', hadSlowLink: true });
   await after(click('Reveal what the slow links did'));
   expect(classroom.phase).toBe('reveal');
 });

@@ -147,13 +147,14 @@ test('after a partial cut, the console replaces the vote on the large button’s
   button('Close the vote');
 });
 
-test('in free play, a slow link gets a reveal beside the large button', async () => {
+test.each([
+  ['slow links', { kind: 'link', from: { group: 'A' }, to: { group: 'B' }, oneWay: false, delay: 500 }],
+  ['crashes', { kind: 'crash', node: 'n4', disk: 'kept' }],
+] as const)('in free play, %s get a reveal beside the large button', async (faults, command) => {
   const form = { system: 'last-write-wins', workload: 'key-value', nodes: 4 };
   const { classroom, connected, after, pass } = await openConsole(form);
-  const link = { kind: 'link', from: { group: 'A' }, to: { group: 'B' }, oneWay: false, delay: 500 } as const;
-  void connected.clusterConsole.commands.send('test', link);
+  void connected.clusterConsole.commands.send('test', command);
   await pass(3000);
-  expect(classroom.round).toMatchObject({ phase: 'warm-up', hadSlowLink: true });
-  await after(click('Reveal what the slow links did'));
+  await after(click(`Reveal what the ${faults} did`));
   expect(classroom.phase).toBe('reveal');
 });

@@ -13,6 +13,8 @@ export type RoundProgress = {
   readonly hasBots: boolean;
   /** A node was down during the warm-up, which can therefore be revealed without a cut. */
   readonly hadCrash?: boolean | undefined;
+  /** The same for a slow or lossy link. */
+  readonly hadSlowLink?: boolean | undefined;
   /** The polls that the board draws itself. */
   readonly votes?: readonly { readonly number: number }[];
   /** The question on the screens is the round's prediction. */

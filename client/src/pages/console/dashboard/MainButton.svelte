@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { withUncutReveal } from '../round/steps.ts';
   import Button from '../../../ui/Button.svelte';
   import { CONTROL } from '../controls/controls.ts';
   import type { ConsoleMode } from '../modes/mode.ts';
@@ -15,9 +14,7 @@
 
   const { classroom, commands } = $derived(clusterConsole);
   const { lesson, cues, isPresenting } = $derived(classroom);
-  const move = $derived(
-    withSlowMotion(withUncutReveal(mode.stepOf(clusterConsole), clusterConsole), classroom),
-  );
+  const move = $derived(withSlowMotion(mode.stepOf(clusterConsole), classroom));
 
   /** The button's own cue for a question is unanswered. Closing a vote elsewhere must not swallow a press. */
   let isAwaitingQuestion = false;

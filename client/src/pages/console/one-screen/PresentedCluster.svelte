@@ -27,6 +27,7 @@
   import PlayAgainButton from '../presenter/PlayAgainButton.svelte';
   import StepButtons from '../presenter/StepButtons.svelte';
   import Refused from '../shell/Refused.svelte';
+  import { withUncutReveal } from '../round/steps.ts';
   import { withSlowMotion } from '../slow-motion/slow-motion-step.ts';
   import type { ClusterConsole } from '../state/cluster-console.svelte.ts';
   import OneScreen from './OneScreen.svelte';
@@ -55,7 +56,8 @@
       ...(isPaused ? [{ label: t('resume'), press: controls.hold }] : []),
       ...(poll === null ? [] : pollMovesOf(poll, cues)),
       ...(lesson === null && mode !== null
-        ? (withSlowMotion(mode.stepOf(clusterConsole), classroom).options ?? [])
+        ? (withSlowMotion(withUncutReveal(mode.stepOf(clusterConsole), clusterConsole), classroom).options ??
+          [])
         : []),
     ];
   });

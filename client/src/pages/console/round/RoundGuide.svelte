@@ -7,6 +7,7 @@
   import QuestionBar from '../poll/QuestionBar.svelte';
   import SideSection from '../shell/SideSection.svelte';
   import { withSlowMotion } from '../slow-motion/slow-motion-step.ts';
+  import { withUncutReveal } from './steps.ts';
 
   /** Beside a board: what to say before the next press, the other moves, and the teacher's own poll. */
   type Props = ModeProps & {
@@ -20,7 +21,7 @@
   const { clusterConsole, step: boardStep, status, note = null, isSteady = false }: Props = $props();
 
   const { classroom } = $derived(clusterConsole);
-  const step = $derived(withSlowMotion(boardStep, classroom));
+  const step = $derived(withSlowMotion(withUncutReveal(boardStep, clusterConsole), classroom));
   const ownPoll = $derived(ownPollOf(classroom));
   const options = $derived(ownPoll === null ? (step.options ?? []) : []);
 </script>

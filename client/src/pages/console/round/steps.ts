@@ -36,8 +36,8 @@ export function revealStep(clusterConsole: ClusterConsole, step: CatchUpStep, hi
 
 /** Crashes and slow links start no phase and need no heal, so their reveal is offered beside the large button. */
 export function withUncutReveal(step: RoundStep, { classroom }: ClusterConsole): RoundStep {
-  const { phase, hadCrash } = classroom.progress ?? {};
-  if (phase !== 'warm-up' || (hadCrash !== true && classroom.round?.hadSlowLink !== true)) return step;
+  const { phase, hadCrash, hadSlowLink } = classroom.progress ?? {};
+  if (phase !== 'warm-up' || (hadCrash !== true && hadSlowLink !== true)) return step;
   const press = (): unknown => sendMove(classroom, 'reveal');
   return {
     ...step,

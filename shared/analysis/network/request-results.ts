@@ -56,11 +56,13 @@ export type Evidence = {
 
 /** Null if there is no result. `electedAt`: when these nodes got a new leader, which outdates earlier failures. */
 export function evidenceOf(results: readonly LatestResults[], electedAt: number): Evidence | null {
-  const served = results.flatMap((own) => own.served ?? []);
-  const unserved = results.flatMap(({ failed, stalled }) => [
-    ...(failed === undefined || failed.invoked < electedAt ? [] : [failed]),
-    ...(stalled === undefined ? [] : [stalled]),
-  ]);
+  const served: OperationRecord[] = [];
+  const unserved: OperationRecord[] = [];
+  for (const own of results) {
+    if (own.served !== undefined) served.push(own.served);
+    if (own.failed !== undefined && own.failed.invoked >= electedAt) unserved.push(own.failed);
+    if (own.stalled !== undefined) unserved.push(own.stalled);
+  }
   const all = [...served, ...unserved];
   if (all.length === 0) return null;
   const endOf = ({ returned }: OperationRecord): number => returned ?? Infinity;

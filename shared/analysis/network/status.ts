@@ -102,7 +102,7 @@ class SideJudge {
 
   /** An old result holds until a reliable rule can take over, or the rule suggests that things have changed. */
   #evidence(table: ResultsByNode, nodes: readonly NodeId[], access: keyof NodeResults): Evidence | null {
-    const results = nodes.flatMap((node) => table.get(node)?.[access] ?? []);
+    const results = nodes.map((node) => table.get(node)?.[access]).filter((own) => own !== undefined);
     const evidence = evidenceOf(results, this.#electedAt);
     if (evidence === null || this.#simulation.now - evidence.at <= FRESH_MS) return evidence;
     const isPlausible = this.#expected === 'partly' || this.#expected === ABILITIES[evidence.served];

@@ -24,10 +24,10 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
   await operate(phone, 'Write', 'red');
   await latestOperation(phone, /red.*OK/s);
 
-  const forms = Array.from({ length: 4 }, () => ({ system: 'cassandra', nodes: 4 }));
+  const forms = Array.from({ length: 4 }, () => ({ system: 'last-write-wins', nodes: 4 }));
   await teacher.cue({ kind: 'act', forms, overflow: 'refuse' });
-  await phone.getByText('Now: Cassandra').waitFor();
-  await wall.getByRole('heading', { name: 'Cassandra' }).waitFor();
+  await phone.getByText(/Now: .*last write wins/i).waitFor();
+  await wall.getByRole('heading', { name: /last write wins/i }).waitFor();
   await late.getByRole('region', { name: /^Your (copy|node)$/ }).waitFor();
   await late.getByText(/cluster \d of 4/).waitFor();
 
@@ -67,7 +67,7 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
     const results = page.getByRole('list', { name: 'Chapters' });
     await expect
       .poll(() => results.innerText())
-      .toMatch(/on etcd[^]*1 confirmed[^]*on Cassandra[^]*4 clusters/);
+      .toMatch(/on etcd[^]*1 confirmed[^]*last write wins[^]*4 clusters/i);
     await expectAccessible(page);
   }
   await expect

@@ -9,6 +9,8 @@ export type ActivityViews = {
     readonly number: number;
     readonly is: AskedQuestion['is'];
     readonly kind: string;
+    readonly right?: readonly number[] | null;
+    readonly why?: string | null;
   } | null;
   /** The slide, or a student's part in it. */
   readonly lesson: { readonly hasPoll: boolean; readonly whatIf?: readonly unknown[] } | null;
@@ -39,6 +41,15 @@ export function takesVotes(question: ActivityViews['question']): boolean {
   return question?.is === 'open' && question.kind !== 'goal';
 }
 
+/** One of the guide's questions that the run was no fair test of, such as one about another cut. */
+export function isVoid(question: ActivityViews['question']): boolean {
+  return (
+    question?.is === 'graded' &&
+    typeof question.why === 'string' &&
+    (question.right ?? []).every((clusters) => clusters === 0)
+  );
+}
+
 /** The activity that a page shows. This is the only order of precedence among them. */
 export function foregroundOf(
   { question: shown, ownPolls = [], lesson, merge, hasChallenge, round }: ActivityViews,
@@ -56,12 +67,14 @@ export function foregroundOf(
   }
   // In free play, results are for the wall: students need their buttons.
   if (isPhone) return merge?.phase === 'open' ? 'merge' : 'cluster';
+  const isCutShown = viewpoint.role === 'screen' && viewpoint.isPartitioned;
+  if (isCutShown && isVoid(poll)) return 'cluster';
   // A closed poll waits for the cluster to decide it.
   // A round shows the votes on its prediction until the cut, and their result beside the picture.
   const isPredicting = poll?.is === 'open' || (poll?.is === 'revealed' && round?.phase === 'predict');
   if (poll !== null && (round?.isPredictionShown === true ? isPredicting : poll.is !== 'closed'))
     return 'poll';
-  if (viewpoint.role === 'screen' && viewpoint.isPartitioned) return 'cluster';
+  if (isCutShown) return 'cluster';
   if (merge !== null) return 'merge';
   return round?.phase === 'compare' ? 'comparison' : 'cluster';
 }

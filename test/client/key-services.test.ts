@@ -51,7 +51,21 @@ test('what each side can do with which key is in words on the console and on the
     expect(screen.getAllByText(t(`keyServices.${service}`)).length).toBeGreaterThan(0);
   }
   cleanup();
-  const live = { simulation, situation, networkView: networkViewOf(simulation), pastView: null };
+  for (const node of ['n1', 'n2']) {
+    const command = {
+      kind: 'operate',
+      node,
+      operation: { kind: 'write', key: 'colour', value: 'blue' },
+    } as const;
+    simulation.apply({ seq: simulation.seq + 1, at: simulation.now, command, ref: null });
+  }
+  simulation.advance(simulation.now + 15_000);
+  const live = {
+    simulation,
+    situation: assess(simulation),
+    networkView: networkViewOf(simulation),
+    pastView: null,
+  };
   render(Sides, { live: live as never });
   const shut = situation.sides.filter(({ keys }) => Object.values(keys).includes('none'));
   expect(shut.length).toBeGreaterThan(0);

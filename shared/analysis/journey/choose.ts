@@ -1,4 +1,5 @@
 import { equal } from '../../base/json.ts';
+import { keysOf } from '../../base/table.ts';
 import { groupBy } from '../../checker/history.ts';
 import { servedClassOf } from '../../describe/outcome.ts';
 import { valuesOf } from '../../describe/values.ts';
@@ -64,9 +65,18 @@ export function rankRequests(
   return (['lost', 'conflicting', ...harms, 'none'] as const).flatMap((kind) => {
     const alike = kinds.get(kind) ?? [];
     const byKey = groupBy(alike, ({ key }) => key);
+    const mostOnKey = Math.max(0, ...[...byKey.values()].map(({ length }) => length));
     const scored = alike.map((request) => {
-      const setting = { fates, groupOf, writes: writes.get(request.key) ?? [], healedAt: world.wholeSince };
-      return { request, clarity: clarityOf(request, kind, setting), onKey: byKey.get(request.key)?.length ?? 0 };
+      const onKey = byKey.get(request.key)?.length ?? 0;
+      const isOnHarmedKey = 2 * onKey >= mostOnKey;
+      const setting = {
+        fates,
+        groupOf,
+        writes: writes.get(request.key) ?? [],
+        healedAt: world.wholeSince,
+        isOnHarmedKey,
+      };
+      return { request, clarity: clarityOf(request, kind, setting), onKey };
     });
     // An early failure is followed by the system's reaction. Otherwise, later writes would hide what became of it.
     const ordered = kind === 'unserved' ? scored : scored.reverse();
@@ -82,23 +92,35 @@ type Setting = {
   /** Those of the request's key that may have taken effect. */
   readonly writes: readonly OperationRecord[];
   readonly healedAt: number | null;
+  /** Many requests for its key fared alike, so the fault hit the key and not just this client. */
+  readonly isOnHarmedKey: boolean;
 };
 
-function clarityOf(request: OperationRecord, kind: Interest, { fates, groupOf, writes, healedAt }: Setting): number {
+function clarityOf(
+  request: OperationRecord,
+  kind: Interest,
+  { fates, groupOf, writes, healedAt, isOnHarmedKey }: Setting,
+): number {
   const { id, node, value, invoked, returned } = request;
   const confirmed = writes.filter(isConfirmedWrite);
   const winner = confirmed.find((one) => one.id === fates.get(id)?.cause);
-  const isContested = (winner === undefined ? confirmed : [winner]).some(
+  const meanwhile = confirmed.filter(
+    (one) => one.invoked > invoked && one.invoked < (healedAt ?? Infinity) && !hasWaited(one),
+  );
+  const isContested = (winner === undefined ? meanwhile : [winner]).some(
     (one) => groupOf.get(one.node) !== groupOf.get(node) && !equal(one.value, value),
   );
   const isStuck = !isServed(request) || (returned ?? Infinity) - invoked > REACTION_MS;
   // A write of the value that is already there changes no picture, and one of the final value seems to have won.
   const write = (kind === 'outdated' ? missedWriteOf(request, writes) : undefined) ?? request;
-  const previous = confirmed.findLast((one) => one.invoked < write.invoked && groupOf.get(one.node) === groupOf.get(write.node));
+  const previous = confirmed.findLast(
+    (one) => one.invoked < write.invoked && groupOf.get(one.node) === groupOf.get(write.node),
+  );
   const last = confirmed.at(-1);
   const mostImportantFirst = [
     invoked + REACTION_MS < (healedAt ?? Infinity),
     kind === 'unserved' ? isStuck : !hasWaited(request),
+    kind !== 'unserved' || isOnHarmedKey,
     isWrite(request),
     isContested,
     !isServed(request),
@@ -128,14 +150,20 @@ function missedWriteOf(
     one.class !== 'fail' &&
     one.invoked <= (read.returned ?? Infinity) &&
     (!isConfirmedWrite(one) || (one.returned ?? Infinity) >= last.invoked);
-  const isCurrent = showsWrite(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
+  const isCurrent =
+    showsWrite(values, last) || writes.some((one) => mayBeNewer(one) && showsWrite(values, one));
   return isCurrent ? undefined : last;
 }
 
 /** The request to show beside one: that which decided its fate, or else a write that got through the same fault. */
 export function rivalOf(
   own: OperationRecord,
-  context: { readonly world: World; readonly fates: Fates; readonly since: number; readonly fault: FaultSpan },
+  context: {
+    readonly world: World;
+    readonly fates: Fates;
+    readonly since: number;
+    readonly fault: FaultSpan;
+  },
 ): OperationRecord | null {
   const { world, fates, since, fault } = context;
   const others = world.operations.filter((one) => one.key === own.key && one !== own && one.invoked >= since);
@@ -163,7 +191,5 @@ export function rivalOf(
 }
 
 function groupsByNode({ groups }: World): Map<NodeId, string> {
-  return new Map(
-    Object.entries(groups).flatMap(([name, nodes = []]) => nodes.map((node) => [node, name] as const)),
-  );
+  return new Map(keysOf(groups).flatMap((name) => (groups[name] ?? []).map((node) => [node, name] as const)));
 }

@@ -8,7 +8,10 @@ import { unheardNodesOf } from './cuts.ts';
 import { isBroken, type GroupLink } from './links.ts';
 import type { ServedSide } from './service.ts';
 
-export type LoggedSide = Pick<ServedSide, 'nodes' | 'obstacle' | 'leader' | 'votes'>;
+export type LoggedSide = Pick<ServedSide, 'nodes' | 'obstacle' | 'leader' | 'votes'> & {
+  /** Its `obstacle` is what a rule expects, which neither its requests nor the tests' probes have borne out. */
+  readonly isGuess: boolean;
+};
 
 /** The account from `from` until the next period. Virtual milliseconds. */
 export type FaultPeriod = {
@@ -55,8 +58,8 @@ export class FaultLogger {
       leaders,
       down,
       unheard: unheardNodesOf(world),
-      sides: sides.map(({ nodes, obstacle, leader, unreachableLeader, votes }) => {
-        return { nodes, obstacle, leader: unreachableLeader ?? leader, votes };
+      sides: sides.map(({ nodes, obstacle, leader, unreachableLeader, votes, basis }) => {
+        return { nodes, obstacle, leader: unreachableLeader ?? leader, votes, isGuess: basis !== 'rule' };
       }),
     };
     if (!equal(period, last)) this.#periods.push({ ...period, from: now });

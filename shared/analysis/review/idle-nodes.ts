@@ -1,11 +1,18 @@
 import type { NodeId } from '../../sim/operation.ts';
-import { isFaulty, periodsBetween, type FaultLog, type FaultPeriod, type LoggedSide } from '../network/fault-log.ts';
+import {
+  isFaulty,
+  periodsBetween,
+  type FaultLog,
+  type FaultPeriod,
+  type LoggedSide,
+} from '../network/fault-log.ts';
 import { longestOf, type Reason } from './model.ts';
 
-/** How a node fared for most of a round's faults, for somebody who sent no request. Null if there was no fault. */
+/** How a node fared for most of a round's faults, for somebody who sent no request. Null if that is not known. */
 export function usualStateOf(log: FaultLog, node: NodeId): Reason | null {
   const faulty = periodsBetween(log, 0, Infinity).filter(({ period }) => isFaulty(period));
-  return longestOf(faulty.map(({ period, ms }) => ({ reason: stateOf(log, period, node), ms })));
+  const known = faulty.filter(({ period }) => sideOf(period, node)?.isGuess !== true);
+  return longestOf(known.map(({ period, ms }) => ({ reason: stateOf(log, period, node), ms })));
 }
 
 const sideIndexes = new WeakMap<FaultPeriod, ReadonlyMap<NodeId, LoggedSide>>();

@@ -105,7 +105,7 @@ function findingOf(
     const leaders = (main?.leaders ?? []).filter((node) => members.has(node));
     return {
       name,
-      reason: reason?.kind ?? 'reached',
+      reason: reason?.kind ?? 'untouched',
       requests: own.filter(({ hasMetFault }) => hasMetFault).length,
       harmed: reasons.length,
       ...(leaders.length > 0 && { leaders }),

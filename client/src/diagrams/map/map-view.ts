@@ -59,6 +59,7 @@ function serviceOf({
   requests,
   harmed,
 }: Finding['groups'][number]): Pick<MapGroup, 'service' | 'obstacle'> {
+  if (reason === 'untouched') return { service: null, obstacle: null };
   if (isServing(reason) || isBrokenPromise(reason) || (requests > 0 && harmed === 0))
     return { service: 'yes', obstacle: null };
   const obstacle =

@@ -29,7 +29,8 @@ export function harmText(finding: Finding | undefined): string {
 export function sparedText({ groups }: Finding): string {
   const blocked = groupsText(groups);
   if (blocked !== '') return `${blocked} ${t('spared.untried')}`;
-  if (groups.length === 0 || !groups.every(({ reason }) => isServing(reason))) return '';
+  if (groups.length === 0 || !groups.every(({ reason }) => isServing(reason) && reason !== 'untouched'))
+    return '';
   if (groups.every(({ reason }) => reason === 'alone')) return t('spared.alone');
   return t(
     groups.some(({ reason }) => reason !== 'led' && reason !== 'followed')

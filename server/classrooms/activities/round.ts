@@ -1,3 +1,4 @@
+import { isCut } from '#shared/analysis/control/controls.ts';
 import { isPredictionShown } from '../teaching/round/canvas/canvas-rounds.ts';
 import { WaitSkipper } from '../teaching/round/wait-skipper.ts';
 import type { ActivityDeps, ClassActivity, CueOf } from './activity.ts';
@@ -26,6 +27,9 @@ export function roundActivity({
           ? !isPredictionShown(stored)
           : ['merge', 'compare', 'drop-out', 'next-task', 'show-plans'].some((one) => one === move);
       return needsWall ? 'cluster' : null;
+    },
+    applied(_, entries) {
+      if (entries.some(({ command }) => isCut(command))) rounds()?.noteCut();
     },
     resume: reconcile,
     partitionChanged: reconcile,

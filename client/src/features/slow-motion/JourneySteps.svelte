@@ -63,7 +63,7 @@
     gap: var(--space-2);
   }
   .picture {
-    height: clamp(160px, 33vh, 300px);
+    height: clamp(140px, 100vh - 390px, 300px);
     font-size: 14px;
   }
   .key {
@@ -90,6 +90,7 @@
   }
   .buttons {
     position: sticky;
+    background: var(--surface);
     bottom: 0;
     display: grid;
     grid-template-columns: 1fr 2fr;

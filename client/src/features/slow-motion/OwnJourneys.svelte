@@ -29,12 +29,6 @@
   }
 </script>
 
-{#if requests.length > 1}
-  <select aria-label={t('request')} bind:value={chosen} onchange={() => (answer = ask(chosen))}>
-    {#each requests as request (request.id)}<option value={request.id}>{operationText(request)}</option
-      >{/each}
-  </select>
-{/if}
 {#await answer}
   <p role="status">{common('loading')}</p>
 {:then reply}
@@ -45,6 +39,12 @@
     <Button onclick={() => (answer = ask(chosen))}>{t('retry')}</Button>
   {/if}
 {/await}
+{#if requests.length > 1}
+  <select aria-label={t('request')} bind:value={chosen} onchange={() => (answer = ask(chosen))}>
+    {#each requests as request (request.id)}<option value={request.id}>{operationText(request)}</option
+      >{/each}
+  </select>
+{/if}
 
 <style>
   select {

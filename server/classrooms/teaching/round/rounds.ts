@@ -32,6 +32,8 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
   readonly #firstCluster: string;
   readonly #opening: Round<B>;
   readonly #reconciliation: BackgroundCheck;
+  /** The round in which a cut blocked no link. It starts no phase, but programs have always been able to reveal it. */
+  #emptyCutIn: number | null = null;
 
   constructor(deps: BoardDeps, id: B, module: BoardModule<B>) {
     const { history, roster } = deps.stored;
@@ -91,6 +93,11 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     if (!this.isOver) await this.board.reconciled?.(this.current);
   }
 
+  /** Call it when a cut has been applied. */
+  noteCut(): void {
+    if (!this.isCut) this.#emptyCutIn = this.current.number;
+  }
+
   /** `now`: real milliseconds. */
   tick(cluster: Cluster, now: number): void {
     if (cluster.ended) return;
@@ -104,7 +111,9 @@ export class Rounds<B extends BoardId = BoardId> implements RoundControl<B> {
     const latest = move === 'reveal' ? this.#afterNetwork(round) : round;
     const { phase, hadCrash = false, hadSlowLink = false } = latest;
     // No heal ends a round without a cut, so this move does. It may have to be repeated after the catch-up.
-    if (move === 'reveal' && phase === 'warm-up' && (hadCrash || hadSlowLink))
+    const hadEmptyCut =
+      this.#emptyCutIn === round.number && phase !== 'catch-up' && PHASES[phase].afterCut !== undefined;
+    if (move === 'reveal' && (hadEmptyCut || (phase === 'warm-up' && (hadCrash || hadSlowLink))))
       return { ...latest, phase: this.board.isCatchingUp(round) ? 'catch-up' : move };
     if (!PHASES[phase].moves.includes(move)) return move === 'reveal' ? ROUND_NOT_PLAYED : NOT_REVEALED;
     if (move === 'reveal' && this.board.isCatchingUp(round)) return CATCHING_UP;

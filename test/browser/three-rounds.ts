@@ -162,7 +162,6 @@ async function watchInSlowMotion(live: LiveClass, reached: Checkpoint): Promise<
   const picker = live.console.locator('[data-cell-picker]');
   await stage.clock.request(() => picker.click());
   await live.shows(wall, 'Slow motion');
-  await stage.clock.request(() => live.press('Back to the result'));
   await live.press('Slow motion of any request…');
   await stage.clock.request(() =>
     live.console

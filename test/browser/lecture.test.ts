@@ -63,13 +63,12 @@ test('a lecture plays in several clusters, with one cut for all of them', async 
   // At the end wall and phones say how each act went, and lead to the replays.
   await teacher.everywhere({ kind: 'end' });
   await wall.getByRole('heading', { name: 'This class is over' }).waitFor();
-  for (const page of [wall, phone]) {
-    const results = page.getByRole('list', { name: 'Chapters' });
-    await expect
-      .poll(() => results.innerText())
-      .toMatch(/on etcd[^]*1 confirmed[^]*last write wins[^]*4 clusters/i);
-    await expectAccessible(page);
-  }
+  // Both sides served requests, so the wall shows what the system kept.
+  await wall.getByText('It served 3 of 3 requests during the partition.').waitFor();
+  await expect
+    .poll(() => phone.getByRole('list', { name: 'Chapters' }).innerText())
+    .toMatch(/on etcd[^]*1 confirmed[^]*last write wins[^]*4 clusters/i);
+  for (const page of [wall, phone]) await expectAccessible(page);
   await expect
     .poll(() => wall.getByRole('img', { name: /QR code/ }).getAttribute('aria-label'))
     .toContain(`/replay/${lesson.room.id}`);

@@ -4,10 +4,12 @@ import type { Simulation, World } from '../../engine/api.ts';
 import { isWrite, type NodeId, type OperationRecord, type StoredValue } from '../../sim/operation.ts';
 import { hubsIn } from '../hubs.ts';
 import { disjointGroups } from '../sides.ts';
-import type { Holding } from './copy-history.ts';
+import { showsWrite } from './choose.ts';
+import type { Change } from './copy-history.ts';
 import type { Hop, Journey, JourneyStep, NodeState, Version } from './model.ts';
 import type { Observations, SentMessage } from './observations.ts';
 import type { PlannedStep } from './plan-steps.ts';
+import { recognise } from './write-trail.ts';
 
 /* Turns the planned steps into pictures: which nodes are shown, what each holds, and which messages travel. */
 
@@ -35,10 +37,7 @@ export function drawJourney(
   const { own, rival, probe } = observed;
   const hubs = hubsIn(simulation);
   const shown = new Set([...sampleOf(world), ...(hubs?.nodes ?? []), ...involvedNodes(observed, planned)]);
-  const writes = world.operations.filter((one) => one.key === own.key && isWrite(one));
-  const versions = new VersionTable(
-    [own, ...(rival === null ? [] : [rival]), ...writes.reverse()].filter(isWrite),
-  );
+  const versions = new VersionTable(observed);
   const steps = planned.map((step) => drawStep(observed, step, shown, versions));
   const groups = disjointGroups(world.groups, world.nodes).map(({ name, nodes }) => {
     return { name, size: nodes.length, nodes: nodes.filter((node) => shown.has(node)) };
@@ -55,7 +54,7 @@ export function drawJourney(
 }
 
 function involvedNodes(
-  { own, rival, probe, changes }: Observations,
+  { own, rival, probe, changes, networks }: Observations,
   planned: readonly PlannedStep[],
 ): NodeId[] {
   const named = planned.flatMap(({ event }) =>
@@ -63,7 +62,8 @@ function involvedNodes(
   );
   const special = changes.filter(({ after }) => after.leads || after.hint !== null).map(({ node }) => node);
   const owners = probe.owners !== null && probe.owners.length <= SAMPLE_SIZE ? probe.owners : [];
-  const unique = [...new Set([own.node, rival?.node, ...named, ...owners, ...special])];
+  const isolated = networks.flatMap((network) => network.isolated ?? []);
+  const unique = [...new Set([own.node, ...isolated, rival?.node, ...named, ...owners, ...special])];
   return unique.filter((node) => node !== undefined).slice(0, ALL_NODES_MAX);
 }
 
@@ -79,17 +79,24 @@ function drawStep(
     isolated = null,
     down = [],
   } = networks.findLast(({ at }) => at <= shownAt) ?? networks[0] ?? {};
-  const holdings = new Map<NodeId, Holding>();
-  for (const { at, node, before, after } of changes)
-    if (shown.has(node) && (at <= shownAt || before === null)) holdings.set(node, after);
+  const latest = new Map<NodeId, Change>();
+  for (const change of changes)
+    if (shown.has(change.node) && (change.at <= shownAt || change.before === null))
+      latest.set(change.node, change);
   const nodes: Table<NodeState> = {};
-  for (const [node, { values, timestamp, hint, leads }] of holdings)
+  for (const [node, change] of latest) {
+    const { values, hint, leads } = change.after;
     nodes[node] = {
-      ...(values !== null && { copy: versions.indexOf(values, timestamp) }),
-      ...(hint !== null && { hint: versions.indexOf(hint, undefined) }),
+      ...(values !== null && { copy: versions.ofCopy(change) }),
+      ...(hint !== null && { hint: versions.ofHint(change) }),
       ...(down.includes(node) ? { isDown: true } : leads && { leads }),
     };
-  const hops = hopsOf(messages.filter(({ from, to }) => shown.has(from) && shown.has(to)));
+  }
+  // A request that is answered after the repair is shown then, when nothing stops its messages any more.
+  const canStop = isCut || down.length > 0;
+  const hops = hopsOf(
+    messages.filter(({ from, to, isStopped }) => shown.has(from) && shown.has(to) && (canStop || !isStopped)),
+  );
   return { event, at: shownAt, links, isCut, isolated, nodes, hops };
 }
 
@@ -113,25 +120,50 @@ function hopsOf(messages: readonly SentMessage[]): Hop[] {
 class VersionTable {
   readonly all: Version[] = [];
   readonly #indexes = new Map<string, number>();
-  readonly #writes: readonly OperationRecord[];
+  readonly #observed: Observations;
+  readonly #followed: readonly OperationRecord[];
 
-  /** If several of the `writes` have the same value, the first counts as its author. */
-  constructor(writes: readonly OperationRecord[]) {
-    this.#writes = writes;
+  constructor(observed: Observations) {
+    this.#observed = observed;
+    this.#followed = [observed.own, observed.rival].filter(
+      (one): one is OperationRecord => one !== null && isWrite(one),
+    );
   }
 
-  indexOf(values: readonly StoredValue[], timestamp: number | undefined): number {
-    const id = canonical([values, timestamp ?? null]);
+  ofCopy({ at, after }: Change): number {
+    const held = this.#followed.filter(
+      (write) => at >= write.invoked && recognise(this.#observed, write)(after),
+    );
+    return this.#indexOf(after.values ?? [], after.timestamp, held);
+  }
+
+  /** A hint has no version, so only its value can tell whose it is. */
+  ofHint({ at, after }: Change): number {
+    const held = this.#followed.filter((write) => at >= write.invoked && showsWrite(after.hint, write));
+    return this.#indexOf(after.hint ?? [], undefined, held);
+  }
+
+  /** `held`: the followed writes that the values contain. */
+  #indexOf(
+    values: readonly StoredValue[],
+    timestamp: number | undefined,
+    held: readonly OperationRecord[],
+  ): number {
+    const id = canonical([values, timestamp ?? null, held.map((write) => write.id)]);
     const known = this.#indexes.get(id);
     if (known !== undefined) return known;
-    const authors = values.map((value) => {
-      const alike = this.#writes.filter((write) => write.value !== null && write.value === value);
-      return (
-        (alike.find(({ result }) => timestamp !== undefined && result?.timestamp === timestamp) ?? alike[0])
-          ?.node ?? null
+    // A single value may be the result of a write, such as a stock after a sale.
+    const followed = values.map((value) =>
+      held.find((write) => values.length === 1 || showsWrite([value], write)),
+    );
+    const authors = values.map((value, index) => {
+      const [only, ...others] = this.#observed.writes.filter(
+        (write) => write.value !== null && write.value === value,
       );
+      return (followed[index] ?? (others.length === 0 ? only : undefined))?.node ?? null;
     });
+    const isFollowed = followed.map((write) => write !== undefined);
     this.#indexes.set(id, this.all.length);
-    return this.all.push({ values, authors, ...(timestamp !== undefined && { timestamp }) }) - 1;
+    return this.all.push({ values, authors, isFollowed, ...(timestamp !== undefined && { timestamp }) }) - 1;
   }
 }

@@ -13,6 +13,12 @@ const LEADING_ROLES = ['leader', 'primary', 'master'];
 /** Earlier leaders have long stepped down. */
 const RECENT_LEADERS = 8;
 
+/** Virtual milliseconds. */
+const ROLE_LIFETIME_MS = 100;
+
+type RecentRole = { readonly role: string; readonly at: number; readonly elections: number };
+const recentRoles = new WeakMap<Simulation, Map<string, RecentRole>>();
+
 /** Looks at a running cluster from the point of view of one key. It reports what is there, and predicts nothing. */
 export class KeyProbe {
   /** The system that stores the key. */
@@ -21,11 +27,15 @@ export class KeyProbe {
   readonly owners: readonly NodeId[] | null;
   readonly #simulation: Simulation;
   readonly #key: string;
+  /** The name of the key's store, in a cluster with several. */
+  readonly #store: string;
 
   constructor(simulation: Simulation, key: string) {
     const { plan, header } = simulation;
     this.#simulation = simulation;
     this.#key = key;
+    const prefix = key.slice(0, Math.max(0, key.indexOf('/')));
+    this.#store = lookUp(header.stores ?? {}, prefix) === undefined ? MAIN_STORE : prefix;
     this.system = systemFor(plan.system, key);
     const placed = plan.system.placement?.(key, header.nodes, plan.knobs) ?? null;
     this.owners = placed && [...new Set(placed)];
@@ -45,9 +55,7 @@ export class KeyProbe {
   /** A node's view of the key's store. Pass its `whole` view if you have it. */
   view(node: NodeId, whole = this.#simulation.world.view(node, this.#key)): ReplicaView {
     const view = upgradeView(whole, node, this.#simulation);
-    if (view.parts === undefined) return view;
-    const store = this.#key.slice(0, Math.max(0, this.#key.indexOf('/')));
-    return lookUp(view.parts, store) ?? lookUp(view.parts, MAIN_STORE) ?? view;
+    return lookUp(view.parts ?? {}, this.#store) ?? view;
   }
 
   isRunning(node: NodeId): boolean {
@@ -63,8 +71,12 @@ export class KeyProbe {
 
   /** Whether a node acts as the key's leader, primary or master. */
   leads(node: NodeId, view?: ReplicaView): boolean {
+    if (!this.isRunning(node)) return false;
+    // An elected leader leaves a mark, which is cheaper to check than its view.
+    const isElected = this.hasSingleLeader && this.system.family === 'majority';
+    if (isElected && !this.#simulation.world.leaders.some((one) => one.node === node)) return false;
     const mayLead = this.hasSingleLeader || (!this.system.hasLeader && (this.owners?.includes(node) ?? true));
-    return mayLead && this.isRunning(node) && LEADING_ROLES.includes((view ?? this.view(node)).role);
+    return mayLead && LEADING_ROLES.includes(view?.role ?? this.#roleOf(node));
   }
 
   hasEverLed(node: NodeId): boolean {
@@ -83,6 +95,20 @@ export class KeyProbe {
     const voters = this.view(node).members?.voters ?? this.initialVoters ?? membersOf(header);
     const here = voters.filter((voter) => this.reaches(node, voter)).length;
     return { here, of: voters.length, areAllNodes: voters.length === header.nodes.length };
+  }
+
+  /** A hall sends hundreds of requests a second through its leader, whose view is the most expensive. */
+  #roleOf(node: NodeId): string {
+    if (!this.hasSingleLeader) return this.view(node).role;
+    const { now, world } = this.#simulation;
+    const roles = recentRoles.get(this.#simulation) ?? new Map<string, RecentRole>();
+    recentRoles.set(this.#simulation, roles);
+    const id = `${node} ${this.#store}`;
+    const known = roles.get(id);
+    if (known?.elections === world.leaders.length && now - known.at < ROLE_LIFETIME_MS) return known.role;
+    const { role } = this.view(node);
+    roles.set(id, { role, at: now, elections: world.leaders.length });
+    return role;
   }
 
   /** How many of the shards' masters a node reaches. A failover changes who they are, but not how many. */

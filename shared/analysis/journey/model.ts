@@ -17,6 +17,8 @@ export type Role = 'own' | 'rival';
 export type Version = {
   readonly values: readonly StoredValue[];
   readonly authors: readonly (NodeId | null)[];
+  /** For each value, whether one of the journey's two requests wrote it. */
+  readonly isFollowed: readonly boolean[];
   /** By the writer's own clock, in systems where the later one wins. */
   readonly timestamp?: number;
 };
@@ -60,7 +62,7 @@ export type StepEvent =
   /** A request is sent. If it is answered at once, the step includes the answer. */
   | { readonly kind: 'request'; readonly of: Role; readonly isAnswered: boolean; readonly reason: Reason }
   /** A request that had to wait is answered. */
-  | { readonly kind: 'answer'; readonly reason: Reason }
+  | { readonly kind: 'answer'; readonly reason: Reason; readonly missedNewLeader: boolean }
   | { readonly kind: 'hints'; readonly holders: readonly NodeId[] }
   /** The faults end, or the copies meet, or both. */
   | { readonly kind: 'recovery'; readonly isRepair: boolean; readonly transfer: Transfer | null }

@@ -73,10 +73,14 @@ function messagesOf(changes: readonly Change[]): SentMessage[] {
 }
 
 /** What held a request up, in the light of what the copies and its answer show. */
-function obstacleFor(observed: Observations, request: OperationRecord): Reason {
-  const { trace, networks, changes } = observed;
-  const { id, invoked, returned } = request;
-  const obstacle: Reason = lookUp(trace.routes, id)?.obstacle ?? { kind: 'unexplained' };
+function obstacleFor(
+  observed: Observations,
+  request: OperationRecord,
+  traced: Reason | null | undefined,
+): Reason {
+  const { networks, changes } = observed;
+  const { invoked, returned } = request;
+  const obstacle: Reason = traced ?? { kind: 'unexplained' };
   // A request that is served before any repair had enough replicas, and only waited for the others.
   const hadEnough = isServed(request) && (returned ?? Infinity) < faultSpanAt(networks, invoked).until;
   if (obstacle.kind === 'too-few-replicas' && hadEnough) return { kind: 'interrupted' };
@@ -96,7 +100,7 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
   const { invoked, returned } = request;
   const route = lookUp(observed.trace.routes, request.id);
   const service: Reason = route?.service ?? { kind: 'untouched' };
-  const obstacle = obstacleFor(observed, request);
+  const obstacle = obstacleFor(observed, request, route?.obstacle);
   const answeredAt = returned ?? invoked;
   // Another request may write the same value, so only changes around the answer count.
   const spread = isConfirmedWrite(request)
@@ -113,14 +117,23 @@ function requestSteps(observed: Observations, request: OperationRecord, of: Role
 
   const lastTryAt = isServed(request) ? (returned ?? Infinity) - WAIT_MS : Infinity;
   const waiting: PlannedStep = {
-    event: { kind: 'request', of, isAnswered: false, reason: obstacle },
+    event: {
+      kind: 'request',
+      of,
+      isAnswered: false,
+      reason: obstacleFor(observed, request, route?.firstObstacle),
+    },
     at: invoked,
     shownAt: invoked + WAIT_MS / 2,
     messages: messages.filter(({ at }) => at < Math.max(lastTryAt, invoked + WAIT_MS / 2)),
   };
   if (returned === null) return [waiting];
   const lastTry = messages.filter((message) => !waiting.messages.includes(message));
-  return [waiting, { event: { kind: 'answer', reason }, at: returned, shownAt, messages: lastTry }];
+  const missedNewLeader = obstacle.kind === 'old-leader' || obstacle.kind === 'leader-not-found';
+  return [
+    waiting,
+    { event: { kind: 'answer', reason, missedNewLeader }, at: returned, shownAt, messages: lastTry },
+  ];
 }
 
 /** The first fault that came after the first request, if the followed one can have met it. */
@@ -218,13 +231,15 @@ function recoveryStep(observed: Observations, since: number): PlannedStep[] {
   if (first === undefined ? !isAwaited : !metFault && transfer === 'catch-up') return [];
   const at = metFault ? from : (first?.at ?? from) - 1;
   const burst = moved.filter((one) => Math.abs(one.at - (first?.at ?? Infinity)) <= 2 * SPREAD_MS);
+  const endsAt = burst.at(-1)?.at ?? at;
   return [
     {
       event: { kind: 'recovery', isRepair: metFault, transfer },
       at,
-      shownAt: at,
+      // Where two writes meet, the last step shows what comes of it.
+      shownAt: fate === 'lost' || fate === 'conflicting' ? at : endsAt,
       messages: messagesOf(burst),
-      endsAt: burst.at(-1)?.at ?? at,
+      endsAt,
     },
   ];
 }

@@ -237,11 +237,14 @@ function routeOf(pending: Pending, at: number): Route {
   const { server, leader, delays, mishap } = pending;
   // A request dies with its node, whatever held it up before.
   const obstacle = delays.get('down')?.reason ?? longestOf([...delays.values()]);
+  const longest = obstacle ?? (mishap && { kind: mishap });
+  const [first] = delays.values();
   return {
     server,
     leader,
     service: serviceOf(pending, at),
-    obstacle: obstacle ?? (mishap && { kind: mishap }),
+    obstacle: longest,
+    firstObstacle: first?.reason ?? longest,
   };
 }
 

@@ -36,6 +36,8 @@ export type Route = Pick<Progress, 'server' | 'leader'> & {
   readonly service: Reason;
   /** What held it up longest; null if nothing was seen to. */
   readonly obstacle: Reason | null;
+  /** What held it up first. */
+  readonly firstObstacle: Reason | null;
 };
 
 /** A node has won an election, or taken over another's data. `at`: virtual milliseconds. */

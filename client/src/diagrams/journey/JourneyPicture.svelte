@@ -75,6 +75,11 @@
     );
   }
 
+  /** An isolated node has its own mark. Its links would make the whole cable look partly cut. */
+  function drawnLinks({ links, isolated }: JourneyStep): JourneyStep['links'] {
+    return links.filter(({ forward }) => isolated === null || forward.state !== 'partly-cut');
+  }
+
   function fillsIn({ nodes }: JourneyStep): Map<NodeId, string[]> {
     const coloursAt = (node: NodeId): string[] =>
       (looks[nodes[node]?.copy ?? -1] ?? []).map(({ colour }) => colour);
@@ -89,7 +94,7 @@
       {@const names = groups.map(({ name }) => name)}
       {@const map = {
         groups: names.map((name) => ({ name, leaders: [], obstacle: null, service: null })),
-        links: mapLinksOf(names, step.links),
+        links: mapLinksOf(names, drawnLinks(step)),
       }}
       {@const isTorn = groups.length === 2 && map.links[0]?.state === 'cut'}
       {@const [states, fills] = [statesIn(step), fillsIn(settled)]}
@@ -115,7 +120,7 @@
         {/if}
       {/each}
       <Links {map} {cables} {size} markSize={0.9} {isTorn} controls={undefined} />
-      {#key stepId}<Hops paths={hopPathsOf(step.hops, seats, layout)} {size} {isMoving} />{/key}
+      {#key stepId}<Hops paths={hopPathsOf(step, seats, layout)} {size} {isMoving} />{/key}
       <svg viewBox="0 0 {size.width} {size.height}" role="presentation">
         {#if isTorn}
           {@const x = size.width / 2}
@@ -147,6 +152,9 @@
           {#if hint !== undefined}
             <circle class="hint" cx={x} cy={y} r={radius + 0.1} style:stroke={hint[0]?.colour} data-hint />
           {/if}
+        {/each}
+        {#each [seats.get(step.isolated ?? '') ?? []].flat() as { x, y, radius } (step.isolated)}
+          <circle class="isolated" cx={x} cy={y} r={radius + 0.48} data-isolated />
         {/each}
         {#each senders as { x, y, radius }, i (i)}<circle
             class="sender"
@@ -199,6 +207,10 @@
   .sender {
     stroke: var(--ink);
     stroke-width: 0.14;
+  }
+  .isolated {
+    stroke: var(--fail);
+    stroke-width: 0.24;
   }
   .hint {
     stroke: var(--ink-soft);

@@ -13,6 +13,7 @@
     ><path d={shapePath(shape, 4.8)} style:fill={look.colour} /></svg
   >
   <bdi class="truncate" translate="no">{look.text}</bdi>
+  {#if look.note !== ''}<small class="truncate">{look.note}</small>{/if}
 </span>
 
 <style>
@@ -29,13 +30,19 @@
     flex: none;
     width: 1em;
   }
-  bdi {
+  small {
+    color: var(--ink-soft);
+    font-size: 0.72em;
+    font-weight: 600;
+  }
+  bdi,
+  small {
     max-width: 100%;
   }
   .isStacked {
     flex-direction: column;
   }
   .isStacked svg {
-    width: min(40cqh, 60cqw);
+    width: min(32cqh, 60cqw);
   }
 </style>

@@ -1,4 +1,4 @@
-import type { Hop } from '#shared/analysis/journey/model.ts';
+import type { Hop, JourneyStep } from '#shared/analysis/journey/model.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
 import { between, type Point, type Segment } from '../base/geometry.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
@@ -18,7 +18,7 @@ const STOP_SHARE = 0.55;
 
 /** As on the live wall, messages go through their group's port. Those that take the same way are drawn once. */
 export function hopPathsOf(
-  hops: readonly Hop[],
+  { hops, isolated }: Pick<JourneyStep, 'hops' | 'isolated'>,
   seats: ReadonlyMap<NodeId, PlacedSeat>,
   { cards, cables }: ClusterLayout,
 ): HopPath[] {
@@ -30,8 +30,16 @@ export function hopPathsOf(
     const ends = [sender.group, receiver.group];
     const cut = cables.find(({ a, b }) => ends.includes(a) && ends.includes(b))?.mark ?? exit;
     const isInside = sender.group === receiver.group;
-    const onward = hop.isStopped ? [between(exit, isInside ? receiver : cut, STOP_SHARE)] : [entry, receiver];
-    const points = [sender, exit, ...onward];
+    const isStoppedAtNode = hop.isStopped && (isInside || to === isolated);
+    const onward = isStoppedAtNode
+      ? [entry, between(entry, receiver, STOP_SHARE)]
+      : hop.isStopped
+        ? [between(exit, cut, STOP_SHARE)]
+        : [entry, receiver];
+    const points =
+      hop.isStopped && from === isolated
+        ? [sender, between(sender, exit, STOP_SHARE)]
+        : [sender, exit, ...onward];
     const crossing: Segment | null = isInside || hop.isStopped ? null : [exit, entry];
     const path = `M${points.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;
     if (!paths.has(path)) paths.set(path, { ...hop, path, end: points.at(-1) ?? receiver, crossing });

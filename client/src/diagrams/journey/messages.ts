@@ -2,6 +2,7 @@ import { defineMessages } from '../../text/define-messages.ts';
 
 export const t = defineMessages({
   by: 'by {node}',
+  otherWrite: 'another write',
   empty: 'empty',
   noCopy: 'No copy here',
   inCopies: 'In {count, number} of {of, plural, one {# copy} other {# copies}}',

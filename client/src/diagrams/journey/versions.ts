@@ -1,4 +1,4 @@
-import type { Journey, JourneyStep, Version } from '#shared/analysis/journey/model.ts';
+import type { Journey, JourneyStep } from '#shared/analysis/journey/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valueText } from '#shared/describe/values.ts';
 import type { NodeId } from '#shared/sim/operation.ts';
@@ -6,8 +6,16 @@ import { groupStyle } from '../../ui/groups.ts';
 import { coloursOf } from '../stage/parts/value-colours.ts';
 import { t } from './messages.ts';
 
-/** One value as it is drawn. `group`: on the canvas, the group whose shape it has. */
-export type ValueLook = { readonly text: string; readonly colour: string; readonly group: string | null };
+/** One value as it is drawn. `group`: on the canvas, the group whose shape it has. `note`: who wrote it. */
+export type ValueLook = {
+  readonly text: string;
+  readonly note: string;
+  readonly colour: string;
+  readonly group: string | null;
+};
+
+/** The rest of the class goes on writing, and its values must not be taken for those of the journey's requests. */
+const OTHER_WRITES = '#aab1bf';
 
 /** A version that some of a group's nodes hold. */
 export type HeldVersion = {
@@ -20,13 +28,13 @@ export type HeldVersion = {
 export function looksOf({ versions, requests }: Journey): ValueLook[][] {
   const isStroke = parseKey(requests.own.key) !== null;
   const colours = coloursOf(versions.flatMap(({ values }) => values.map(valueText)));
-  return versions.map(({ values, authors }: Version) =>
-    values.map((value, index) => {
-      const text = valueText(value);
-      if (!isStroke) return { text, colour: colours.get(text) ?? '', group: null };
-      const { group } = authorOf(value);
-      const node = authors[index] ?? group;
-      return { text: t('by', { node }), colour: `var(--group-${groupStyle(group).hue})`, group };
+  return versions.map(({ values, authors, isFollowed }) =>
+    values.map((value, index): ValueLook => {
+      const [text, { group }] = [valueText(value), authorOf(value)];
+      const by = t('by', { node: authors[index] ?? group });
+      if (isStroke) return { text: by, note: '', colour: `var(--group-${groupStyle(group).hue})`, group };
+      if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
+      return { text, note: t('otherWrite'), colour: OTHER_WRITES, group: null };
     }),
   );
 }

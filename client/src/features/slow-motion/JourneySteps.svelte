@@ -25,7 +25,7 @@
     const held = Object.values(journey.steps[index]?.nodes ?? {}).flatMap(
       (node) => looks[node?.copy ?? -1] ?? [],
     );
-    return [...new Map(held.map((look) => [look.text, look])).values()];
+    return [...new Map(held.map((look) => [look.text + look.note, look])).values()];
   });
 </script>
 
@@ -33,7 +33,7 @@
   <div class="picture"><JourneyPicture {journey} {index} isCompact /></div>
   <div class="key text-xs">
     <p class="h-stack">
-      {#each values as look (look.text)}<ValueMark {look} />{/each}
+      {#each values as look (look.text + look.note)}<ValueMark {look} />{/each}
     </p>
     <RequestPills requests={requestStatesAt(journey, index)} />
   </div>

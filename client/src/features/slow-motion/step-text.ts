@@ -57,7 +57,7 @@ function textOf(event: StepEvent, context: Context): StepText {
     case 'request':
       return requestText(event, context);
     case 'answer':
-      return answerText(journey.requests.own, event.reason, context);
+      return answerText(journey.requests.own, event, context);
     case 'hints': {
       const nodes = formatList(event.holders.slice(0, NAMES_MAX).map(nameOf));
       const text = t('hints.text', { count: event.holders.length, nodes });
@@ -163,6 +163,10 @@ function requestText(
   const options = Object.entries(request.options ?? {}).map(
     ([name, chosen]) => `${name} ${optionText(chosen)}`,
   );
+  const answerers = step.hops.flatMap(({ from, to, isStopped }) =>
+    to === request.node && !isStopped ? from : [],
+  );
+  const isNamed = answerers.length > 0 && answerers.length <= NAMES_MAX;
   const hasStopped = answer === 'confirmed' && step.hops.some(({ isStopped }) => isStopped);
   return {
     label: t(`label.${verb}`, { node: request.node }),
@@ -171,14 +175,18 @@ function requestText(
     ...(term !== undefined && { term }),
     detail: join(
       options.length > 0 && t('options', { options: formatList(options) }),
-      detail,
+      reason.kind === 'reached' && isNamed ? t('answeredBy', { nodes: formatList(answerers) }) : detail,
       hasStopped && t('stopped'),
       answer === 'error' && t('error', { error: request.error ?? '' }),
     ),
   };
 }
 
-function answerText(request: OperationRecord, reason: Reason, { nameOf }: Context): StepText {
+function answerText(
+  request: OperationRecord,
+  { reason, missedNewLeader }: Extract<StepEvent, { kind: 'answer' }>,
+  { nameOf }: Context,
+): StepText {
   const found = answerOf(request);
   const answer = found === 'waiting' ? 'error' : found;
   const node = nameOf(request.node);
@@ -187,7 +195,10 @@ function answerText(request: OperationRecord, reason: Reason, { nameOf }: Contex
     label: t('label.answer'),
     text: t(`late.${answer}`, { seconds, node, value: valueIn(request) }),
     tone: 'info',
-    detail: answer === 'error' ? t('error', { error: request.error ?? '' }) : reasonText(reason, node).detail,
+    detail: join(
+      missedNewLeader && t('missedNewLeader'),
+      answer === 'error' ? t('error', { error: request.error ?? '' }) : reasonText(reason, node).detail,
+    ),
   };
 }
 

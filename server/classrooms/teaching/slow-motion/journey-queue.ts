@@ -3,8 +3,8 @@ import type { Journey } from '#shared/analysis/journey/model.ts';
 import { lookUp, type Table } from '#shared/base/table.ts';
 import { QueueFull } from '../../../jobs/errors.ts';
 
-/** One replay follows this many requests. With more, a hall's job would come near its time limit. */
-const BATCH_MAX = 200;
+/** One replay follows this many requests. Most of its cost is the replay itself, so a whole hall shares one. */
+const BATCH_MAX = 1000;
 const WAITING_MAX = 2000;
 /** A journey has about 8 kB. */
 const KEPT_MAX = 300;

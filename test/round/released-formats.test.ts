@@ -15,29 +15,40 @@ function fileOf({ medium, classroom: { id } }: VirtualClass) {
 test.each([
   ['merge', 'canvas'],
   ['regions', 'regions'],
-] as const)('a round of %s is stored in the field canvas, and read back as the board %s', async (setup, board) => {
-  const painting = new PaintingClass(await open(setup));
-  const { room } = painting;
-  await painting.move('clear');
-  await painting.move('hide');
-  const [act] = fileOf(room).acts;
-  const { picture, budget } = painting.round;
-  expect(act.canvas).toEqual({ phase: 'warm-up', picture, budget, isHidden: true, hasBots: true });
-  expect(act).not.toHaveProperty('round');
+] as const)(
+  'a round of %s is stored in the field canvas, and read back as the board %s',
+  async (setup, board) => {
+    const painting = new PaintingClass(await open(setup));
+    const { room } = painting;
+    await painting.move('clear');
+    await painting.move('hide');
+    const [act] = fileOf(room).acts;
+    const { picture, budget } = painting.round;
+    expect(act.canvas).toEqual({ phase: 'warm-up', picture, budget, isHidden: true, hasBots: true });
+    expect(act).not.toHaveProperty('round');
 
-  const before = room.classroom.stored.history.current.round;
-  await room.restart('kill');
-  expect(room.classroom.stored.history.current.round).toEqual(before);
-  expect(before).toMatchObject({ board, number: picture.number });
-});
+    const before = room.classroom.stored.history.current.round;
+    await room.restart('kill');
+    expect(room.classroom.stored.history.current.round).toEqual(before);
+    expect(before).toMatchObject({ board, number: picture.number });
+  },
+);
 
 test('a canvas that was stored in another board’s act is ignored', async () => {
   const room = await open('shop');
   const file = fileOf(room);
-  const canvas = { phase: 'paint', picture: { number: 3, size: 8 }, budget: 2, isHidden: false, hasBots: true };
+  const canvas = {
+    phase: 'paint',
+    picture: { number: 3, size: 8 },
+    budget: 2,
+    isHidden: false,
+    hasBots: true,
+  };
   const roundWith = (round?: object) =>
-    parseClassroomFile(JSON.stringify({ ...file, acts: [{ ...file.acts[0], round, canvas }] }), room.classroom.id)
-      .acts[0].round;
+    parseClassroomFile(
+      JSON.stringify({ ...file, acts: [{ ...file.acts[0], round, canvas }] }),
+      room.classroom.id,
+    ).acts[0].round;
   expect(roundWith(file.acts[0].round)).toMatchObject({ board: 'shop', phase: 'lobby' });
   expect(roundWith()).toBeUndefined();
 });

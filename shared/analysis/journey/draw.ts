@@ -130,11 +130,20 @@ class VersionTable {
     );
   }
 
-  ofCopy({ at, after }: Change): number {
-    const held = this.#followed.filter(
-      (write) => at >= write.invoked && recognise(this.#observed, write)(after),
+  ofCopy(change: Change): number {
+    const held = this.#followed.filter((write) => this.#isFrom(write, change));
+    return this.#indexOf(change.after.values ?? [], change.after.timestamp, held);
+  }
+
+  /** Once a node has lost a write, the same value there comes from another one. */
+  #isFrom(write: OperationRecord, { at, node, after }: Change): boolean {
+    const holds = recognise(this.#observed, write);
+    if (at < write.invoked || !holds(after)) return false;
+    const earlier = this.#observed.changes.filter(
+      (one) => one.node === node && one.at >= write.invoked && one.at < at,
     );
-    return this.#indexOf(after.values ?? [], after.timestamp, held);
+    const arrival = earlier.findIndex((one) => holds(one.after));
+    return arrival === -1 || earlier.slice(arrival).every((one) => holds(one.after));
   }
 
   /** A hint has no version, so only its value can tell whose it is. */

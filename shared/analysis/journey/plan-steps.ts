@@ -247,7 +247,7 @@ function recoveryStep(observed: Observations, since: number): PlannedStep[] {
 /** Later writes would hide how this one ended, so the last picture is taken as early as it can be. */
 function endingStep(observed: Observations, earliestAt: number): PlannedStep {
   const ending = endingOf(observed);
-  const isOpen = ending.kind === 'conflicting' || ending.kind === 'siblings' || ending.kind === 'replaced';
+  const isOpen = ending.kind === 'conflicting' || ending.kind === 'siblings';
   const settledAt = isOpen
     ? observed.end
     : ending.kind === 'lost'
@@ -268,6 +268,8 @@ function endingOf(observed: Observations): Ending {
     ({ at, after }) => at >= own.invoked && (holdsOwn(after) || showsWrite(after.hint, own)),
   );
   if (fate === 'unknown' && wouldShow && !wasShown) return { kind: 'never-stored' };
+  // Its client saw an error, and whether it was stored for a while makes no difference now.
+  if (fate === 'replaced' && !isConfirmedWrite(own)) return { kind: 'unknown' };
   if (fate !== 'lost') return { kind: fate };
   const removals = removalsOf(observed);
   if (removals.some(({ transfer }) => transfer === 'rollback')) return { kind: fate, rule: 'rollback' };

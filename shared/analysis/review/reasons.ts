@@ -28,7 +28,11 @@ export function reasonForHarm(
       // A crash brings no rival version. Unless a failover follows, it just takes the only copies away.
       if (cause === 'crashes' && !wasReplaced(trace, route)) return { kind: 'vanished' };
       if (route?.leader === undefined || route.leader === null) return { kind: 'overwritten', ...alone };
-      return { kind: 'deposed-leader', leader: route.leader, ...(route.leader === operation.node && { hasLed: true }) };
+      return {
+        kind: 'deposed-leader',
+        leader: route.leader,
+        ...(route.leader === operation.node && { hasLed: true }),
+      };
   }
 }
 

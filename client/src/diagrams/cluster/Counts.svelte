@@ -108,14 +108,11 @@
 
   @container (aspect-ratio > 6) {
     .counts {
-      font-size: clamp(0.6em, min(100cqw / (7.5 * var(--figures)), 46cqh), 1em);
+      font-size: clamp(0.6em, min(100cqw / (8.6 * var(--figures)), 46cqh), 1em);
     }
     p {
       display: flex;
       flex-wrap: nowrap;
-    }
-    span {
-      overflow-wrap: normal;
     }
     b {
       font-size: var(--type-xl);

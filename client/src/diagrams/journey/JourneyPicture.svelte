@@ -153,7 +153,7 @@
             <circle class="hint" cx={x} cy={y} r={radius + 0.1} style:stroke={hint[0]?.colour} data-hint />
           {/if}
         {/each}
-        {#each [seats.get(step.isolated ?? '') ?? []].flat() as { x, y, radius } (step.isolated)}
+        {#each [seats.get(step.isolated ?? '') ?? []].flat() as { x, y, radius }, i (i)}
           <circle class="isolated" cx={x} cy={y} r={radius + 0.48} data-isolated />
         {/each}
         {#each senders as { x, y, radius }, i (i)}<circle

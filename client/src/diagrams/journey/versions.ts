@@ -34,6 +34,9 @@ export function looksOf({ versions, requests }: Journey): ValueLook[][] {
       const by = t('by', { node: authors[index] ?? group });
       if (isStroke) return { text: by, note: '', colour: `var(--group-${groupStyle(group).hue})`, group };
       if (isFollowed[index] === true) return { text, note: by, colour: colours.get(text) ?? '', group: null };
+      // Students choose among a few values, so another's would often look like the followed one.
+      if (requests.own.kind === 'write')
+        return { text: t('otherWrite'), note: '', colour: OTHER_WRITES, group: null };
       return { text, note: t('otherWrite'), colour: OTHER_WRITES, group: null };
     }),
   );
@@ -46,16 +49,15 @@ export function versionsHeld(
   step: JourneyStep,
   nodes: readonly NodeId[],
 ): HeldVersion[] {
-  const counts = new Map<number, number>();
+  const held = new Map<string, HeldVersion>();
   for (const node of nodes) {
-    const copy = step.nodes[node]?.copy;
-    if (copy !== undefined) counts.set(copy, (counts.get(copy) ?? 0) + 1);
+    const copy = step.nodes[node]?.copy ?? -1;
+    const [version, own] = [journey.versions[copy], looks[copy]];
+    if (version === undefined || own === undefined) continue;
+    const isOther = own.every(({ colour }) => colour === OTHER_WRITES);
+    const timestamp = isOther ? undefined : version.timestamp;
+    const id = JSON.stringify([own, timestamp]);
+    held.set(id, { looks: own, timestamp, count: (held.get(id)?.count ?? 0) + 1 });
   }
-  return [...counts]
-    .sort(([, a], [, b]) => b - a)
-    .map(([index, count]) => ({
-      looks: looks[index] ?? [],
-      timestamp: journey.versions[index]?.timestamp,
-      count,
-    }));
+  return [...held.values()].sort((a, b) => b.count - a.count);
 }

@@ -89,6 +89,10 @@
     height: 5.98em;
     padding: 0.7em var(--margin) 0.45em;
   }
+  /* A sentence of two lines begins beside the QR code. */
+  .header:has(.join) {
+    --sentence-gap: 3.8em;
+  }
   .isTall {
     height: 9.5em;
   }

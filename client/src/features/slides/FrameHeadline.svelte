@@ -51,6 +51,7 @@
   .sentence {
     grid-area: 3 / 1 / auto / -1;
     min-height: 1.25em;
+    margin-inline-end: var(--sentence-gap, 0);
   }
   .isNarrow {
     grid-column-end: 2;

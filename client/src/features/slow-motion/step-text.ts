@@ -1,5 +1,4 @@
 import type { Ending, Journey, JourneyStep, Role, StepEvent } from '#shared/analysis/journey/model.ts';
-import type { Reason } from '#shared/analysis/review/model.ts';
 import { authorOf, parseKey } from '#shared/boards/canvas/picture.ts';
 import { valuesOf, valuesText, valueText } from '#shared/describe/values.ts';
 import type { NodeId, OperationRecord } from '#shared/sim/operation.ts';
@@ -232,16 +231,22 @@ function endingText(ending: Ending, { journey, step, nameOf }: Context): Headlin
         detail: '',
       };
     case 'conflicting': {
-      const hasHints = Object.values(step.nodes).some((state) => state?.hint !== undefined);
-      const cause = hasHints ? { term: t('hints.term'), detail: t('conflicting.hints') } : { detail: '' };
-      return { text: t('conflicting.text'), tone: 'info', ...cause };
+      const isIn = (place: 'copy' | 'hint'): boolean =>
+        Object.values(step.nodes).some((state) =>
+          journey.versions[state?.[place] ?? -1]?.authors.includes(own.node),
+        );
+      if (isIn('copy') || !isIn('hint')) return { text: t('conflicting.text'), tone: 'info', detail: '' };
+      return {
+        text: t('hinted.text', { node }),
+        tone: 'info',
+        term: t('hints.term'),
+        detail: t('hinted.detail'),
+      };
     }
     case 'kept':
-      return {
-        text: t('kept.text', { node }),
-        tone: 'info',
-        detail: own.class === 'ok' ? '' : t('unknown.detail'),
-      };
+      return own.class === 'ok'
+        ? { text: t('kept.text', { node }), tone: 'info', detail: '' }
+        : { text: t('kept.unconfirmed', { node }), tone: 'info', detail: t('unknown.detail') };
     case 'not-applied':
       return { text: t(`${kind}.text`, { node }), tone: 'info', detail: '' };
   }

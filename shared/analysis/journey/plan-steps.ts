@@ -57,7 +57,8 @@ export function planSteps(observed: Observations): PlannedStep[] {
   });
   const startAt = (steps[0]?.at ?? firstAt) - 1;
   const start: PlannedStep = { event: { kind: 'start' }, at: startAt, shownAt: startAt, messages: [] };
-  return shortened([start, ...steps, endingStep(observed, Math.max(lastAt, recovery[0]?.endsAt ?? 0))]);
+  const overAt = Math.max(lastAt, recovery[0]?.endsAt ?? 0, steps.at(-1)?.shownAt ?? 0);
+  return shortened([start, ...steps, endingStep(observed, overAt)]);
 }
 
 function shortened(steps: readonly PlannedStep[]): PlannedStep[] {

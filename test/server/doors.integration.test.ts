@@ -40,6 +40,7 @@ function payloadOf(event: ClientEventName): object {
     case 'rotate':
     case 'kill':
     case 'resync':
+    case 'journey':
     case 'ping':
       return {};
     case 'digest':
@@ -103,9 +104,18 @@ describe('who may say what', () => {
         else if (who === 'student' && event === 'join') expect(answer.code, what).toBe('refused');
         // This server may not be killed; a message that got so far was allowed.
         else if (event === 'kill') expect(answer.code, what).toBe('refused');
-        // Nor does this class have a decision, a merge, a canvas or a board with requests of its own.
+        // Nor does this class have a decision, a merge, a canvas, a board with requests of its own or a reveal.
         else if (
-          ['decide', 'propose', 'paint', 'merge-cell', 'plan', 'switch-node', 'round-request'].includes(event)
+          [
+            'decide',
+            'propose',
+            'paint',
+            'merge-cell',
+            'plan',
+            'switch-node',
+            'round-request',
+            'journey',
+          ].includes(event)
         )
           expect(answer.code, what).toBe('refused');
         else expect(answer.ok, what).toBe(true);
@@ -266,7 +276,7 @@ describe('who may say what', () => {
       ),
     ).toEqual([]);
     expect(new Set(eventsOf(screen))).toEqual(
-      new Set(['recording', 'entries', 'clock', 'names', 'classroom', 'round']),
+      new Set(['recording', 'entries', 'clock', 'names', 'classroom', 'round', 'slow-motion']),
     );
   });
 });

@@ -239,7 +239,7 @@ test('free play shows requests up to its last reveal, and all of them once it is
   await play.cut();
   await play.send(ada, { kind: 'write', key: 'y', value: 'unrevealed' });
   await expectAsInClass(room, ada, [seen]);
-  expect(sentencesOf(seen).at(-1)).toContain('A later write replaces the one from n1.');
+  expect(sentencesOf(seen).at(-1)).toContain('The write from n1 took effect.');
 
   await play.command({ kind: 'end' });
   await room.pass(2000);

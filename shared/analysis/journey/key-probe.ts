@@ -89,6 +89,12 @@ export class KeyProbe {
     return [...new Set(recent.reverse())].filter((node) => this.leads(node));
   }
 
+  /** When a leader last replaced another, in virtual milliseconds. The cluster's first election does not count. */
+  lastChangeOfLeader(): number {
+    const { leaders } = this.#simulation.world;
+    return leaders.length > 1 ? (leaders.at(-1)?.at ?? -Infinity) : -Infinity;
+  }
+
   /** How many voters a node reaches, itself included. */
   votesAt(node: NodeId): Votes {
     const { header } = this.#simulation;

@@ -22,20 +22,18 @@ export function obstacleOf(
     ({ from, peer, traffic }) => !probe.reaches(from, peer, traffic),
   );
   return probe.hasSingleLeader
-    ? obstacleBeforeLeader(probe, request, stops, takeovers)
+    ? obstacleBeforeLeader(probe, request, stops)
     : obstacleBeforeOwners(probe, request, stops, takeovers);
 }
 
-function obstacleBeforeLeader(
-  probe: KeyProbe,
-  request: Progress,
-  stops: readonly Stop[],
-  takeovers: readonly Takeover[],
-): Reason | null {
+function obstacleBeforeLeader(probe: KeyProbe, request: Progress, stops: readonly Stop[]): Reason | null {
   const { client, leader } = request;
   const needsMajority = probe.system.family === 'majority';
-  const server = probe.view(request.server).hub?.node ?? request.server;
-  const isAtServer = !stops.some(({ from, peer }) => from === client && peer === server);
+  const hub = probe.view(request.server).hub?.node;
+  const server = hub ?? request.server;
+  // A cache sends nothing to a hub that has fallen silent.
+  const isHubOutOfReach = hub !== undefined && !probe.reaches(client, hub);
+  const isAtServer = !isHubOutOfReach && !stops.some(({ from, peer }) => from === client && peer === server);
   const holder = leader !== null && probe.isRunning(leader) ? leader : isAtServer ? server : client;
   const awaited = leader === null ? stops.findLast(({ peer }) => probe.hasEverLed(peer))?.peer : leader;
   const working = probe.leaders().find((node) => !needsMajority || isMajority(probe.votesAt(node)));
@@ -64,9 +62,7 @@ function obstacleBeforeLeader(
       : { kind: 'no-route-to-leader', leader: wanted };
   }
   if (!isAtServer) return { kind: 'unreachable-server', server };
-  const isNewLeader = takeovers.some(
-    ({ at, node }) => node === wanted && at >= request.invoked - NEW_LEADER_MS,
-  );
+  const isNewLeader = probe.lastChangeOfLeader() >= request.invoked - NEW_LEADER_MS;
   return wanted !== undefined && isNewLeader && !request.hasSentAny
     ? { kind: 'leader-not-found', leader: wanted }
     : null;

@@ -91,10 +91,12 @@ export class RequestTracer {
     else if (event.kind === 'delivered') this.#delivered(event.flight, event.at);
     else if (event.kind === 'waits' || event.kind === 'lost') this.#stopped(event.flight, event.at);
     else if (event.kind === 'finished') this.#finish(event.id, event.at, event.outcome.class === 'ok');
-    if (event.at < this.#nextLookAt && event.kind !== 'command') return;
+    // A command is reported before it takes effect, so this is the last chance to see the network as it was.
+    const changesNetwork = event.kind === 'command' && event.command.kind !== 'operate';
+    if (event.at < this.#nextLookAt && !changesNetwork) return;
     this.#nextLookAt = event.at + LOOK_EVERY_MS;
     for (const pending of this.#pending.values())
-      if (event.at - pending.request.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
+      if (changesNetwork || event.at - pending.invoked >= LOOK_EVERY_MS / 2) this.#look(pending, event.at);
   };
 
   #begin(request: Request): Pending | null {

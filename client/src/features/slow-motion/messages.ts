@@ -111,7 +111,7 @@ export const t = defineMessages({
   'anti-entropy.term': 'Anti-entropy',
   'anti-entropy.detail': 'Replicas compare their data in the background, and fix the differences.',
   'catch-up.term': 'Catch-up',
-  'catch-up.detail': 'Writes that were held up cross now.',
+  'catch-up.detail': 'Copies that missed writes get them now.',
 
   'kept.text': 'The write from {node} is kept.',
   'replaced.text': 'The write from {node} took effect.',

@@ -121,6 +121,7 @@ export class Student extends Person {
     await this.request('plan', { picture: 1, cuts: [] });
     await this.request('switch-node', { isOn: true });
     await this.request('round-request', { act: this.#act, round: 1, request: {} });
+    await this.request('journey', {});
   }
 
   async #decide({ turn: { open, isSittingOut } }: ServerPayload<'turn'>): Promise<void> {

@@ -73,7 +73,7 @@ function scopeOfCue(cue: Cue): PressScope {
       return changing(`extra-time ${cue.person}`);
     case 'slow-motion':
     case 'slow-motion-step':
-      return { changes: 'slow-motion', reliesOn: ['slow-motion', STEP], isRepeatable: true };
+      return { changes: 'slow-motion', reliesOn: ['slow-motion', STEP] };
     case 'skip-decisions':
       return REPEATABLE_STEP;
     default: {

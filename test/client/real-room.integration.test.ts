@@ -13,7 +13,7 @@ import { sweepSeeds } from '../support/sweep.ts';
 import type { SlowLine } from './slow-network.ts';
 import { SlowRoom, STEP_MS } from './slow-room.ts';
 
-// These teachers go on without a slow motion. Its replay takes real time, so a seed would not repeat its run.
+// These teachers go on without a slow motion. When its replay ends varies, so a seed would not repeat its run.
 vi.mock('#client/src/pages/console/slow-motion/slow-motion-step.ts', () => ({
   withSlowMotion: (step) => step,
 }));

@@ -24,10 +24,14 @@ import type { PastQuestion } from '../wire/past-question.ts';
 
 /* Times are virtual milliseconds of a chapter's recording. */
 
-/** What a class did, chapter by chapter. It is the same for every reader, and has nobody's name or answers. */
+/** What a class did, chapter by chapter. It has no student's name or answers. */
 export type Story = {
   /** The class's ID. */
   readonly id: string;
+  /** The name that the teacher gave the class, if any. A story link does not get it. */
+  readonly name?: string;
+  /** How many students it has. Missing in the stories of release 0.8.0 and earlier. */
+  readonly students?: number;
   /** When the class was opened, in ISO 8601. */
   readonly opened: string | null;
   readonly isOver: boolean;

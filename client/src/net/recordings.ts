@@ -1,42 +1,75 @@
 import * as v from 'valibot';
+import { isSample } from '#shared/classroom/recording-id.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import type { Recording } from '#shared/recording/recording.ts';
+import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
 import { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
 import { expectOk, readReply } from './reply.ts';
 import { fetchClassResource, findMembership } from './membership.ts';
 import { fetchWith } from './sign-in.ts';
+import { fetchStaticFile } from './static-file.ts';
+
+/**
+ * `none`: there is no such recording. `signed-out`: it needs the password, or a place in its class. `private`: only its
+ * class may read it.
+ */
+export type RecordingFailure = 'none' | 'signed-out' | 'private' | 'unreachable';
+export type RecordingText = { readonly text: string } | { readonly failure: RecordingFailure };
+
+/** `isWhole`: with any damage, which the server otherwise cuts off. `mayPrompt`: whether to show the sign-in form. */
+type FetchOptions = { readonly isWhole?: boolean; readonly mayPrompt?: boolean };
+
+const FAILURES: Readonly<Record<number, RecordingFailure>> = {
+  401: 'signed-out',
+  403: 'private',
+  404: 'none',
+};
 
 const LessonReply = v.object({ lesson: v.nullable(RecordedLesson) });
+const SampleLessons = v.record(v.string(), LessonReply);
 
 const urlOf = (id: string): string => `/api/recordings/${encodeURIComponent(id)}`;
 
 /** Fetches as much of a recording as has been written; null if it could not be loaded. */
 export async function fetchRecording(id: string): Promise<Recording | null> {
-  const text = await fetchRecordingText(id);
-  return text === null ? null : readRecording(text).recording;
+  const reply = await fetchRecordingText(id);
+  return 'text' in reply ? readRecording(reply.text).recording : null;
 }
 
-/** Like `fetchRecording`, but returns the text for a worker to parse. */
-export async function fetchRecordingText(id: string): Promise<string | null> {
+/** The text of a stored recording, or of one of the sample class's. Never rejects. */
+export async function fetchRecordingText(id: string, options: FetchOptions = {}): Promise<RecordingText> {
   try {
-    const response = await fetchClassResource(id, urlOf(id), false);
-    return response.ok ? await response.text() : null;
+    const response = await requestRecording(id, options);
+    return response.ok
+      ? { text: await response.text() }
+      : { failure: FAILURES[response.status] ?? 'unreachable' };
   } catch {
-    return null;
+    return { failure: 'unreachable' };
   }
 }
 
 /** Throws HttpError. */
 export function downloadRecording(id: string): Promise<Blob> {
-  return expectOk(fetchClassResource(id, urlOf(id), true));
+  return expectOk(requestRecording(id, { mayPrompt: true }));
 }
 
 /** The lesson in which a recording was made; null outside a lesson, or if the request fails. */
 export async function fetchRecordedLesson(id: string): Promise<RecordedLesson | null> {
-  const reply = await readReply(fetchClassResource(id, `${urlOf(id)}/lesson`, false), LessonReply).catch(
-    () => null,
-  );
-  return reply?.lesson ?? null;
+  try {
+    if (isSample(id))
+      return (await readReply(fetchStaticFile(SAMPLE_FILES.lessons), SampleLessons))[id]?.lesson ?? null;
+    return (await readReply(fetchClassResource(id, `${urlOf(id)}/lesson`, false), LessonReply)).lesson;
+  } catch {
+    return null;
+  }
+}
+
+function requestRecording(
+  id: string,
+  { isWhole = false, mayPrompt = false }: FetchOptions,
+): Promise<Response> {
+  if (isSample(id)) return fetchStaticFile(SAMPLE_FILES.recording(id));
+  return fetchClassResource(id, isWhole ? `${urlOf(id)}?whole` : urlOf(id), mayPrompt);
 }
 
 /** Throws HttpError. */

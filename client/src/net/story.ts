@@ -1,4 +1,6 @@
 import * as v from 'valibot';
+import { isSample } from '#shared/classroom/recording-id.ts';
+import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
 import type { OwnStory, Story } from '#shared/story/model.ts';
 import { OwnClass } from '#shared/wire/class-list.ts';
 import { Token } from '#shared/wire/event.ts';
@@ -6,6 +8,7 @@ import type { RequestResult } from './connection.ts';
 import { fetchClassResource } from './membership.ts';
 import type { StoredSeat } from './seat-tokens.ts';
 import { fetchWith } from './sign-in.ts';
+import { fetchStaticFile } from './static-file.ts';
 
 /** `none`: there is no such class, or it has no file. `private`: this browser may not read it. */
 export type StoryFailure = 'none' | 'private' | 'unreachable';
@@ -26,6 +29,7 @@ export function fetchStory(
   token: string | null,
   mayPrompt = false,
 ): Promise<Story | StoryFailure> {
+  if (isSample(id)) return read(fetchStaticFile(SAMPLE_FILES.story), StoryReply);
   const path = `/api/classes/${encodeURIComponent(id)}/story`;
   return read(token === null ? fetchClassResource(id, path, mayPrompt) : fetchWith(token, path), StoryReply);
 }

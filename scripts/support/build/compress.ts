@@ -3,7 +3,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 
-const TEXT = /\.(js|css|svg|wasm)$/;
+const TEXT = /\.(js|jsonl?|css|svg|wasm)$/;
 /** Below this, the headers of a compressed answer take up what it saves. */
 const MIN_BYTES = 200;
 

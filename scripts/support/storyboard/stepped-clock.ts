@@ -9,9 +9,14 @@ type Timer = { at: number; readonly period: number | null; readonly task: () => 
 
 /** A server clock that runs only while its owner waits for something, and then as fast as the machine allows. */
 export class SteppedClock implements Clock {
-  readonly #started = Date.now();
+  readonly #started: number;
   readonly #timers = new Set<Timer>();
   #now = 0;
+
+  /** `started`: the date at which it begins. */
+  constructor(started = Date.now()) {
+    this.#started = started;
+  }
 
   now(): number {
     return this.#now;

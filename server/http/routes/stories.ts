@@ -19,7 +19,7 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
   doc: {
     request: 'Describes what a class has done so far: its rounds, lessons, free play and comparisons.',
     response:
-      "Returns `{id, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without anybody's name or answers. While a chapter's `state` is `preparing`, ask again in a second.",
+      "Returns `{id, name, students, opened, isOver, chapters}` in the form of `shared/story/model.ts`, without any student's name or answers. `students` is a count, and `name` is missing unless the class has one. While a chapter's `state` is `preparing`, ask again in a second.",
     errors: '404 `not-found`, 503 `overloaded`',
   },
   async handle({ registry, stories }, { param }) {
@@ -36,7 +36,8 @@ export const LINKED_STORY_ROUTE: ApiRoute = {
   isPaced: true,
   doc: {
     request: "Opens the link to a student's story.",
-    response: 'Returns `{story, own}`, as the routes `story` and `own-story` do.',
+    response:
+      "Returns `{story, own}`, as the routes `story` and `own-story` do, but without the class's name.",
     errors: '403 `not-allowed`, 503 `overloaded`',
   },
   async handle(context, request) {

@@ -26,7 +26,9 @@ export interface StoryDeps extends Omit<RunReviewDeps, 'store'> {
 export type PreparedStory = {
   /** All that it was built from, to be compared by identity. */
   readonly inputs: readonly unknown[];
+  /** Without the class's name, which the holder of a story link may not read. */
   readonly story: Story;
+  /** For the class's members: the story with that name. */
   readonly response: ApiResponse;
   readonly ownStories: OwnStories;
   /** The clusters of a student's places, by recording. Those that the story does not show are replayed on demand. */
@@ -89,7 +91,7 @@ export class Stories {
     const isOver = isClassOver(this.#deps.registry, stored);
     const shown = await this.#replay(stored, history.all.flatMap(shownRecordings), isOver, 'story');
     const inputs = [
-      ...[history.all, isOver, ...urgentInputsOf(stored)],
+      ...[history.all, isOver, stored.roster.size, ...urgentInputsOf(stored)],
       ...shown.flatMap(({ run }) => [run.state, run.review]),
     ];
     if (before !== undefined && areSame(before.inputs, inputs)) return before;
@@ -101,7 +103,8 @@ export class Stories {
     const sources = { stored, isOver, runOf };
     const opened = shown.find(({ header }) => header)?.header?.opened ?? null;
     const hiddenPictures = history.all.flatMap(hiddenPicturesIn);
-    const story = { id: stored.id, opened, isOver, chapters: chaptersOf(sources), hiddenPictures };
+    const students = stored.roster.size;
+    const story = { id: stored.id, students, opened, isOver, chapters: chaptersOf(sources), hiddenPictures };
     const runsOf: PreparedStory['runsOf'] = async (places) => {
       const clusters = places.map(({ cluster }) => cluster);
       const others = await this.#replay(
@@ -116,7 +119,7 @@ export class Stories {
     return {
       inputs,
       story,
-      response: jsonResponse(story),
+      response: jsonResponse({ ...story, name: stored.details.current.name ?? undefined }),
       ownStories: new OwnStories(sources, story),
       runsOf,
     };
@@ -187,8 +190,9 @@ export function isClassOver(registry: Registry, { id, history }: StoredClassroom
  * What changes a story at once, such as a reveal or a hidden picture. Students' votes and merges wait until it is stale,
  * or each of them would build it again.
  */
-function urgentInputsOf({ history, questions, lesson }: StoredClassroom): unknown[] {
+function urgentInputsOf({ history, questions, lesson, details }: StoredClassroom): unknown[] {
   return [
+    details.current.name,
     ...history.all.flatMap(({ round, rounds = [], comparison, results }) => [
       round?.number,
       round?.phase,

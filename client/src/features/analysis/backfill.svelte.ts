@@ -18,7 +18,7 @@ export class Backfill {
   /** How often all was forgotten: what was fetched before that is too old as well. */
   #forgotten = 0;
 
-  constructor(open: () => Bench = openWorker, fetch = fetchRecordingText) {
+  constructor(open: () => Bench = openWorker, fetch = fetchText) {
     this.#open = open;
     this.#fetch = fetch;
   }
@@ -65,6 +65,11 @@ export class Backfill {
     this.#bench = null;
     this.share = null;
   }
+}
+
+async function fetchText(id: string): Promise<string | null> {
+  const reply = await fetchRecordingText(id);
+  return 'text' in reply ? reply.text : null;
 }
 
 /** Joins the backfilled intervals, up to when the page started watching, with those that it observed itself. */

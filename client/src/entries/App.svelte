@@ -72,6 +72,8 @@
         return show('revision', {}, (await import('../pages/revision/Revision.svelte')).default);
       case 'check':
         return show('check', {}, (await import('../pages/check/Check.svelte')).default);
+      case 'lessons':
+        return show('lessons', {}, (await import('../pages/home/LessonsPage.svelte')).default);
       case 'lesson': {
         const id = route.id;
         return show(`lesson ${id}`, { id }, (await import('../pages/home/LessonPreview.svelte')).default);

@@ -10,6 +10,10 @@ export const t = defineMessages({
   languageNote:
     'The translations are by an AI model, and no native speaker has reviewed them. Lessons remain in English.',
   languageFailed: 'Couldn’t load that language. Check your connection, then try again.',
+  pages: 'Pages',
+  lessons: 'Lessons',
+  recordings: 'Recordings',
+  manual: 'Manual',
   theme: 'Appearance',
   'themes.auto': 'Match device',
   'themes.light': 'Light',

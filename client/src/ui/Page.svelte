@@ -1,52 +1,35 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { pathOf } from './router.ts';
-  import Logo from './Logo.svelte';
-  import { isScormPackage } from './site.ts';
+  import SiteHeader from './SiteHeader.svelte';
 
-  /** The frame of a calm page: the name at the top, which leads home, and one column or two below. */
+  /** The frame of a page: the site's header, and a narrow or wide column below it. */
   type Props = {
     readonly title: string;
     readonly wide?: boolean;
-    /** Shown opposite the name. */
+    /** False on a student's way into a class, where other pages would only distract. */
+    readonly hasNavigation?: boolean;
+    /** Shown at the right of the header. */
     readonly links?: Snippet;
     readonly children: Snippet;
   };
-  let { title, wide = false, links, children }: Props = $props();
+  let { title, wide = false, hasNavigation = true, links, children }: Props = $props();
 </script>
 
 <svelte:head><title>{title}</title></svelte:head>
 
-<div class={['page', { wide }]}>
-  <header>
-    <!-- A SCORM package has no start page, and leaving its page would end the course site's session. -->
-    <a href={isScormPackage ? undefined : pathOf({ name: 'home' })}><Logo /></a>{@render links?.()}
-  </header>
-  <main>{@render children()}</main>
+<div class={['page', { narrow: !hasNavigation }]}>
+  <SiteHeader {hasNavigation} children={links} />
+  <main class={{ narrow: !wide }}>{@render children()}</main>
 </div>
 
 <style>
   .page {
-    width: 100%;
-    max-width: 28rem;
+    max-width: 78rem;
     margin: 0 auto;
     padding: calc(var(--space-4) + env(safe-area-inset-top)) var(--space-4) var(--space-6);
   }
-  .wide {
-    max-width: 68rem;
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 0 var(--space-4);
-    margin-bottom: var(--space-4);
-  }
-  header a {
-    display: inline-flex;
-    align-items: center;
-    min-height: var(--target);
-    text-decoration: none;
+  .narrow {
+    max-width: 28rem;
+    margin-inline: auto;
   }
 </style>

@@ -10,6 +10,7 @@ export type Route =
   | { readonly name: 'replay'; readonly id: string | null }
   | { readonly name: 'recordings' }
   | { readonly name: 'interview'; readonly code: string | null }
+  | { readonly name: 'lessons' }
   | { readonly name: 'lesson'; readonly id: string }
   /** `id`: of a draft, or of the built-in lesson to copy. */
   | { readonly name: 'editor'; readonly id: string | null }
@@ -41,6 +42,7 @@ export function parseRoute(pathname: string): Route {
     case 'editor':
     case 'replay':
       return { name: first, id: second };
+    case 'lessons':
     case 'recordings':
     case 'revision':
     case 'check':
@@ -87,6 +89,7 @@ function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {
     case 'editor':
     case 'replay':
       return route.id === null ? `/${route.name}` : `/${route.name}/${encodeURIComponent(route.id)}`;
+    case 'lessons':
     case 'recordings':
     case 'revision':
     case 'check':

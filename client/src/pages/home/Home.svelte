@@ -9,11 +9,9 @@
   import Button from '../../ui/Button.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
-  import { serverPath } from '../../ui/server-path.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
   import CoursePath from './CoursePath.svelte';
   import ForStudents from './ForStudents.svelte';
-  import Lessons from './Lessons.svelte';
   import LiveClass from './LiveClass.svelte';
   import Recent from './Recent.svelte';
   import { demoWords, home as t } from './words.ts';
@@ -23,14 +21,6 @@
 </script>
 
 <Page title={PRODUCT_NAME} wide>
-  {#snippet links()}
-    <nav aria-label={t.pages}>
-      <a href={serverPath('/manual/teaching/first-class.html')}>{t.guide}</a>
-      {#if !isStaticSite}<a href={pathOf({ name: 'recordings' })}>{t.recordings}</a>{/if}
-      <a class="editor" href={pathOf({ name: 'editor', id: null })}>{t.editor}</a>
-      <a class="editor" href={pathOf({ name: 'challenge', id: null })}>{t.challenges}</a>
-    </nav>
-  {/snippet}
   <div class="home">
     {#if !isStaticSite}<ReturningStudent />{/if}
     <div class="hero">
@@ -57,7 +47,6 @@
       <CoursePath />
     </div>
     {#if !isStaticSite}<Recent />{/if}
-    <Lessons />
     <footer>
       <nav aria-label={t.more}>
         <a href={pathOf({ name: 'editor', id: null })}>{t.write}</a>

@@ -24,7 +24,7 @@
   }
 </script>
 
-<Page title={PRODUCT_NAME}>
+<Page title={PRODUCT_NAME} hasNavigation={false}>
   <div class="card" role="alert">
     <h1 class="text-xl">{text}</h1>
     {#if reason === 'superseded'}

@@ -134,7 +134,7 @@
   <div class="stall"><SystemBanner connection={student.connection} /></div>
 {/if}
 {#if student === null || student.phase === 'joining'}
-  <Page title="{t('join')} · {PRODUCT_NAME}">
+  <Page title="{t('join')} · {PRODUCT_NAME}" hasNavigation={false}>
     <JoinCard
       code={room}
       typed={room === null ? (code ?? '') : ''}

@@ -2,6 +2,7 @@
   import LessonPicker from '../../features/lesson-picker/LessonPicker.svelte';
   import { soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
+  import Page from '../../ui/Page.svelte';
   import { isStaticSite } from '../../ui/site.ts';
   import { openLiveRound } from './open-free-play.ts';
   import { home as t } from './words.ts';
@@ -12,18 +13,20 @@
   }
 </script>
 
-<section class="v-stack contained" aria-labelledby="lessons">
-  <header>
-    <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
-    <p>{t.lessonsText}</p>
-  </header>
-  <LessonPicker
-    hasLinks
-    canTeach={!isStaticSite}
-    start={isStaticSite ? playAlone : openClass}
-    startRound={isStaticSite ? undefined : openLiveRound}
-  />
-</section>
+<Page title={t.lessonsAlone} wide
+  ><section class="v-stack contained" aria-labelledby="lessons">
+    <header>
+      <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
+      <p>{t.lessonsText}</p>
+    </header>
+    <LessonPicker
+      hasLinks
+      canTeach={!isStaticSite}
+      start={isStaticSite ? playAlone : openClass}
+      startRound={isStaticSite ? undefined : openLiveRound}
+    />
+  </section></Page
+>
 
 <style>
   h2 {

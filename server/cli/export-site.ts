@@ -7,7 +7,7 @@ import { parseArguments, ProgramError, runProgram, usageOf, type CommandHelp } f
 const MANUAL: CommandHelp = {
   name: 'export-site',
   usage: ['FOLDER', '--scorm LESSON [PACKAGE.zip]'],
-  text: `Writes a static site to FOLDER: the start page, lesson previews, the lesson editor, Try it alone, homework,
+  text: `Writes a static site to FOLDER: the start page, lesson previews, the lesson editor, Play alone, homework,
 the revision page and the replay of recording files. It works on any web host, under any path, over HTTP
 or HTTPS, but not from file://. Live classes need the server. Prints a summary as JSON.
 

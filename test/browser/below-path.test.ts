@@ -26,7 +26,7 @@ describe('below a path of another server', () => {
     const room = (await response.json()) as Room;
     const opened = new BrowserClass(stage.browser, url, room);
     const teacher = await opened.console();
-    await fromMenu(teacher, 'Show the join code');
+    await fromMenu(teacher, 'Show the class code');
     await teacher
       .getByText(`${url.replace('http://', '')}/j/${room.code}`)
       .first()

@@ -190,7 +190,7 @@ throw [plain, mapped, spread, () => new Tree(), () => [...walk()], () => chain.n
 
   test('is homework, whose programs the results page lists without running them', async () => {
     const teacher = await open('/challenge/single');
-    await teacher.getByRole('button', { name: 'Set as homework' }).click();
+    await teacher.getByRole('button', { name: 'Set homework' }).click();
     const link = await teacher.getByRole('textbox', { name: 'Homework link' }).inputValue();
     const student = await site.page(link.slice(site.origin.length), LAPTOP);
     const download = async (page: Page, name: string): Promise<string> => {

@@ -359,14 +359,14 @@ test('one screen has the wall’s text in free play, a challenge and a lesson’
     await expectFewControls(page, screen);
   }
   await button(page, 'Present on this screen').click();
-  await check('lobby', 'Join this classroom');
+  await check('lobby', 'Join this class');
 
   await button(page, 'Put to the vote').click();
   await wall.getByText('0 of 1 answered').waitFor();
   await ana.line.request('answer', { question: 1, choice: 0 });
   await check('question', '1 of 1 answered');
   await button(page, 'Close the vote').click();
-  await check('closed question', 'Join this classroom');
+  await check('closed question', 'Join this class');
   await button(page, 'Withdraw the question').click();
   await button(page, 'Withdraw the question').waitFor({ state: 'detached' });
   await page.keyboard.press('j');
@@ -392,7 +392,7 @@ test('one screen has the wall’s text in free play, a challenge and a lesson’
   await button(page, 'End the challenge').click();
   await button(page, 'All controls').click();
 
-  await fromMenu(page, 'Give a lesson');
+  await fromMenu(page, 'Start a lesson');
   await button(page, /^Writing on both sides/).click();
   await check('lesson’s lobby', 'already in');
 

@@ -70,7 +70,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
   await field(step, 'Node').selectOption({ label: writer === '0' ? 'n3' : 'n1' });
   await field(step, 'Value').fill('');
   await status(editor, 'Step 3 (value): is missing');
-  await expect.poll(() => button(editor, 'Give in class').isDisabled()).toBe(true);
+  await expect.poll(() => button(editor, 'Start').isDisabled()).toBe(true);
   await field(step, 'Value').fill('green');
 
   const same = await rewriteChoice(editor, 'A', 'They agree', 'Every node ends up with the same value');
@@ -94,7 +94,7 @@ test('a free-play run becomes a lesson, which is given to a class and graded', a
     words: { title: TITLE, choices: ['They agree', 'They differ'] },
   });
 
-  await button(editor, 'Give in class').click();
+  await button(editor, 'Start').click();
   await editor.getByRole('heading', { name: TITLE }).first().waitFor();
   const code = /console\/([^#/]+)/.exec(editor.url())?.[1] ?? '';
   const students = [await join(origin(), code, 'Ana'), await join(origin(), code, 'Ben')];

@@ -60,7 +60,7 @@ test('a whole lesson, from the start page to the grades, with a teacher who pres
   const consolePage = await opened.page('/', LAPTOP);
   const addresses: string[] = [];
   consolePage.on('framenavigated', (frame) => addresses.push(frame.url()));
-  await consolePage.getByRole('button', { name: `${words.title}: Teach` }).click();
+  await consolePage.getByRole('button', { name: `${words.title}: Start` }).click();
   await button(consolePage, 'Start the lesson').waitFor();
   expect(addresses.join()).not.toContain('#');
   const code = /console\/([^#/]+)/.exec(consolePage.url())?.[1] ?? '';
@@ -171,8 +171,8 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
     ...PHONE,
     viewport: { width: 320, height: 568 },
   });
-  await fromMenu(consolePage, 'Give a lesson');
-  await consolePage.getByRole('button', { name: `${words.title}: Teach` }).click();
+  await fromMenu(consolePage, 'Start a lesson');
+  await consolePage.getByRole('button', { name: `${words.title}: Start` }).click();
   await button(consolePage, 'Start the lesson').waitFor();
   await playUntil(consolePage, [], /^Close the vote/);
   const box = await nextButton(consolePage).boundingBox();

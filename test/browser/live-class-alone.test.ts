@@ -27,7 +27,7 @@ async function playAsVisitor(): Promise<void> {
   const page = await open(`http://127.0.0.1:${stage.server.port}/`, {
     viewport: { width: 1366, height: 768 },
   });
-  await page.getByRole('link', { name: 'Play it alone' }).click();
+  await page.getByRole('link', { name: 'Play alone' }).click();
   const visitor = new Visitor(page, async (step) => {
     if (step === 'reveal 1') await expectAccessible(page);
     if (step === 'partition 2') await page.reload();
@@ -42,7 +42,7 @@ async function playAsVisitor(): Promise<void> {
   for (const part of ['Losing the quorum', 'You lost', 'Merging a conflict']) expect(story).toContain(part);
 
   await visitor.guide.getByRole('link', { name: 'Next: Three regions' }).waitFor();
-  await visitor.guide.getByRole('link', { name: 'Teach this to a class' }).click();
+  await visitor.guide.getByRole('link', { name: 'Start a class' }).click();
   await page.waitForURL(/\/console\//);
   await page.goBack();
   await page.getByRole('button', { name: 'Start the live class' }).waitFor();

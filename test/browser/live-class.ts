@@ -26,7 +26,7 @@ type Options = {
 export class LiveClass {
   stage: SteppedStage;
   opened: BrowserClass;
-  teacher: Teacher;
+  teacher: Starter;
   console: Page;
   wall: Page;
   phone: Page;

@@ -55,7 +55,7 @@ test('students share a computer, the class ends early, and only a confirmation e
   await button(phone, 'Erase and leave').click();
   await joinAndAnswer(opened, phone, 'Ben', /Certainly/);
   await button(phone, 'Menu').click();
-  await button(phone, 'Leave the classroom').click();
+  await button(phone, 'Leave the class').click();
   await button(phone, 'Leave').click();
   await button(phone, 'Join').waitFor();
   await phone.getByLabel('Your name').fill('Ben');
@@ -69,7 +69,7 @@ test('students share a computer, the class ends early, and only a confirmation e
   await button(page, 'Erase').click();
   await button(page, 'Erase the student').click();
   await button(phone, 'Join again').waitFor();
-  await fromMenu(page, 'Give a lesson');
+  await fromMenu(page, 'Start a lesson');
   await page.getByRole('button', { name: 'Writing on both sides of a partition' }).click();
   await button(page.getByRole('dialog', { name: 'Leave this question?' }), 'Cancel').click();
   await page.keyboard.press('Escape');
@@ -156,7 +156,7 @@ test('the page asks a namesake, and the teacher removes the offline and blocks f
   await button(phone, /^Not Ada/).click();
   await button(phone, 'Clear this browser').click();
   await button(phone, 'Not you?').waitFor();
-  await phone.getByText('Your instructor blocked this device.').waitFor();
+  await phone.getByText('Your teacher blocked this device.').waitFor();
 
   await button(people, 'Let them join again').click();
   await button(people, 'Let them join again').waitFor({ state: 'hidden' });
@@ -170,6 +170,6 @@ test('the page asks a namesake, and the teacher removes the offline and blocks f
     ]);
   await button(people, 'Actions for Ben').click();
   await button(people, 'Block').click();
-  await button(people, 'Lock the classroom').click();
-  await people.getByText('This classroom is locked.').waitFor();
+  await button(people, 'Lock the class').click();
+  await people.getByText('This class is locked.').waitFor();
 });

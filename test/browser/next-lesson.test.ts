@@ -28,9 +28,9 @@ test('the live class leads to Three regions with the same students', async () =>
   await live.heading(phone, 'Stop one region with a single cut.');
 
   await live.press('Menu');
-  await live.press('Give a lesson');
+  await live.press('Start a lesson');
   await live.button(page, `Next lesson: ${english[UNITS.core[1]].title}`).waitFor();
-  await live.press('The live class: Teach');
+  await live.press('The live class: Start');
   for (const screen of [page, phone]) await live.shows(screen, 'Round 1: Losing the quorum');
   await live.shows(wall, 'Round 1 of 3');
 });

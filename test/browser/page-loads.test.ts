@@ -12,7 +12,7 @@ test.each([
   ['start page', 30, 684],
   ['console', 30, 982],
   ['wall', 30, 557],
-  ['Play it alone', 50, 1580],
+  ['Play alone', 50, 1580],
 ] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {
   const { requests, bytes } = await loadPage(stage.browser, stage.server.port, VISITS[name]);
   expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(maxRequests);
@@ -20,11 +20,11 @@ test.each([
   expect(bytes / 1000).toBeGreaterThan(maxKb / 2);
 });
 
-test('Play it alone offers its button only when the wall and the phone show something', async () => {
+test('Play alone offers its button only when the wall and the phone show something', async () => {
   const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
   const heldFrames: Route[] = [];
   await page.route('**/pane.html*', (route) => void heldFrames.push(route));
-  await page.goto(`http://127.0.0.1:${stage.server.port}${VISITS['Play it alone'].address()}`, {
+  await page.goto(`http://127.0.0.1:${stage.server.port}${VISITS['Play alone'].address()}`, {
     waitUntil: 'commit',
   });
   await page.getByRole('heading', { name: /Your phone: node n\d/ }).waitFor();
@@ -41,7 +41,7 @@ test('Play it alone offers its button only when the wall and the phone show some
       .first()
       .waitFor();
   }
-  await VISITS['Play it alone'].ready(page);
+  await VISITS['Play alone'].ready(page);
 });
 
 test('the styles that all pages share do not change how a page prints', () => {

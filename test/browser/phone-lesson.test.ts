@@ -65,7 +65,7 @@ test('a small phone on bad Wi-Fi goes through a lesson one thing at a time', asy
   await phone.getByRole('dialog').getByText('1 of 1 right').waitFor();
   await expectAccessible(phone);
   await button('Close').click();
-  await button('Try things yourself').click();
+  await button('Free play').click();
   await operate(phone, 'Write', 'gold');
   await latestOperation(phone, /gold.*OK/s);
 });

@@ -39,7 +39,7 @@ test('free play has no text outside the catalogues on the wall or the console', 
   );
 
   for (const name of [
-    'Show the join code',
+    'Show the class code',
     'Links and keys',
     'Keyboard shortcuts',
     'Ask your own question',

@@ -39,11 +39,11 @@ test('a small phone joins, votes, uses its menu and sees the class end, with no 
 
   await phone.getByText(pseudo('Add a student ID')).click();
   await button(phone, 'Join').click();
-  await check('join form', 'A room code has six');
-  await phone.getByLabel(pseudo('Room code')).fill(opened.room.code);
+  await check('join form', 'A class code has six');
+  await phone.getByLabel(pseudo('Class code')).fill(opened.room.code);
   await phone.getByLabel(pseudo('Your name')).fill('Instructor');
   await button(phone, 'Join').click();
-  await check('refused name', 'could be mistaken for the instructor');
+  await check('refused name', 'could be mistaken for the teacher');
   await phone.getByLabel(pseudo('Your name')).fill('Ada');
   await button(phone, 'Join').click();
   await check('lobby', 'Get ready');

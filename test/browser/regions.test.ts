@@ -30,5 +30,5 @@ test('a class plans its cuts in a longer language, crowns two leaders, and goes 
   await page.getByRole('button', { name: 'Start the lesson' }).waitFor();
   for (const screen of [wall, live.phone]) await screen.getByText(LESSON).first().waitFor();
   await wall.getByText('6 students are already in.').waitFor();
-  await expectNow(wall.getByText('Room code').count()).toBe(0);
+  await expectNow(wall.getByText('Class code').count()).toBe(0);
 });

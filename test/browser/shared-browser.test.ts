@@ -53,7 +53,7 @@ test('after class and offline, a student saves and gives up the browser in all o
   expect(await download(phone, button(dialog, 'Save my class'))).toContain('Ada');
   await button(phone.getByRole('dialog', { name: 'Check your downloads' }), 'Close').click();
   await button(dialog, 'Clear this browser').click();
-  await phone.getByRole('heading', { name: 'Join a classroom' }).waitFor();
+  await phone.getByRole('heading', { name: 'Join a class' }).waitFor();
   await tab.getByText('Couldn’t load the class').waitFor();
 
   await phone.context().setOffline(false);

@@ -9,11 +9,11 @@ import { expectNow } from '../support/browser-now.ts';
 const DESKTOP = { viewport: { width: 1366, height: 768 } };
 
 async function signIn(page: Page, password = PASSWORD): Promise<void> {
-  await page.getByLabel('Instructor password').fill(password);
+  await page.getByLabel('Teacher password').fill(password);
   await page.keyboard.press('Enter');
 }
 
-describe('a server with an instructor password', () => {
+describe('a server with an teacher password', () => {
   const stage = new SteppedStage({ INSTRUCTOR_PASSWORD: PASSWORD });
   const open = async () => stage.enter(await openSignedIn(`http://127.0.0.1:${stage.server.port}`));
 
@@ -21,14 +21,14 @@ describe('a server with an instructor password', () => {
     const opened = await open();
     const page = await opened.page('/recordings', DESKTOP);
     await signIn(page, 'not the password');
-    await page.getByRole('alert').filter({ hasText: 'not the instructor password' }).waitFor();
+    await page.getByRole('alert').filter({ hasText: 'not the teacher password' }).waitFor();
     await expectAccessible(page);
     await signIn(page);
     await page.getByRole('link', { name: /^Details/ }).waitFor();
     await page.reload();
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.goto(`${opened.origin}/recordings`);
-    await page.getByLabel('Instructor password').press('Escape');
+    await page.getByLabel('Teacher password').press('Escape');
     await page.getByRole('button', { name: 'Try again' }).waitFor();
     await expectNow(page.getByRole('link', { name: /^Details/ }).count()).toBe(0);
   });
@@ -65,7 +65,7 @@ describe('a server with an instructor password', () => {
     await student.getByRole('link', { name: 'Replay' }).click();
     await student.getByText('As seen by').waitFor();
     const stranger = await opened.page(`/replay/${id}`, DESKTOP);
-    await stranger.getByLabel('Instructor password').press('Escape');
+    await stranger.getByLabel('Teacher password').press('Escape');
     await stranger.getByText('only for its own students').waitFor();
   });
 

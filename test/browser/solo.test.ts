@@ -145,7 +145,7 @@ test('free play on the product’s server shows a split brain and its replay, an
   await fromMenu(screen, 'Make this a lesson');
   await screen.getByText('Open in the editor').click();
   await page.waitForURL(/\/editor/);
-  await page.getByText('Try it alone').first().waitFor();
+  await page.getByText('Play alone').first().waitFor();
 
   expect(asked.filter((url) => /\/api\/|socket\.io/.test(url))).toEqual([]);
   expect(readdirSync(stage.server.dataDir, { recursive: true })).toEqual(stored);

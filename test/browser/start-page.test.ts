@@ -44,9 +44,9 @@ test('a laptop’s first screen has one main action, the course and every other 
   const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
   await page.goto(`http://127.0.0.1:${stage.server.port}/`);
   await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
-  await page.getByRole('button', { name: 'The live class: Teach' }).waitFor();
+  await page.getByRole('button', { name: 'The live class: Start' }).waitFor();
   await expect.poll(() => page.locator('.button.primary').allInnerTexts()).toEqual(['Start the live class']);
-  for (const name of ['Recordings', 'Room code', 'Revision page', 'Choosing CP or AP', 'Set homework']) {
+  for (const name of ['Recordings', 'Class code', 'Revision page', 'Choosing CP or AP', 'Set homework']) {
     const box = page.getByText(name).first().boundingBox();
     await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
   }
@@ -70,7 +70,7 @@ test('an exported site says why nobody can join, and its editor shares a draft a
   await page.getByRole('link', { name: 'Edit a copy' }).click();
   await page.getByLabel('Title', { exact: true }).fill('<b>Shared</b> by link');
   await page.reload();
-  await page.getByRole('button', { name: 'Share as homework' }).click();
+  await page.getByRole('button', { name: 'Set homework' }).click();
   await page.goto(await page.getByRole('textbox', { name: 'Homework link' }).inputValue());
   await page.getByText('<b>Shared</b> by link').first().waitFor();
   expect(host.missing).toEqual([]);

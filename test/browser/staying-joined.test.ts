@@ -40,10 +40,10 @@ describe('staying joined through reloads, other tabs and restricted networks', (
     }
   });
 
-  test('a changed instructor key: the console that asked goes on, the others lose their rights at once', async () => {
+  test('a changed teacher key: the console that asked goes on, the others lose their rights at once', async () => {
     const [consolePage, other] = [await lesson.console(), await lesson.console()];
     await fromMenu(consolePage, 'Links and keys');
-    await consolePage.getByRole('button', { name: 'Change the instructor key' }).click();
+    await consolePage.getByRole('button', { name: 'Change the teacher key' }).click();
     await other.getByText(/key was changed on another console/).waitFor();
     await consolePage.reload();
     await consolePage.getByText('0 of 3 here').waitFor();

@@ -16,5 +16,5 @@ test('a class that cannot go on is not called ended: the console says why, and l
 
 test('phone and wall say the same; an ended class is still called ended', () => {
   expect(connectionRefusalText({ kind: 'refused', reason: 'ended', closed })).toContain('damaged at line 7');
-  expect(connectionRefusalText({ kind: 'refused', reason: 'ended' })).toBe('This classroom has ended.');
+  expect(connectionRefusalText({ kind: 'refused', reason: 'ended' })).toBe('This class has ended.');
 });

@@ -43,7 +43,7 @@ test('a later round can be opened instead', async () => {
   expect(asked).toMatchObject({ system: 'vector-clock', workload: 'canvas', overflow: 'share' });
 });
 
-const submit = (): Promise<boolean> => fireEvent.submit(screen.getByRole('button', { name: 'Open' }));
+const submit = (): Promise<boolean> => fireEvent.submit(screen.getByRole('button', { name: 'Start' }));
 
 test('every system and workload is offered', async () => {
   await openForm();

@@ -58,8 +58,8 @@ test('a built-in lesson is opened once, its failure is shown at it, and the list
 test('the path begins with the live class, which is opened once and says why it failed', async () => {
   const startRound = vi.fn(() => Promise.resolve('The server is full.'));
   render(LessonPicker, { start: vi.fn(), startRound });
-  const [first] = await screen.findAllByRole('button', { name: /: Teach$/ });
-  expect(first.getAttribute('aria-label')).toBe('The live class: Teach');
+  const [first] = await screen.findAllByRole('button', { name: /: Start$/ });
+  expect(first.getAttribute('aria-label')).toBe('The live class: Start');
   first.click();
   first.click();
   expect((await screen.findByRole('alert')).closest('li')).toBe(first.closest('li'));

@@ -135,10 +135,10 @@ test('nothing offers or suggests a request until free play opens', async () => {
   expect(screen.getByRole('region', { name: 'Your copy' }).textContent).toContain(
     'Your copy of “Team colour”: 2 versions',
   );
-  expect(button('Try things yourself')).toBeNull();
+  expect(button('Free play')).toBeNull();
 
   await phone.activity({ task: 'result', result, allowsFreePlay: true });
-  await tap('Try things yourself');
+  await tap('Free play');
   for (const name of ['Write', 'Read', 'Merge']) expect(button(name), name).not.toBeNull();
 });
 

@@ -379,7 +379,7 @@ describe.each([
   test('the menu opens the teacher’s guide in a new tab', async () => {
     show({});
     await press(menu);
-    const link = within(dialog()).getByRole('link', { name: 'Teacher’s guide' });
+    const link = within(dialog()).getByRole('link', { name: 'Manual' });
     expect(link.getAttribute('href')).toBe('/manual/teaching/first-class.html');
     expect(link.getAttribute('target')).toBe('_blank');
   });
@@ -432,7 +432,7 @@ test('a class in free play can be given a lesson, which opens in the presenter v
   connection.say('slide', { slide: null, notes: null });
   flushSync();
   await press('Menu');
-  await press('Give a lesson', dialog());
+  await press('Start a lesson', dialog());
   await vi.dynamicImportSettled();
   await vi.advanceTimersByTimeAsync(0);
   await press(/^Writing on both sides/, dialog());

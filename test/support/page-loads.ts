@@ -23,7 +23,7 @@ export const VISITS = {
     address: (room) => room.screenUrl,
     ready: (page, room) => page.getByText(room.code).first().waitFor(),
   },
-  'Play it alone': {
+  'Play alone': {
     address: () => `/solo.html#play&lesson=${LIVE_ROUNDS[0].id}`,
     ready: (page) =>
       Promise.all([

@@ -209,7 +209,7 @@ test('every refusal reason has a message, which uses only the values that the se
 });
 
 test('the pseudo-language is marked and 35% longer, and leaves arguments and tags alone', () => {
-  const sentence = 'Your instructor has paused time. Look at the wall.';
+  const sentence = 'Your teacher has paused time. Look at the wall.';
   expect(pseudoTranslate(sentence)).toMatch(/^\[[^aeiouy]+\]$/i);
   expect(pseudoTranslate(sentence).length - 2).toBe(Math.ceil(sentence.length * 1.35));
   expect(pseudoTranslate('<name>{who}</name>: {count, plural, one {# cell} other {# cells}}')).toBe(

@@ -30,7 +30,7 @@ test.each([
   ],
   [
     { code: 'locked', message: 'the classroom is locked' },
-    'This classroom is locked. Ask your instructor to unlock it.',
+    'This class is locked. Ask your teacher to unlock it.',
   ],
   [{ code: 'offline' }, 'Your device is not connected. Nothing was sent.'],
 ] as const)('without a known reason, %j falls back', (failure, text) => {

@@ -17,7 +17,7 @@ async function mergeAndSave(page: WebKit): Promise<void> {
   await onPhone(page, () => page.press(/The last painter/));
   await page.press(/^Apply the rule$/);
   await page.press(/^Compare three systems$/);
-  await page.waitForText('Teach this to a class');
+  await page.waitForText('Start a class');
   await page.inFrame('iframe[title=Wall]', () => page.waitForText('CAP: '));
 
   const story = await onPhone(page, async () => {

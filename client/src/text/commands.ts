@@ -44,7 +44,7 @@ export function describeCommand(command: Command): string {
     case 'policy':
       return `When a browser disconnects: ${command.onLoss}`;
     case 'lock':
-      return command.locked ? 'Classroom locked' : 'Classroom unlocked';
+      return command.locked ? 'Class locked' : 'Class unlocked';
     case 'promise':
       return promiseText(command);
     case 'horizon':

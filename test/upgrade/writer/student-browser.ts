@@ -52,7 +52,10 @@ export async function writeStudentBrowser(release: Release): Promise<void> {
     const ended = await attend(page, url, 'Never', true);
     await ended.instructor.cue({ kind: 'reveal' });
     await ended.instructor.commandAll({ kind: 'end' });
-    await page.getByText('This classroom has ended').first().waitFor();
+    await page
+      .getByText(/This class(room)? has ended/)
+      .first()
+      .waitFor();
     const running = await attend(page, url, 'Certainly', false);
 
     release.save('browser/student.json', {

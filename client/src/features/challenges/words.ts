@@ -5,7 +5,7 @@ export const challengeWords = {
   list: 'Challenges',
   passed: 'passed',
   next: (title: string) => `Next challenge: ${title}`,
-  setHomework: 'Set as homework',
+  setHomework: 'Set homework',
   homeworkLink: 'Homework link',
   aboutHomework:
     'Students get this challenge alone, and hand in a file with their program and its test result.',

@@ -57,8 +57,8 @@ export const t = defineMessages({
   'overflow.refuse.label': 'Don’t admit more students',
   'overflow.refuse.text': 'The console shows how many are waiting.',
 
-  submit: 'Open',
+  submit: 'Start',
   opening: 'Opening…',
-  failed: 'Couldn’t open the classroom.',
+  failed: 'Couldn’t open the class.',
   noSystems: 'Couldn’t load the list of systems. Check that the server is running.',
 });

@@ -68,9 +68,9 @@ export const lessonsWords = {
       ? 'No lesson matches. Try a concept such as “quorum”, or a system such as “Redis”.'
       : `${counted(count, { one: 'lesson matches', other: 'lessons match' })}.`,
   concepts: 'Concepts',
-  teach: 'Teach',
+  teach: 'Start',
   slides: 'Print or embed slides',
-  tryAlone: 'Try it alone',
+  tryAlone: 'Play alone',
   rehearse: 'Rehearse',
   preview: 'Preview',
   action: (lesson: string, action: string): string => `${lesson}: ${action}`,
@@ -130,6 +130,6 @@ export const lessonsWords = {
   interviewClass: (code: string): string => `Where class ${code} has tried it, its own run is the evidence.`,
   answer: 'A good answer',
   evidence: 'What happened in this class',
-  play: 'Give this lesson',
+  play: 'Start',
   notTried: 'This class has not tried it yet.',
 } as const;

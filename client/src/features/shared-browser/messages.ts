@@ -12,19 +12,19 @@ export const t = defineMessages({
   notMeUnnamed: 'Not you?',
   saveFirst: 'Save your class first. This browser won’t show your part in it again.',
   cancel: 'Cancel',
-  'leave.title': 'Leave the classroom?',
+  'leave.title': 'Leave the class?',
   'leave.text':
-    'Your instructor keeps your marks. To add to them, join again with the same name and student ID.',
+    'Your teacher keeps your marks. To add to them, join again with the same name and student ID.',
   'leave.confirm': 'Leave',
   'erase.title': 'Erase your marks?',
   'erase.text':
-    'This permanently erases your name, your student ID and the marks that you have earned since you last joined. To erase earlier marks too, ask your instructor.',
+    'This permanently erases your name, your student ID and the marks that you have earned since you last joined. To erase earlier marks too, ask your teacher.',
   'erase.confirm': 'Erase and leave',
   'erase.failed':
-    'The server didn’t confirm that your marks are erased. Try again, or leave without erasing and ask your instructor.',
+    'The server didn’t confirm that your marks are erased. Try again, or leave without erasing and ask your teacher.',
   'clear.title': 'Clear this browser?',
   'clear.text':
-    'This removes the name, student ID, classes, programs and homework that are stored here. The instructor keeps the marks from class. Downloaded files stay.',
+    'This removes the name, student ID, classes, programs and homework that are stored here. The teacher keeps the marks from class. Downloaded files stay.',
   'clear.confirm': 'Clear this browser',
   'clear.also': 'Shared computer: also remove my other classes, programs and homework',
   'clear.failed':

@@ -1,9 +1,9 @@
 export const accessWords = {
-  title: 'Instructor sign-in',
-  why: 'This needs the instructor password. Whoever runs this server can give it to you.',
+  title: 'Teacher sign-in',
+  why: 'This needs the teacher password. Whoever runs this server can give it to you.',
   students:
     'Students don’t need a password. To see your class’s replays, use the browser that you joined with.',
-  password: 'Instructor password',
+  password: 'Teacher password',
   signIn: 'Sign in',
   signOut: 'Sign out',
   signedOut: 'You are signed out',

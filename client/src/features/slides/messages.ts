@@ -22,7 +22,7 @@ export const t = defineMessages({
   progress: 'Step {step} of {steps}',
   joinAt: 'Join at',
   newAddress: 'New address',
-  roomCode: 'Room code',
+  roomCode: 'Class code',
   qr: 'QR code of {url}',
   joined:
     '{count, plural, =0 {Scan the QR code, or type the address.} one {# student has joined} other {# students have joined}}',

@@ -3,7 +3,7 @@ import { defineMessages } from '../../text/define-messages.ts';
 /** The wall’s text. It is read from the last row, so keep it short and plain. */
 export const t = defineMessages({
   title: '{code} · Quorum Call',
-  joinTitle: 'Join this classroom',
+  joinTitle: 'Join this class',
   newOwner: 'Server {name} took over this class from {before}.',
   newOwnerText:
     'The old server’s lease expired. A new fencing token blocks its writes, and the log restored the class.',
@@ -86,10 +86,10 @@ export const t = defineMessages({
   podium: 'Podium',
   rightAnswers: '{count} right',
   replays: 'Watch it again',
-  waiting: 'Waiting for the classroom…',
+  waiting: 'Waiting for the class…',
   offline: 'Connection lost. This is not part of the exercise. Reconnecting…',
-  instructorAway: 'The instructor’s console is reconnecting. The class is still running.',
+  instructorAway: 'The teacher’s console is reconnecting. The class is still running.',
   noConsole: 'To use the clicker, open the console in this browser, or click the console’s window.',
-  notFound: 'There is no classroom with this code.',
-  failed: 'Couldn’t show this classroom: {why}',
+  notFound: 'There is no class with this code.',
+  failed: 'Couldn’t show this class: {why}',
 });

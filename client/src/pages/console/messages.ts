@@ -4,16 +4,16 @@ import { defineMessages } from '../../text/define-messages.ts';
 export const t = defineMessages({
   pageTitle: '{code} · Console · Quorum Call',
   reconnected: 'Connected again. Your last action was not sent: try it again.',
-  opening: 'Opening the classroom…',
+  opening: 'Opening the class…',
   unreachable: 'Can’t reach the server. Retrying…',
 
-  'accessError.noSecretTitle': 'This page is for the instructor',
+  'accessError.noSecretTitle': 'This page is for the teacher',
   'accessError.noSecret':
-    'This browser doesn’t have the instructor key for this room. Open the private link you were given when you opened the classroom.',
-  'accessError.wrongTitle': 'Wrong instructor key',
+    'This browser doesn’t have the teacher key for this class. Open the private link you were given when you opened the class.',
+  'accessError.wrongTitle': 'Wrong teacher key',
   'accessError.wrong':
-    'The instructor key in this link is wrong or out of date. Open the most recent private link.',
-  'accessError.noRoomTitle': 'No room with code {code}',
+    'The teacher key in this link is wrong or out of date. Open the most recent private link.',
+  'accessError.noRoomTitle': 'No class with code {code}',
   'accessError.noRoom':
     'Check the code. If this was your class, find it under Recordings, which shows what is missing.',
   'accessError.manage': 'Results, export and deletion',
@@ -31,7 +31,7 @@ export const t = defineMessages({
   'accessError.reload': 'The server was updated since this page was loaded.',
   'accessError.reloadButton': 'Reload this page',
   'accessError.replay': 'Open the replay',
-  'accessError.home': 'Open a new classroom',
+  'accessError.home': 'Open a new class',
   'accessError.noKeyInText': 'No key found. Paste the whole private link.',
   'accessError.recordings': 'Recordings',
   'accessError.paste': 'Private console link or key',
@@ -39,7 +39,7 @@ export const t = defineMessages({
 
   'gone.superseded': 'This console is now open in another tab or on another device.',
   'gone.rotated':
-    'The instructor key was changed on another console, so this one can no longer control the class. Open the new private link.',
+    'The teacher key was changed on another console, so this one can no longer control the class. Open the new private link.',
   'gone.draining': 'The server is restarting. This page will reconnect automatically.',
   'gone.ended': 'The class has ended.',
   'gone.flooding': 'The server disconnected this console because it sent too many requests.',
@@ -60,7 +60,7 @@ export const t = defineMessages({
   'links.manage': 'Name, keep or export this class',
   'links.privateTitle': 'Your private console link',
   'links.shown': 'The link is shown only once in this browser. Change the key to get a new one.',
-  'links.rotate': 'Change the instructor key',
+  'links.rotate': 'Change the teacher key',
   'links.rotateText': 'This creates a new private link. Other consoles will lose control of the class.',
 
   'recovery.title': 'Keep your private link',
@@ -126,7 +126,7 @@ export const t = defineMessages({
   'keys.heal': 'Heal all links',
   'keys.join': 'Show the QR code for joining',
   'keys.names': 'Names on the wall',
-  'keys.lock': 'Lock or unlock the classroom',
+  'keys.lock': 'Lock or unlock the class',
   'keys.undo': 'Undo the last fault, heal or move',
   'keys.help': 'Show this list',
 

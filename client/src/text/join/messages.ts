@@ -1,15 +1,15 @@
 import { defineMessages } from '../define-messages.ts';
 
 export const t = defineMessages({
-  title: 'Join a classroom',
-  code: 'Room code',
-  codeHint: 'Your instructor shows it on the wall.',
+  title: 'Join a class',
+  code: 'Class code',
+  codeHint: 'Your teacher shows it on the wall.',
   change: 'Change',
   name: 'Your name',
-  nameHint: 'Optional. Everybody in the room may see it.',
+  nameHint: 'Optional. Everybody in the class may see it.',
   addStudentId: 'Add a student ID',
   studentId: 'Student ID or email',
-  studentIdHint: 'Optional. Only your instructor sees it, to enter your marks.',
+  studentIdHint: 'Optional. Only your teacher sees it, to enter your marks.',
   pick: 'Pick one for me',
   join: 'Join',
   joining: 'Joining…',
@@ -21,9 +21,9 @@ export const t = defineMessages({
   waitingText: 'Keep this page open. You’ll join automatically as soon as a node is free.',
   asking: 'Waiting for a free node…',
 
-  badCode: 'A room code has six letters and digits, like K7M-2QD.',
-  noRoom: 'No classroom with code {code}. Check the wall and try again.',
-  lostRoom: 'This server no longer has your classroom {code}. Tell your instructor.',
+  badCode: 'A class code has six letters and digits, like K7M-2QD.',
+  noRoom: 'No class with code {code}. Check the wall and try again.',
+  lostRoom: 'This server no longer has your class {code}. Tell your teacher.',
   offline: 'Can’t reach the server. Trying again…',
   noAnswer: 'The server didn’t respond. Press Join again.',
   lostSeat: 'Your seat was released while you were away. You can join again.',

@@ -1,18 +1,18 @@
 import { defineMessages } from '../define-messages.ts';
 
 export const t = defineMessages({
-  'connection.no-room': 'There is no classroom with this code.',
+  'connection.no-room': 'There is no class with this code.',
   'connection.not-allowed': 'This link or device doesn’t have access.',
   'connection.reload': 'There is a newer version of this page. Please reload.',
-  'connection.ended': 'This classroom has ended.',
+  'connection.ended': 'This class has ended.',
   'connection.crowded': 'The server is full at the moment. Trying again…',
 
-  'gone.superseded': 'You opened this classroom in another tab or device.',
-  'gone.removed': 'Your instructor removed you from this classroom.',
-  'gone.blocked': 'Your instructor blocked this device.',
-  'gone.ended': 'This classroom has ended.',
+  'gone.superseded': 'You opened this class in another tab or device.',
+  'gone.removed': 'Your teacher removed you from this class.',
+  'gone.blocked': 'Your teacher blocked this device.',
+  'gone.ended': 'This class has ended.',
   'gone.draining': 'The server is restarting. You’ll be back in a moment…',
-  'gone.rotated': 'The instructor link has been replaced, so this page can no longer control the class.',
+  'gone.rotated': 'The teacher link has been replaced, so this page can no longer control the class.',
   'gone.flooding': 'The server disconnected this page because it sent too many requests.',
 
   cannotResume: 'This class can’t be resumed',
@@ -28,13 +28,13 @@ export const t = defineMessages({
   'code.not-allowed': 'You don’t have permission to do that. Nothing was changed.',
   'code.too-fast': 'Too many requests. Wait a second, then try again.',
   'code.refused': 'That isn’t possible right now. Nothing was changed.',
-  'code.full': 'This classroom is full. Ask your instructor to add more nodes.',
-  'code.locked': 'This classroom is locked. Ask your instructor to unlock it.',
-  'code.blocked': 'Your instructor blocked this device.',
-  'code.no-seat': 'You don’t have a seat in this classroom. Join again.',
-  'code.ended': 'This classroom has ended.',
+  'code.full': 'This class is full. Ask your teacher to add more nodes.',
+  'code.locked': 'This class is locked. Ask your teacher to unlock it.',
+  'code.blocked': 'Your teacher blocked this device.',
+  'code.no-seat': 'You don’t have a seat in this class. Join again.',
+  'code.ended': 'This class has ended.',
   'code.cannot-record':
-    'The server can’t write the recording, so it is rejecting all requests. Tell your instructor.',
+    'The server can’t write the recording, so it is rejecting all requests. Tell your teacher.',
   'code.internal': 'Something went wrong on the server. Nothing was changed.',
   'code.offline': 'Your device is not connected. Nothing was sent.',
   'code.no-answer': 'No answer from the server yet.',
@@ -45,8 +45,8 @@ export const t = defineMessages({
 
   'reason.already-seated': 'You already have a seat.',
   'reason.empty-name': 'Enter a name with at least one visible character.',
-  'reason.reserved-name': 'This name could be mistaken for the instructor’s. Choose another.',
-  'reason.fixed-name': 'Your instructor set this name. Ask them to change it.',
+  'reason.reserved-name': 'This name could be mistaken for the teacher’s. Choose another.',
+  'reason.fixed-name': 'Your teacher set this name. Ask them to change it.',
   'reason.namesake': 'Already in this class: {names}',
   'reason.student-left': 'That student has left the class.',
 

@@ -35,5 +35,5 @@ export const t = defineMessages({
   'link.invalid':
     'This link doesn’t work. Check that you copied all of it. A link stops working when it is revoked, its student is erased or its class expires.',
   earlierAnswers:
-    'Any answers from before you last joined aren’t shown here. Your instructor keeps their marks.',
+    'Any answers from before you last joined aren’t shown here. Your teacher keeps their marks.',
 });

@@ -60,7 +60,7 @@ export const t = defineMessages({
   hideNames: 'Hide names on the wall',
   'alone.title': 'No class today?',
   'alone.text': 'Play it as a student, with your own phone beside the wall. It takes about five minutes.',
-  'alone.play': 'Play it alone',
+  'alone.play': 'Play alone',
   'alone.begin': 'Begin the round',
   'alone.dropOut': 'Switch nodes off',
   'alone.warm-up': 'Every node keeps a copy of this picture. The round begins with a blank one.',

@@ -28,5 +28,5 @@ export const drawerWords = {
     paceText: (pace: string): string => `${pace} of real time`,
   },
   showNames: 'Names on the wall',
-  lock: 'Lock the classroom',
+  lock: 'Lock the class',
 } as const;

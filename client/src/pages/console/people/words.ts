@@ -46,7 +46,7 @@ export const rosterWords = {
   removedOne: (who: string): string =>
     `${who} was removed and can join again. The other students keep the node.`,
   blocked: (who: string): string => `${who} was blocked in this browser.`,
-  lockAdvice: 'Lock the classroom to keep out other browsers too.',
+  lockAdvice: 'Lock the class to keep out other browsers too.',
   blockedCount: (browsers: number): string =>
     browsers === 1 ? 'One browser is blocked.' : `${browsers} browsers are blocked.`,
   admit: 'Let them join again',
@@ -59,8 +59,8 @@ export const rosterWords = {
 } as const;
 
 export const lockWords = {
-  lock: 'Lock the classroom',
-  locked: 'This classroom is locked.',
+  lock: 'Lock the class',
+  locked: 'This class is locked.',
   text: 'Locking keeps new students out. Students who have already joined can stay and reconnect.',
 } as const;
 

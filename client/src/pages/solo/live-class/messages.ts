@@ -23,6 +23,6 @@ export const t = defineMessages({
   reveal: 'Reveal',
   yourTurn: 'Your turn, on the phone',
   wait: 'One moment…',
-  teach: 'Teach this to a class',
+  teach: 'Start a class',
   next: 'Next: {title}',
 });

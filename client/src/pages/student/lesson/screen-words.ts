@@ -56,7 +56,7 @@ export const screenWords = {
   },
 
   inside: 'Inside your node',
-  freePlay: 'Try things yourself',
+  freePlay: 'Free play',
   predictions: 'Predictions',
   score: (right: number, of: number): string => `${right}/${of}`,
 } as const;

@@ -5,15 +5,15 @@ export const t = defineMessages({
   'reason.student-moved': 'That student is no longer at this node.',
   'reason.empty-node': 'There is no student at {node}.',
   'reason.unknown-address': '{url} is not an address of this server. Choose one from the list.',
-  'reason.too-many-acts': 'A classroom can have at most {max, number} acts. Open a new classroom.',
+  'reason.too-many-acts': 'A class can have at most {max, number} acts. Open a new class.',
   'reason.kill-disabled':
     'Killing this server is disabled. Its operator can allow it with the KILLABLE setting.',
-  'reason.kill-needs-password': 'Sign in with the instructor password to kill the server.',
+  'reason.kill-needs-password': 'Sign in with the teacher password to kill the server.',
   'reason.stale-press': 'The class had already moved on, so your press changed nothing.',
   'reason.not-paused': 'Pause time first.',
   'reason.future-moment': 'That moment has not happened yet.',
   'reason.second-vote-taken': 'There has already been a second vote.',
-  'reason.too-many-questions': 'A classroom can have at most {max, number} questions. Open a new classroom.',
+  'reason.too-many-questions': 'A class can have at most {max, number} questions. Open a new class.',
   'reason.question-undecided':
     'The run has not answered this question yet. It will be graded as soon as it has.',
   'reason.question-too-costly': 'Grading this question takes too much computation. Ask about a simpler fact.',

@@ -6,6 +6,12 @@ import { withSupportedOptions } from '../engine/supported-options.ts';
 /** An entry that the changed run rejected, and why. */
 export type Skipped = { readonly seq: number; readonly at: number; readonly reason: string };
 
+/** A recorded run's entries, and the sequence number of the entry that created each fault, by the fault's ID. */
+export type RunHistory = {
+  readonly applied: readonly Entry[];
+  readonly made: ReadonlyMap<number, number>;
+};
+
 /** A simulation that skips rejected entries and tracks which entry created each fault. */
 export class Run {
   readonly simulation: Simulation;
@@ -15,15 +21,15 @@ export class Run {
   readonly made: Map<number, number>;
   readonly #entries: readonly Entry[];
   /** The run whose fault IDs `undo` commands refer to; null for this run. */
-  readonly #original: Run | null;
+  readonly #original: RunHistory | null;
   #next = 0;
   #events: TimelineEvent[] = [];
 
-  /** `entries`: the remaining entries, in order. This run inherits the history of `original` so far. */
-  constructor(simulation: Simulation, entries: readonly Entry[], original: Run | null = null) {
+  /** `entries`: the remaining entries, in order. This run inherits the history of `original` up to `simulation`. */
+  constructor(simulation: Simulation, entries: readonly Entry[], original: RunHistory | null = null) {
     this.simulation = simulation;
-    this.applied = [...(original?.applied ?? [])];
-    this.made = new Map(original?.made);
+    this.applied = original?.applied.slice(0, simulation.seq) ?? [];
+    this.made = new Map([...(original?.made ?? [])].filter(([, seq]) => seq <= simulation.seq));
     this.#entries = entries;
     this.#original = original;
     simulation.world.observe = (event) => this.#events.push(event);

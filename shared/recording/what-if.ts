@@ -21,6 +21,8 @@ export type Change = {
   readonly without: readonly number[];
   /** Entries to reschedule. Applies only to entries at or after `from`, which cannot move before it. */
   readonly moved: readonly { readonly seq: number; readonly at: number }[];
+  /** Further commands, at or after `from`. Each follows the recorded entries of its moment. */
+  readonly added?: readonly Pick<Entry, 'at' | 'command'>[];
 };
 
 export const NO_CHANGE: Change = { from: 0, without: [], moved: [] };
@@ -97,7 +99,12 @@ export function whatIf(
   };
 }
 
-function isProgramRun(header: Header): boolean {
+/** Whether another system, or other settings, take over in the middle of the run. */
+export function replacesCluster({ from, system, knobs }: Change): boolean {
+  return from > 0 && (system !== undefined || knobs !== undefined);
+}
+
+export function isProgramRun(header: Header): boolean {
   return planOf(header).system.isExternal === true;
 }
 
@@ -120,8 +127,7 @@ function branchOff(
   // Discard the events that the changed run will not repeat. From time 0 it starts afresh, and repeats them all.
   if (change.from > 0) original.takeEvents();
   const changed = changedHeader(header, change);
-  const isReplaced = change.from > 0 && (change.system !== undefined || change.knobs !== undefined);
-  const replaced = isReplaced ? engineOf(changed).replace(original.simulation, changed) : null;
+  const replaced = replacesCluster(change) ? engineOf(changed).replace(original.simulation, changed) : null;
   const same =
     change.from === 0 ? createSimulation(changed) : createSimulation(header, original.simulation.save());
   const run = new Run(replaced?.fold ?? same, entries, original);
@@ -170,13 +176,14 @@ export function changedHeader(
   return without;
 }
 
-/** The entries that the changed run plays after it diverges. */
-function changedEntries(
+/** The entries that the changed run plays after it diverges. Added ones are numbered after the recorded ones. */
+export function changedEntries(
   { entries }: Pick<Recording, 'header' | 'entries'>,
-  { from, without, moved }: Change,
+  { from, without, moved, added = [] }: Change,
 ): Entry[] {
   const times = new Map(moved.map(({ seq, at }) => [seq, Math.max(from, at)]));
   const remaining = entries.filter(({ seq, at }) => at >= from && !without.includes(seq));
   const rescheduled = remaining.map((entry) => ({ ...entry, at: times.get(entry.seq) ?? entry.at }));
-  return rescheduled.sort((a, b) => a.at - b.at || a.seq - b.seq);
+  const numbered = added.map((step, i) => ({ ...step, seq: entries.length + 1 + i, ref: null }));
+  return [...rescheduled, ...numbered].sort((a, b) => a.at - b.at || a.seq - b.seq);
 }

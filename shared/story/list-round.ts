@@ -53,7 +53,7 @@ export function listRound({ text, scope }: { text: string; scope: RoundScope }):
 }
 
 /** A node numbers its operations in recording order. */
-function requestsIn(entries: readonly Entry[], scope: RoundScope): Sent[] {
+export function requestsIn(entries: readonly Entry[], scope: RoundScope): Sent[] {
   const counts = new Map<NodeId, number>();
   return entries.flatMap((entry) => {
     if (entry.command.kind !== 'operate') return [];
@@ -66,14 +66,14 @@ function requestsIn(entries: readonly Entry[], scope: RoundScope): Sent[] {
 }
 
 /** The round's first request, or the faults that it met, since they may have caused an election. */
-function startOfRound(entries: readonly Entry[], firstAt: number): number {
+export function startOfRound(entries: readonly Entry[], firstAt: number): number {
   const earlier = entries.filter(({ at }) => at <= firstAt);
   const unrepaired = earlier.slice(earlier.findLastIndex(({ command }) => isRepair(command)) + 1);
   return unrepaired.find(isBreaking)?.at ?? firstAt;
 }
 
 /** Stands in for the reveal: just before the first sign of another round after the heal. Infinity if there is none. */
-function endOfRound(replay: Replay, sent: readonly Sent[]): number {
+export function endOfRound(replay: Replay, sent: readonly Sent[]): number {
   const lastAt = sent.at(-1)?.at ?? Infinity;
   const ids = new Set(sent.map(({ id }) => id));
   const next = replay.recording.entries.find((entry) => {

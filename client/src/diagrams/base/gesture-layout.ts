@@ -23,4 +23,6 @@ export type GestureLayout = {
   readonly boxes: ReadonlyMap<string, Box>;
   /** The last are those of the present. */
   readonly borders: readonly (readonly GestureBorder[])[];
+  /** Where the link between two regions has its control, in a picture that draws cables between them. */
+  readonly cables?: readonly { readonly a: number; readonly b: number; readonly mark: Point }[];
 };

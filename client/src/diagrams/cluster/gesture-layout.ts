@@ -12,7 +12,7 @@ export type SeatedGroup = NamedGroup & Seating & { readonly parts: readonly (rea
 
 /** The cards as controls see any stage. `tear`: the partition between two groups. */
 export function gestureLayoutOf(
-  { size, cards }: ClusterLayout,
+  { size, cards, cables }: ClusterLayout,
   groups: readonly SeatedGroup[],
   tear: Segment | null,
 ): GestureLayout {
@@ -38,6 +38,7 @@ export function gestureLayoutOf(
         .map(({ node, x, y, radius }) => [node, { x, y, width: 2 * radius, height: 2 * radius }]),
     ),
     borders: [[...between, ...borders]],
+    cables,
   };
 }
 

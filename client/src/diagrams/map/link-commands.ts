@@ -52,7 +52,7 @@ function restoreCommands(from: Side, to: Side, world: World): ClusterCommand[] {
 }
 
 /** By name where that means the same nodes, so that a cut follows a node that is moved. */
-function sideNamed(name: string, world: World): Side {
+export function sideNamed(name: string, world: World): Side {
   const nodes = disjointGroups(world.groups, world.nodes).find((group) => group.name === name)?.nodes ?? [];
   return lookUp(world.groups, name)?.length === nodes.length ? { group: name } : { nodes: [...nodes] };
 }

@@ -11,17 +11,13 @@ import type { Difference } from '#shared/recording/first-difference.ts';
 import { NO_CHANGE, whatIf, type Change } from '#shared/recording/what-if.ts';
 import type { OperationRecord } from '#shared/sim/operation.ts';
 import { judgeScript, runOf, type AnalysisResult, type Script } from '#shared/analysis/analysed-run.ts';
-import { compareRuns, type Comparison } from './comparison.ts';
 import { verdictReasons } from './verdict-words.ts';
 
 /** A changed run beside the original. */
 export type OtherRun = AnalysisResult & {
   readonly title: string;
-  readonly comparison: Comparison;
   /** From when on it is another run, virtual milliseconds. */
   readonly from: number;
-  /** Null where the cluster was replaced on the way. */
-  readonly script: Script | null;
   readonly skipped: readonly Skipped[];
   readonly difference: Difference | null;
   readonly handedOver: { readonly carried: number; readonly missed: number } | null;
@@ -64,7 +60,7 @@ export function playOther(
   progress: (share: number) => void,
 ): OtherRun {
   const isCompared = wanted.system !== undefined && wanted.system !== recorded.header.system;
-  const isMoved = wanted.moved.length > 0;
+  const isMoved = [...wanted.moved, ...(wanted.added ?? [])].length > 0;
   // What the class itself asked tells best what it would have seen without a fault. Bots ask where that is too little:
   // under another system, and on the sides of a fault that comes at another time.
   const stood = [
@@ -73,8 +69,7 @@ export function playOther(
   ];
   const asked = withBotRequests(recorded, wanted, stood, isCompared);
   const half = (started: number) => (share: number) => progress(started + share / 2);
-  const played = play(asked, targets, asked.bots === null ? progress : half(0));
-  const other = { ...played, comparison: compareRuns(recorded, wanted) };
+  const other = play(asked, targets, asked.bots === null ? progress : half(0));
   if (asked.bots === null) return { ...other, bots: null };
   const original = judgeScript(asked.script, targets, half(0.5));
   const judgement = weigh(original.judgement, original.operations, asked.fault);
@@ -111,8 +106,8 @@ function play(
   { script, change, bots, fault }: BotRun,
   targets: ServiceTargets,
   progress: (share: number) => void,
-): Omit<OtherRun, 'bots' | 'comparison'> {
-  const { recording, simulation, operations, intervals, ...run } = watch(script, change, progress);
+): Omit<OtherRun, 'bots'> {
+  const { simulation, operations, intervals, ...run } = watch(script, change, progress);
   const { skipped, difference, handedOver } = run;
   const judgement = judge({ ...runOf(simulation, intervals), operations }, targets);
   return {
@@ -124,10 +119,6 @@ function play(
     intervals,
     title: simulation.plan.system.title,
     from: change.from,
-    script:
-      recording === null
-        ? null
-        : { header: recording.header, entries: recording.entries, until: script.until },
   };
 }
 

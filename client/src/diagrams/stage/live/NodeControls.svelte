@@ -71,7 +71,12 @@
   }
 </script>
 
-<div class="frame" role="group" aria-label="{t('title')}. {t('moveHint')}" bind:this={frame}>
+<div
+  class="frame"
+  role="group"
+  aria-label={onmove ? `${t('title')}. ${t('moveHint')}` : t('title')}
+  bind:this={frame}
+>
   {#if target !== undefined}
     <div
       class="target"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { clockTime } from '../../text/format.ts';
-  import { judgeWords as words } from './words.ts';
+  import { judgeWords as words } from '../analysis/words.ts';
   import type { KeyMoment } from '../../moments/key-moments.ts';
   import Button from '../../ui/Button.svelte';
 

@@ -2,33 +2,32 @@
   import { moveOf } from '#shared/analysis/trace-damage.ts';
   import type { AppliedDecision } from '#shared/sim/decision.ts';
   import type { Entry } from '#shared/engine/command.ts';
-  import type { Change } from '#shared/recording/what-if.ts';
-  import { judgeWords as words } from './words.ts';
+  import type { Edit } from '#shared/what-if/edit.ts';
+  import { judgeWords as words } from '../analysis/words.ts';
   import { describeCommand } from '../../text/commands.ts';
 
   /** The faults of a recording: each can be left out, or come at another time; one that stands already can end. */
   type Props = {
     readonly entries: readonly Entry[];
     readonly moves?: readonly AppliedDecision[];
+    readonly edits: readonly Edit[];
+    /** The times between which the changed run may differ, in virtual milliseconds. */
+    readonly from: number;
     readonly end: number;
-    change: Change;
+    /** A null `edit` restores the entry. */
+    readonly onchange: (seq: number, edit: Edit | null) => void;
   };
-  let { entries, moves = [], end, change = $bindable() }: Props = $props();
+  const { entries, moves = [], edits, from, end, onchange }: Props = $props();
 
-  function timeOf({ seq, at }: Entry): number {
-    return change.moved.find((other) => other.seq === seq)?.at ?? at;
-  }
-
-  function leaveOut(seq: number, isOut: boolean): void {
-    const without = change.without.filter((other) => other !== seq);
-    change = { ...change, without: isOut ? [...without, seq] : without };
+  function leaveOut({ seq, at }: Entry, isOut: boolean): void {
+    const edit: Edit = at < from ? { kind: 'end', at: from, seq } : { kind: 'omit', seq };
+    onchange(seq, isOut ? edit : null);
   }
 
   function reschedule({ seq, at: recorded }: Entry, seconds: number): void {
     if (Number.isNaN(seconds)) return;
-    const at = Math.min(end, Math.max(change.from, Math.round(seconds * 1000)));
-    const moved = change.moved.filter((other) => other.seq !== seq);
-    change = { ...change, moved: at === recorded ? moved : [...moved, { seq, at }] };
+    const at = Math.min(end, Math.max(from, Math.round(seconds * 1000)));
+    onchange(seq, at === recorded ? null : { kind: 'move', at, seq });
   }
 </script>
 
@@ -36,24 +35,25 @@
   {#each entries as entry (entry.seq)}
     {@const move = moveOf(entry, moves)}
     {@const text = move === undefined ? describeCommand(entry.command) : words.choiceAt(move)}
-    {@const isOut = change.without.includes(entry.seq)}
+    {@const edit = edits.findLast((one) => 'seq' in one && one.seq === entry.seq)}
+    {@const isOut = edit !== undefined && edit.kind !== 'move'}
     <li class={['h-stack', { out: isOut }]}>
       <label class="h-stack">
         <input
           type="checkbox"
           checked={isOut}
-          onchange={({ currentTarget }) => leaveOut(entry.seq, currentTarget.checked)}
+          onchange={({ currentTarget }) => leaveOut(entry, currentTarget.checked)}
         />
-        <span>{entry.at < change.from ? words.endsThen(text) : text}</span>
+        <span>{entry.at < from ? words.endsThen(text) : text}</span>
       </label>
-      {#if entry.at >= change.from && entry.command.kind !== 'decide'}<input
+      {#if entry.at >= from && entry.command.kind !== 'decide'}<input
           type="number"
-          min={change.from / 1000}
+          min={from / 1000}
           max={end / 1000}
           step="0.1"
           disabled={isOut}
           aria-label={words.faultTime(text)}
-          value={timeOf(entry) / 1000}
+          value={(edit?.kind === 'move' ? edit.at : entry.at) / 1000}
           onchange={({ currentTarget }) => reschedule(entry, currentTarget.valueAsNumber)}
         />
         <span>s</span>{/if}

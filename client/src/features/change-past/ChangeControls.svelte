@@ -1,0 +1,145 @@
+<script lang="ts">
+  import { isPartitioned } from '#shared/analysis/network/cuts.ts';
+  import type { Simulation } from '#shared/engine/api.ts';
+  import type { NodeId } from '#shared/sim/operation.ts';
+  import type { Edit } from '#shared/what-if/edit.ts';
+  import type { Point } from '../../diagrams/base/geometry.ts';
+  import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
+  import NodeControls from '../../diagrams/stage/live/NodeControls.svelte';
+  import type { NetworkView } from '../../diagrams/status/network-view.ts';
+  import { linkNames } from './change-text.ts';
+  import ChoiceMenu, { type Menu } from './ChoiceMenu.svelte';
+  import { groupLinksOf, placeOfLink, placeOfOnlyLink, type GroupLink } from './group-links.ts';
+  import { t } from './messages.ts';
+
+  /** The controls on a stage that change a recorded run at the moment in view. */
+  type Props = {
+    readonly layout: GestureLayout;
+    readonly simulation: Simulation;
+    readonly networkView: NetworkView;
+    /** Virtual milliseconds. */
+    readonly at: number;
+    readonly onedit: (edit: Edit) => void;
+    readonly onseenby?: ((node: NodeId) => void) | undefined;
+    /** A menu has opened. Its choices keep to that moment, even if the run plays on. */
+    readonly onmenu?: (() => void) | undefined;
+  };
+  const { layout, simulation, networkView, at, onedit, onseenby, onmenu }: Props = $props();
+
+  /** More buttons would cover each other. */
+  const PLACED_LINKS_MAX = 3;
+
+  let menu = $state.raw<Menu | null>(null);
+
+  // A simulation advances in place, so the view's key says when its links may have changed.
+  const { key, groups } = $derived(networkView);
+  const { links, isCut } = $derived.by(() => {
+    void key;
+    return { links: groupLinksOf(simulation.world, groups), isCut: isPartitioned(simulation.world) };
+  });
+  const placed = $derived(
+    links.flatMap((link) => {
+      const place = placeOfLink(layout, link);
+      return place === null ? [] : { link, place };
+    }),
+  );
+
+  function linkLabel({ link, isUp }: GroupLink): string {
+    return t(isUp ? 'cutLink' : 'healLink', linkNames(link));
+  }
+
+  function linkEdit({ link, isUp }: GroupLink): Edit {
+    return { kind: isUp ? 'cut' : 'heal', at: Math.floor(at), link };
+  }
+
+  function healAll(): Edit {
+    return { kind: 'heal', at: Math.floor(at), link: null };
+  }
+
+  function choice(label: string, edit: Edit): Menu['choices'][number] {
+    return { label, choose: () => onedit(edit) };
+  }
+
+  function openLinks(): void {
+    const choices = links.map((link) => choice(linkLabel(link), linkEdit(link)));
+    open({ title: t('links'), choices: isCut ? [choice(t('healAll'), healAll()), ...choices] : choices });
+  }
+
+  function openNode(node: NodeId | null): void {
+    const view = networkView.nodes.find(({ id }) => id === node);
+    if (node === null || view === undefined) return;
+    const action = (kind: 'crash' | 'restart' | 'isolate'): Menu['choices'][number] =>
+      choice(t(`action.${kind}`), { kind, at: Math.floor(at), node });
+    const choices = [action(view.state === 'crashed' ? 'restart' : 'crash')];
+    if (!view.isolated && networkView.nodes.length > 1) choices.push(action('isolate'));
+    if (onseenby !== undefined) choices.push({ label: t('action.seenBy'), choose: () => onseenby(node) });
+    open({ title: t('node', { node }), choices });
+  }
+
+  function open(opened: Menu): void {
+    menu = opened;
+    onmenu?.();
+  }
+</script>
+
+{#snippet pill({ x, y }: Point, text: string, label: string, act: () => void)}
+  <button
+    type="button"
+    aria-label={label}
+    style:left="{x}em"
+    style:top="{y}em"
+    onclick={({ detail }) => detail <= 1 && act()}
+    onkeydown={(event) => (event.key === 'Enter' || event.key === ' ') && event.stopPropagation()}
+  >
+    <span>{text}</span>
+  </button>
+{/snippet}
+
+<NodeControls {layout} {networkView} selected={null} onselect={openNode} />
+{#if links.length <= 1}
+  {@const [link] = links}
+  {#if isCut || link !== undefined}
+    {@const text = t(isCut ? 'healNow' : 'cutNow')}
+    {@render pill(placeOfOnlyLink(layout), text, text, () =>
+      onedit(isCut || !link ? healAll() : linkEdit(link)),
+    )}
+  {/if}
+{:else if links.length <= PLACED_LINKS_MAX && placed.length === links.length}
+  {#each placed as { link, place }, i (i)}
+    {@render pill(place, t(link.isUp ? 'cutNow' : 'healNow'), linkLabel(link), () => onedit(linkEdit(link)))}
+  {/each}
+{:else}
+  {@render pill({ x: layout.bounds.width / 2, y: layout.floor - 1 }, t('links'), t('links'), openLinks)}
+{/if}
+<ChoiceMenu bind:menu />
+
+<style>
+  button {
+    position: absolute;
+    z-index: 5;
+    display: grid;
+    place-items: center;
+    min-height: 2.75rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    font: inherit;
+    translate: -50% -50%;
+    cursor: pointer;
+  }
+  span {
+    padding: 0.35em 0.6em;
+    border: 1.5px solid var(--line-strong);
+    border-radius: 0.5em;
+    background: var(--surface);
+    font-size: max(0.75em, 0.8rem);
+    font-weight: 650;
+    white-space: nowrap;
+  }
+  @media (hover: hover) {
+    button:hover span {
+      border-color: var(--ink);
+    }
+  }
+</style>

@@ -1,0 +1,110 @@
+import type { Side } from '#shared/sim/command.ts';
+import type { ChangeOutcome, RunOutcome } from '#shared/what-if/compare-runs.ts';
+import { FIGURES, isHarm, type Figure, type Harm } from '#shared/what-if/counters.ts';
+import type { Edit, Link, Problem } from '#shared/what-if/edit.ts';
+import { nodesLabel } from '../../diagrams/stage/live/nodes-label.ts';
+import { policyName } from '../boards/canvas/comparison/comparison-text.ts';
+import { shortSystemTitle } from '../cluster-setup/short-system-title.ts';
+import type { FrameHeadlineText } from '../slides/FrameHeadline.svelte';
+import { t } from './messages.ts';
+
+/** Why there is no result: the edits' own problem, a stopped simulation, or a worker that failed. */
+export type Setback = Problem | { readonly kind: 'stopped' | 'failed' };
+
+/** These are shown only if one of the runs has any. */
+const RARE_FIGURES: readonly Figure[] = ['disputedCells', 'conflicts', 'waited'];
+
+export function problemText(setback: Setback): string {
+  if ('node' in setback) return t(`problem.${setback.kind}`, setback);
+  return setback.kind === 'settings' ? t('problem.settings', setback) : t(`problem.${setback.kind}`);
+}
+
+/** On the canvas, the class knows a system by its rule. */
+export function systemName({ id, title }: RunOutcome['system'], isCanvas: boolean): string {
+  const isKnownByRule = isCanvas && id !== 'primary-replica';
+  return (isKnownByRule ? policyName(id) : null) ?? shortSystemTitle(title);
+}
+
+export function linkNames([a, b]: Readonly<Link>): { a: string; b: string } {
+  const nameOf = (side: Side): string => ('group' in side ? side.group : nodesLabel(side.nodes));
+  return { a: nameOf(a), b: nameOf(b) };
+}
+
+export function wholeSeconds(ms: number): number {
+  return Math.max(1, Math.round(ms / 1000));
+}
+
+export function figureLabel(figure: Figure, count: number): string {
+  const isPlain =
+    figure === 'lostStrokes' || figure === 'waited' || figure === 'taken' || figure === 'served';
+  return isPlain ? t(`figure.${figure}`) : t(`figure.${figure}`, { count });
+}
+
+export function shownFigures({ original, changed }: ChangeOutcome): Figure[] {
+  return FIGURES.filter((figure) => {
+    const [before, after] = [original.figures[figure], changed.figures[figure] ?? 0];
+    return before !== undefined && (before + after > 0 || !RARE_FIGURES.includes(figure));
+  });
+}
+
+/** Leads with the worst harm whose total differs. If another moves the opposite way, the next sentence says so. */
+export function headlineOf(outcome: ChangeOutcome): FrameHeadlineText {
+  const change = changeName(outcome);
+  const harms = FIGURES.filter(isHarm).map((figure) => totalsOf(outcome, figure));
+  const [lead, ...others] = harms.filter(({ count, before }) => count !== before);
+  const opposite = others.find(({ count, before }) => count > before !== (lead && lead.count > lead.before));
+  const sentences = [
+    opposite && t('tradeOff', { ...opposite, figure: figureLabel(opposite.figure, opposite.count) }),
+    outcome.wasRepaired && t('repaired'),
+    outcome.recording === null && t('replaced'),
+    t('caveat'),
+  ];
+  const isHarmless = harms.every(({ before }) => before === 0);
+  return {
+    text:
+      lead === undefined
+        ? t(isHarmless ? 'effect.harmless' : 'effect.same', { change })
+        : t(`effect.${lead.figure}`, { ...lead, change }),
+    detail: sentences.filter(Boolean).join(' '),
+  };
+}
+
+function totalsOf({ original, changed }: ChangeOutcome, figure: Harm) {
+  return { figure, count: changed.figures[figure] ?? 0, before: original.figures[figure] ?? 0 };
+}
+
+/** The subject of the headline. */
+function changeName(outcome: ChangeOutcome): string {
+  const { edits, original, changed } = outcome;
+  const [edit] = edits;
+  if (edit === undefined || edits.length > 1) return t('change.other');
+  switch (edit.kind) {
+    case 'cut':
+    case 'heal':
+      return linkChangeName(edit, outcome);
+    case 'crash':
+    case 'restart':
+    case 'isolate':
+      return t(`change.${edit.kind}`, edit);
+    case 'system':
+      return changed.system.id === original.system.id
+        ? t('change.other')
+        : t('change.system', { system: systemName(changed.system, changed.painting !== undefined) });
+    case 'rule':
+      return t('change.rule');
+    default:
+      return t('change.other');
+  }
+}
+
+/** “Earlier” is said only of a heal that ends a partition which the class healed too. */
+function linkChangeName(edit: Extract<Edit, { link: unknown }>, outcome: ChangeOutcome): string {
+  const { original, changed, span } = outcome;
+  if (edit.kind === 'cut') return t('change.cut', linkNames(edit.link));
+  const { at } = edit;
+  const recorded = original.cuts.find(({ until }) => until > at);
+  const isWhole = changed.cuts.some(({ until }) => until === at);
+  if (recorded !== undefined && recorded.until < span.until && isWhole)
+    return t('change.healEarlier', { seconds: wholeSeconds(recorded.until - at) });
+  return edit.link === null ? t('change.heal') : t('change.healLink', linkNames(edit.link));
+}

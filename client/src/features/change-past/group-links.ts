@@ -1,0 +1,43 @@
+import type { World } from '#shared/engine/api.ts';
+import type { Link } from '#shared/what-if/edit.ts';
+import { linkStateOf } from '#shared/what-if/link-state.ts';
+import { between, type Point } from '../../diagrams/base/geometry.ts';
+import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
+import { sideNamed } from '../../diagrams/map/link-commands.ts';
+import type { GroupView } from '../../diagrams/status/groups.ts';
+
+/** All links between two groups. `isUp`: none of them is cut. */
+export type GroupLink = {
+  readonly names: readonly [string, string];
+  readonly link: Link;
+  readonly isUp: boolean;
+};
+
+/** How far below a cable's mark its button is, so that the mark stays visible. In em. */
+const BELOW_MARK = 1.7;
+
+export function groupLinksOf(world: World, groups: readonly GroupView[]): GroupLink[] {
+  return groups.flatMap(({ name: a }, i) =>
+    groups.slice(i + 1).map(({ name: b }) => {
+      const link: Link = [sideNamed(a, world), sideNamed(b, world)];
+      return { names: [a, b], link, isUp: linkStateOf(world, link) === 'up' };
+    }),
+  );
+}
+
+/** Null if the picture has no cable for it. */
+export function placeOfLink({ cables = [], regionNames }: GestureLayout, { names }: GroupLink): Point | null {
+  const cable = cables.find(({ a, b }) =>
+    [a, b].every((region) => names.includes(regionNames[region] ?? '')),
+  );
+  return cable === undefined ? null : { x: cable.mark.x, y: cable.mark.y + BELOW_MARK };
+}
+
+/** In a picture of at most two groups. Without a cable, the button keeps to an edge, where there are no nodes. */
+export function placeOfOnlyLink({ cables = [], tiles, bounds, floor }: GestureLayout): Point {
+  const [cable] = cables;
+  if (cable !== undefined) return { x: cable.mark.x, y: cable.mark.y + BELOW_MARK };
+  const [first, second] = tiles;
+  const isStacked = first !== undefined && second !== undefined && first.y !== second.y;
+  return isStacked ? between(first, second, 0.5) : { x: bounds.width / 2, y: floor - 1 };
+}

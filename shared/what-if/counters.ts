@@ -1,0 +1,211 @@
+import { runOf } from '../analysis/analysed-run.ts';
+import { examine } from '../analysis/judge.ts';
+import { accountOf } from '../analysis/network/account.ts';
+import { unheardNodesOf } from '../analysis/network/cuts.ts';
+import { FaultLogger, wasCutOffUntilHeal } from '../analysis/network/fault-log.ts';
+import { Observation } from '../analysis/observation.ts';
+import { assess } from '../analysis/situation.ts';
+import { NOTHING_PROMISED } from '../analysis/targets.ts';
+import { unservedIn } from '../analysis/trade-off.ts';
+import type { SystemRun } from '../boards/canvas/comparison.ts';
+import type { Picture } from '../boards/canvas/picture.ts';
+import { pictureRunOf } from '../boards/canvas/replay-strokes.ts';
+import { nextBid, PRICE_KEY } from '../boards/reads/auction.ts';
+import { readOfRef } from '../boards/reads/read-ref.ts';
+import { judgeOf } from '../boards/reads/results.ts';
+import { FEATURES } from '../boards/shop/design.ts';
+import { attemptOf, ErrandLog } from '../boards/shop/errands.ts';
+import { priceDropRefPrefix, priceDropsIn } from '../boards/shop/price-drop.ts';
+import { judgeErrands } from '../boards/shop/receipts.ts';
+import type { Trip } from '../boards/shop/trip.ts';
+import type { Simulation } from '../engine/api.ts';
+import type { Command, Entry } from '../engine/command.ts';
+import { dataOperations, operationId, type NodeId } from '../sim/operation.ts';
+import { requestsIn } from '../story/list-round.ts';
+import type { RoundScope } from '../story/round-scope.ts';
+
+/** From the worst to the mildest. */
+const HARMS = [
+  'lostStrokes',
+  'lostWrites',
+  'oversold',
+  'overdrawn',
+  'disputedCells',
+  'conflicts',
+  'staleReads',
+  'stalePrices',
+  'errors',
+  'lateReviews',
+  'waited',
+] as const;
+export type Harm = (typeof HARMS)[number];
+
+/** What a run is counted in: harms, and then correct answers. */
+export const FIGURES = [...HARMS, 'taken', 'freshReads', 'served'] as const;
+export type Figure = (typeof FIGURES)[number];
+
+export function isHarm(figure: Figure): figure is Harm {
+  return HARMS.some((harm) => harm === figure);
+}
+
+export type Totals = {
+  readonly figures: Readonly<Partial<Record<Figure, number>>>;
+  /** On the canvas. */
+  readonly painting?: SystemRun & { readonly picture: Picture };
+};
+
+/** Counts one run as its board's reveal does. */
+export type Counter = {
+  /** Called at every fault and repair of the chapter, and at intervals. */
+  readonly look?: () => void;
+  /** For a request that depends on earlier answers: what to send instead, or null for nothing. */
+  readonly requestFor?: (entry: Entry) => Command | null;
+  readonly count: () => Totals;
+};
+
+/** `since`: in virtual milliseconds. Free play counts no earlier request, and the reads round none that had ended. */
+export type Counting = { readonly scope: RoundScope; readonly since: number };
+
+/** Whether the counter has to `look` at the chapter from its start. */
+export function needsWatching({ board }: RoundScope): boolean {
+  return board !== 'canvas';
+}
+
+/** `applied`: the run's entries, which go on growing. */
+export function counterFor(
+  { scope, since }: Counting,
+  simulation: Simulation,
+  applied: readonly Entry[],
+): Counter {
+  switch (scope.board) {
+    case 'canvas':
+      return { count: () => paintingTotals(simulation, scope.picture) };
+    case 'reads':
+      return readsCounter(simulation, applied, scope, since);
+    case 'shop':
+      return shopCounter(simulation, applied, scope.trip);
+    case 'plain':
+      return plainCounter(simulation, since);
+  }
+}
+
+function paintingTotals(simulation: Simulation, picture: Picture): Totals {
+  const { run, strokes } = pictureRunOf(simulation, picture);
+  const { lost, errors, conflicts, delayed } = run.costs;
+  const taken = strokes.filter(({ outcome }) => outcome === 'taken').length;
+  return {
+    figures: { lostStrokes: lost, disputedCells: conflicts, errors, waited: delayed, taken },
+    painting: { ...run, picture },
+  };
+}
+
+function readsCounter(
+  simulation: Simulation,
+  applied: readonly Entry[],
+  scope: RoundScope & { readonly board: 'reads' },
+  since: number,
+): Counter {
+  const { world } = simulation;
+  const logger = new FaultLogger(simulation);
+  return {
+    look: () => logger.add(accountOf(simulation)),
+    // A bid names the leader and the price, and both may differ now.
+    requestFor({ command }) {
+      const isBid = command.kind === 'operate' && command.operation.kind === 'cas';
+      if (!isBid || command.operation.key !== PRICE_KEY) return command;
+      const bid = nextBid(world);
+      return bid && { kind: 'operate', ...bid };
+    },
+    count() {
+      const { now } = simulation;
+      const { log } = logger;
+      const entries = applied.filter(({ command }) => command.kind === 'operate');
+      const stages = entries.flatMap(({ ref }) => readOfRef(ref, scope.round)?.stage ?? []);
+      const stageOf = new Map(requestsIn(entries, scope).map(({ id }, i) => [id, stages[i]]));
+      const reads = world.operations.filter(
+        ({ id, returned }) =>
+          stageOf.get(id) === 'cut' || (stageOf.has(id) && (returned ?? Infinity) > since),
+      );
+      const heldUp = reads.filter(({ node, invoked, returned }) =>
+        wasCutOffUntilHeal(log, node, invoked, returned ?? now),
+      );
+      const verdicts = reads
+        .map(judgeOf(world.operations, now, new Set(heldUp)))
+        .map(({ verdict }) => verdict);
+      const count = (wanted: string): number => verdicts.filter((verdict) => verdict === wanted).length;
+      return { figures: { staleReads: count('stale'), errors: count('error'), freshReads: count('fresh') } };
+    },
+  };
+}
+
+function shopCounter(simulation: Simulation, applied: readonly Entry[], trip: Trip): Counter {
+  const { world } = simulation;
+  const log = new ErrandLog(world.operations);
+  log.addRecorded(applied, trip);
+  const periods: { readonly from: number; readonly unheard: readonly NodeId[] }[] = [];
+  return {
+    look() {
+      const unheard = unheardNodesOf(world);
+      if (unheard !== periods.at(-1)?.unheard) periods.push({ from: simulation.now, unheard });
+    },
+    // A retry is sent only if it is needed in this run too.
+    requestFor({ command, ref }) {
+      if (ref?.startsWith(priceDropRefPrefix(trip)) === true) {
+        const drops = priceDropsIn(world.operations, trip);
+        return drops.some(({ returned, class: outcome }) => returned === null || outcome === 'ok')
+          ? null
+          : command;
+      }
+      const sent = attemptOf(ref, trip);
+      if (sent === null || command.kind !== 'operate') return command;
+      const { shopper, feature, attempt } = sent;
+      if (attempt !== log.countAttempts(shopper, feature) + 1 || !log.acceptsNext(shopper, feature))
+        return null;
+      log.add(sent, operationId(command.node, world.asked(command.node) + 1));
+      return command;
+    },
+    count() {
+      const { totals } = judgeErrands(
+        simulation,
+        trip,
+        log.all,
+        ({ node, invoked }) =>
+          periods.findLast(({ from }) => from <= invoked)?.unheard.includes(node) === true,
+      ).result;
+      const figures = {
+        oversold: totals.stock.anomalies,
+        overdrawn: totals.card.anomalies,
+        stalePrices: totals.price.anomalies,
+        lateReviews: totals.review.anomalies,
+        errors: FEATURES.reduce((sum, feature) => sum + totals[feature].errors, 0),
+      };
+      return { figures };
+    },
+  };
+}
+
+function plainCounter(simulation: Simulation, since: number): Counter {
+  const observation = new Observation();
+  return {
+    look: () => observation.look(simulation.now, assess(simulation)),
+    count() {
+      const run = runOf(simulation, observation.intervals);
+      // No consistency model is checked: that can take far longer than the run.
+      const { counted } = examine(run, NOTHING_PROMISED);
+      const requests = dataOperations(run.operations).filter(({ invoked }) => invoked >= since);
+      const among = (ids: Iterable<string>): number => {
+        const wanted = new Set(ids);
+        return requests.filter(({ id }) => wanted.has(id)).length;
+      };
+      const unserved = unservedIn({ ...run, judgement: { ...counted, verdicts: [] } });
+      const figures = {
+        lostWrites: among(counted.lost),
+        conflicts: counted.scorecard.conflicts.opened - (run.intervals[0]?.conflicts ?? 0),
+        staleReads: among(counted.stale),
+        errors: among(unserved),
+        served: requests.filter(({ id, returned }) => returned !== null && !unserved.has(id)).length,
+      };
+      return { figures };
+    },
+  };
+}

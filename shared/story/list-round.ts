@@ -1,8 +1,11 @@
-import { isCrash, isCut } from '../analysis/control/controls.ts';
+import { isBreaking } from '../analysis/control/controls.ts';
 import { isRequest, type RecordedRound } from '../analysis/control/script.ts';
 import { fatesOf } from '../analysis/fates/fates.ts';
 import { rankRequests } from '../analysis/journey/choose.ts';
+import { followRequests } from '../analysis/journey/follow.ts';
+import type { Journey } from '../analysis/journey/model.ts';
 import { isPartitioned } from '../analysis/network/cuts.ts';
+import { lookUp } from '../base/table.ts';
 import { isRepair } from '../describe/fault-kinds.ts';
 import type { Entry } from '../engine/command.ts';
 import { readRecording } from '../recording/read.ts';
@@ -21,8 +24,42 @@ type Sent = { readonly id: string; readonly at: number; readonly sender: string 
 /** A story offers this many of a student's requests in one round. */
 const OWN_REQUESTS_MAX = 12;
 
+/** A round's requests, the most telling first, and who sent each. */
+type RankedRound = Omit<RecordedRound, 'text'> & {
+  readonly ranked: readonly OperationRecord[];
+  readonly senders: ReadonlyMap<string, string>;
+};
+
+/** One request by its ID, the most telling one for a key, or with neither the round's most telling one. */
+export type RequestChoice = { readonly request?: string; readonly key?: string };
+
 /** Finds a round of a story in its recording. Null if the recording cannot be replayed that far. */
 export function listRound({ text, scope }: { text: string; scope: RoundScope }): ListedRound | null {
+  const round = rankRound(text, scope);
+  if (round === null) return null;
+  const { ranked, senders, ...span } = round;
+  const bySender = new Map<string, OperationRecord[]>();
+  for (const request of ranked) {
+    const sender = senders.get(request.id) ?? '';
+    const own = bySender.get(sender) ?? [];
+    if (own.length < OWN_REQUESTS_MAX) bySender.set(sender, [...own, request]);
+  }
+  return { ...span, bySender };
+}
+
+/** Follows one of a round's requests. Null if it has no such request, or cannot be replayed. */
+export function followInRound(
+  text: string,
+  scope: RoundScope,
+  { request, key }: RequestChoice,
+): Journey | null {
+  const round = rankRound(text, scope);
+  const chosen = round?.ranked.find((one) => one.id === (request ?? one.id) && one.key === (key ?? one.key));
+  if (round === null || chosen === undefined) return null;
+  return lookUp(followRequests({ ...round, text, requests: [chosen] }), chosen.id) ?? null;
+}
+
+function rankRound(text: string, scope: RoundScope): RankedRound | null {
   const { recording, damage } = readRecording(text);
   if (recording === null) return null;
   try {
@@ -38,14 +75,11 @@ export function listRound({ text, scope }: { text: string; scope: RoundScope }):
     const simulation = replay.seek(now, Infinity);
     const senders = new Map(sent.map(({ id, sender }) => [id, sender]));
     const requests = dataOperations(simulation.world.operations).filter(({ id }) => senders.has(id));
-    const bySender = new Map<string, OperationRecord[]>();
-    for (const { request } of rankRequests(simulation.world, fatesOf(simulation), requests)) {
-      const sender = senders.get(request.id) ?? '';
-      const own = bySender.get(sender) ?? [];
-      if (own.length < OWN_REQUESTS_MAX) bySender.set(sender, [...own, request]);
-    }
+    const ranked = rankRequests(simulation.world, fatesOf(simulation), requests).map(
+      ({ request }) => request,
+    );
     const from = isFreePlay ? 0 : startOfRound(entries, sent[0]?.at ?? now);
-    return { from, until: { seq: simulation.seq, now }, bySender };
+    return { from, until: { seq: simulation.seq, now }, ranked, senders };
   } catch (error) {
     if (error instanceof ReplayError) return null;
     throw error;
@@ -69,7 +103,7 @@ export function requestsIn(entries: readonly Entry[], scope: RoundScope): Sent[]
 export function startOfRound(entries: readonly Entry[], firstAt: number): number {
   const earlier = entries.filter(({ at }) => at <= firstAt);
   const unrepaired = earlier.slice(earlier.findLastIndex(({ command }) => isRepair(command)) + 1);
-  return unrepaired.find(isBreaking)?.at ?? firstAt;
+  return unrepaired.find(({ command }) => isBreaking(command))?.at ?? firstAt;
 }
 
 /** Stands in for the reveal: just before the first sign of another round after the heal. Infinity if there is none. */
@@ -77,16 +111,13 @@ export function endOfRound(replay: Replay, sent: readonly Sent[]): number {
   const lastAt = sent.at(-1)?.at ?? Infinity;
   const ids = new Set(sent.map(({ id }) => id));
   const next = replay.recording.entries.find((entry) => {
-    if (entry.at <= lastAt || !(isRequest(entry) || isBreaking(entry))) return false;
+    if (entry.at <= lastAt || !(isRequest(entry) || isBreaking(entry.command))) return false;
     const { world } = replay.seek(entry.at - 1, Infinity);
     if (isPartitioned(world)) return false;
     return (
-      isBreaking(entry) || !world.operations.some(({ id, returned }) => returned === null && ids.has(id))
+      isBreaking(entry.command) ||
+      !world.operations.some(({ id, returned }) => returned === null && ids.has(id))
     );
   });
   return (next?.at ?? Infinity) - 1;
-}
-
-function isBreaking({ command }: Entry): boolean {
-  return isCut(command) || isCrash(command);
 }

@@ -21,6 +21,7 @@ import type { ActResult } from '../wire/act-result.ts';
 import type { LearnedLesson } from '../wire/ending.ts';
 import type { OwnStroke } from '../wire/painting.ts';
 import type { PastQuestion } from '../wire/past-question.ts';
+import type { RoundScope } from './round-scope.ts';
 
 /* Times are virtual milliseconds of a chapter's recording. */
 
@@ -165,6 +166,7 @@ export type BoardChapter<B extends RoundBoardId = RoundBoardId> = ChapterBase & 
   readonly board: B;
   readonly setup: SetupId | null;
   readonly content: Boards[B]['chapter'];
+  readonly scope: RoundScope | null;
 };
 
 /** One student's part in a story. Only their seat token or their link gets it. */

@@ -1,47 +1,33 @@
 <script lang="ts">
-  import type { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
+  import { untrack } from 'svelte';
   import { provideReader } from '../features/analysis/reader.ts';
   import { judgeWords as words } from '../features/analysis/words.ts';
+  import { Inspection } from '../pages/replay/inspect/inspection.svelte.ts';
+  import { plainChapter } from '../pages/replay/playback/chapters.ts';
+  import { Playback } from '../pages/replay/playback/playback.svelte.ts';
+  import { sourceOf } from '../pages/replay/playback/stored-recordings.svelte.ts';
   import Player from '../pages/replay/Player.svelte';
-  import type { ReplayRun } from '../pages/replay/replay-run.svelte.ts';
+  import PlayerBar from '../pages/replay/PlayerBar.svelte';
+  import PlayerLayout from '../pages/replay/PlayerLayout.svelte';
+  import type { OpenedRecording } from '../pages/replay/run/open.ts';
 
-  /** The replay of a report, with a way back to its text. */
-  type Props = {
-    readonly run: ReplayRun | null;
-    readonly errorMessage: string | null;
-    readonly lesson: RecordedLesson | null;
-    readonly hiddenPictures: readonly number[];
-  };
-  let { run, errorMessage, lesson, hiddenPictures }: Props = $props();
+  /** The player inside a report, with a way back to its text. A file has no workers, so it has none of their tools. */
+  type Props = { readonly opened: OpenedRecording; readonly hiddenPictures: readonly number[] };
+  const props: Props = $props();
+
+  // The report mounts another player for another recording.
+  const { opened, hiddenPictures } = untrack(() => ({ ...props }));
+  const { title = '' } = opened;
+  const chapters = [plainChapter(opened.run?.recording.header.id ?? '', title)];
+  const playback = new Playback(() => chapters, sourceOf(opened), { step: '' });
+  const inspection = new Inspection();
 
   provideReader(() => ({ painter: null, node: null, hiddenPictures }));
 </script>
 
-<div class="page v-stack">
-  <header><a href="#report">{words.backToReport}</a></header>
-  {#if errorMessage !== null}<p role="alert">{errorMessage}</p>{/if}
-  {#if run !== null}<main><Player {run} {lesson} /></main>{/if}
-</div>
-
-<style>
-  .page {
-    grid-template-rows: auto minmax(0, 1fr);
-    height: 100vh;
-    height: 100dvh;
-    padding: var(--space-2) var(--space-4) var(--space-3);
-  }
-  a {
-    display: inline-grid;
-    place-items: center;
-    min-height: var(--target);
-    font-weight: 650;
-  }
-  main {
-    min-height: 0;
-  }
-  @media (max-width: 900px) {
-    .page {
-      height: auto;
-    }
-  }
-</style>
+<PlayerLayout>
+  {#snippet children(isWide)}
+    <PlayerBar back={{ href: '#report', label: words.backToReport }} {title} {playback} {inspection} />
+    <Player {playback} {inspection} {isWide} />
+  {/snippet}
+</PlayerLayout>

@@ -4,7 +4,7 @@ import '../ui/styles/base.css';
 import { mount, unmount } from 'svelte';
 import * as v from 'valibot';
 import { RecordedLesson } from '#shared/wire/recorded-lesson.ts';
-import { openText } from '../pages/replay/open.ts';
+import { openText } from '../pages/replay/run/open.ts';
 import { theme } from '../ui/theme.svelte.ts';
 import { supportTranslation } from '../ui/translation.ts';
 import Embedded from './Embedded.svelte';
@@ -36,8 +36,8 @@ async function open(recording: HTMLElement): Promise<void> {
   if (current === undefined) theme.start();
   current = recording;
   const packing = recording.dataset['packing'] === 'gzip' ? 'gzip' : 'plain';
-  const { run, errorMessage } = await openText(await unpack({ packing, text: recording.textContent }));
   const lesson = v.parse(v.nullable(RecordedLesson), JSON.parse(recording.dataset['lesson'] ?? 'null'));
+  const opened = await openText(await unpack({ packing, text: recording.textContent }), lesson);
   if (recording !== current) return;
   if (player !== undefined) void unmount(player);
   // In a reused element, the unmounting would be mistaken for a translator's change and undone.
@@ -45,7 +45,7 @@ async function open(recording: HTMLElement): Promise<void> {
   replay.replaceChildren(target);
   supportTranslation(target);
   const hiddenPictures = replay.dataset['hiddenPictures']?.match(/\d+/g)?.map(Number) ?? [];
-  player = mount(Embedded, { target, props: { run, errorMessage, lesson, hiddenPictures } });
+  player = mount(Embedded, { target, props: { opened, hiddenPictures } });
 }
 
 addEventListener('hashchange', show);

@@ -34,6 +34,10 @@ export function isCrash(command: Command): boolean {
   return isFaultIn(command, 'stop');
 }
 
+export function isBreaking(command: Command): boolean {
+  return isCut(command) || isCrash(command);
+}
+
 export function isLeftOutOf(control: Control, fault: { readonly kind: string }): boolean {
   return isFaultIn<typeof fault, FaultCategory>(fault, ...LEFT_OUT[control]);
 }

@@ -39,6 +39,7 @@
     container-type: size;
   }
   .largest {
+    position: relative;
     width: calc(var(--share) * 100%);
     height: calc(var(--share) * 100%);
   }

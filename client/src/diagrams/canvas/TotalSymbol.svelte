@@ -8,7 +8,7 @@
   /** The mark that a group's strokes of one kind have in the picture. */
   type Props = {
     readonly kind: Total['kind'];
-    readonly panel: Panel;
+    readonly panel: Pick<Panel, 'name' | 'cells'>;
     /** The group that stands for the other half of a disputed cell. */
     readonly rival: string;
   };

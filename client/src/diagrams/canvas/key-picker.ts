@@ -1,6 +1,6 @@
 import { getContext, setContext } from 'svelte';
 
-/** Called with the key of a tapped cell. Only the teacher's pictures have one, and only after the reveal. */
+/** Called with the key of a tapped cell. The player has one, and so have the teacher's pictures after the reveal. */
 export type KeyPicker = (key: string) => void;
 type ReadKeyPicker = () => KeyPicker | undefined;
 

@@ -96,6 +96,7 @@ export class Analysis {
       case 'compared':
       case 'recollected':
       case 'reviewed':
+      case 'followed':
         break;
     }
     this.#orders.shift();

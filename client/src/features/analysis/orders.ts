@@ -10,6 +10,9 @@ import { CHAIN_START, decodeLine } from '#shared/recording/codec.ts';
 import { readRecording } from '#shared/recording/read.ts';
 import { endOf } from '#shared/recording/recording.ts';
 import type { Change } from '#shared/recording/what-if.ts';
+import type { Journey } from '#shared/analysis/journey/model.ts';
+import { followInRound, type RequestChoice } from '#shared/story/list-round.ts';
+import type { RoundScope } from '#shared/story/round-scope.ts';
 import { reviewRun, type RunReview } from '#shared/story/review-run.ts';
 import { judgeScript, type AnalysisResult, type Script } from '#shared/analysis/analysed-run.ts';
 import { LiveRun, type LiveUpdate } from './live-run.ts';
@@ -31,7 +34,13 @@ export type Order =
       readonly targets: ServiceTargets;
     }
   | { readonly kind: 'compare'; readonly script: Script; readonly targets: ServiceTargets }
-  | { readonly kind: 'recollect' | 'review'; readonly text: string };
+  | { readonly kind: 'recollect' | 'review'; readonly text: string }
+  | {
+      readonly kind: 'follow';
+      readonly text: string;
+      readonly scope: RoundScope;
+      readonly choice: RequestChoice;
+    };
 
 export type RecalledRun = {
   /** Virtual milliseconds. */
@@ -41,7 +50,7 @@ export type RecalledRun = {
   readonly narrative: Narrative;
 };
 
-/** Reports of the worker. Every order ends with `judged`, `other`, `compared`, `recollected`, `reviewed` or `failed`. */
+/** Reports of the worker. Any but `progress` and `row` ends its order. */
 export type Report =
   | { readonly kind: 'progress'; readonly share: number }
   | { readonly kind: 'judged'; readonly analysed: AnalysisResult }
@@ -50,6 +59,7 @@ export type Report =
   | { readonly kind: 'compared' }
   | { readonly kind: 'recollected'; readonly recalled: RecalledRun }
   | { readonly kind: 'reviewed'; readonly review: RunReview }
+  | { readonly kind: 'followed'; readonly journey: Journey | null }
   | { readonly kind: 'failed'; readonly message: string };
 
 /** The header of the run that an order is about. Throws LineError for a text that is no recording. */
@@ -95,6 +105,8 @@ function work(order: Order, report: (report: Report) => void, live: LiveRun): vo
     }
     case 'review':
       return report({ kind: 'reviewed', review: reviewRun({ text: order.text, captions: null }) });
+    case 'follow':
+      return report({ kind: 'followed', journey: followInRound(order.text, order.scope, order.choice) });
     case 'recollect':
       return report({ kind: 'recollected', recalled: backfill(order.text, steps(progress)) });
   }

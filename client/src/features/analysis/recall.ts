@@ -1,6 +1,7 @@
 import { endOf, type Recording } from '#shared/recording/recording.ts';
 import type { AnalysisResult, Script } from '#shared/analysis/analysed-run.ts';
 import type { RunReview } from '#shared/story/review-run.ts';
+import type { Journey } from '#shared/analysis/journey/model.ts';
 import { openWorker } from './analysis.svelte.ts';
 import type { Order, Report } from './orders.ts';
 import { promisedIn } from '#shared/analysis/targets.ts';
@@ -21,9 +22,20 @@ export async function judgeRecording(
   return report.kind === 'judged' ? { script, analysed: report.analysed } : null;
 }
 
-function runInWorker(order: Order): Promise<Report> {
+/** Follows a request in a worker. Null if the round has no such request. */
+export async function followRequest(
+  order: Omit<Order & { kind: 'follow' }, 'kind'>,
+  signal: AbortSignal,
+): Promise<Journey | null | 'failed'> {
+  const report = await runInWorker({ kind: 'follow', ...order }, signal);
+  return report.kind === 'followed' ? report.journey : 'failed';
+}
+
+/** Never resolves once it is aborted. */
+function runInWorker(order: Order, signal?: AbortSignal): Promise<Report> {
   return new Promise((resolve) => {
     const bench = openWorker();
+    signal?.addEventListener('abort', () => bench.end());
     bench.onreport = (report) => {
       if (report.kind === 'progress') return;
       bench.end();

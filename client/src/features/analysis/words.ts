@@ -247,7 +247,7 @@ export const judgeWords = {
   preparing: 'Preparing the report…',
   withoutReplay: 'The report leaves out the replay, which isn’t available on this server.',
   openReplay: 'Open the replay',
-  backToReport: '← Back to the report',
+  backToReport: 'Back to the report',
   story: 'What happened',
   csv: 'Operations (CSV)',
   withNames: 'Include names',

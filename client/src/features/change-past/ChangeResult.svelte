@@ -55,7 +55,6 @@
 </script>
 
 <Frame
-  isPage
   where={[t('whatIf'), t(isCanvas(header) ? 'sameStrokes' : 'sameRequests')]}
   {headline}
   statusLabel={t('whatIf')}

@@ -7,6 +7,8 @@
     readonly term?: string;
     /** Without a sentence, the headline has room for two lines. */
     readonly detail?: string;
+    /** Set if it is not in the page's language. */
+    readonly lang?: string | undefined;
   };
 </script>
 
@@ -22,15 +24,15 @@
   };
   const { headline, level, isNarrow }: Props = $props();
 
-  const { text, tone = 'info', term = '', detail = '' } = $derived(headline);
+  const { text, tone = 'info', term = '', detail = '', lang } = $derived(headline);
   const hasSentence = $derived(term !== '' || detail !== '');
 </script>
 
-<div class="headline">
+<div class="headline" {lang}>
   <Fitted><svelte:element this={`h${level}`} class="text" dir="auto">{text}</svelte:element></Fitted>
 </div>
 {#if hasSentence}
-  <div class={['sentence', { isNarrow }]}>
+  <div class={['sentence', { isNarrow }]} {lang}>
     <Fitted maxHeight="calc(2.05em / var(--fit, 1))">
       <p>
         {#if term !== ''}<b class={tone}>{term}</b>{/if}

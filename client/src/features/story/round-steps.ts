@@ -124,6 +124,7 @@ function resultStep(chapter: RoundChapter, round: Round, own: OwnPart | null): S
     ...(round.finding?.partition !== null && { label: t('result.label') }),
     heading: verdict.text,
     tone: verdict.tone,
+    ...(strokes.length === 0 && { term: headline.term }),
     figure: { kind: 'result', round, own },
     notes: [
       ...(addsToHeading ? statuses : []).map(({ status, strokes: alike }): Note => {

@@ -12,12 +12,14 @@ export type Lang = 'en' | undefined;
 export type StoryStep = {
   /** Unique in its chapter. */
   readonly key: string;
-  /** What the button that leads here says. */
+  /** Names it on the player's timeline. */
   readonly entrance: 'question' | 'cut' | 'heal' | 'answer' | 'dropOut' | 'merge' | 'result' | 'step';
   /** Stands above the heading. */
   readonly label?: string;
   readonly heading: string;
   readonly tone?: 'ok' | 'fail' | 'info' | 'plain';
+  /** The standard term for what the heading says. */
+  readonly term?: string | undefined;
   /** The heading is a lesson's or a teacher's text, which is not translated. */
   readonly isQuoted?: boolean;
   /** Of the heading. */
@@ -30,7 +32,7 @@ export type StoryStep = {
   readonly questions?: readonly Question[];
   /** It has the reader's own result, so their slow motions are offered here. */
   readonly hasOwnResult?: boolean;
-  /** Where the tools open, in virtual milliseconds. */
+  /** In its chapter's recording, in virtual milliseconds. */
   readonly at?: number;
 };
 
@@ -77,4 +79,8 @@ export function boardFigure<Props extends object>(Picture: Component<Props>, pro
 
 export function plain(text: Note['text']): Note {
   return { kind: 'plain', text };
+}
+
+export function hasText({ notes, questions = [], map = null }: StoryStep): boolean {
+  return notes.length + questions.length > 0 || map !== null;
 }

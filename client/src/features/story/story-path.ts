@@ -15,10 +15,7 @@ export function storyKeyIn(fragment: string): string | null {
   return new URLSearchParams(fragment.slice(1)).get('story');
 }
 
-/** The tools for one recording. `at`: virtual milliseconds. `back`: the step of the story that they return to. */
-export function toolsPath(recording: string, place: { at?: number | undefined; back?: string } = {}): string {
-  const given = Object.entries(place).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, String(value)]],
-  );
-  return `${pathOf({ name: 'replay', id: recording })}?${['tools', new URLSearchParams(given).toString()].filter(Boolean).join('&')}`;
+/** One recording in the player, with Inspect open. */
+export function toolsPath(recording: string): string {
+  return `${pathOf({ name: 'replay', id: recording })}?tools`;
 }

@@ -1,18 +1,23 @@
 <script lang="ts">
   import { storyKeyIn } from '../../features/story/story-path.ts';
-  import { t as common } from '../../text/messages.ts';
+  import { retryLoad } from '../../net/retry-load.ts';
   import LoadFailed from '../../ui/LoadFailed.svelte';
   import { router } from '../../ui/router.svelte.ts';
-  import LinkedStory from './story/LinkedStory.svelte';
-  import StoryPage from './story/StoryPage.svelte';
+  import { takeHandedOver } from './handed.ts';
+  import { readAddress } from './playback/address.ts';
+  import LinkedStory from './sources/LinkedStory.svelte';
+  import SingleRecording from './sources/SingleRecording.svelte';
+  import StoredClass from './sources/StoredClass.svelte';
 
-  /** `/replay/ID` tells a class's story, and with `?tools` analyses one of its recordings. `/replay` opens a file. */
+  /** `/replay/ID` plays a class, from the place that its query names. `/replay` plays a file. */
   const { id }: { readonly id: string | null } = $props();
 
   const LINKED = 'story-link';
-  const loadTools = () => import('./Tools.svelte');
-  /** Phones up to release 0.5.0 linked to their node's view. */
-  const wantsTools = $derived(router.query.has('tools') || router.query.has('node'));
+  const loadList = () => retryLoad(() => import('./list/Recordings.svelte'));
+
+  /** Every link that is followed makes a new query, and so a new player. */
+  const request = $derived(readAddress(id ?? '', router.query));
+  const file = $derived(request && id === null ? takeHandedOver() : null);
 
   /** The key of a student's link lives only in this page, so that neither Back nor a reload shows it to the next person. The browser's history still has it. */
   let storyKey = $state(takeStoryKey());
@@ -32,28 +37,12 @@
   onpageshow={({ persisted }) => persisted && (storyKey = null)}
 />
 
-{#snippet tools()}
-  {#await loadTools()}
-    <p>{common('loading')}</p>
-  {:then { default: Tools }}
-    <Tools {id} />
-  {:catch}
-    <LoadFailed />
-  {/await}
-{/snippet}
-
-{#if id === null || wantsTools}
-  {@render tools()}
+{#if file !== null}
+  {#key file}<SingleRecording source={file} {request} hiddenPictures={[]} />{/key}
+{:else if id === null}
+  {#await loadList() then { default: Recordings }}<Recordings />{:catch}<LoadFailed />{/await}
 {:else if storyKey !== null}
   {#key storyKey}<LinkedStory {id} {storyKey} />{/key}
 {:else}
-  <StoryPage recording={id} fallback={tools} wasLinked={wasLinked()} />
+  <StoredClass recording={id} {request} wasLinked={wasLinked()} />
 {/if}
-
-<style>
-  p {
-    padding: var(--space-6);
-    color: var(--ink-faint);
-    text-align: center;
-  }
-</style>

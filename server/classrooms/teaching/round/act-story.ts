@@ -29,8 +29,8 @@ export interface ActStory {
   hasResults(act: Act): boolean;
   /** Called once for each chapter, so that a student's part costs the same in a class of any size. `index`: within the act. */
   ownParts?(sources: ActSources, chapter: Chapter, index: number): OwnParts;
-  /** Where a chapter's round lies in one of the act's recordings. Null until it is revealed. `index`: within the act. */
-  scopeOf(sources: ActSources, chapter: Chapter, index: number, recording: string): RoundScope | null;
+  /** For a board whose chapters are not rounds: which of a recording's requests are revealed. Null if none is. */
+  scopeOf?(sources: ActSources, recording: string): RoundScope | null;
   /** The numbers of the pictures that the teacher has hidden. */
   hiddenPictures?(act: Act): number[];
 }

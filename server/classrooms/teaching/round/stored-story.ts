@@ -18,13 +18,13 @@ export function storedStory<B extends RoundBoardId>(board: B, story: BoardStory<
       const contents = first.state === 'gone' ? [] : contentsOf(act);
       if (contents.length === 0) return hasQuestions ? [freePlayChapter(first, null)] : [];
       const base = { ...chapterBase(first), kind: 'board', board, setup: act.setup ?? null } as const;
-      return contents.map((content, i) => ({ ...base, id: `${base.id}-${i + 1}`, content }));
+      const round = roundOf(act);
+      return contents.map((content, i) => {
+        const scope = round === undefined ? null : story.scopeOf(round, i);
+        return { ...base, id: `${base.id}-${i + 1}`, content, scope };
+      });
     },
     hasResults: (act) => contentsOf(act).length > 0,
-    scopeOf({ act }, _chapter, index) {
-      const round = roundOf(act);
-      return round === undefined ? null : story.scopeOf(round, index);
-    },
     ownParts({ act }, _chapter, index) {
       const round = roundOf(act);
       return (person, place) => ({ content: round && story.ownPart(round, index, person, place) });

@@ -8,6 +8,7 @@ import type {
   OwnStory,
   Story,
 } from '#shared/story/model.ts';
+import { scopeOfChapter } from '#shared/story/chapter-scope.ts';
 import type { RoundScope } from '#shared/story/round-scope.ts';
 import { freePlayChapter, type RunSource } from '#shared/story/run-chapters.ts';
 import type { PersonId } from '../../../clusters/seats/connection.ts';
@@ -63,7 +64,7 @@ export class OwnStories {
     const act = chapter && this.#sources.stored.history.all[chapter.act - 1];
     if (chapter === undefined || act === undefined || chapter.kind === 'lesson') return null;
     const sources = { ...this.#sources, act, number: chapter.act };
-    return storyOf(act).scopeOf(sources, chapter, this.#positionInAct(chapter), recording);
+    return scopeOfChapter(chapter) ?? storyOf(act).scopeOf?.(sources, recording) ?? null;
   }
 
   #positionInAct(chapter: Chapter): number {

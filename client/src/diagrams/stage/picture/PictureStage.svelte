@@ -100,6 +100,7 @@
         {counted}
         {isHidden}
       />
+      {#if !isHidden}<CellPicker {picture} />{/if}
     </DividedCopy>
   {/if}
 {/snippet}
@@ -124,7 +125,7 @@
 
 {#if pictures.isResult}
   <ResultView groups={showsCounts ? pictures.panels.map(({ name }) => name) : []} {counts} {aside}
-    >{@render copy(0, () => [])}{#if !isHidden}<CellPicker {picture} />{/if}</ResultView
+    >{@render copy(0, () => [])}</ResultView
   >
 {:else}
   <div class={{ divided: aside !== undefined }}>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { OwnPart, Round } from '#shared/story/model.ts';
+  import CellPicker from '../../../diagrams/canvas/CellPicker.svelte';
   import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
   import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
   import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
@@ -24,12 +25,12 @@
     <p class="hidden text-soft">{canvasText('hidden')}</p>
   {:else}
     <div class="picture">
-      <StampGrid
+      <div class="grid"><StampGrid
         size={round.picture.size}
         isFaded={(own?.strokes?.length ?? 0) > 0}
         label={t(`${kind}.picture`)}
         {...(kind === 'result' ? afterHeal : afterMerge)(round, own)}
-      />
+      /><CellPicker picture={round.picture} /></div>
       {#if kind === 'result' && (harm === 'lost' || harm === 'disputed' || harm === 'errors')}
         <p class="legend">{t(`result.legend.${harm}`)}</p>
       {/if}
@@ -65,6 +66,9 @@
   .picture {
     width: min(100% - 4px, var(--picture-size));
     margin: 2px;
+  }
+  .grid {
+    position: relative;
   }
   .totals {
     display: grid;

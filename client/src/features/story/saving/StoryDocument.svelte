@@ -13,7 +13,7 @@
         <div class="sheet">
           <!-- Inside the first sheet, so that no page ends with a title. -->
           {#if index === 0}<h2 dir="auto" {lang}>{title}</h2>{/if}
-          <StepView {step} isStill />
+          <StepView {step} />
         </div>
       {/each}
     </section>

@@ -1,5 +1,6 @@
 import { accountOf } from '#shared/analysis/network/account.ts';
 import { lineAt } from '#shared/analysis/narrative/chapters.ts';
+import type { Line } from '#shared/analysis/narrative/model.ts';
 import { verdictOf } from '#shared/analysis/narrative/verdict.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import { t } from '../../../diagrams/status/messages.ts';
@@ -29,8 +30,12 @@ export function availabilityHeadline(live: LiveCluster): HeadlineText {
 
 /** The narrator's verdict if it has one, or else who can write. */
 export function clusterHeadline(live: LiveCluster): HeadlineText {
-  const availability = availabilityHeadline(live);
   const line = live.catchingUp ? null : lineAt(live.narrative.current.lines, live.pastView?.at ?? Infinity);
+  return narratedHeadline(availabilityHeadline(live), line);
+}
+
+/** Adds the narrator's latest line to a headline on who can write. */
+export function narratedHeadline(availability: HeadlineText, line: Line | null): HeadlineText {
   if (line === null) return availability;
   const { phase, fact } = line;
   const verdict = verdictOf(fact);

@@ -16,7 +16,7 @@ export const plainStory: ActStory = {
       };
       return freePlayChapter(run, totals ?? null, act.round);
     }),
-  scopeOf({ stored, isOver, act, number }, _chapter, _index, recording) {
+  scopeOf({ stored, isOver, act, number }, recording) {
     if (isOver || number < stored.history.number) return { board: 'plain', revealedAt: null };
     if (!isRoundOn(act.round, 'plain')) return null;
     const { from, until } = act.round.state;

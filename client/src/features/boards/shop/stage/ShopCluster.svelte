@@ -3,20 +3,19 @@
   import { accountOf } from '#shared/analysis/network/account.ts';
   import { FEATURES } from '#shared/boards/shop/design.ts';
   import type { Trip } from '#shared/boards/shop/trip.ts';
-  import type { RoundView } from '#shared/wire/round.ts';
+  import type { Phase } from '#shared/round/phases.ts';
   import ClusterView from '../../../../diagrams/cluster/ClusterView.svelte';
   import { shopServiceOf } from '../service.ts';
-  import type { LiveCluster } from '../../../../live/live-cluster.svelte.ts';
   import FeatureTitle from '../FeatureTitle.svelte';
   import { t as shopText } from '../messages.ts';
-  import { sidesOf } from './live-shop.ts';
+  import { sidesOf, type Shopping, type ShownCluster } from './live-shop.ts';
   import { t } from './messages.ts';
   import SideCell from './SideCell.svelte';
 
   /** The shop as each group believes it to be. */
   type Props = Pick<ComponentProps<typeof ClusterView>, 'names' | 'children'> & {
-    readonly live: LiveCluster;
-    readonly round: RoundView<'shop'>;
+    readonly live: ShownCluster;
+    readonly round: { readonly phase: Phase; readonly content: Shopping };
     readonly trip: Trip;
   };
   const { live, round, trip, names, children }: Props = $props();

@@ -1,4 +1,6 @@
 import { checkingCrashesHeadline } from '../../review/finding-text.ts';
+import type { Design } from '#shared/boards/shop/design.ts';
+import type { Phase } from '#shared/round/phases.ts';
 import { shoppingHeadline } from '#shared/boards/shop/headline.ts';
 import type { ShopView } from '#shared/boards/shop/model.ts';
 import { shopSidesOf, type ShopSide } from '#shared/boards/shop/sides.ts';
@@ -11,14 +13,25 @@ import { revealText } from '../reveal-text.ts';
 import { comparisonHeadline, featureList } from '../shop-text.ts';
 import { t } from './messages.ts';
 
+/** What the shop's picture needs of a cluster, be it live or replayed. */
+export type ShownCluster = Pick<
+  LiveCluster,
+  'simulation' | 'situation' | 'networkView' | 'now' | 'pastView'
+> & {
+  readonly feed: LiveCluster['feed'] | null;
+};
+
+/** And what it needs of the round. */
+export type Shopping = Pick<ShopView, 'trip' | 'retried' | 'tally'>;
+
 /** The headline and the picture share one pass over a class's requests. */
 const knownSides = new WeakMap<
   object,
-  { readonly view: ShopView; readonly now: number; readonly sides: readonly ShopSide[] }
+  { readonly view: Shopping; readonly now: number; readonly sides: readonly ShopSide[] }
 >();
 
 /** The sides as they are now, or at the past moment that the teacher shows. Reactive. */
-export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] {
+export function sidesOf(live: ShownCluster, view: Shopping): readonly ShopSide[] {
   const { simulation, situation } = live.pastView ?? live;
   if (simulation === null || situation === null || view.trip === null) return [];
   // A situation that is dear to assess is renewed too rarely to show a tap.
@@ -33,7 +46,6 @@ export function sidesOf(live: LiveCluster, view: ShopView): readonly ShopSide[] 
 /** The wall's and the console's headline. */
 export function headlineOf(live: LiveCluster, { phase, content, hadCrash }: RoundView<'shop'>): HeadlineText {
   const { trip, result, comparison, costs } = content;
-  const info = (text: string, detail = ''): HeadlineText => ({ text, detail, tone: 'info' });
   if (trip === null || phase === 'design')
     return info(shopText('question'), t('design.count', { count: content.designs }));
   if (live.pastView === null) {
@@ -48,7 +60,11 @@ export function headlineOf(live: LiveCluster, { phase, content, hadCrash }: Roun
         : revealText(result, trip.design, harms, content.finding);
     }
   }
-  const fact = shoppingHeadline(sidesOf(live, content), trip.design);
+  return shoppingHeadlineOf(sidesOf(live, content), trip.design, phase);
+}
+
+export function shoppingHeadlineOf(sides: readonly ShopSide[], design: Design, phase: Phase): HeadlineText {
+  const fact = shoppingHeadline(sides, design);
   if (fact.kind === 'failing')
     return { text: t('failing', { count: fact.errors }), tone: 'fail', detail: '' };
   if (fact.kind === 'blocked')
@@ -62,4 +78,8 @@ export function headlineOf(live: LiveCluster, { phase, content, hadCrash }: Roun
   const detail = t('errands', { count: fact.kind === 'serving' ? fact.errands : 0 });
   if (phase === 'warm-up') return { text: t('open'), tone: 'ok', detail };
   return fact.kind === 'open' ? info(t('cut'), t('cut.detail')) : info(t('serving'), detail);
+}
+
+function info(text: string, detail = ''): HeadlineText {
+  return { text, detail, tone: 'info' };
 }

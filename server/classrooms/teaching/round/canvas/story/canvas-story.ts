@@ -28,10 +28,6 @@ export const canvasStory: ActStory = {
   },
   hasResults: ({ rounds = [] }) => rounds.some(({ result }) => result !== undefined),
   ownParts,
-  scopeOf(_sources, chapter) {
-    const round = chapter.kind === 'round' ? chapter.round : null;
-    return round && { board: 'canvas', picture: round.picture, revealedAt: round.revealedAt };
-  },
   hiddenPictures: (act) => hiddenPicturesOf(canvasOf(act) ?? LOBBY),
 };
 

@@ -1,0 +1,29 @@
+<script lang="ts">
+  import SmallMap from '../../diagrams/map/SmallMap.svelte';
+  import AnswerList from './AnswerList.svelte';
+  import Notes from './Notes.svelte';
+  import type { StoryStep } from './step.ts';
+
+  /** What a step says beside its picture. */
+  const { step }: { readonly step: StoryStep } = $props();
+
+  const { map = null, notes, questions = [] } = $derived(step);
+</script>
+
+<div class="text">
+  {#if map !== null}<div class="map"><SmallMap {map} isCaptioned /></div>{/if}
+  <Notes {notes} /><AnswerList {questions} />
+</div>
+
+<style>
+  .text {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.6em;
+    align-content: start;
+  }
+  .map {
+    justify-self: center;
+    font-size: min(0.8em, 15px);
+  }
+</style>

@@ -1,0 +1,150 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { GestureLayout } from '../../diagrams/base/gesture-layout.ts';
+  import { provideKeyPicker } from '../../diagrams/canvas/key-picker.ts';
+  import { provideReader } from '../../features/analysis/reader.ts';
+  import type { StoryStep } from '../../features/story/step.ts';
+  import type { LoadedStory } from '../../features/story/story-loader.svelte.ts';
+  import { retryLoad } from '../../net/retry-load.ts';
+  import { t as common } from '../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
+  import { closeOnBack } from '../../ui/back-button.svelte.ts';
+  import LoadFailed from '../../ui/LoadFailed.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { isSolo } from '../../ui/site.ts';
+  import { Inspection, type ToolTab } from './inspect/inspection.svelte.ts';
+  import { t } from './messages.ts';
+  import { addressOf, type PlayerRequest } from './playback/address.ts';
+  import type { PlayerChapter } from './playback/chapters.ts';
+  import { Playback, type RecordingSource } from './playback/playback.svelte.ts';
+  import Player from './Player.svelte';
+  import PlayerBar from './PlayerBar.svelte';
+  import PlayerLayout from './PlayerLayout.svelte';
+  import type { ReplayRun } from './run/replay-run.svelte.ts';
+  import Actions from './tools/Actions.svelte';
+  import AddressButton from './tools/AddressButton.svelte';
+  import { PlayerTools } from './tools/player-tools.svelte.ts';
+
+  /** The player with its tools: slow motion, changing the past, and an address for every moment. */
+  type Props = {
+    readonly title: string;
+    readonly chapters: readonly PlayerChapter[];
+    readonly recordings: RecordingSource;
+    readonly request: PlayerRequest;
+    /** The class or recording that its address names; null for a file. */
+    readonly id: string | null;
+    readonly loaded: LoadedStory | null;
+    readonly hiddenPictures: readonly number[];
+    /** Takes the place of Copy link and Inspect. */
+    readonly buttons?: Snippet | undefined;
+    readonly extraFor?: (step: StoryStep) => Snippet | undefined;
+  };
+  const { title, chapters, recordings, request, id, loaded, hiddenPictures, buttons, extraFor }: Props = $props();
+
+  const loadToolPanel = () => retryLoad(() => import('./tools/ToolPanel.svelte'));
+
+  // The page makes another player for another address.
+  const { start, inspects, node, change } = untrack(() => request);
+  const original = new Playback(() => chapters, untrack(() => recordings), start);
+  const tools = new PlayerTools(original, change);
+  const inspection = new Inspection();
+  if (inspects && untrack(() => buttons) === undefined) inspection.openOn(node, node === null ? 'events' : 'verdicts');
+
+  const { playback, parts, changed, slowMotion } = $derived(tools);
+  const isStudent = $derived(loaded?.own != null);
+  const students = $derived(loaded?.story.students);
+  const back = $derived(
+    isStudent && !isSolo
+      ? { href: pathOf({ name: 'home' }), label: t('home') }
+      : { href: pathOf({ name: 'recordings' }), label: t('recordings') },
+  );
+
+  provideReader(() => ({
+    painter: loaded?.own?.painter ?? null,
+    node: original.chapter.own?.node ?? null,
+    hiddenPictures,
+  }));
+  const pickKey = (key: string): void => tools.follow({ key });
+  provideKeyPicker(() => (playback.chapter.recording === null || tools.isComparing ? undefined : pickKey));
+  closeOnBack(
+    () => slowMotion !== null,
+    () => tools.closeSlowMotion(),
+  );
+  $effect(() => {
+    // There is nothing to follow in a recording that failed to load.
+    if (playback.opened?.run === null) tools.closeSlowMotion();
+  });
+</script>
+
+<svelte:head><title>{title} · {PRODUCT_NAME}</title></svelte:head>
+
+{#snippet controls(layout: GestureLayout)}
+  {@const view = playback.run?.view ?? null}
+  {#if parts !== null && view !== null}
+    <parts.ChangeControls
+      {layout}
+      simulation={view.simulation}
+      networkView={view.networkView}
+      at={view.at}
+      onedit={(edit) => tools.edit(edit)}
+      onmenu={() => playback.pause()}
+      onseenby={(chosen) => inspection.openOn(chosen)}
+    />
+  {/if}
+{/snippet}
+
+{#snippet comparison()}
+  {#if parts !== null && changed !== null}
+    <parts.ChangeResult {changed} {hiddenPictures} onwatch={() => tools.watchVersion()} />
+  {/if}
+{/snippet}
+
+{#snippet panel(tab: ToolTab, run: ReplayRun)}
+  {#await loadToolPanel()}
+    <p>{common('loading')}</p>
+  {:then { default: ToolPanel }}
+    <ToolPanel {tab} {run} {tools} {inspection} isStored={id !== null && tools.version === null} />
+  {:catch}
+    <LoadFailed />
+  {/await}
+{/snippet}
+
+{#snippet actions()}<Actions {tools} {loaded} />{/snippet}
+
+<PlayerLayout>
+  {#snippet children(isWide)}
+    <PlayerBar
+      {back}
+      {title}
+      detail={students === undefined ? undefined : t('students', { count: students })}
+      {playback}
+      inspection={buttons === undefined ? inspection : null}
+    >
+      {#if id !== null}
+        <AddressButton
+          address={addressOf(id, original.position, tools.changeText)}
+          isShown={buttons === undefined && !isSolo}
+        />
+      {/if}
+      {@render buttons?.()}
+    </PlayerBar>
+    {#if slowMotion !== null && tools.hasFailed}
+      <LoadFailed />
+    {:else if slowMotion !== null && parts !== null && playback.run !== null}
+      <parts.SlowMotionScreen {...slowMotion} run={playback.run} {isWide} onclose={() => tools.closeSlowMotion()} />
+    {:else}
+      {#key playback}
+        <Player
+          {playback}
+          {inspection}
+          {isWide}
+          {controls}
+          {extraFor}
+          {actions}
+          cover={tools.isComparing ? comparison : undefined}
+          tools={{ panel, follow: (chosen) => tools.follow({ request: chosen }) }}
+        />
+      {/key}
+    {/if}
+  {/snippet}
+</PlayerLayout>

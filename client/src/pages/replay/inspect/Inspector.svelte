@@ -1,0 +1,153 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { planOf } from '#shared/engine/engines.ts';
+  import { spacetimeWords } from '../../../diagrams/spacetime/words.ts';
+  import ViewSelect from '../../../diagrams/stage/live/ViewSelect.svelte';
+  import { useReader } from '../../../features/analysis/reader.ts';
+  import { clockTime } from '../../../text/format.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { language } from '../../../ui/language.svelte.ts';
+  import Segmented from '../../../ui/Segmented.svelte';
+  import { FRAME_MS } from '../playback/keys.ts';
+  import type { Playback } from '../playback/playback.svelte.ts';
+  import type { ReplayRun } from '../run/replay-run.svelte.ts';
+  import type { Inspection, InspectTab, ToolTab } from './inspection.svelte.ts';
+  import KnowledgePanel from './KnowledgePanel.svelte';
+  import MomentList from './MomentList.svelte';
+  import RequestTable from './RequestTable.svelte';
+  import TurningPoints from './TurningPoints.svelte';
+  import { inspectWords as words } from './words.ts';
+
+  /** One panel for experts, on the whole recording of the chapter in view. */
+  type Props = {
+    readonly playback: Playback;
+    readonly run: ReplayRun;
+    readonly inspection: Inspection;
+    readonly tools?:
+      | { readonly panel: Snippet<[ToolTab, ReplayRun]>; readonly follow: (request: string) => void }
+      | undefined;
+  };
+  const { playback, run, inspection, tools }: Props = $props();
+
+  const reader = useReader();
+
+  const { header, checkpoints } = $derived(run.recording);
+  const { view } = $derived(run);
+  const seenBy = $derived(header.nodes.find((node) => node === inspection.seenBy) ?? null);
+  const tabs = $derived.by((): InspectTab[] => {
+    if (tools === undefined) return ['events', 'requests'];
+    return ['events', 'requests', 'verdicts', ...(planOf(header).system.isExternal ? [] : ['what-if' as const]), 'files'];
+  });
+  const tab = $derived(tabs.includes(inspection.tab) ? inspection.tab : 'events');
+
+  $effect(() => language.keepEnglish());
+  $effect(() => run.startSurvey());
+  $effect(() => {
+    const [inspected, node] = [run, seenBy];
+    untrack(() => inspected.seeAs(node));
+    return () => inspected.seeAs(null);
+  });
+</script>
+
+<aside aria-label={words.title}>
+  <div class="h-wrap">
+    <Segmented
+      label={spacetimeWords.views}
+      hideLabel
+      compact
+      options={[
+        { value: 'cluster', label: spacetimeWords.cluster },
+        { value: 'diagram', label: spacetimeWords.diagram },
+      ]}
+      bind:value={() => inspection.picture, (picture) => inspection.choose({ picture })}
+    />
+    {#if inspection.picture === 'cluster' && view !== null}
+      <ViewSelect
+        simulation={view.simulation}
+        bind:value={() => inspection.view, (choice) => inspection.choose({ view: choice })}
+      />
+    {/if}
+    <label class="h-stack text-strong">
+      {words.seenBy}
+      <select bind:value={() => seenBy, (node: string | null) => inspection.choose({ seenBy: node })}>
+        <option value={null}>{words.truth}</option>
+        {#each header.nodes as node (node)}
+          <option value={node}>{node === reader().node ? words.ownNode(node) : node}</option>
+        {/each}
+      </select>
+    </label>
+    {#if seenBy !== null}
+      <label class="h-stack">
+        <input
+          type="checkbox"
+          bind:checked={() => inspection.showsTruth, (showsTruth: boolean) => inspection.choose({ showsTruth })}
+        />
+        {words.beside}
+      </label>
+    {/if}
+  </div>
+  <div class="h-wrap" role="group" aria-label={words.stepping}>
+    <p class="tabular text-soft">{words.recordingTime(clockTime(run.at), clockTime(run.end))}</p>
+    <Button size="s" title="," onclick={() => playback.seek(run.at - FRAME_MS)}>{words.back}</Button>
+    <Button size="s" title=">" onclick={() => playback.seek(run.at + FRAME_MS)}>{words.frame}</Button>
+    <Button size="s" title="." onclick={() => playback.seek(run.stepToEvent(run.at))}>{words.event}</Button>
+  </div>
+  {#if view?.knowledge != null}<KnowledgePanel {view} knowledge={view.knowledge} entries={run.recording.entries} />{/if}
+  <Segmented
+    label={words.panels}
+    hideLabel
+    compact
+    options={tabs.map((value) => ({ value, label: words.tabs[value] }))}
+    bind:value={() => tab, (chosen) => inspection.choose({ tab: chosen })}
+  />
+  {#if tab === 'events'}
+    <TurningPoints {run} onseek={(at) => playback.seek(at)} />
+    <MomentList moments={run.moments} at={run.at} onseek={(at) => playback.seek(at)} />
+  {:else if tab === 'requests'}
+    {#if view !== null}<RequestTable {view} node={seenBy} onfollow={tools?.follow} />{/if}
+  {:else}
+    {@render tools?.panel(tab, run)}
+  {/if}
+  {#if run.disagreement === null && (run.surveyed < 1 || checkpoints.length > 0)}
+    <p class="text-xs text-faint">
+      {run.surveyed < 1 ? words.checking(Math.floor(run.surveyed * 100)) : words.checked}
+    </p>
+  {/if}
+</aside>
+
+<style>
+  aside {
+    --behind: var(--surface);
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-2);
+    min-width: 0;
+    min-height: 0;
+    padding: var(--space-3);
+    overflow-y: auto;
+    border-left: 1px solid var(--line);
+    background: var(--surface);
+    font-size: var(--text-s);
+  }
+  aside > :global(section) {
+    flex: 1 1 8rem;
+    min-height: 8rem;
+    overflow: auto;
+  }
+  .h-wrap {
+    align-items: center;
+  }
+  .tabular {
+    flex: 1;
+    white-space: nowrap;
+  }
+  @media (max-aspect-ratio: 1/1) {
+    aside {
+      overflow: visible;
+    }
+    aside > :global(section) {
+      flex: none;
+      max-height: 24rem;
+    }
+  }
+</style>

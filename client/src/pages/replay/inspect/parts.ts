@@ -1,0 +1,2 @@
+export { default as InspectedStage } from './InspectedStage.svelte';
+export { default as Inspector } from './Inspector.svelte';

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { canvasHeadline } from '#shared/boards/canvas/headline.ts';
+  import { strokesIn } from '#shared/boards/canvas/strokes.ts';
+  import PictureStage from '../../../diagrams/stage/picture/PictureStage.svelte';
+  import { recordedPicture } from '../../../diagrams/stage/picture/recorded-picture.ts';
+  import { useReader } from '../../../features/analysis/reader.ts';
+  import { headlineText } from '../../../features/boards/canvas/headline-text.ts';
+  import { phaseAt } from './recorded-phase.ts';
+  import type { RunProps } from './run-props.ts';
+
+  const { run, view, chapter, feed, frame, children }: RunProps = $props();
+
+  const reader = useReader();
+
+  const { simulation, situation, networkView } = $derived(view);
+  const round = $derived(chapter.chapter?.kind === 'round' ? chapter.chapter.round : null);
+  const { picture, isRevealed } = $derived.by(() => {
+    const shown = recordedPicture(view.simulation, run.recording.entries);
+    const { scope } = chapter;
+    const isOwn = scope?.board === 'canvas' && scope.picture.number === shown.picture.number;
+    if (isOwn) return { ...shown, isRevealed: view.at >= (scope.revealedAt ?? run.end) };
+    return { ...shown, isRevealed: shown.isRevealed && view.situation.headline !== 'healing' };
+  });
+  const headline = $derived.by(() => {
+    const { world, header } = view.simulation;
+    const phase = isRevealed ? 'reveal' : phaseAt(world, strokesIn(world.operations, picture)[0]?.operation);
+    const finding = round?.picture.number === picture.number ? round.finding : undefined;
+    const findings = finding === undefined ? {} : { [header.id]: finding };
+    return headlineText(canvasHeadline({ phase, picture, findings }, simulation, situation));
+  });
+</script>
+
+{#snippet stage()}
+  <PictureStage
+    {simulation}
+    {situation}
+    {networkView}
+    revision={view}
+    {picture}
+    {isRevealed}
+    isHidden={reader().hiddenPictures.includes(picture.number)}
+    {feed}
+    {children}
+  />
+{/snippet}
+
+{@render frame(headline, stage)}

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { lineAt } from '#shared/analysis/narrative/chapters.ts';
+  import { accountOf } from '#shared/analysis/network/account.ts';
+  import LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+  import type { ViewChoice } from '../../../diagrams/stage/live/views.ts';
+  import { narratedHeadline } from '../../../features/wall/headline/headline.ts';
+  import { writeAvailabilityOf } from '../../../features/wall/headline/write-availability.ts';
+  import type { PlayedScene } from '../run/open.ts';
+  import type { RunProps } from './run-props.ts';
+
+  /** Free play under the narrator's headlines, or a lesson under its captions. */
+  type Props = RunProps & { readonly scenes: readonly PlayedScene[]; readonly choice: ViewChoice | null };
+  const { run, view, feed, frame, children, scenes, choice }: Props = $props();
+
+  const scene = $derived(scenes.find(({ lastAt }) => view.at <= lastAt) ?? null);
+  const headline = $derived.by(() => {
+    const { at, simulation, situation, networkView } = view;
+    if (scene !== null) {
+      const detail = at === scene.lastAt ? (scene.outcome ?? '') : '';
+      return { text: scene.caption, detail, lang: 'en' };
+    }
+    const line = at <= run.surveyed * run.end ? lineAt(run.lines, at) : null;
+    return narratedHeadline(writeAvailabilityOf(accountOf(simulation, situation), networkView.groups), line);
+  });
+
+  $effect(() => {
+    if (scene === null) run.startSurvey();
+  });
+</script>
+
+{#snippet stage()}
+  <LiveStage
+    simulation={view.simulation}
+    situation={view.situation}
+    networkView={view.networkView}
+    trace={view.trace}
+    revision={view}
+    view={choice}
+    staging={scene}
+    {feed}
+    {children}
+  />
+{/snippet}
+
+{@render frame(headline, stage)}

@@ -1,0 +1,84 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { OwnPart, Round } from '#shared/story/model.ts';
+  import CanvasGrid from '../../../diagrams/canvas/CanvasGrid.svelte';
+  import CellPicker from '../../../diagrams/canvas/CellPicker.svelte';
+  import { t as canvasText } from '../../../diagrams/canvas/messages.ts';
+  import { HARMFUL } from '../../../diagrams/canvas/side-marks.ts';
+  import StampGrid from '../../../diagrams/canvas/StampGrid.svelte';
+  import TotalSymbol from '../../../diagrams/canvas/TotalSymbol.svelte';
+  import Counts from '../../../diagrams/cluster/Counts.svelte';
+  import ResultView from '../../../diagrams/cluster/ResultView.svelte';
+  import { t as storyText } from '../../../features/story/messages.ts';
+  import { afterHeal, afterMerge, totalsOf } from '../../../features/story/round-pictures.ts';
+  import type { Question } from '../../../features/story/step.ts';
+  import PredictionResult from '../../../features/wall/canvas/prediction/PredictionResult.svelte';
+
+  /** A round's stored result, laid out as the wall revealed it. */
+  type Props = {
+    readonly kind: string;
+    readonly round: Round;
+    readonly own: OwnPart | null;
+    readonly questions: readonly Question[];
+    /** Takes the prediction's place. */
+    readonly aside: Snippet | undefined;
+  };
+  const { kind, round, own, questions, aside }: Props = $props();
+
+  const isMerge = $derived(kind === 'merge');
+  const grid = $derived((isMerge ? afterMerge : afterHeal)(round, own));
+  const label = $derived(storyText(isMerge ? 'merge.picture' : 'result.picture'));
+  const sides = $derived(isMerge ? [] : totalsOf(round));
+  const prediction = $derived(questions.findLast((one) => one.prediction !== undefined && one.votes !== null));
+</script>
+
+{#snippet counts(index: number)}
+  {@const { group = '', totals = [] } = sides[index] ?? {}}
+  {@const rival = sides[(index + 1) % sides.length]?.group ?? ''}
+  <Counts
+    {group}
+    counts={totals.map((total) => ({
+      ...total,
+      label: canvasText(`total.${total.kind}`),
+      isHarm: HARMFUL.includes(total.kind),
+    }))}
+  >
+    {#snippet symbol(total)}
+      <TotalSymbol kind={total.kind} panel={{ name: group, cells: round.colours }} {rival} />
+    {/snippet}
+  </Counts>
+{/snippet}
+
+{#snippet votes()}
+  {#if prediction !== undefined}
+    <PredictionResult question={{ ...prediction, counts: prediction.votes?.map((one) => one.counts) ?? null }} isAnswerShown />
+  {/if}
+{/snippet}
+
+<ResultView groups={sides.map(({ group }) => group)} {counts} aside={aside ?? (prediction && votes)}>
+  {#if round.isHidden}
+    <p class="centered">{canvasText('hidden')}</p>
+  {:else}
+    {#if grid.own.length > 0}
+      <StampGrid size={round.picture.size} {label} isFaded {...grid} />
+    {:else}
+      <div role="img" aria-label={label}>
+        <CanvasGrid
+          size={round.picture.size}
+          colours={grid.colours}
+          marks={grid.marks}
+          isDimmed={grid.marks.length > 0}
+        />
+      </div>
+    {/if}
+    <CellPicker picture={round.picture} />
+  {/if}
+</ResultView>
+
+<style>
+  p {
+    height: 100%;
+    border-radius: 0.3em;
+    background: var(--sunken);
+  }
+</style>

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { isCanvas } from '#shared/workloads/canvas.ts';
+  import type { ViewChoice } from '../../../diagrams/stage/live/views.ts';
+  import Frame from '../../../features/slides/Frame.svelte';
+  import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+  import type { Playback } from '../playback/playback.svelte.ts';
+  import CanvasRun from './CanvasRun.svelte';
+  import ClusterRun from './ClusterRun.svelte';
+  import ReadsRun from './ReadsRun.svelte';
+  import type { RunProps } from './run-props.ts';
+  import ShopRun from './ShopRun.svelte';
+
+  /** The wall at one time of a recording, on whichever board the class played. */
+  type Props = Pick<RunProps, 'run' | 'view' | 'children'> & {
+    readonly playback: Playback;
+    /** Another picture than the board's own. */
+    readonly choice: ViewChoice | null;
+    readonly isWide: boolean;
+  };
+  const { playback, run, view, choice, isWide, children }: Props = $props();
+
+  const { chapter, opened, track } = $derived(playback);
+  const scenes = $derived(opened?.scenes ?? []);
+  const told = $derived(choice === null && chapter.chapter?.kind === 'board' ? chapter.chapter : null);
+  const common = $derived({ run, view, chapter, children, frame, feed: playback.isPlaying ? run.feed : null });
+</script>
+
+{#snippet frame(headline: FrameHeadlineText, stage: Snippet)}
+  <Frame where={[chapter.title]} {headline} isTall={!isWide && scenes.length > 0} children={stage} />
+{/snippet}
+
+{#if told !== null && 'trip' in told.content}
+  <ShopRun {...common} shop={told.content} />
+{:else if told !== null}
+  <ReadsRun {...common} from={track.footage?.from ?? 0} />
+{:else if choice === null && scenes.length === 0 && isCanvas(run.recording.header)}
+  <CanvasRun {...common} />
+{:else}
+  <ClusterRun {...common} {scenes} {choice} />
+{/if}

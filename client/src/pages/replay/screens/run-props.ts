@@ -1,0 +1,18 @@
+import type { ComponentProps } from 'svelte';
+import type { EventFeed } from '../../../diagrams/cluster/motion/message-sampler.ts';
+import type LiveStage from '../../../diagrams/stage/live/LiveStage.svelte';
+import type { Snippet } from 'svelte';
+import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+import type { PlayerChapter } from '../playback/chapters.ts';
+import type { ReplayRun, RunView } from '../run/replay-run.svelte.ts';
+
+/** What every board gets to show a recording at one time. */
+export type RunProps = Pick<ComponentProps<typeof LiveStage>, 'children'> & {
+  readonly run: ReplayRun;
+  readonly view: RunView;
+  readonly chapter: PlayerChapter;
+  /** Null while it is paused. */
+  readonly feed: EventFeed | null;
+  /** Puts a headline and a picture into the wall's frame. */
+  readonly frame: Snippet<[FrameHeadlineText, Snippet]>;
+};

@@ -1,0 +1,27 @@
+import type { FrameHeadlineText } from '../../../features/slides/FrameHeadline.svelte';
+import type { StoryStep } from '../../../features/story/step.ts';
+
+/** The frame has room for two lines of this many letters. */
+const SENTENCE_MAX = 170;
+
+/** Moves a step's heading into the frame, and the note that explains it. `rest` is what remains for the picture's side. */
+export function splitStep(
+  step: StoryStep,
+  isWide: boolean,
+): { readonly headline: FrameHeadlineText; readonly rest: StoryStep } {
+  const { heading, tone = 'info', term, notes, figure } = step;
+  const [note, ...others] = notes;
+  const text = typeof note?.text === 'string' && note.lang === step.lang ? note.text : '';
+  const isItsSentence = figure !== undefined && (others.length === 0 || term !== undefined);
+  const detail = isWide && isItsSentence && text.length <= SENTENCE_MAX ? text : '';
+  return {
+    headline: {
+      text: heading,
+      tone: tone === 'plain' ? 'info' : tone,
+      term: term ?? '',
+      detail,
+      lang: step.lang,
+    },
+    rest: detail === '' ? step : { ...step, notes: others },
+  };
+}

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import { t } from '../../../features/story/messages.ts';
+  import { t as savingText } from '../../../features/story/saving/messages.ts';
+  import RevokeLink from '../../../features/story/saving/RevokeLink.svelte';
+  import { loadForLink, StoryLoader } from '../../../features/story/story-loader.svelte.ts';
+  import StoryStatus from '../../../features/story/StoryStatus.svelte';
+  import Page from '../../../ui/Page.svelte';
+  import { router } from '../../../ui/router.svelte.ts';
+  import { readAddress } from '../playback/address.ts';
+  import { chaptersOf } from '../playback/chapters.ts';
+  import StoryPlayer from './StoryPlayer.svelte';
+
+  /** One student's story, opened by their link. It uses nothing that this browser has stored, and stores nothing. */
+  const { id, storyKey }: { readonly id: string; readonly storyKey: string } = $props();
+
+  const request = () => loadForLink(id, storyKey);
+  const loader = new StoryLoader(() => id, request);
+  const { loaded, failure } = $derived(loader);
+  let isRevoked = $state(false);
+</script>
+
+{#snippet notice()}<RevokeLink {id} {storyKey} onrevoked={() => (isRevoked = true)} />{/snippet}
+
+{#if isRevoked}
+  <Page title={t('myClass')}><p role="status">{savingText('revoke.done')}</p></Page>
+{:else if loaded !== null && loaded.story.chapters.length > 0}
+  <StoryPlayer {loaded} chapters={chaptersOf(loaded)} request={readAddress(id, router.query)} reload={request} {notice} />
+{:else}
+  <Page title={t('myClass')}>
+    {#if loaded !== null}
+      <p>{t('empty')}</p>
+      {@render notice()}
+    {:else if failure === 'private' || failure === 'none'}
+      <p role="alert">{savingText('link.invalid')}</p>
+    {:else}
+      <StoryStatus {loader} />
+    {/if}
+  </Page>
+{/if}

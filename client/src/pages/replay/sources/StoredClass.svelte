@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
+  import { t } from '../../../features/story/messages.ts';
+  import { t as savingText } from '../../../features/story/saving/messages.ts';
+  import { loadForBrowser, StoryLoader } from '../../../features/story/story-loader.svelte.ts';
+  import StoryStatus from '../../../features/story/StoryStatus.svelte';
+  import Page from '../../../ui/Page.svelte';
+  import type { PlayerRequest } from '../playback/address.ts';
+  import { chaptersOf } from '../playback/chapters.ts';
+  import SingleRecording from './SingleRecording.svelte';
+  import StoryPlayer from './StoryPlayer.svelte';
+
+  /** The class of a recording on this server, or the recording alone if the class's story does not have it. */
+  type Props = {
+    readonly recording: string;
+    readonly request: PlayerRequest;
+    /** The page was opened with a student's link, and has been reloaded since. */
+    readonly wasLinked: boolean;
+  };
+  const { recording, request, wasLinked }: Props = $props();
+
+  const classroom = $derived(classroomOf(recording));
+  const loader = new StoryLoader(() => classroom, loadForBrowser);
+  const { loaded, failure } = $derived(loader);
+  const chapters = $derived(loaded === null ? [] : chaptersOf(loaded));
+  const isAlone = $derived.by(() => {
+    if (loaded === null) return failure === 'none';
+    const namesRecording = request.inspects || 'at' in request.start;
+    return !chapters.some((chapter) => !namesRecording || chapter.recording === recording);
+  });
+  const hasLostLink = $derived(wasLinked && !loaded?.own);
+</script>
+
+{#snippet notice()}<p class="callout tint-info text-s" role="status">{savingText('link.reopen')}</p>{/snippet}
+
+{#if isAlone}
+  <SingleRecording source={recording} {request} hiddenPictures={loaded?.story.hiddenPictures ?? []} />
+{:else if loaded === null}
+  <Page title={t('theClass')}>{#if hasLostLink}{@render notice()}{/if}<StoryStatus {loader} /></Page>
+{:else}
+  <StoryPlayer
+    {loaded}
+    {chapters}
+    {request}
+    reload={() => loadForBrowser(classroom)}
+    notice={hasLostLink ? notice : undefined}
+  />
+{/if}

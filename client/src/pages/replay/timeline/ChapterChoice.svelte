@@ -1,0 +1,84 @@
+<script lang="ts">
+  import { t } from '../../../features/story/messages.ts';
+  import type { Playback } from '../playback/playback.svelte.ts';
+
+  /** The chapters in a row, or in the browser's own list where there is no room. */
+  const { playback, isCompact }: { readonly playback: Playback; readonly isCompact: boolean } = $props();
+
+  let row = $state<HTMLElement>();
+
+  const { chapters, chapter } = $derived(playback);
+
+  $effect(() => {
+    const button = row?.children[chapters.indexOf(chapter)];
+    if (row !== undefined && button instanceof HTMLElement)
+      row.scrollLeft = button.offsetLeft + (button.offsetWidth - row.clientWidth) / 2;
+  });
+</script>
+
+{#if isCompact}
+  <select
+    aria-label={t('chapters')}
+    value={chapter.id}
+    onchange={({ currentTarget }) => playback.openChapter(currentTarget.value)}
+  >
+    {#each chapters as { id, title, lang } (id)}<option value={id} {lang}>{title}</option>{/each}
+  </select>
+{:else}
+  <nav aria-label={t('chapters')} bind:this={row}>
+    {#each chapters as { id, title, shortTitle, lang } (id)}
+      <button
+        type="button"
+        class="truncate"
+        {title}
+        {lang}
+        dir="auto"
+        aria-current={id === chapter.id ? 'step' : undefined}
+        onclick={() => playback.openChapter(id)}>{shortTitle}</button
+      >
+    {/each}
+  </nav>
+{/if}
+
+<style>
+  select {
+    width: 100%;
+    min-width: 0;
+    min-height: var(--target);
+    border-radius: var(--radius-m);
+    font-size: var(--text-s);
+    text-overflow: ellipsis;
+  }
+  nav {
+    position: relative;
+    display: flex;
+    gap: var(--space-1);
+    margin-inline: 7px;
+    padding: 3px;
+    overflow-x: auto;
+    scrollbar-width: thin;
+  }
+  button {
+    flex: 1 0 auto;
+    max-width: 11rem;
+    min-height: 2rem;
+    padding: 0 var(--space-2);
+    border: 0;
+    border-radius: var(--radius-s);
+    outline-offset: 0;
+    background: var(--ground);
+    color: var(--ink-soft);
+    font-size: var(--text-xs);
+    font-weight: 600;
+  }
+  button:hover {
+    background: var(--sunken);
+  }
+  [aria-current],
+  [aria-current]:hover {
+    border: 1px solid transparent;
+    background: var(--accent-tint);
+    color: var(--accent);
+    font-weight: 750;
+  }
+</style>

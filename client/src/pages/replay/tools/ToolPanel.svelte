@@ -1,0 +1,128 @@
+<script module lang="ts">
+  /** Verdicts stay while one looks at another panel. */
+  const cached = new WeakMap<ReplayRun, Analysis>();
+
+  function analysisOf(run: ReplayRun): Analysis {
+    const analysis = cached.get(run) ?? new Analysis(promisedIn(run.recording.entries));
+    cached.set(run, analysis);
+    return analysis;
+  }
+</script>
+
+<script lang="ts">
+  import { onDestroy, onMount } from 'svelte';
+  import { planOf } from '#shared/engine/engines.ts';
+  import MakeLesson from '../../../features/lesson-from-run/MakeLesson.svelte';
+  import type { AppliedDecision } from '#shared/sim/decision.ts';
+  import { revealFor } from '../../../features/analysis/reveal.ts';
+  import { Analysis } from '../../../features/analysis/analysis.svelte.ts';
+  import { promisedIn } from '#shared/analysis/targets.ts';
+  import { useReader } from '../../../features/analysis/reader.ts';
+  import { canvasNamer } from '../../../text/canvas-names.ts';
+  import { judgeWords as words } from '../../../features/analysis/words.ts';
+  import type { ReplayRun } from '../run/replay-run.svelte.ts';
+  import type { Inspection, ToolTab } from '../inspect/inspection.svelte.ts';
+  import type { PlayerTools } from './player-tools.svelte.ts';
+  import CompareSystems from '../../../features/analysis/CompareSystems.svelte';
+  import Files from '../../../features/report/Files.svelte';
+  import JudgePanel from '../../../features/analysis/JudgePanel.svelte';
+  import DamageList from '../../../features/analysis/DamageList.svelte';
+  import Reveal from '../../../features/analysis/Reveal.svelte';
+  import ChangeSettings from '../../../features/change-past/ChangeSettings.svelte';
+
+  /** The parts of Inspect that a worker computes: the verdicts on a run, what would have been, and its files. */
+  type Props = {
+    readonly run: ReplayRun;
+    readonly tab: ToolTab;
+    readonly tools: PlayerTools;
+    readonly inspection: Inspection;
+    readonly isStored: boolean;
+  };
+  const { run, tab, tools, inspection, isStored }: Props = $props();
+
+  const { header, entries } = $derived(run.recording);
+  const reader = useReader();
+  const script = $derived({ header, entries, until: run.end });
+  const analysis = $derived(analysisOf(run));
+  const judge = (): void => analysis.judge(script);
+  onMount(() => {
+    if (analysis.analysed === null) judge();
+  });
+  onDestroy(() => analysis.stop());
+
+  const seenBy = $derived(run.view?.knowledge?.node ?? null);
+  const seek = (at: number): void => tools.playback.seek(at);
+
+  function replay({ node, opened }: AppliedDecision): void {
+    inspection.choose({ seenBy: node });
+    seek(opened);
+  }
+
+  const revealed = $derived(
+    seenBy === null || analysis.analysed === null
+      ? null
+      : revealFor(
+          seenBy,
+          analysis.analysed.operations,
+          analysis.analysed.judgement,
+          planOf(header).system,
+        ),
+  );
+</script>
+
+{#if tab === 'verdicts'}
+  <JudgePanel {analysis} at={run.at} end={run.end} onseek={(at) => seek(at)} ontargets={null}>
+    {#snippet first()}
+      {#if analysis.analysed?.findings !== undefined}
+        <h3>{words.damage}</h3>
+        <DamageList findings={analysis.analysed.findings} onreplay={replay} />
+      {/if}
+      {#if revealed !== null && seenBy !== null}
+        <h3>{words.reveal(seenBy)}</h3>
+        <Reveal
+          node={seenBy}
+          {revealed}
+          name={canvasNamer(analysis.analysed?.operations ?? [], reader().painter)}
+          onseek={(at) => seek(at)}
+        />
+      {/if}
+    {/snippet}
+  </JudgePanel>
+{:else}
+  <!-- A part that scrolls must be reachable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <section class="v-stack gap-3" aria-label={words.title} tabindex="0">
+    {#if tab === 'what-if'}
+      {#if tools.changed !== null && tools.version === null}
+        <ChangeSettings
+          changed={tools.changed}
+          recording={run.recording}
+          at={run.at}
+          moments={run.moments}
+          simulationAt={(at) => run.simulationAt(at)}
+        />
+      {/if}
+      <CompareSystems {analysis} {script} />
+    {:else if analysis.analysed !== null}
+      <Files
+        {script}
+        analysed={analysis.analysed}
+        {isStored}
+        names={{}}
+        record={() => Promise.resolve(run.recording)}
+      />
+      {#if !planOf(header).system.isExternal}
+        <div><MakeLesson load={() => Promise.resolve(run.recording)} /></div>
+      {/if}
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    align-content: start;
+    min-height: 0;
+    overflow: auto;
+    overscroll-behavior: contain;
+  }
+</style>

@@ -1,0 +1,9 @@
+import type { Chapter } from './model.ts';
+import type { RoundScope } from './round-scope.ts';
+
+/** Null for a chapter that is no round. */
+export function scopeOfChapter(chapter: Chapter): RoundScope | null {
+  if (chapter.kind === 'board') return chapter.scope;
+  const round = chapter.kind === 'round' ? chapter.round : null;
+  return round && { board: 'canvas', picture: round.picture, revealedAt: round.revealedAt };
+}

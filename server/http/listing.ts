@@ -1,7 +1,9 @@
 import { locationOf } from '#shared/classroom/recording-id.ts';
 import { isIdleAct } from '#shared/wire/act-result.ts';
 import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
+import type { Act } from '../classrooms/state/classroom-state.ts';
 import type { StoredClassroom } from '../classrooms/state/stored-classroom.ts';
+import { partOfAct } from '../classrooms/views/class-parts.ts';
 import { isoTime } from '../base/clock.ts';
 import { expiryOf, retentionDays, retentionOf, type ClassUsage } from '../retention/expiry.ts';
 import { StoreError, type StoredRecording } from '../stores/store.ts';
@@ -45,6 +47,7 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
   const ids = recordings.map((recording) => recording.id);
   const stored = await readableClass(context, id);
   const header = await headers.get(ids.includes(id) ? id : (ids.at(-1) ?? id));
+  const playedActs = stored?.history.all.filter((act) => !isIdle(act)) ?? [];
   const policy = retentionOf(config);
   const { name = null, keepDays = null } = stored?.details.current ?? {};
   return {
@@ -56,6 +59,8 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
     keepDays: retentionDays(keepDays, policy),
     keepDaysMin: policy.days,
     keepDaysMax: policy.maxDays,
+    students: stored?.roster.headcount ?? 0,
+    rounds: [...new Set(playedActs.flatMap((act) => partOfAct(act).setup ?? []))],
     lessons: [...new Set(stored?.history.all.flatMap(({ lesson }) => lesson?.title ?? []))],
     system: header?.system ?? null,
     recordings: recordings.length,
@@ -69,11 +74,11 @@ export async function describeClass(context: ApiContext, usage: ClassUsage): Pro
 /** The IDs of a class's recordings whose act ended without anything having happened. */
 export async function idleRecordings(context: ApiContext, id: string): Promise<Set<string>> {
   const acts = (await readableClass(context, id))?.history.all ?? [];
-  return new Set(
-    acts.flatMap(({ clusters, results }) =>
-      results?.every((result) => result.isIdle ?? isIdleAct([result])) === true ? clusters : [],
-    ),
-  );
+  return new Set(acts.filter(isIdle).flatMap(({ clusters }) => clusters));
+}
+
+function isIdle({ results }: Act): boolean {
+  return results?.every((result) => result.isIdle ?? isIdleAct([result])) === true;
 }
 
 /** One unreadable file must not hide a list. */

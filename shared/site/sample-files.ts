@@ -1,8 +1,11 @@
-/** Where the sample class's files are, below the pages. `npm run sample` writes them. */
+/** The sample class's files, below the pages. They hold what the API returns for any other class. `npm run sample` writes them. */
 export const SAMPLE_FILES = {
   folder: '/sample',
+  summary: '/sample/class.json',
+  cover: '/sample/cover.json',
+  recordings: '/sample/recordings.json',
   story: '/sample/story.json',
   recording: (id: string) => `/sample/${id}.jsonl`,
-  /** Each has the reply of `GET /api/recordings/ID/lesson`, by recording. */
+  /** By recording. */
   lessons: '/sample/lessons.json',
 } as const;

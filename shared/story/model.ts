@@ -30,7 +30,7 @@ export type Story = {
   readonly id: string;
   /** The name that the teacher gave the class, if any. A story link does not get it. */
   readonly name?: string;
-  /** How many students it has. Missing in the stories of release 0.8.0 and earlier. */
+  /** How many students have taken part. Missing in the stories of release 0.8.0 and earlier. */
   readonly students?: number;
   /** When the class was opened, in ISO 8601. */
   readonly opened: string | null;
@@ -153,7 +153,7 @@ export type FreePlayChapter = ChapterBase & {
 
 export type ComparisonChapter = ChapterBase & {
   readonly kind: 'comparison';
-  /** A hidden one has only its costs. */
+  /** A hidden one has no colours, and all its strokes are in cell 0. */
   readonly comparison: Comparison;
   readonly isHidden: boolean;
   readonly choices: readonly SystemChoice[];

@@ -14,6 +14,9 @@ export const ClassSummary = v.object({
   keepDays: v.number(),
   keepDaysMin: v.number(),
   keepDaysMax: v.number(),
+  students: v.optional(v.number(), 0),
+  /** The IDs of its ready set-ups. */
+  rounds: v.optional(v.array(v.string()), []),
   lessons: v.array(v.string()),
   system: v.nullable(v.string()),
   recordings: v.number(),

@@ -402,5 +402,5 @@ test('one screen has the wall’s text in free play, a challenge and a lesson’
   await wall.getByRole('link', { name: /Watch it again|Open the replay/ }).waitFor();
   await expectSameAsWall(page, wall, 'ending');
   await button(page, 'Presenter view').click();
-  await page.getByRole('link', { name: 'Results, export and deletion' }).waitFor();
+  await page.getByRole('link', { name: 'Marks and downloads' }).waitFor();
 });

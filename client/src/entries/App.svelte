@@ -21,6 +21,7 @@
   const AUDIENCES: Partial<Record<Route['name'], Audience>> = {
     join: 'reader',
     replay: 'reader',
+    recordings: 'reader',
     screen: 'class',
     console: 'class',
   };

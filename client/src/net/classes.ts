@@ -1,15 +1,20 @@
 import * as v from 'valibot';
-import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { classroomOf, isSample } from '#shared/classroom/recording-id.ts';
+import { SAMPLE_FILES } from '#shared/site/sample-files.ts';
+import type { Round } from '#shared/story/model.ts';
 import { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
 import { fetchJson } from './http.ts';
 import { fetchClassResource } from './membership.ts';
 import { expectOk, readReply, withJson } from './reply.ts';
-import { fetchWith } from './sign-in.ts';
+import { fetchWith, signInToken } from './sign-in.ts';
+import { fetchStaticFile } from './static-file.ts';
 
 const Next = v.nullable(v.string());
 const Classes = v.object({ classes: v.array(ClassSummary), next: Next });
 const Recordings = v.object({ recordings: v.array(ListedRecording), next: Next });
 const Room = v.object({ classroom: v.nullish(v.string()), recording: v.nullable(v.string()) });
+/** Only the outline is checked, because the rest comes from the same release as this page. */
+const Cover = v.object({ round: v.nullable(v.looseObject({})) });
 const Link = v.object({ code: v.string(), secret: v.string() });
 
 /** `next`: the cursor of the following page, if there is one. */
@@ -21,13 +26,29 @@ const queryOf = (after: string | null): string =>
 
 // Every function here throws HttpError.
 
+/** It never asks for the password, because the page around the list needs none. */
 export async function listClasses(after: string | null): Promise<Page<ClassSummary>> {
-  const { classes, next } = await fetchJson(`/api/classes${queryOf(after)}`, Classes);
+  const { classes, next } = await readReply(
+    fetchWith(signInToken(), `/api/classes${queryOf(after)}`),
+    Classes,
+  );
   return { items: classes, next };
 }
 
-export function fetchClass(id: string): Promise<ClassSummary> {
-  return readReply(fetchClassResource(id, urlOf(id), true), ClassSummary);
+/** Without its instructor's `secret`, any credential of this browser is tried, and then the sign-in form. */
+export function fetchClass(id: string, secret?: string): Promise<ClassSummary> {
+  if (isSample(id)) return readReply(fetchStaticFile(SAMPLE_FILES.summary), ClassSummary);
+  const request =
+    secret === undefined ? fetchClassResource(id, urlOf(id), true) : fetchWith(secret, urlOf(id));
+  return readReply(request, ClassSummary);
+}
+
+/** The round whose picture stands for a class; null if it has none to show. */
+export async function fetchCover(id: string): Promise<Round | null> {
+  const request = isSample(id)
+    ? fetchStaticFile(SAMPLE_FILES.cover)
+    : fetchClassResource(id, `${urlOf(id)}/cover`, false);
+  return (await readReply(request, Cover)).round as Round | null;
 }
 
 export async function listRecordingsOf(
@@ -35,23 +56,22 @@ export async function listRecordingsOf(
   after: string | null,
   mayPrompt = true,
 ): Promise<Page<ListedRecording>> {
-  const request = fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, mayPrompt);
+  const request = isSample(id)
+    ? fetchStaticFile(SAMPLE_FILES.recordings)
+    : fetchClassResource(id, `${urlOf(id)}/recordings${queryOf(after)}`, mayPrompt);
   const { recordings, next } = await readReply(request, Recordings);
   return { items: recordings, next };
 }
 
-/**
- * The class of a recording, act by act: one cluster for each system and workload. Idle acts are left out, but the
- * given recording never is.
- */
-export async function listActsAround(recording: string): Promise<ListedRecording[]> {
+/** A class's recordings, act by act: one cluster for each system and workload, with `preferred` among them. Idle acts are left out. */
+export async function listActs(id: string, preferred?: string): Promise<ListedRecording[]> {
   const chosen = new Map<string, ListedRecording>();
   let after: string | null = null;
   do {
-    const page: Page<ListedRecording> = await listRecordingsOf(classroomOf(recording), after, false);
+    const page: Page<ListedRecording> = await listRecordingsOf(id, after, false);
     for (const listed of page.items) {
       const key = `${listed.act} ${listed.system} ${listed.workload}`;
-      if (listed.id === recording || (listed.idle !== true && !chosen.has(key))) chosen.set(key, listed);
+      if (listed.idle !== true && (listed.id === preferred || !chosen.has(key))) chosen.set(key, listed);
     }
     after = page.next;
   } while (after !== null);

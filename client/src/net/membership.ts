@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { classroomOf } from '#shared/classroom/recording-id.ts';
+import { classroomOf, isSample } from '#shared/classroom/recording-id.ts';
 import { Membership, PROOFS_MAX } from '#shared/wire/class-list.ts';
 import { Token } from '#shared/wire/event.ts';
 import { fetchJson } from './http.ts';
@@ -15,6 +15,7 @@ const Reply = v.object({ membership: v.nullable(Membership) });
  * code, so the server has to pick the one that matches. Throws HttpError.
  */
 export async function findMembership(id: string): Promise<Membership | null> {
+  if (isSample(id)) return null;
   const path = `/api/classes/${encodeURIComponent(classroomOf(id))}/membership`;
   const credentials = [...knownSecrets(), ...storedSeats().map(({ token }) => token)].filter((credential) =>
     v.is(Token, credential),

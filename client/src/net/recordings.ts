@@ -77,10 +77,11 @@ export async function deleteRecording(id: string, secret: string): Promise<void>
   await expectOk(fetchWith(secret, urlOf(id), { method: 'DELETE' }));
 }
 
-/** The code and instructor secret of the class that made a recording; null if this browser does not have them. */
-export async function ownRoomOf(
-  id: string,
-): Promise<{ readonly code: string; readonly secret: string } | null> {
+/** A class's room code and its instructor's secret. */
+export type OwnRoom = { readonly code: string; readonly secret: string };
+
+/** The room of the class that made a recording; null if this browser does not have its secret. */
+export async function ownRoomOf(id: string): Promise<OwnRoom | null> {
   const membership = await findMembership(id).catch(() => null);
   return membership?.role === 'instructor' ? { code: membership.code, secret: membership.proof } : null;
 }

@@ -1,11 +1,11 @@
-import { parseRoute, routePathIn, type Route } from './router.ts';
+import { parseRoute, routePathIn, routeQueryIn, type Route } from './router.ts';
 
 /** Where the page is: follows the address bar, and links inside the product without loading the page anew. */
 class Router {
   #path = $state(routePathIn(location));
   readonly route: Route = $derived(parseRoute(this.#path));
   /** The address's query, as it was when the page went there. */
-  query = $state.raw(new URLSearchParams(location.search));
+  query = $state.raw(new URLSearchParams(routeQueryIn(location)));
   #onLeave: ((address: string) => void) | null = null;
 
   /** Listens until the page goes away. */
@@ -19,7 +19,7 @@ class Router {
   /** Keeps the page at one path, as in a frame. `onLeave` gets every address of the product that it would go to. */
   confine(path: string, onLeave: (address: string) => void): void {
     this.#path = path;
-    this.query = new URLSearchParams(location.search);
+    this.query = new URLSearchParams(routeQueryIn(location));
     this.#onLeave = onLeave;
   }
 
@@ -39,7 +39,7 @@ class Router {
 
   #follow(): void {
     this.#path = routePathIn(location);
-    this.query = new URLSearchParams(location.search);
+    this.query = new URLSearchParams(routeQueryIn(location));
   }
 
   #onClick(event: MouseEvent): void {

@@ -68,9 +68,18 @@ export function routePathIn({ pathname, search, hash }: Pick<URL, 'pathname' | '
   return serverPath(place?.[1] ?? '/');
 }
 
+/** The query, with its `?`, of an address that begins with `pathOf`. On a static site it follows the path in the fragment. */
+export function routeQueryIn({ search, hash }: Pick<URL, 'search' | 'hash'>): string {
+  return (isStaticSite ? /^#\/[^?#]*(\?[^#]*)/.exec(hash)?.[1] : undefined) ?? search;
+}
+
+export const CLASS_TABS = ['rounds', 'marks', 'downloads', 'settings'] as const;
+export type ClassTab = (typeof CLASS_TABS)[number];
+
 /** The page of one stored class. */
-export function classPath(id: string): string {
-  return `${pathOf({ name: 'recordings' })}?class=${encodeURIComponent(id)}`;
+export function classPath(id: string, tab: ClassTab = 'rounds'): string {
+  const page = `${pathOf({ name: 'recordings' })}?class=${encodeURIComponent(id)}`;
+  return tab === 'rounds' ? page : `${page}&tab=${tab}`;
 }
 
 function placeOf(route: Exclude<Route, { name: 'unknown' }>): string {

@@ -74,6 +74,11 @@ export class Roster {
     return this.present.length;
   }
 
+  /** How many have taken part, present or not. A student who is known to have joined twice counts once. */
+  get headcount(): number {
+    return new Set(this.withFormer.map((person) => this.studentOf(person))).size;
+  }
+
   /** How many browsers may not join again. */
   get blocked(): number {
     return this.#file.state.blocked.size;

@@ -45,6 +45,7 @@ export const CLASS_ROUTES: readonly ApiRoute[] = [
         '| `id`, `name` | Its ID, and the name that its instructor gave it or `null`. |',
         '| `opened`, `touched`, `expires` | When it was opened and last used, and when it expires unless it is used again. |',
         '| `keepDays`, `keepDaysMin`, `keepDaysMax` | How many days it is kept after its last use, and the range that this server allows. |',
+        '| `students`, `rounds` | How many students have taken part, and the IDs of the ready rounds that it played, such as `split-brain`. |',
         '| `lessons`, `system` | The titles of its lessons, and the system that it began with. |',
         '| `recordings`, `bytes`, `latest` | The number of its recordings, their total size, and the ID of the one written last. |',
         '| `live`, `damaged` | Whether it is running, and whether a recording is known to be damaged. |',

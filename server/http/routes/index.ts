@@ -7,7 +7,13 @@ import { MONITORING_ROUTES } from './monitoring.ts';
 import { RECORDING_ROUTES } from './recordings.ts';
 import { RESULT_ROUTES } from './results.ts';
 import { SIGN_IN_ROUTES } from './sign-in.ts';
-import { CLASS_STORY_ROUTE, LINKED_STORY_ROUTE, OWN_STORY_ROUTES, REVOKE_LINK_ROUTE } from './stories.ts';
+import {
+  CLASS_COVER_ROUTE,
+  CLASS_STORY_ROUTE,
+  LINKED_STORY_ROUTE,
+  OWN_STORY_ROUTES,
+  REVOKE_LINK_ROUTE,
+} from './stories.ts';
 import { LINKED_JOURNEY_ROUTE, OWN_JOURNEY_ROUTE } from './story-journeys.ts';
 import { STUDENT_ROUTES } from './students.ts';
 import { TUNNEL_ROUTES } from './tunnel.ts';
@@ -35,7 +41,14 @@ export const ROUTE_SECTIONS: readonly {
     title: 'Stored classes',
     intro:
       "Here `:id` is the `id` that opening the classroom returned. It is also the ID of the class's first recording.",
-    routes: [...CLASS_ROUTES, CLASS_STORY_ROUTE, LINKED_STORY_ROUTE, LINKED_JOURNEY_ROUTE, REVOKE_LINK_ROUTE],
+    routes: [
+      ...CLASS_ROUTES,
+      CLASS_COVER_ROUTE,
+      CLASS_STORY_ROUTE,
+      LINKED_STORY_ROUTE,
+      LINKED_JOURNEY_ROUTE,
+      REVOKE_LINK_ROUTE,
+    ],
   },
   {
     title: 'Recordings',

@@ -1,6 +1,7 @@
 import type { OwnStory } from '#shared/story/model.ts';
 import type { OwnClass } from '#shared/wire/class-list.ts';
 import type { StoredClassroom } from '../../classrooms/state/stored-classroom.ts';
+import { coverRound } from '../../classrooms/views/story/cover.ts';
 import type { PersonId } from '../../clusters/seats/connection.ts';
 import type { ApiContext, ApiRoute } from '../context.ts';
 import { noSuchClass, noSuchRoom } from '../errors.ts';
@@ -26,6 +27,26 @@ export const CLASS_STORY_ROUTE: ApiRoute = {
     const stored = await classById(registry, param);
     if (stored === null) throw noSuchClass();
     return (await stories.of(stored)).response;
+  },
+};
+
+export const CLASS_COVER_ROUTE: ApiRoute = {
+  method: 'GET',
+  path: '/api/classes/:id/cover',
+  access: 'member',
+  isPaced: true,
+  doc: {
+    request: 'Returns a picture for a list of classes, without replaying anything.',
+    response:
+      "Returns `{round}`: the class's latest revealed round on the canvas, as its story has it, or `null`. Hidden pictures and deleted recordings are skipped.",
+    errors: '404 `not-found`, 503 `overloaded`',
+  },
+  async handle({ registry }, { param }) {
+    const stored = await classById(registry, param);
+    if (stored === null) throw noSuchClass();
+    const isStored = async (id: string): Promise<boolean> =>
+      (await registry.store.firstLine(id)) !== undefined;
+    return jsonResponse({ round: await coverRound(stored.history.all, isStored) });
   },
 };
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import type { PastQuestion } from '#shared/wire/past-question.ts';
   import type { Recording } from '#shared/recording/recording.ts';
   import { operationRows, toCsv, type Names } from '../analysis/csv.ts';
@@ -9,12 +10,11 @@
   import { fetchQuestions } from '../../net/questions.ts';
   import { ownRoomOf } from '../../net/recordings.ts';
   import { composeClass, composeRun, composeStory, fetchPlayer } from './compose.ts';
-  import GradebookButton from './GradebookButton.svelte';
-  import { questionsCsv } from './questions.ts';
   import { reportHtml } from './report.ts';
   import { requesterNames } from './requester-names.ts';
   import { reportWords } from './words.ts';
   import Button from '../../ui/Button.svelte';
+  import { classPath } from '../../ui/router.ts';
   import { toasts } from '../../ui/toast-list.svelte.ts';
 
   /** A class's report and a run's operations, as files. Names go in only where they are known and ticked. */
@@ -56,12 +56,6 @@
     return own === null ? [] : fetchQuestions(own.code, own.secret, named).catch(() => null);
   }
 
-  async function saveQuestions(): Promise<void> {
-    const questions = (await loadQuestions(withNames)) ?? [];
-    if (questions.length > 0) saveText(`${name}-questions.csv`, 'text/csv', questionsCsv(questions));
-    else toasts.show(question?.is === 'open' ? reportWords.votingOpen : reportWords.questionsFailed, 'fail');
-  }
-
   /** The page may have missed the start of the class, and the stored recording may lack the latest entries. */
   function requestersIn(recording: Recording | null): Names {
     const stored = recording?.entries ?? [];
@@ -76,7 +70,7 @@
     const recording = await record();
     const requesters = areNodesNamed && withNames ? requestersIn(recording) : null;
     const own = await composeRun({ script, analysed, names: requesters }, recording);
-    const composed = isStored ? await composeClass(own) : { runs: [own], isPartial: false };
+    const composed = isStored ? await composeClass(name, own) : { runs: [own], isPartial: false };
     const story = await composeStory(isStored ? name : null, recording);
     const [runs, isPartial] = [composed.runs, composed.isPartial || story === null];
     if (isPartial) toasts.show(reportWords.partial, 'fail');
@@ -110,11 +104,10 @@
     {preparing ? words.preparing : words.report}
   </Button>
   <Button onclick={() => void saveCsv()}>{words.csv}</Button>
-  {#if hasQuestions}
-    <Button onclick={() => void saveQuestions()}>{reportWords.csv}</Button>
-    {#await ownRoomOf(name) then room}
-      {#if room !== null}<GradebookButton {...room} />{/if}
-    {/await}
+  {#if isStored}
+    <Button tone="quiet" href={classPath(classroomOf(name), 'downloads')} target="_blank"
+      >{reportWords.classDownloads}</Button
+    >
   {/if}
 </div>
 

@@ -5,7 +5,7 @@ import { classroomOf } from '#shared/classroom/recording-id.ts';
 import type { Story } from '#shared/story/model.ts';
 import { storyOfRun } from '#shared/story/run-chapters.ts';
 import { recordingText } from '#shared/recording/recording-text.ts';
-import { listActsAround } from '../../net/classes.ts';
+import { listActs } from '../../net/classes.ts';
 import { loadEngine } from '../../net/load-engine.ts';
 import { fetchRecordedLesson, fetchRecording } from '../../net/recordings.ts';
 import { judgeRecording, reviewRecording } from '../analysis/recall.ts';
@@ -43,18 +43,20 @@ async function storyAlone(recording: Recording | null): Promise<Story | null> {
   return recording && review && storyOfRun(recording.header, review);
 }
 
-/** Loads and judges the other acts of a run's class. */
-export async function composeClass(own: ReportedRun): Promise<Pick<ReportContent, 'runs' | 'isPartial'>> {
-  const ownId = own.script.header.id;
-  const listed = await listActsAround(ownId).catch(() => null);
-  if (listed === null) return { runs: [own], isPartial: true };
-  const played = listed.filter(({ idle }) => idle !== true);
+/** Loads and judges a class's acts. `own`: a run that the page has judged already. */
+export async function composeClass(
+  id: string,
+  own?: ReportedRun,
+): Promise<Pick<ReportContent, 'runs' | 'isPartial'>> {
+  const ownId = own?.script.header.id;
+  const played = await listActs(classroomOf(id), ownId).catch(() => null);
   const runs: ReportedRun[] = [];
-  for (const { id } of played) {
-    const run = id === ownId ? own : await loadRun(id).catch(() => null);
+  for (const listed of played ?? []) {
+    const run = own !== undefined && listed.id === ownId ? own : await loadRun(listed.id).catch(() => null);
     if (run !== null) runs.push(run);
   }
-  return { runs: runs.length > 0 ? runs : [own], isPartial: runs.length < played.length };
+  const isPartial = played === null || runs.length < played.length;
+  return { runs: runs.length === 0 && own !== undefined ? [own] : runs, isPartial };
 }
 
 async function loadRun(id: string): Promise<ReportedRun | null> {

@@ -1,4 +1,4 @@
-import type { Gradebook } from '#shared/wire/gradebook.ts';
+import type { Gradebook, Mark } from '#shared/wire/gradebook.ts';
 import { toCsv } from '../analysis/csv.ts';
 import { partTitle } from './scope/scopes.ts';
 import { reportWords } from './words.ts';
@@ -25,19 +25,26 @@ export function gradebookCsv({ questions, parts = [], students }: Gradebook): st
     ...(hasIds ? [words.studentId] : []),
     ...rounds.map((round) => words.tookPart(partTitle(round))),
   ];
-  const rows = students
-    .toSorted((a, b) => a.name.localeCompare(b.name))
-    .map(({ name, studentId = '', marks, tookPart = [] }) => {
-      const counted = marks.filter((_, i) => questions[i]?.isSuperseded !== true);
-      const given = counted.filter((mark) => mark !== null);
-      const totals = [counted, given, given.filter(({ first }) => first), given.filter(({ final }) => final)];
-      return [
-        name,
-        ...totals.map(({ length }) => String(length)),
-        ...marks.map((mark) => (mark === null ? '' : mark.final ? '1' : '0')),
-        ...(hasIds ? [studentId] : []),
-        ...rounds.map(({ id }) => (tookPart.includes(id) ? '1' : '0')),
-      ];
-    });
+  const rows = byName(students).map(({ name, studentId = '', marks, tookPart = [] }) => {
+    return [
+      name,
+      ...totalsOf(marks, questions).map(String),
+      ...marks.map((mark) => (mark === null ? '' : mark.final ? '1' : '0')),
+      ...(hasIds ? [studentId] : []),
+      ...rounds.map(({ id }) => (tookPart.includes(id) ? '1' : '0')),
+    ];
+  });
   return toCsv([head, ...rows]);
+}
+
+export function byName(students: Gradebook['students']): Gradebook['students'] {
+  return students.toSorted((a, b) => a.name.localeCompare(b.name));
+}
+
+/** How many questions count, and how many of them a student answered, had right at first, and had right in the end. */
+export function totalsOf(marks: readonly (Mark | null)[], questions: Gradebook['questions']): number[] {
+  const counted = marks.filter((_, i) => questions[i]?.isSuperseded !== true);
+  const given = counted.filter((mark) => mark !== null);
+  const totals = [counted, given, given.filter(({ first }) => first), given.filter(({ final }) => final)];
+  return totals.map(({ length }) => length);
 }

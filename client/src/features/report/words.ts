@@ -30,17 +30,10 @@ export const reportWords = {
   no: 'no',
   opinion: 'This was an opinion poll.',
   share: (right: number, of: number): string => `${Math.round((100 * right) / of)} %`,
-  csv: 'Questions (CSV)',
+  classDownloads: 'The class’s marks and downloads',
   gradebook: {
-    save: 'Gradebook (CSV)',
-    choose: 'Marks by day or lesson',
-    saveChosen: 'Save as CSV',
     tookPart: (round: string): string => `Took part: ${round}`,
-    fill: 'Fill a course gradebook',
     studentId: 'Student ID',
-    empty: 'Nobody has answered a question or played a round yet.',
-    onlyPolls:
-      'No question here has been graded. To give points for answering, press Fill a course gradebook.',
     columns: ['Student', 'Questions', 'Answered', 'Right at first', 'Right in the end'],
     question: (number: number, lesson: string | null, text: string, isSuperseded: boolean): string => {
       const notes = [
@@ -50,7 +43,6 @@ export const reportWords = {
       return `Question ${number}${notes.length === 0 ? '' : ` (${notes.join(', ')})`}: ${text}`;
     },
   },
-  votingOpen: 'Voting is still open. A question is exported once its vote is closed.',
   questionsFailed: 'Couldn’t load the questions. Check the connection and try again.',
   namesFailed:
     'Couldn’t load the recording, so operations have no names. Check the connection and try again.',

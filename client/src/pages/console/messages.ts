@@ -16,7 +16,7 @@ export const t = defineMessages({
   'accessError.noRoomTitle': 'No class with code {code}',
   'accessError.noRoom':
     'Check the code. If this was your class, find it under Recordings, which shows what is missing.',
-  'accessError.manage': 'Results, export and deletion',
+  'accessError.manage': 'Marks and downloads',
   'accessError.endedTitle': 'This class has ended',
   'accessError.ended': 'Its recording can be replayed.',
   'accessError.remedy.damaged':
@@ -99,6 +99,7 @@ export const t = defineMessages({
   'podium.hidden': 'The wall shows what the class learned, without names.',
   'podium.shown': 'The wall shows the names of the students with the most right answers.',
   'podium.show': 'Show the podium',
+  'podium.marks': 'Marks',
   'podium.hide': 'Hide the podium',
 
   'undo.button': 'Undo',

@@ -1,14 +1,20 @@
 <script lang="ts">
-  import { replayWords as words } from './words.ts';
+  import { t } from './list/messages.ts';
 
-  /** A place to drop a recording file, or to choose one. */
+  /** A button that chooses a recording file. One can also be dropped anywhere on the page. */
   let { onfile }: { readonly onfile: (file: File) => void } = $props();
 
-  let over = $state(false);
+  let isDragging = $state(false);
+
+  function onDragOver(event: DragEvent): void {
+    if (event.dataTransfer?.types.includes('Files') !== true) return;
+    event.preventDefault();
+    isDragging = true;
+  }
 
   function onDrop(event: DragEvent): void {
     event.preventDefault();
-    over = false;
+    isDragging = false;
     take(event.dataTransfer?.files ?? null);
   }
 
@@ -19,48 +25,41 @@
 </script>
 
 <svelte:window
-  ondragover={(event) => {
-    event.preventDefault();
-    over = true;
-  }}
-  ondragleave={(event) => (over = event.relatedTarget !== null)}
+  ondragover={onDragOver}
+  ondragleave={(event) => (isDragging &&= event.relatedTarget !== null)}
   ondrop={onDrop}
 />
 
-<div class={['drop h-stack h-wrap gap-4', { over }]}>
-  <p>{words.dropText}</p>
-  <label>
-    <!-- No `accept`: iOS greys out files whose extension it does not know, such as .jsonl. -->
-    <input class="unseen" type="file" onchange={(event) => take(event.currentTarget.files)} />
-    <span class="centered text-strong">{words.choose}</span>
-  </label>
-</div>
+<label>
+  <!-- No `accept`: iOS greys out files whose extension it does not know, such as .jsonl. -->
+  <input class="unseen" type="file" onchange={(event) => take(event.currentTarget.files)} />
+  <span class="centered text-strong">{t('file.open')}</span>
+</label>
+{#if isDragging}<p class="target centered text-xl text-strong">{t('file.drop')}</p>{/if}
 
 <style>
-  .drop {
-    justify-content: space-between;
-    padding: var(--space-5);
-    border: 2.5px dashed var(--line-strong);
-    border-radius: var(--radius-l);
-  }
-  .over {
-    border-color: var(--accent);
-    background: var(--accent-tint);
-  }
-  p {
-    flex: 1 1 14rem;
-    color: var(--ink-soft);
-  }
-  label span {
+  span {
     min-height: var(--target);
-    padding: 0 var(--space-5);
+    padding: 0 var(--space-4);
+    border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-m);
-    background: var(--ink);
-    color: var(--on-ink);
+    background: var(--surface);
     cursor: pointer;
+  }
+  span:hover {
+    background: var(--sunken);
   }
   input:focus-visible + span {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
+  }
+  .target {
+    position: fixed;
+    inset: var(--space-4);
+    z-index: 2;
+    border: 3px dashed var(--accent);
+    border-radius: var(--radius-l);
+    background: var(--accent-tint);
+    pointer-events: none;
   }
 </style>

@@ -18,8 +18,6 @@ export const replayWords = {
   tooNew: (why: string): string => `This recording can’t be played here: ${why}.`,
 
   dropTitle: 'Open a recording',
-  dropText: 'Drop a recording file here, or choose one. It opens in this browser and is not uploaded.',
-  choose: 'Choose a file',
 
   unreadable: (file: string, why: string): string => `${file} ${why}.`,
   repaired: (what: readonly Repair[]): string =>

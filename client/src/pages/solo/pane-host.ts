@@ -2,7 +2,7 @@ import type { ClassKeys } from '#shared/wire/solo.ts';
 import type { LinkControls } from '../../diagrams/map/controls.ts';
 import type { PostToWorker } from '../../net/port-transport.ts';
 import { language } from '../../ui/language.svelte.ts';
-import { parseRoute, routePathIn } from '../../ui/router.ts';
+import { parseRoute, routePathIn, routeQueryIn } from '../../ui/router.ts';
 import { serverPath } from '../../ui/server-path.ts';
 
 /** What the lesson is waiting for on a phone. */
@@ -53,7 +53,7 @@ export function leavePane(host: PaneHost, address: string): void {
   const isOfClass = ['screen', 'console', 'replay', 'recordings', 'interview'].includes(
     parseRoute(path).name,
   );
-  if (isOfClass) host.open({ kind: 'page', path, search: url.search });
+  if (isOfClass) host.open({ kind: 'page', path, search: routeQueryIn(url) });
   else parent.location.assign(url);
 }
 

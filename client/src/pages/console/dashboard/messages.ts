@@ -16,7 +16,7 @@ export const t = defineMessages({
   joinAt: 'Students join at',
 
   'ended.title': 'The class has ended',
-  'ended.text': 'The replay tells the story of the class. Its report and downloads are there too.',
+  'ended.text': 'The class’s page has its rounds, marks, downloads and settings.',
 
   attendance: '{here} of {seats} here',
 });

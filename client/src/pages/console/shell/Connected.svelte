@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { classroomOf } from '#shared/classroom/recording-id.ts';
   import { connectWall } from '../../../features/wall/state/connect-wall.svelte.ts';
   import { t } from '../messages.ts';
   import type { InstructorKey } from '../../../net/instructor-key.ts';
@@ -9,6 +10,7 @@
   import SystemBanner from '../../../live/SystemBanner.svelte';
   import PresentedEnding from '../one-screen/PresentedEnding.svelte';
   import AccessError from './AccessError.svelte';
+  import { provideClassName } from './class-name.svelte.ts';
   import Views from './Views.svelte';
   import Gone from './Gone.svelte';
   import PodiumBar from './PodiumBar.svelte';
@@ -43,6 +45,11 @@
   const { status } = $derived(connection);
   const { ending, cues } = $derived(connected.classroom);
   const clusterConsole = $derived(connected.clusterConsole);
+  const classId = $derived(clusterConsole && classroomOf(clusterConsole.recording));
+  provideClassName(
+    () => classId,
+    () => secret,
+  );
   /** A slide or the wall stays on screen while the next act's recording loads. */
   const isSlideView = $derived(connected.classroom.shownView !== 'controls');
   const isReady = $derived(
@@ -100,8 +107,7 @@
         {reconnect}
       />{:else if ending !== null && ending.lessons.length > 0}<PodiumBar
         {cues}
-        {code}
-        {secret}
+        {classId}
         isShown={ending.podium !== null}
       />{/if}
     {#if clusterConsole !== null && isReady}<Views {clusterConsole} {wall} {key} {secret} {onrotated} />{/if}

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { t } from '../presenter/messages.ts';
   import Sentence from '../../../ui/Sentence.svelte';
+  import { useClassName } from './class-name.svelte.ts';
 
   /** The header, alerts and footer around the presenter view and the dashboard. Sets `--gutter` for their `main`. */
   type Props = {
@@ -14,6 +15,8 @@
     readonly footer: Snippet;
   };
   const { title, setupNames = [], facts, links, alerts, children, footer }: Props = $props();
+
+  const className = useClassName();
 </script>
 
 <div class="frame">
@@ -21,6 +24,7 @@
     <div class="title">
       <h1 class="truncate" dir="auto">{title}</h1>
       <p class="text-s text-faint">
+        {#if className() !== null}<bdi class="text-strong" translate="no">{className()}</bdi> ·{/if}
         <span lang="en">{setupNames.map((name) => `${name} · `).join('')}</span><Sentence text={facts} />
       </p>
     </div>

@@ -1,18 +1,17 @@
 <script lang="ts">
-  import GradebookButton from '../../../features/report/GradebookButton.svelte';
   import Button from '../../../ui/Button.svelte';
+  import { classPath } from '../../../ui/router.ts';
   import type { Cues } from '../state/cues.svelte.ts';
   import Refused from './Refused.svelte';
   import { t } from '../messages.ts';
 
-  /** After a class with lessons: the podium on the wall, and the gradebook. */
+  /** After a class with lessons: the podium on the wall, and the way to the marks. */
   type Props = {
     readonly cues: Cues;
     readonly isShown: boolean;
-    readonly code: string;
-    readonly secret: string;
+    readonly classId: string | null;
   };
-  const { cues, isShown, code, secret }: Props = $props();
+  const { cues, isShown, classId }: Props = $props();
 </script>
 
 <section class="h-stack h-wrap gap-3" aria-label={t('podium.title')}>
@@ -20,7 +19,9 @@
   <Button size="s" onclick={() => cues.podium(!isShown)}
     >{isShown ? t('podium.hide') : t('podium.show')}</Button
   >
-  <GradebookButton {code} {secret} size="s" />
+  {#if classId !== null}<Button size="s" href={classPath(classId, 'marks')} target="_blank"
+      >{t('podium.marks')}</Button
+    >{/if}
   <Refused commands={cues} control="podium" />
 </section>
 

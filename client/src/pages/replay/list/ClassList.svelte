@@ -1,30 +1,37 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { currentEngine } from '#shared/engine/engines.ts';
-  import type { ClassSummary } from '#shared/wire/class-list.ts';
-  import { listClasses } from '../../../net/classes.ts';
-  import { signInToken } from '../../../net/sign-in.ts';
-  import { storyPath } from '../../../features/story/story-path.ts';
+  import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
+  import { fetchClass, listClasses } from '../../../net/classes.ts';
+  import { HttpError } from '../../../net/reply.ts';
+  import { askToSignIn, signInToken } from '../../../net/sign-in.ts';
+  import { t as common } from '../../../text/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import Page from '../../../ui/Page.svelte';
   import { router } from '../../../ui/router.svelte.ts';
-  import { classPath, pathOf } from '../../../ui/router.ts';
+  import { pathOf } from '../../../ui/router.ts';
+  import { isSolo, isStaticSite } from '../../../ui/site.ts';
   import DropFile from '../DropFile.svelte';
   import { handOver } from '../handed.ts';
-  import ClassFacts from './ClassFacts.svelte';
+  import ClassCard from './ClassCard.svelte';
+  import { t } from './messages.ts';
   import { PagedList } from './paged-list.svelte.ts';
   import ShowMore from './ShowMore.svelte';
   import SignOut from './SignOut.svelte';
-  import { listWords as words } from './words.ts';
 
-  /** Every class that this server has stored, and a place to drop a recording file. */
+  /** The classes that this server has stored, the sample class, and the way to open a recording file. */
+  const hasStore = isSolo || !isStaticSite;
   const list = new PagedList(listClasses);
-  onMount(() => void list.loadMore());
+  const sample = fetchClass(SAMPLE_CLASS).catch(() => null);
+  onMount(() => void (hasStore && list.loadMore()));
 
-  const isSignedIn = $derived(!list.isLoading && signInToken() !== null);
+  const error = $derived(list.failure?.error);
+  const needsSignIn = $derived(error instanceof HttpError && error.code === 'sign-in');
+  const isSignedIn = $derived(!list.isLoading && !needsSignIn && signInToken() !== null);
+  /** The classes come first, so the sample waits for them instead of being pushed away under a finger. */
+  const isWaiting = $derived(list.isLoading && list.items.length === 0);
 
-  function subjectOf({ lessons, system }: ClassSummary): string {
-    if (lessons.length > 0) return words.lessons(lessons);
-    return currentEngine.systems.find(({ id }) => id === system)?.title ?? system ?? '';
+  async function signIn(): Promise<void> {
+    if (await askToSignIn()) await list.loadMore();
   }
 
   function onfile(file: File): void {
@@ -33,47 +40,39 @@
   }
 </script>
 
-<div class="row">
-  <h1>{words.title}</h1>
-  {#if isSignedIn}<SignOut />{/if}
-</div>
-<DropFile {onfile} />
-{#if list.items.length > 0}
-  <ul class="v-stack gap-3">
-    {#each list.items as summary (summary.id)}
-      {@const name = words.className(summary)}
-      <li class="card row">
-        <div class="about">
-          <h2 class="text-l"><bdi>{name}</bdi></h2>
-          <p>{subjectOf(summary)}</p>
-          <ClassFacts {summary} />
-        </div>
-        <div class="row">
-          {#if summary.recordings === 1}
-            <Button href={storyPath(summary.id)}>{words.replay}</Button>
-          {/if}
-          <Button tone="primary" href={classPath(summary.id)} aria-label={words.detailsOf(name)}>
-            {words.details}
-          </Button>
-        </div>
-      </li>
-    {/each}
-  </ul>
-{:else if !list.hasMore}
-  <p>{words.none}</p>
-{/if}
-<ShowMore {list} />
+<Page title={common('recordings')} wide>
+  <div class="v-stack contained gap-4">
+    <div class="head h-stack h-wrap gap-3">
+      <h1>{common('recordings')}</h1>
+      {#if isSignedIn}<SignOut />{/if}
+      <DropFile {onfile} />
+    </div>
+    {#if needsSignIn}
+      <p class="h-stack h-wrap gap-3">{t('signedOut')} <Button onclick={signIn}>{t('signIn')}</Button></p>
+    {:else if hasStore && !list.hasMore && list.items.length === 0}
+      <p class="text-soft">{t('none')}</p>
+    {/if}
+    <ul>
+      {#each list.items as summary (summary.id)}<ClassCard {summary} />{/each}
+      {#await sample then summary}
+        {#if summary !== null && !isWaiting}<ClassCard {summary} />{/if}
+      {/await}
+    </ul>
+    {#if hasStore && !needsSignIn}<ShowMore {list} />{/if}
+    <p class="text-s text-soft">{t('file.hint')}</p>
+  </div>
+</Page>
 
 <style>
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--space-3);
+  h1 {
+    flex: 1;
+    font-size: var(--text-2xl);
   }
-  .about {
-    flex: 1 1 20rem;
-    overflow-wrap: anywhere;
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(30rem, 100%), 1fr));
+    gap: var(--space-4);
+    padding: 0;
+    list-style: none;
   }
 </style>

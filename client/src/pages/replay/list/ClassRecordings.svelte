@@ -1,70 +1,104 @@
 <script lang="ts">
-  import type { ListedRecording } from '#shared/wire/class-list.ts';
+  import { onMount } from 'svelte';
+  import { canvasSetupOf } from '#shared/boards/canvas/setups.ts';
+  import type { Chapter } from '#shared/story/model.ts';
+  import type { ClassSummary, ListedRecording } from '#shared/wire/class-list.ts';
+  import { roundTitle } from '../../../features/round/round-title.ts';
+  import { fetchClass, listRecordingsOf } from '../../../net/classes.ts';
+  import type { OwnRoom } from '../../../net/recordings.ts';
+  import ConfirmDeletion from './ConfirmDeletion.svelte';
+  import { classDeletion, recordingDeletion, type Deletion } from './deletions.ts';
+  import { t } from './messages.ts';
+  import { PagedList } from './paged-list.svelte.ts';
   import RecordingRow from './RecordingRow.svelte';
-  import { listWords as words } from './words.ts';
+  import ShowMore from './ShowMore.svelte';
 
-  /** A class's recordings, act by act. An act with many clusters is collapsed. */
+  /** A class's recordings, named after its rounds and lessons. One with many clusters is collapsed. */
   type Props = {
-    /** In the order of their acts and clusters. */
-    readonly recordings: readonly ListedRecording[];
+    readonly summary: ClassSummary;
     /** Null if this browser may not delete them. */
-    readonly ondelete: ((id: string) => void) | null;
+    readonly room: OwnRoom | null;
+    readonly chapters: readonly Chapter[];
+    readonly onchanged: (summary: ClassSummary) => void;
   };
-  let { recordings, ondelete }: Props = $props();
+  let { summary, room, chapters, onchanged }: Props = $props();
 
   const UNCOLLAPSED_MAX = 3;
+  const list = new PagedList((after) => listRecordingsOf(summary.id, after));
+  let deletion = $state.raw<Deletion | null>(null);
+  onMount(() => void list.loadMore());
+
+  const hasPlayed = $derived(list.items.some(({ idle }) => idle !== true));
   const acts = $derived(
-    recordings
-      .filter(({ act }, i) => act !== recordings[i - 1]?.act)
-      .map(({ act, lesson, idle }) => ({
-        act,
-        isIdle: idle === true && recordings.some((one) => one.idle !== true),
-        title: lesson === null ? words.act(act) : words.lesson(act, lesson.title),
-        clusters: recordings.filter((one) => one.act === act),
+    list.items
+      .filter(({ act }, i) => act !== list.items[i - 1]?.act)
+      .map((first) => ({
+        act: first.act,
+        isIdle: first.idle === true && hasPlayed,
+        title: titleOf(first),
+        clusters: list.items.filter(({ act }) => act === first.act),
       })),
   );
+  const idleActs = $derived(acts.filter(({ isIdle }) => isIdle));
+
+  function titleOf(recording: ListedRecording): string {
+    if (recording.lesson !== null) return recording.lesson.title;
+    const chapter = chapters.find(({ act }) => act === recording.act);
+    const setup = chapter !== undefined && 'setup' in chapter ? chapter.setup : canvasSetupOf(recording)?.id;
+    return setup == null ? t('freePlay') : roundTitle(setup);
+  }
+
+  function askToDelete(id: string, own: OwnRoom): void {
+    const ondeleted = async (): Promise<void> => {
+      list.remove(id);
+      onchanged(await fetchClass(summary.id));
+    };
+    // The last recording takes the names and votes with it.
+    deletion = summary.recordings === 1 ? classDeletion(summary, own) : recordingDeletion(id, own, ondeleted);
+  }
 </script>
 
 {#snippet rows(title: string, clusters: readonly ListedRecording[])}
-  <div class="rows v-stack gap-4">
-    {#each clusters as recording (recording.id)}
-      <RecordingRow
-        {recording}
-        title={clusters.length > 1 ? `${title}, ${words.cluster(recording.cluster)}` : title}
-        ondelete={ondelete === null || recording.live ? null : () => ondelete(recording.id)}
-      />
-    {/each}
-  </div>
+  {#each clusters as recording (recording.id)}
+    <RecordingRow
+      {recording}
+      title={clusters.length > 1 ? t('recording.cluster', { title, cluster: recording.cluster }) : title}
+      ondelete={room === null || recording.live ? null : () => askToDelete(recording.id, room)}
+    />
+  {/each}
 {/snippet}
 
-{#each acts.filter(({ isIdle }) => !isIdle) as { act, title, clusters } (act)}
-  <div class="card">
+<section class="card">
+  <h2 class="text-l">{t('downloads.recordings')}</h2>
+  {#each acts.filter(({ isIdle }) => !isIdle) as { act, title, clusters } (act)}
     {#if clusters.length > UNCOLLAPSED_MAX}
       <details open={acts.length === 1}>
-        <summary>{title}: {words.clusters(clusters.length)}</summary>
+        <summary>{t('recording.clusters', { title, count: clusters.length })}</summary>
         {@render rows(title, clusters)}
       </details>
     {:else}
       {@render rows(title, clusters)}
     {/if}
-  </div>
-{/each}
-<!-- They are stored, so they can still be downloaded and deleted. -->
-{#if acts.some(({ isIdle }) => isIdle)}
-  <details>
-    <summary>{words.idleActs}</summary>
-    {#each acts.filter(({ isIdle }) => isIdle) as { act, title, clusters } (act)}{@render rows(
-        title,
-        clusters,
-      )}{/each}
-  </details>
-{/if}
+  {/each}
+  <!-- They are stored, so they can still be downloaded and deleted. -->
+  {#if idleActs.length > 0}
+    <details>
+      <summary>{t('recording.idle')}</summary>
+      {#each idleActs as { act, title, clusters } (act)}{@render rows(title, clusters)}{/each}
+    </details>
+  {/if}
+  <ShowMore {list} />
+</section>
+<ConfirmDeletion bind:deletion />
 
 <style>
+  h2 {
+    margin-bottom: var(--space-3);
+  }
   summary {
     min-height: var(--target);
+    border-top: 1px solid var(--line);
     align-content: center;
-    font-size: var(--text-l);
-    font-weight: 700;
+    font-weight: 650;
   }
 </style>

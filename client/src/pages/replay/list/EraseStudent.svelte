@@ -7,12 +7,11 @@
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
-  import { listWords } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Erases one student, whether or not they are still in the class. */
   let { code, secret }: { readonly code: string; readonly secret: string } = $props();
 
-  const words = listWords.eraseStudent;
   let isOpen = $state(false);
   let students = $state.raw<readonly StudentRecord[]>([]);
   let chosen = $state.raw<StudentRecord | null>(null);
@@ -21,8 +20,12 @@
   async function open(): Promise<void> {
     students = (await fetchStudents(code, secret)).sort((a, b) => a.name.localeCompare(b.name));
     chosen = null;
-    if (students.length === 0) toasts.show(words.nobody);
+    if (students.length === 0) toasts.show(t('erase.nobody'));
     else isOpen = true;
+  }
+
+  function entryText({ name, studentId = t('erase.noId'), answers, hasLeft }: StudentRecord): string {
+    return t(hasLeft ? 'erase.formerEntry' : 'erase.entry', { name, studentId, answers });
   }
 
   async function erase({ person, name }: StudentRecord): Promise<void> {
@@ -32,14 +35,14 @@
   }
 </script>
 
-<Button aria-haspopup="dialog" onclick={() => void open().catch(showError)}>{words.title}</Button>
-<Dialog title={words.title} bind:open={isOpen}>
+<Button aria-haspopup="dialog" onclick={() => void open().catch(showError)}>{t('erase.title')}</Button>
+<Dialog title={t('erase.title')} bind:open={isOpen}>
   <label class="v-stack contained gap-1 text-strong">
-    {words.label}
+    {t('erase.label')}
     <select bind:value={chosen}>
-      <option value={null} disabled>{words.choose}</option>
+      <option value={null} disabled>{t('erase.choose')}</option>
       {#each students as student (student.person)}
-        <option value={student} translate="no">{words.entry(student)}</option>
+        <option value={student} translate="no">{entryText(student)}</option>
       {/each}
     </select>
   </label>

@@ -2,72 +2,68 @@
   import { currentEngine } from '#shared/engine/engines.ts';
   import type { ListedRecording } from '#shared/wire/class-list.ts';
   import { problemOf } from '../../../features/sign-in/problem.ts';
-  import { t as refusalText } from '../../../text/refusals/messages.ts';
-  import { saveBlob } from '../../../ui/download.ts';
-  import { downloadRecording } from '../../../net/recordings.ts';
   import { toolsPath } from '../../../features/story/story-path.ts';
+  import { downloadRecording } from '../../../net/recordings.ts';
+  import { t as refusalText } from '../../../text/refusals/messages.ts';
   import Button from '../../../ui/Button.svelte';
+  import { saveBlob } from '../../../ui/download.ts';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
-  import { listWords as words } from './words.ts';
+  import { sizeText, systemTitle } from './class-text.ts';
+  import { t } from './messages.ts';
 
   /** One recording: what was played, and what can be done with it. */
   type Props = {
     readonly recording: ListedRecording;
-    /** Its act and cluster. */
     readonly title: string;
     /** Null where it cannot be deleted now. */
     readonly ondelete: (() => void) | null;
   };
   let { recording, title, ondelete }: Props = $props();
 
-  const { systems, workloads } = currentEngine;
+  const { id, system, workload, nodes, bytes, live, damaged } = $derived(recording);
   const details = $derived(
     [
-      systems.find(({ id }) => id === recording.system)?.title ?? recording.system,
-      workloads.find(({ id }) => id === recording.workload)?.title ?? recording.workload,
-      words.nodes(recording.nodes),
-      words.size(recording.bytes),
+      systemTitle(system),
+      currentEngine.workloads.find((one) => one.id === workload)?.title ?? workload,
+      t('recording.nodes', { count: nodes }),
+      sizeText(bytes),
+      ...(live ? [t('live')] : []),
     ].join(' · '),
   );
 
   /** A plain link could not carry the proof that a server with a password needs. */
   async function download(): Promise<void> {
     try {
-      saveBlob(`quorum-call-${recording.id}.jsonl`, await downloadRecording(recording.id));
+      saveBlob(`quorum-call-${id}.jsonl`, await downloadRecording(id));
     } catch (error) {
       toasts.show(problemOf(error), 'fail');
     }
   }
 </script>
 
-<div class="row h-stack h-wrap gap-3">
-  <div>
-    <p class="title">{title}</p>
-    <p>{details}</p>
-    <p class="mono text-faint break-anywhere text-s">
-      {recording.id}{recording.live ? ` · ${words.live}` : ''}
-    </p>
-    {#if recording.damaged !== null}<p class="text-fail">
-        {refusalText('cannotResume')}: {recording.damaged}
-      </p>{/if}
+<div class="row h-stack h-wrap" role="group" aria-label={title}>
+  <div class="about break-anywhere">
+    <p class="text-strong"><bdi>{title}</bdi></p>
+    <p class="text-s text-soft">{details} · <span class="mono text-xs" translate="no">{id}</span></p>
+    {#if damaged !== null}<p class="text-s text-fail">{refusalText('cannotResume')}: {damaged}</p>{/if}
   </div>
-  <div class="do h-stack h-wrap gap-3">
-    <Button tone="primary" href={toolsPath(recording.id)}>{words.replay}</Button>
-    <Button tone="quiet" onclick={download}>{words.download}</Button>
+  <div class="h-stack h-wrap">
+    <Button onclick={download}>{t('recording.download')}</Button>
+    <Button tone="quiet" href={toolsPath(id)}>{t('watch')}</Button>
     {#if ondelete !== null}
-      <Button tone="quiet" aria-label={words.removeNamed(recording.id)} onclick={ondelete}>
-        {words.remove}
-      </Button>
+      <Button tone="quiet" aria-label={t('delete.named', { name: id })} onclick={ondelete}
+        >{t('delete')}</Button
+      >
     {/if}
   </div>
 </div>
 
 <style>
   .row {
-    justify-content: space-between;
+    padding-block: var(--space-2);
+    border-top: 1px solid var(--line);
   }
-  .title {
-    font-size: var(--text-l);
-    font-weight: 700;
+  .about {
+    flex: 1 1 20rem;
   }
 </style>

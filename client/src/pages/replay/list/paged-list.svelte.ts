@@ -1,4 +1,3 @@
-import { problemOf } from '../../../features/sign-in/problem.ts';
 import type { Page } from '../../../net/classes.ts';
 
 /** A list that the server sends page by page. */
@@ -6,7 +5,8 @@ export class PagedList<T extends { readonly id: string }> {
   items = $state.raw<readonly T[]>([]);
   hasMore = $state(true);
   isLoading = $state(false);
-  problem = $state<string | null>(null);
+  /** Why the last page did not come. */
+  failure = $state.raw<{ readonly error: unknown } | null>(null);
   readonly #load: (after: string | null) => Promise<Page<T>>;
   #next: string | null = null;
 
@@ -17,14 +17,14 @@ export class PagedList<T extends { readonly id: string }> {
   async loadMore(): Promise<void> {
     if (this.isLoading) return;
     this.isLoading = true;
-    this.problem = null;
+    this.failure = null;
     try {
       const { items, next } = await this.#load(this.#next);
       this.items = [...this.items, ...items.filter(({ id }) => !this.items.some((known) => known.id === id))];
       this.#next = next;
       this.hasMore = next !== null;
     } catch (error) {
-      this.problem = problemOf(error);
+      this.failure = { error };
     } finally {
       this.isLoading = false;
     }

@@ -1,3 +1,4 @@
+import type { SystemRun } from '#shared/boards/canvas/comparison.ts';
 import { findRegionsSetup } from '#shared/boards/canvas/regions/setups.ts';
 import { recordOf } from '#shared/boards/canvas/regions/task-records.ts';
 import { hiddenPicturesOf, isPictureHidden, LOBBY } from '#shared/boards/canvas/round.ts';
@@ -66,9 +67,7 @@ function comparisonChapter({ stored, isOver, act, number }: ActSources, run: Run
   const isAhead = canvas.picture.number === picture.number && canvas.phase !== 'compare';
   if (isAhead && !isOver && number === stored.history.number) return [];
   const isHidden = isPictureHidden(canvas, picture.number) || run.state === 'gone';
-  const runs = comparison.runs.map((one) =>
-    isHidden ? { ...one, colours: [], lostCells: [], errorCells: [] } : one,
-  );
+  const runs = isHidden ? comparison.runs.map(withoutPicture) : comparison.runs;
   return [
     {
       ...chapterBase(run),
@@ -80,4 +79,11 @@ function comparisonChapter({ stored, isOver, act, number }: ActSources, run: Run
       choices: closingVotesOf(canvasVotes(stored, picture.number, null)).choices,
     },
   ];
+}
+
+/** The strokes stay, because figures count them. As in a hidden round, they are all in cell 0. */
+function withoutPicture<Run extends SystemRun>(run: Run): Run {
+  const unplaced = (strokes: SystemRun['lostCells']): SystemRun['lostCells'] =>
+    strokes.map(({ group }) => ({ cell: 0, group }));
+  return { ...run, colours: [], lostCells: unplaced(run.lostCells), errorCells: unplaced(run.errorCells) };
 }

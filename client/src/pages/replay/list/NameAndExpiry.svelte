@@ -6,7 +6,7 @@
   import Button from '../../../ui/Button.svelte';
   import Field from '../../../ui/Field.svelte';
   import { toasts } from '../../../ui/toast-list.svelte.ts';
-  import { listWords as words } from './words.ts';
+  import { t } from './messages.ts';
 
   /** The form for a class's name and for how long it is kept. */
   type Props = {
@@ -31,7 +31,7 @@
     event.preventDefault();
     try {
       onchanged(await changeClass(summary.id, secret, { name, keepDays }));
-      toasts.show(words.saved, 'ok');
+      toasts.show(t('settings.saved'), 'ok');
     } catch (error) {
       toasts.show(problemOf(error), 'fail');
     }
@@ -39,16 +39,24 @@
 </script>
 
 <form class="card v-stack gap-3" onsubmit={save}>
-  <h2 class="text-l">{words.settings}</h2>
-  <Field label={words.name} hint={words.nameHint} maxlength={CLASS_NAME_MAX} dir="auto" bind:value={name} />
+  <h2 class="text-l">{t('settings.title')}</h2>
+  <Field
+    label={t('settings.name')}
+    hint={t('settings.nameHint')}
+    maxlength={CLASS_NAME_MAX}
+    dir="auto"
+    bind:value={name}
+  />
   <div class="v-stack gap-1">
-    <label class="text-strong" for={id}>{words.keep}</label>
+    <label class="text-strong" for={id}>{t('settings.keep')}</label>
     <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
-      {#each choices as days (days)}<option value={days}>{words.days(days)}</option>{/each}
+      {#each choices as days (days)}<option value={days}>{t('settings.days', { days })}</option>{/each}
     </select>
-    <p class="text-s text-soft" id="{id}-hint">{choices.length === 1 ? words.keepFixed : words.keepHint}</p>
+    <p class="text-s text-soft" id="{id}-hint">
+      {choices.length === 1 ? t('settings.keepFixed') : t('settings.keepHint')}
+    </p>
   </div>
-  <div><Button type="submit" tone="primary">{words.save}</Button></div>
+  <div><Button type="submit" tone="primary">{t('settings.save')}</Button></div>
 </form>
 
 <style>

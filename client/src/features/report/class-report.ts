@@ -1,0 +1,20 @@
+import type { PastQuestion } from '#shared/wire/past-question.ts';
+import { saveText } from '../../ui/download.ts';
+import { toasts } from '../../ui/toast-list.svelte.ts';
+import { judgeWords } from '../analysis/words.ts';
+import { composeClass, composeStory, fetchPlayer } from './compose.ts';
+import { reportHtml } from './report.ts';
+import { reportWords } from './words.ts';
+
+/** Saves the report of a stored class, and says what is missing from it. */
+export async function saveClassReport(id: string, questions: readonly PastQuestion[]): Promise<void> {
+  const [{ runs, isPartial: lacksRuns }, story] = await Promise.all([
+    composeClass(id),
+    composeStory(id, null),
+  ]);
+  const isPartial = lacksRuns || story === null;
+  if (isPartial) toasts.show(reportWords.partial, 'fail');
+  const player = await fetchPlayer(runs).catch(() => null);
+  if (player === null) toasts.show(judgeWords.withoutReplay, 'fail');
+  saveText(`${id}.html`, 'text/html', reportHtml({ story, runs, isPartial, questions, player }));
+}

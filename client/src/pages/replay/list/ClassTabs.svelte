@@ -1,0 +1,99 @@
+<script lang="ts">
+  import { isSample } from '#shared/classroom/recording-id.ts';
+  import type { ClassSummary } from '#shared/wire/class-list.ts';
+  import RecoverLink from '../../../features/sign-in/RecoverLink.svelte';
+  import { loadPublic, StoryLoader } from '../../../features/story/story-loader.svelte.ts';
+  import { InstructorKey } from '../../../net/instructor-key.ts';
+  import type { OwnRoom } from '../../../net/recordings.ts';
+  import CopyText from '../../../ui/CopyText.svelte';
+  import { router } from '../../../ui/router.svelte.ts';
+  import { CLASS_TABS, classPath, type ClassTab } from '../../../ui/router.ts';
+  import ClassRecordings from './ClassRecordings.svelte';
+  import Downloads from './Downloads.svelte';
+  import Marks from './Marks.svelte';
+  import { t } from './messages.ts';
+  import Rounds from './Rounds.svelte';
+  import Settings from './Settings.svelte';
+
+  /** The parts of a class's page. The address says which one is shown. `room` is null unless it is this browser's class. */
+  let { summary = $bindable(), room = $bindable() }: { summary: ClassSummary; room: OwnRoom | null } =
+    $props();
+
+  const id = $derived(summary.id);
+  const tabs: readonly ClassTab[] = $derived(isSample(id) ? ['rounds', 'downloads'] : CLASS_TABS);
+  const shown = $derived(tabs.find((tab) => tab === router.query.get('tab')) ?? 'rounds');
+  const loader = new StoryLoader(() => id, loadPublic);
+  /** The private link was just replaced, so the instructor has no copy of it yet. */
+  let isRecovered = $state(false);
+
+  function onrecovered(recovered: OwnRoom): void {
+    room = recovered;
+    isRecovered = true;
+  }
+
+  function onchanged(changed: ClassSummary): void {
+    summary = changed;
+    loader.retry();
+  }
+</script>
+
+<nav aria-label={t('tabs')}>
+  {#each tabs as tab (tab)}
+    <a href={classPath(id, tab)} aria-current={tab === shown ? 'page' : undefined}>{t(`tab.${tab}`)}</a>
+  {/each}
+</nav>
+{#if isRecovered && room !== null}
+  <div class="card v-stack contained">
+    <p role="status">{t('newLink')}</p>
+    <CopyText
+      text={new InstructorKey(room.code).linkTo(room.secret, location.origin)}
+      label={t('privateLink')}
+      secret
+    />
+  </div>
+{/if}
+{#if shown === 'rounds'}
+  <Rounds {loader} />
+{:else if shown === 'downloads'}
+  <Downloads {id} {room} />
+  <ClassRecordings {summary} {room} chapters={loader.loaded?.story.chapters ?? []} {onchanged} />
+{:else if room === null}
+  <div class="stranger v-stack gap-3">
+    <p>{t('notYours')}</p>
+    <div lang="en"><RecoverLink classId={() => id} {onrecovered} /></div>
+  </div>
+{:else if shown === 'marks'}
+  <Marks {...room} />
+{:else}
+  <Settings {summary} {room} {onchanged} />
+{/if}
+
+<style>
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: clamp(var(--space-3), 4vw, var(--space-6));
+    border-bottom: 2px solid var(--line);
+    font-size: clamp(var(--text-s), 4.4vw, var(--text-m));
+  }
+  a {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--target);
+    margin-bottom: -2px;
+    color: var(--ink-soft);
+    font-weight: 600;
+    text-decoration: none;
+  }
+  a:hover {
+    color: var(--ink);
+  }
+  a[aria-current] {
+    padding-top: 3px;
+    border-bottom: 3px solid;
+    color: var(--ink);
+  }
+  .stranger {
+    max-width: 44rem;
+  }
+</style>

@@ -1,0 +1,23 @@
+<script lang="ts">
+  import { problemOf } from '../../../features/sign-in/problem.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import type { Deletion } from './deletions.ts';
+  import { t } from './messages.ts';
+
+  let { deletion = $bindable() }: { deletion: Deletion | null } = $props();
+
+  function confirm(): void {
+    const confirmed = deletion;
+    deletion = null;
+    confirmed?.run().catch((error: unknown) => toasts.show(problemOf(error), 'fail'));
+  }
+</script>
+
+{#if deletion !== null}
+  <Dialog title={deletion.title} open onclose={() => (deletion = null)}>
+    <p>{deletion.text}</p>
+    <Button tone="danger" onclick={confirm}>{t('delete')}</Button>
+  </Dialog>
+{/if}

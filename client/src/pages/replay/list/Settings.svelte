@@ -1,0 +1,46 @@
+<script lang="ts">
+  import type { ClassSummary } from '#shared/wire/class-list.ts';
+  import type { OwnRoom } from '../../../net/recordings.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { pathOf } from '../../../ui/router.ts';
+  import ConfirmDeletion from './ConfirmDeletion.svelte';
+  import { classDeletion, type Deletion } from './deletions.ts';
+  import EraseStudent from './EraseStudent.svelte';
+  import { t } from './messages.ts';
+  import NameAndExpiry from './NameAndExpiry.svelte';
+
+  /** What only a class's instructor can change. */
+  type Props = {
+    readonly summary: ClassSummary;
+    readonly room: OwnRoom;
+    readonly onchanged: (summary: ClassSummary) => void;
+  };
+  let { summary, room, onchanged }: Props = $props();
+
+  let deletion = $state.raw<Deletion | null>(null);
+</script>
+
+<div class="settings v-stack contained gap-4">
+  <NameAndExpiry {summary} secret={room.secret} {onchanged} />
+  <div class="v-stack contained gap-4">
+    <section class="card v-stack contained gap-3">
+      <h2 class="text-l">{t('settings.deleting')}</h2>
+      <p class="text-s text-soft">{t('settings.deletingText')}</p>
+      <div class="h-stack h-wrap">
+        <EraseStudent {...room} />
+        <Button tone="danger" onclick={() => (deletion = classDeletion(summary, room))}
+          >{t('delete.class')}</Button
+        >
+      </div>
+    </section>
+    <div><Button href={pathOf({ name: 'console', code: room.code })}>{t('settings.console')}</Button></div>
+  </div>
+</div>
+<ConfirmDeletion bind:deletion />
+
+<style>
+  .settings {
+    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
+    align-items: start;
+  }
+</style>

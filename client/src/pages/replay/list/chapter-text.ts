@@ -1,0 +1,66 @@
+import { solutionsOf } from '#shared/boards/canvas/regions/goals.ts';
+import { PREDICTIONS, rightPredictionOf } from '#shared/boards/reads/model.ts';
+import type { BoardChapter, Chapter, Round } from '#shared/story/model.ts';
+import type { RoundBoardId } from '#shared/boards/boards.ts';
+import { t as verdictMessage } from '../../../features/boards/canvas/verdict/messages.ts';
+import { verdictText } from '../../../features/boards/canvas/verdict/verdict-text.ts';
+import type { Note, Section } from '../../../features/story/step.ts';
+import { shortTitle } from '../../../text/format.ts';
+import { t } from './messages.ts';
+
+export function isOnBoard<B extends RoundBoardId>(
+  chapter: Chapter,
+  board: B,
+): chapter is Chapter & BoardChapter<B> {
+  return chapter.kind === 'board' && chapter.board === board;
+}
+
+/** What stands above a chapter's title. */
+export function labelOf({ kind, system }: Chapter): string {
+  if (kind === 'lesson' || kind === 'comparison') return t(kind);
+  return kind === 'free-play' ? t('freePlay') : shortTitle(system);
+}
+
+/** A chapter's result in one sentence, after any notice about its recording. */
+export function outcomeOf({ chapter, outcome }: Section): Note[] {
+  const problems = outcome.filter(({ kind }) => kind === 'problem');
+  const round = chapter?.kind === 'round' ? chapter.round : null;
+  if (round !== null) return [...problems, { kind: 'plain', text: harmText(round) }];
+  const lead = outcome[problems.length];
+  return lead === undefined ? problems : [...problems, { ...lead, kind: 'plain' }];
+}
+
+/** The wall leads with what a system kept. Cards side by side compare what each round cost. */
+function harmText({ verdict, finding }: Round): string {
+  if (verdict.kind === 'disputed') return t('disputed', verdict);
+  if (verdict.kind !== 'errors' && verdict.kind !== 'waited') return verdictText(verdict, finding).text;
+  const isTurnedAway = verdict.kind === 'errors' && verdict.tookEffect === 0;
+  return verdictMessage(isTurnedAway ? 'turnedAway' : verdict.kind, verdict);
+}
+
+/** How many predicted a chapter's outcome, or had a plan that works. Null if nothing was graded. */
+export function predictionText(chapter: Chapter): string | null {
+  if (chapter.kind === 'round' && chapter.task?.outcomes !== undefined) {
+    const { id, outcomes, counts = [] } = chapter.task;
+    return shareText('planned', counts, solutionsOf(id, outcomes));
+  }
+  if (isOnBoard(chapter, 'reads')) {
+    const right = rightPredictionOf(chapter.content);
+    return right && shareText('predicted', chapter.content.votes, [PREDICTIONS.indexOf(right)]);
+  }
+  const question = chapter.questions.findLast(({ number, prediction }) =>
+    chapter.kind === 'lesson' ? number === chapter.prediction : prediction !== undefined,
+  );
+  const { right = 0, graded = 0 } = question?.votes?.[0] ?? {};
+  return graded === 0 ? null : t('predicted', { right, total: graded });
+}
+
+function shareText(
+  key: 'planned' | 'predicted',
+  votes: readonly number[],
+  rightChoices: readonly number[],
+): string | null {
+  const sum = (counts: readonly number[]): number => counts.reduce((all, count) => all + count, 0);
+  const total = sum(votes);
+  return total === 0 ? null : t(key, { right: sum(rightChoices.map((choice) => votes[choice] ?? 0)), total });
+}

@@ -1,0 +1,47 @@
+import { READY_SETUPS } from '#shared/boards/boards.ts';
+import { isSample } from '#shared/classroom/recording-id.ts';
+import { currentEngine } from '#shared/engine/engines.ts';
+import type { ClassSummary } from '#shared/wire/class-list.ts';
+import { roundName } from '../../../features/round/round-title.ts';
+import { currentLanguage } from '../../../text/catalogue.ts';
+import { t } from './messages.ts';
+
+const TITLES_MAX = 3;
+
+export function className({ id, name, opened }: ClassSummary): string {
+  if (isSample(id)) return t('sample.name');
+  return name ?? (opened === null ? id : t('unnamed', { date: dateText(opened, true) }));
+}
+
+/** What a class played: its first rounds and lessons, or else the system that it began with. */
+export function subjectText({ rounds, lessons, system }: ClassSummary): string {
+  const setups = rounds.flatMap((id) => READY_SETUPS.find((setup) => setup.id === id) ?? []);
+  const all = [...setups.map(({ id }) => roundName(id)), ...lessons];
+  if (all.length === 0) return system === null ? '' : systemTitle(system);
+  const titles = all.slice(0, TITLES_MAX).join(' · ');
+  return all.length > TITLES_MAX ? t('andMore', { titles, count: all.length - TITLES_MAX }) : titles;
+}
+
+/** When a class was last used, how large it is, and how long it is kept. */
+export function factsText({ id, live, touched, students, expires, keepDays }: ClassSummary): string {
+  if (isSample(id)) return t('sample.text', { count: students });
+  return [
+    live ? t('live') : dateText(touched, false),
+    t('students', { count: students }),
+    t('keptUntil', { date: dateText(expires, keepDays === 0) }),
+  ].join(' · ');
+}
+
+export function systemTitle(id: string): string {
+  return currentEngine.systems.find((system) => system.id === id)?.title ?? id;
+}
+
+export function sizeText(bytes: number): string {
+  const [size, unit] = bytes < 1e6 ? [Math.ceil(bytes / 1000), 'kilobyte'] : [bytes / 1e6, 'megabyte'];
+  return size.toLocaleString(currentLanguage(), { style: 'unit', unit, maximumFractionDigits: 1 });
+}
+
+function dateText(time: string, withTime: boolean): string {
+  const timeStyle = withTime ? 'short' : undefined;
+  return new Date(time).toLocaleString(currentLanguage(), { dateStyle: 'medium', timeStyle });
+}

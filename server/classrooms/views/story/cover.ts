@@ -1,0 +1,19 @@
+import type { Round } from '#shared/story/model.ts';
+import { publicRound } from '#shared/story/round.ts';
+import { playedRounds } from '#shared/story/run-chapters.ts';
+import type { Act } from '../../state/classroom-state.ts';
+import { hiddenPicturesIn } from './sources.ts';
+
+/** The latest stored round whose picture the story shows too. `isStored`: whether a recording still exists. */
+export async function coverRound(
+  acts: readonly Act[],
+  isStored: (recording: string) => Promise<boolean>,
+): Promise<Round | null> {
+  for (const act of acts.toReversed()) {
+    const hidden = hiddenPicturesIn(act);
+    const record = playedRounds(act.rounds ?? []).findLast(({ picture }) => !hidden.includes(picture.number));
+    if (record !== undefined && (await isStored(record.cluster)))
+      return publicRound({ record, isHidden: false, cellMerge: null });
+  }
+  return null;
+}

@@ -42,7 +42,7 @@ try {
 }
 
 async function filmRound(): Promise<Frame[]> {
-  const teacher = await session.open('/', LAPTOP);
+  const teacher = await session.open('/lessons', LAPTOP);
   await session.press(teacher, 'Other rounds and systems');
   await session.press(teacher, 'Split brain');
   await clock.during('the console', teacher.waitForURL(/console/));

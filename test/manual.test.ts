@@ -21,6 +21,13 @@ test('every link, anchor and image in the built manual leads to something that i
   expect(files.get('index.html')).toContain('<a href="teaching/first-class.html">');
 });
 
+test('every page has the site’s header, and the files that it needs', () => {
+  expect(files.get('teaching/shop.html')).toContain('<a href="../../lessons">Lessons</a>');
+  expect(pages.filter(([, html]) => !/<header>.*<svg.*<circle.*<\/header>/s.test(html))).toEqual([]);
+  expect(files.get('manual.css')).toMatch(/--font:.*\.logo \{.*nav a \{.*url\('inter\.woff2'\)/s);
+  expect([...files.keys()]).toEqual(expect.arrayContaining(['inter.woff2', 'theme.js']));
+});
+
 test('a page that has moved keeps its former address', () => {
   expect(files.get('teaching/claims.html')).toContain('Claims about the CAP theorem');
 });

@@ -15,8 +15,8 @@ FOLDER must be new, empty, or an earlier export, which is updated in place.
 
   --scorm LESSON   write a SCORM 1.2 package instead, which reports scores to a course site. LESSON is a
                    lesson's ID, a lesson file, a round (${LIVE_ROUNDS.map(({ id }) => id).join(', ')}),
-                   or a course (core-rounds, ten-weeks). Without PACKAGE.zip, or with a folder in its
-                   place, the package is called ID-scorm.zip
+                   or a course (class-1, class-2, class-3, core-rounds, ten-weeks). Without PACKAGE.zip,
+                   or with a folder in its place, the package is called ID-scorm.zip
   --help, --version
 
 Exit status: 0 success, 2 unusable folder, invalid lesson or invalid option.`,

@@ -120,7 +120,19 @@ export const SEMESTER: readonly (readonly string[])[] = [
   UNITS.failover,
 ];
 
+/** Homework has both the round that replaces a lesson in class, and that lesson. */
+function homeworkOfClass(index: 0 | 1 | 2): string[] {
+  const lessons = CORE_CLASSES[index].flatMap((id) =>
+    id === REGIONS_ROUND.replaces ? [REGIONS_ROUND.id, id] : id,
+  );
+  return [OPENING_ROUNDS[index].id, ...lessons];
+}
+
+/** Each class of the core course as homework, in order. */
+export const CLASS_COURSE_IDS = ['class-1', 'class-2', 'class-3'] as const;
+
 export const COURSE_IDS = [
+  ...CLASS_COURSE_IDS,
   'core-rounds',
   'ten-weeks',
   'core-live',
@@ -134,10 +146,13 @@ export type CourseId = (typeof COURSE_IDS)[number];
 
 /**
  * What a homework link can assign. Links and SCORM scores depend on these lists, so a course never loses a lesson.
- * Only the first two are offered, but earlier releases handed out links to the others.
+ * Those after `ten-weeks` are no longer offered, but earlier releases handed out links to them.
  */
 export const COURSES: Readonly<Record<CourseId, readonly string[]>> = {
-  'core-rounds': CORE_PARTS.flatMap((id) => (id === REGIONS_ROUND.replaces ? [REGIONS_ROUND.id, id] : [id])),
+  'class-1': homeworkOfClass(0),
+  'class-2': homeworkOfClass(1),
+  'class-3': homeworkOfClass(2),
+  'core-rounds': ([0, 1, 2] as const).flatMap(homeworkOfClass),
   'ten-weeks': SEMESTER.flat(),
   'core-live': CORE_PARTS,
   core: [

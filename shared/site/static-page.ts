@@ -19,6 +19,11 @@ export function staticPage(html: string): string {
     .replace(/(class="unstarted">[^<]*)/, `$1${START_HINTS}`);
 }
 
+/** A page of the manual, whose header leads to routes. A static host has those only in the fragment. */
+export function staticManualPage(html: string): string {
+  return html.replace(/ href="((?:\.\.\/)+)(lessons|recordings)"/g, ' href="$1index.html#/$2"');
+}
+
 /**
  * Lets a page find its files on hosts that serve `cap/index.html` as `cap`, or `solo.html` as `solo/`. The script comes
  * before the page's policy, which forbids inline scripts from there on.

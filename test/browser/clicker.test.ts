@@ -12,7 +12,7 @@ const LAPTOP = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce'
 
 test('a clicker moves the lesson whatever has the focus', async () => {
   const opened = await stage.open({ system: 'etcd', nodes: 2 });
-  const consolePage = await opened.page('/', LAPTOP);
+  const consolePage = await opened.page('/lessons', LAPTOP);
   const button = (name: string) => consolePage.getByRole('button', { name, exact: true });
   await consolePage
     .getByRole('button', { name: /Box office/ })

@@ -55,9 +55,9 @@ async function playUntil(consolePage: Page, phones: readonly Page[], label: RegE
   return cards;
 }
 
-test('a whole lesson, from the start page to the grades, with a teacher who presses too much', async () => {
+test('a whole lesson, from the list of lessons to the grades, with a teacher who presses too much', async () => {
   const opened = await stage.open({ system: 'etcd', nodes: 2 });
-  const consolePage = await opened.page('/', LAPTOP);
+  const consolePage = await opened.page('/lessons', LAPTOP);
   const addresses: string[] = [];
   consolePage.on('framenavigated', (frame) => addresses.push(frame.url()));
   await consolePage.getByRole('button', { name: `${words.title}: Start` }).click();
@@ -209,9 +209,9 @@ test('from a phone: a lesson for a class without one, a restart, a bad file, and
   await button(consolePage, 'Cut the network').waitFor();
 });
 
-test('a lesson file can be dropped on the start page, and its mistakes are shown in view', async () => {
+test('a lesson file can be dropped on the list of lessons, and its mistakes are shown in view', async () => {
   const opened = await stage.open({ system: 'etcd', nodes: 2 });
-  const page = await opened.page('/', LAPTOP);
+  const page = await opened.page('/lessons', LAPTOP);
   const text = await (await fetch(`${opened.origin}/api/lessons/${LESSON}`)).text();
   const drop = async (file: string): Promise<void> => {
     const dataTransfer = await page.evaluateHandle((content) => {

@@ -42,7 +42,9 @@ test('a phone follows its browser, and switches without losing the typed name or
   await expect.poll(downloadsOf(phone)).toEqual(['zh-Hans']);
 
   await phone.goto(opened.origin);
-  await button(phone, 'Start the live class').waitFor();
+  await phone.getByRole('heading', { name: '你的课堂就是数据库。' }).waitFor();
+  await phone.goto(`${opened.origin}/lessons`);
+  await button(phone, 'The live class: Start').waitFor();
   await expect.poll(languageOf(phone)).toBe('en');
   await expect.poll(downloadsOf(phone)).toEqual([]);
 });

@@ -45,7 +45,7 @@ async function playAsVisitor(): Promise<void> {
   await visitor.guide.getByRole('link', { name: 'Start a class' }).click();
   await page.waitForURL(/\/console\//);
   await page.goBack();
-  await page.getByRole('button', { name: 'Start the live class' }).waitFor();
+  await page.getByRole('button', { name: 'The live class: Start' }).waitFor();
   expect(new URL(page.url()).hash).toBe('');
 }
 

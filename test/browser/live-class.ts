@@ -134,15 +134,15 @@ export class LiveClass {
 
   async #open(
     stage: SteppedStage,
-    { students, phone, isPseudoLanguage = false, start = 'Start the live class' }: Options,
+    { students, phone, isPseudoLanguage = false, start = 'The live class: Start' }: Options,
   ): Promise<void> {
     const opened = await stage.open({ system: 'single-copy', nodes: 2 });
     [this.stage, this.opened, this.#isPseudoLanguage] = [stage, opened, isPseudoLanguage];
     const open = (address: string, context: BrowserContextOptions) =>
       opened.page(isPseudoLanguage ? inPseudoLanguage(address) : address, context);
-    this.console = await open('/', LAPTOP);
+    this.console = await open('/lessons', LAPTOP);
     this.teacher = await Teacher.at(this.console);
-    // The start page is in English only.
+    // The list of lessons is in English only.
     await this.console.getByRole('button', { name: start }).click();
     await this.shows(this.console, 'Students join at');
     const code = /console\/([^#/?]+)/.exec(this.console.url())[1];

@@ -66,7 +66,7 @@ describe('the oldest browsers that the build is for', () => {
     await page.goto(lesson.origin + lesson.room.screenUrl);
     await page.getByText('Quorum').first().waitFor();
     await page.goto(lesson.origin);
-    await page.getByRole('heading', { name: 'Start a lesson' }).waitFor();
+    await page.getByRole('heading', { name: 'Your class is the database.' }).waitFor();
 
     const laptop = await lesson.page(lesson.room.consoleUrl, { viewport: { width: 1440, height: 900 } }, age);
     await laptop.getByText('1 of 3 here').waitFor();

@@ -13,7 +13,7 @@ async function signIn(page: Page, password = PASSWORD): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-describe('a server with an teacher password', () => {
+describe('a server with a teacher password', () => {
   const stage = new SteppedStage({ INSTRUCTOR_PASSWORD: PASSWORD });
   const open = async () => stage.enter(await openSignedIn(`http://127.0.0.1:${stage.server.port}`));
 

@@ -15,7 +15,7 @@ async function open(address: string): Promise<Page> {
 }
 
 test('a newcomer plays Box office on a phone, and learns of the partition only after selling', async () => {
-  const page = await open('/');
+  const page = await open('/lessons');
   await page.getByRole('link', { name: /^Box office.*: Play alone/ }).click();
   const player = new HomeworkPage(page);
   await page.getByText('Bots play the other 4 nodes.').waitFor();

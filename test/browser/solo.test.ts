@@ -7,7 +7,7 @@ import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { HEAVY } from '../support/heavy-lessons.ts';
 import { hostExportedSite, type StaticHost } from '../support/static-host.ts';
-import { cutNetwork, fromMenu } from '../support/dashboard.ts';
+import { fromMenu } from '../support/dashboard.ts';
 import { sweepRow } from '../support/sweep.ts';
 import { HomeworkPage } from '../upgrade/homework-page.ts';
 
@@ -127,9 +127,10 @@ test('free play on the product’s server shows a split brain and its replay, an
   page.on('request', (request) => asked.push(request.url()));
   await page.goto(`${origin}/solo.html?free`);
   const screen = page.frameLocator('main iframe');
-  // The large button changes when the phones join, and tests have no tap guard.
-  await screen.getByText('2 of 4 here').waitFor();
-  await cutNetwork(screen);
+  const controls = page.getByRole('region', { name: 'Controls' });
+  const wallFrame = page.frameLocator('iframe[title=Wall]');
+  await controls.getByRole('button', { name: 'Cut the network' }).click();
+  await controls.getByRole('button', { name: 'Heal the network' }).waitFor();
   for (const [phone, colour] of [
     [1, 'red'],
     [2, 'green'],
@@ -138,10 +139,18 @@ test('free play on the product’s server shows a split brain and its replay, an
     await frame.getByRole('button', { name: `Write ${colour}` }).click();
     await frame.getByRole('region', { name: 'Your copy' }).getByText(colour).first().waitFor();
   }
+  await wallFrame.getByText('Split brain').first().waitFor();
+  const link = wallFrame.getByRole('button', { name: /^Links between/ });
+  await expect.poll(() => link.count()).toBe(1);
+  await link.click();
+  await controls.getByRole('button', { name: 'Reveal', exact: true }).waitFor();
+
+  await controls.getByRole('button', { name: 'All controls' }).click();
   await fromMenu(screen, 'Replay');
   await screen.getByRole('link', { name: 'Analyse' }).click();
   await screen.getByRole('region', { name: 'Turning points' }).waitFor();
-  await page.getByRole('button', { name: 'Back to the console' }).click();
+  await page.getByRole('button', { name: 'Back to the wall' }).click();
+  await controls.getByRole('button', { name: 'All controls' }).click();
   await fromMenu(screen, 'Make this a lesson');
   await screen.getByText('Open in the editor').click();
   await page.waitForURL(/\/editor/);

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { bothSaidYes as words } from '#shared/lessons/english/05-both-said-yes.ts';
+import { request } from '../support/api.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 import { expectNow } from '../support/browser-now.ts';
@@ -17,8 +18,12 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   const width = () => page.evaluate(() => document.documentElement.scrollWidth);
 
   await page.getByText('cells are promised to two people.').waitFor();
-  await page.getByRole('button', { name: 'Heal the partition' }).dblclick();
+  await page.getByRole('button', { name: 'Heal the network', exact: true }).dblclick();
   await page.getByText('strokes were confirmed, then lost.').waitFor();
+  await expectAccessible(page);
+  await expect.poll(width).toBe(320);
+
+  await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByLabel('Search lessons').fill('split brain last write');
   await page.getByRole('button', { name: /^Leaders and network partitions/ }).waitFor({ state: 'detached' });
   await expectAccessible(page);
@@ -40,20 +45,25 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await answer.waitFor();
 });
 
-test('a laptop’s first screen has one main action, the course and every other way in', async () => {
+test('a laptop’s first screen has the whole course, and the class that it starts is listed by name', async () => {
   const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
-  await page.goto(`http://127.0.0.1:${stage.server.port}/`);
-  await page.getByRole('button', { name: 'Heal the partition' }).waitFor();
-  await page.getByRole('button', { name: 'The live class: Start' }).waitFor();
-  await expect.poll(() => page.locator('.button.primary').allInnerTexts()).toEqual(['Start the live class']);
-  for (const name of ['Recordings', 'Class code', 'Revision page', 'Choosing CP or AP', 'Set homework']) {
-    const box = page.getByText(name).first().boundingBox();
-    await expectNow(box.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
-  }
-  await page.getByRole('button', { name: 'Set homework' }).click();
-  await expect
-    .poll(() => page.getByRole('textbox', { name: 'Homework link for this course' }).inputValue())
-    .toMatch(/#course=core-rounds$/);
+  const origin = `http://127.0.0.1:${stage.server.port}`;
+  await page.goto(origin);
+  await page.getByRole('button', { name: 'Heal the network', exact: true }).waitFor();
+  await expect.poll(() => page.locator('.button.primary').allInnerTexts()).toEqual(['Start']);
+  const lastLink = page.getByRole('link', { name: 'Choosing CP or AP: See the plan' }).boundingBox();
+  await expectNow(lastLink.then(({ y, height }) => y + height)).toBeLessThanOrEqual(768);
+
+  const opening = page.waitForResponse('**/api/classrooms');
+  await page.getByRole('button', { name: 'The live class: Start' }).click();
+  const { id, code, secret } = await (await opening).json();
+  await page.waitForURL(/\/console\//);
+  await request(origin, `PATCH /api/classes/${id}`, secret, { name: 'Week 3' });
+  await page.goto(origin);
+  await page.getByRole('link', { name: new RegExp(`^Week 3 ${code}`) }).waitFor();
+
+  await page.goto(`${origin}/#lessons`);
+  await page.getByRole('heading', { name: 'Lessons', exact: true }).waitFor();
 });
 
 test('an exported site says why nobody can join, and its editor shares a draft as homework', async () => {
@@ -61,10 +71,13 @@ test('an exported site says why nobody can join, and its editor shares a draft a
   const page = await stage.newPage({ reducedMotion: 'reduce' });
   onTestFinished(() => host.close());
   await page.goto(host.url);
-  await page.getByRole('heading', { name: 'Joining and teaching need a server' }).waitFor();
+  await page.getByText('This site has no server').waitFor();
+  await expectNow(page.getByRole('button', { name: /Join|Start/ }).count()).toBe(0);
+  await page.getByRole('link', { name: 'The CAP theorem: See the plan' }).click();
+  await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Lessons' }).click();
   const preview = page.getByRole('link', { name: 'A database with a single copy: Preview' });
   await preview.waitFor();
-  await expectNow(page.getByRole('button', { name: /Join|Teach/ }).count()).toBe(0);
+  await expectNow(page.getByRole('button', { name: /: Start$/ }).count()).toBe(0);
 
   await preview.click();
   await page.getByRole('link', { name: 'Edit a copy' }).click();

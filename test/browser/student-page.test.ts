@@ -83,7 +83,7 @@ describe('the student’s page', () => {
     const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/j`);
     await page.getByRole('link', { name: 'Quorum Call' }).first().click();
-    await page.getByRole('heading', { name: 'Start a lesson' }).waitFor();
+    await page.getByRole('heading', { name: 'Your class is the database.' }).waitFor();
     await page.goBack();
     await page.getByRole('button', { name: 'Join' }).waitFor();
   });

@@ -1,6 +1,9 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import LiveClass from '#client/src/pages/home/LiveClass.svelte';
+import Course from '#client/src/pages/home/Course.svelte';
+import Introduction from '#client/src/pages/home/Introduction.svelte';
+import OtherRounds from '#client/src/pages/home/OtherRounds.svelte';
+import SetHomework from '#client/src/pages/home/SetHomework.svelte';
 import { firstSentence } from '#client/src/features/cluster-setup/families.ts';
 import { partsOf } from '#client/src/features/cluster-setup/parts.ts';
 import { SYSTEMS } from '#shared/systems/index.ts';
@@ -25,15 +28,39 @@ afterEach(() => {
 });
 
 function openForm(): Promise<boolean> {
-  render(LiveClass);
+  render(OtherRounds);
   return fireEvent.click(screen.getByRole('button', { name: 'Other rounds and systems' }));
 }
 
 test('the live class opens at its first round with one press, and says so if the server refuses', async () => {
-  render(LiveClass);
-  await fireEvent.click(screen.getByRole('button', { name: 'Start the live class' }));
+  render(Introduction);
+  await fireEvent.click(screen.getByRole('button', { name: 'The live class: Start' }));
   expect((await screen.findByRole('alert')).textContent).toContain('knobs.w: 9 is more');
   expect(asked).toMatchObject({ system: 'etcd', workload: 'canvas', overflow: 'share' });
+});
+
+test('a double click on a class of the course opens it once, at its own round', async () => {
+  const fetched = vi.spyOn(globalThis, 'fetch');
+  render(Course);
+  const start = screen.getByRole('button', { name: 'Choosing CP or AP: Start' });
+  await Promise.all([fireEvent.click(start), fireEvent.click(start)]);
+  await screen.findByRole('alert');
+  expect(fetched).toHaveBeenCalledOnce();
+  expect(asked).toMatchObject({ workload: 'shop' });
+});
+
+test('homework offers one class first, and says how long each choice takes', async () => {
+  render(SetHomework);
+  await fireEvent.click(screen.getByRole('button', { name: 'Set homework' }));
+  const link = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Homework link' }).value;
+  expect(link()).toMatch(/#course=class-1$/);
+  screen.getByRole('option', { name: 'Class 1: The CAP theorem · 4 parts, 40 min', selected: true });
+  screen.getByRole('option', { name: 'The shop · 4 min' });
+  const { value } = screen.getByRole<HTMLOptionElement>('option', {
+    name: 'Core course · 11 parts, 128 min',
+  });
+  await fireEvent.change(screen.getByRole('combobox', { name: 'What to set' }), { target: { value } });
+  expect(link()).toMatch(/#course=core-rounds$/);
 });
 
 test('a later round can be opened instead', async () => {

@@ -2,6 +2,8 @@ import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import Results from '#client/src/pages/solo/homework/collect/Results.svelte';
+import { courseAssignment } from '#client/src/pages/solo/homework/assignment.ts';
+import Overview from '#client/src/pages/solo/homework/Overview.svelte';
 import { BrowserProgress } from '#client/src/pages/solo/homework/browser-progress.svelte.ts';
 import { migrateSharedResults } from '#client/src/pages/solo/homework/progress-storage.ts';
 import { resultText } from '#client/src/pages/solo/homework/result-text.ts';
@@ -231,6 +233,20 @@ describe('the teacher’s table', () => {
     ]);
   });
 
+  test('shows no scores until somebody has a graded answer, and then only theirs', async () => {
+    render(Results);
+    const add = (one: object) =>
+      fireEvent.change(screen.getByLabelText('Choose files'), {
+        target: { files: [new File([JSON.stringify(one)], 'a')] },
+      });
+    await add(result('Al', 'a', 8, { ...lesson('reads'), isFinished: true }));
+    expect((await screen.findByRole('table')).textContent).not.toMatch(/Right|0 of 0/);
+    await add(zoe);
+    await screen.findByText('Right in the class');
+    expect(screen.getByRole('row', { name: /^Zoë/ }).textContent).toContain('1 of 2');
+    expect(screen.getByRole('table').textContent).not.toContain('0 of 0');
+  });
+
   test('shows good files and names bad ones from the same drop', async () => {
     render(Results);
     const files = [
@@ -247,6 +263,23 @@ describe('the teacher’s table', () => {
     expect(within(screen.getByRole('table')).getByText('<b>Al</b>')).toBeTruthy();
   });
 });
+
+test.each([
+  ['core-rounds', '0 of 11 parts finished', 128, 3],
+  ['class-2', '0 of 4 parts finished', 41, 0],
+] as const)(
+  'the overview of %s has its totals, and a heading for each of several classes',
+  (course, count, minutes, headings) => {
+    render(Overview, {
+      assignment: courseAssignment(course),
+      progress: new BrowserProgress(),
+      onplay: () => undefined,
+    });
+    screen.getByText(count);
+    screen.getByText(`About ${minutes} min in all`);
+    expect(screen.queryAllByRole('heading', { level: 2, name: /^Class \d/ })).toHaveLength(headings);
+  },
+);
 
 describe('a student’s progress', () => {
   afterEach(() => {

@@ -12,6 +12,7 @@ const routes: [string, Exclude<Route, { name: 'unknown' }>][] = [
   ['/recordings', { name: 'recordings' }],
   ['/interview', { name: 'interview', code: null }],
   ['/interview/K7M-2QD', { name: 'interview', code: 'K7M-2QD' }],
+  ['/lessons', { name: 'lessons' }],
   ['/revision', { name: 'revision' }],
   ['/check', { name: 'check' }],
 ];

@@ -19,6 +19,7 @@
 
   /** The other pages are English only. */
   const AUDIENCES: Partial<Record<Route['name'], Audience>> = {
+    home: 'reader',
     join: 'reader',
     replay: 'reader',
     screen: 'class',

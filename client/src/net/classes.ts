@@ -26,8 +26,8 @@ export async function listClasses(after: string | null): Promise<Page<ClassSumma
   return { items: classes, next };
 }
 
-export function fetchClass(id: string): Promise<ClassSummary> {
-  return readReply(fetchClassResource(id, urlOf(id), true), ClassSummary);
+export function fetchClass(id: string, mayPrompt = true): Promise<ClassSummary> {
+  return readReply(fetchClassResource(id, urlOf(id), mayPrompt), ClassSummary);
 }
 
 export async function listRecordingsOf(

@@ -3,7 +3,7 @@ import type { Seen } from '#shared/wire/presses.ts';
 import { fetchJson } from './http.ts';
 import { newRequestId } from './request-id.ts';
 
-const OpenReply = v.object({ code: v.string(), consoleUrl: v.string() });
+const OpenReply = v.object({ code: v.string(), id: v.string(), consoleUrl: v.string() });
 const GivenReply = v.object({ given: v.array(v.string()) });
 
 /** Opens a class with a built-in lesson (by name) or a custom one. Throws HttpError. */

@@ -7,7 +7,7 @@
   import { serverPath } from './server-path.ts';
   import { isScormPackage } from './site.ts';
 
-  /** The header of every page. `scripts/support/manual` builds the same one for the manual. */
+  /** The header of every page. The manual repeats its markup, and takes its styles: `scripts/support/manual/frame.ts`. */
   type Props = {
     readonly hasNavigation: boolean;
     /** The page's own controls, at the right. */
@@ -29,7 +29,7 @@
       <a href={pathOf({ name: 'recordings' })} aria-current={current('recordings', 'replay')}>
         {t('recordings')}
       </a>
-      <a href={serverPath('/manual/teaching/first-class.html')}>{t('manual')}</a>
+      <a href={serverPath('/manual/index.html')}>{t('manual')}</a>
     </nav>
   {/if}
   {#if children}<div class="controls h-stack">{@render children()}</div>{/if}
@@ -73,10 +73,19 @@
       column-gap: var(--space-2);
       margin-bottom: var(--space-2);
     }
+    .controls {
+      flex: auto;
+      justify-content: end;
+    }
     nav {
       flex-basis: 100%;
       order: 1;
       font-size: var(--text-s);
+    }
+  }
+  @media print {
+    nav {
+      display: none;
     }
   }
 </style>

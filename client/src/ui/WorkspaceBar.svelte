@@ -74,7 +74,7 @@
   @media (max-width: 40rem) {
     header {
       column-gap: var(--space-1);
-      padding-inline: var(--space-1) var(--space-2);
+      padding: env(safe-area-inset-top) var(--space-2) 0 0;
     }
     /* The arrow alone, but still named for a screen reader. */
     a span {
@@ -96,6 +96,7 @@
     }
     .buttons {
       gap: var(--space-1);
+      padding-block: 2px;
     }
     .buttons > :global(.button.button) {
       padding-inline: var(--space-2);

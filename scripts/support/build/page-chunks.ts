@@ -17,7 +17,7 @@ const WALL = /\/pages\/wall\/WallScreen\.svelte$/;
 const PAGES = {
   shell: [SHELL],
   home: [SHELL, HOME],
-  lessons: [SHELL, HOME, /\/lesson-picker\/catalogue\.ts$/],
+  lessons: [SHELL, /\/pages\/home\/LessonsPage\.svelte$/, /\/lesson-picker\/catalogue\.ts$/],
   wall: [SHELL, WALL],
   'wall-canvas': [SHELL, WALL, /\/wall\/modes\/canvas\.ts$/],
   'wall-modes': [SHELL, WALL, /\/wall\/(modes\/(?!challenge)|ending\/Ending\.svelte$)/],

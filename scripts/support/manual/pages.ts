@@ -2,16 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Marked, type Tokens } from 'marked';
 import { gfmHeadingId } from 'marked-gfm-heading-id';
+import { frameFiles, headerOf } from './frame.ts';
 
-const STYLESHEET = 'manual.css';
 /** Pages that earlier releases had at another address. Their links must work from both folders. */
 const FORMER_ADDRESSES = new Map([['reference/claims.md', 'teaching/claims.html']]);
 
-/** The manual as a static site: a page for each Markdown file, the images and a stylesheet, by path. */
+/** The manual as a static site: a page for each Markdown file, the images and the frame's files, by path. */
 export function manualFiles(docs: string): ReadonlyMap<string, string | Buffer> {
-  const files = new Map<string, string | Buffer>([
-    [STYLESHEET, readFileSync(path.join(import.meta.dirname, STYLESHEET))],
-  ]);
+  const files = frameFiles();
   for (const entry of readdirSync(docs, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
     const source = path.join(entry.parentPath, entry.name);
@@ -56,10 +54,11 @@ function pageOf(file: string, markdown: string): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escape(title)} · Quorum Call</title>
 <link rel="icon" href="${up}../icon.svg">
-<link rel="stylesheet" href="${up}${STYLESHEET}">
+<link rel="stylesheet" href="${up}manual.css">
+<script src="${up}theme.js"></script>
 </head>
 <body>
-<nav><a href="${up}../">Quorum Call</a> <a href="${up}index.html">Manual</a></nav>
+${headerOf(up)}
 <main>
 ${body}</main>
 </body>

@@ -2,6 +2,13 @@ import path from 'node:path';
 import type { Plugin } from 'vite';
 import { manualFiles } from './pages.ts';
 
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.css': 'text/css',
+  '.js': 'text/javascript',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+};
+
 /** Puts docs/ among the pages, at `manual/`, so that a teacher can read it without internet access. */
 export function manual(docs: string): Plugin {
   return {
@@ -16,8 +23,7 @@ export function manual(docs: string): Plugin {
         const file = (request.url ?? '').slice(1);
         const content = manualFiles(docs).get(file);
         if (content === undefined) return next();
-        const extension = path.extname(file).slice(1);
-        response.setHeader('Content-Type', `${extension === 'png' ? 'image' : 'text'}/${extension}`);
+        response.setHeader('Content-Type', CONTENT_TYPES[path.extname(file)] ?? 'text/html');
         response.end(content);
       });
     },

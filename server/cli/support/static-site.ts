@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { NOT_FOUND_PAGE } from '#shared/site/not-found-page.ts';
-import { staticPage, withFolderAsBase } from '#shared/site/static-page.ts';
+import { staticManualPage, staticPage, withFolderAsBase } from '#shared/site/static-page.ts';
 import { isHiddenOrSystemFile } from '../../stores/foreign-files.ts';
 import { ProgramError, reasonOf } from './program.ts';
 
@@ -73,13 +73,13 @@ function checkTarget(folder: string): void {
     );
 }
 
-/** The manual's pages, in a folder of their own, are static already. */
+/** The manual's pages are in a folder of their own. */
 function isPage(file: string): boolean {
   return file.endsWith('.html') && path.dirname(file) === '.';
 }
 
 function exported(file: string, stored: Buffer): Buffer {
   if (!file.endsWith('.html')) return stored;
-  const html = isPage(file) ? staticPage(stored.toString()) : stored.toString();
+  const html = isPage(file) ? staticPage(stored.toString()) : staticManualPage(stored.toString());
   return Buffer.from(withFolderAsBase(html, path.basename(file)));
 }

@@ -25,6 +25,9 @@ export const CORE_CLASS_TITLES = [
 ] as const;
 
 export const COURSE_TITLES: Readonly<Record<CourseId, string>> = {
+  'class-1': `Class 1: ${CORE_CLASS_TITLES[0]}`,
+  'class-2': `Class 2: ${CORE_CLASS_TITLES[1]}`,
+  'class-3': `Class 3: ${CORE_CLASS_TITLES[2]}`,
   'core-rounds': UNIT_TITLES.core,
   'core-live': UNIT_TITLES.core,
   'ten-weeks': 'A semester',

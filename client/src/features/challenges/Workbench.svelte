@@ -44,7 +44,7 @@
 />
 
 <div class="page">
-  <header>{@render children()}</header>
+  {@render children()}
   <main class={['v-stack contained gap-3', { pair: RULES[challenge].test === 'proof' }]}>
     <details class="card" bind:open={workspace.isTaskOpen}>
       <summary
@@ -67,13 +67,6 @@
     max-width: 110rem;
     margin: 0 auto;
     padding: var(--space-2) var(--space-4) var(--space-4);
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-4);
-    margin-bottom: var(--space-2);
   }
   main {
     align-items: start;

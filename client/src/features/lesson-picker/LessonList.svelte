@@ -92,7 +92,7 @@
   {#each sectionsOf(found, shownOrder) as section (section.title)}
     {@const round = isSearching ? undefined : section.round}
     <header>
-      <h3 class="text-l">{section.title}</h3>
+      <svelte:element this={hasLinks ? 'h2' : 'h3'} class="text-l">{section.title}</svelte:element>
       {#if round !== undefined}
         <p class="soft">{t.classMinutes(classMinutes(round, minutesOf(section.lessons)))}</p>
       {/if}

@@ -10,7 +10,7 @@
   type Props = {
     /** IDs of the lessons and rounds that the class has had. */
     readonly given?: readonly string[];
-    /** On the start page, where following a link leaves no class behind. */
+    /** On the page of lessons, where following a link leaves no class behind. */
     readonly hasLinks?: boolean;
     /** False without a server: only a lesson file can then be chosen. */
     readonly canTeach?: boolean;

@@ -8,7 +8,7 @@ import { Lesson } from '#shared/teaching/lesson.ts';
 import { GUIDES, type Guide } from './guides.ts';
 import { lessonsWords } from './words.ts';
 
-/** A built-in lesson, as the start page and the console offer it. */
+/** A built-in lesson, as the page of lessons and the console offer it. */
 export type CatalogueEntry = {
   readonly id: string;
   readonly minutes: number;

@@ -44,6 +44,18 @@ export function teachLink(round: LiveRound): string {
   return serverPath(isStaticSite ? '/manual/teaching/first-class.html' : `/${teachFragment(round)}`);
 }
 
+const PLAN_PAGES: Readonly<Record<LiveRound['id'], string>> = {
+  'live-class': 'live-class',
+  'live-regions': 'three-regions',
+  'live-reads': 'reads',
+  'live-shop': 'shop',
+};
+
+/** A round's teaching plan, in the manual. */
+export function planLink(round: LiveRound): string {
+  return serverPath(`/manual/teaching/${PLAN_PAGES[round.id]}.html`);
+}
+
 /** A lesson as its teacher sees it, with the notes. */
 export function rehearsalLink(lesson: LessonSource): string {
   return serverPath(`/solo.html#rehearse&${lessonParameter(lesson)}`);

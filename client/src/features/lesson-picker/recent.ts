@@ -1,8 +1,10 @@
 import * as v from 'valibot';
 import { readStorage, writeStorage } from '../../ui/storage.ts';
 
-const Recent = v.array(v.object({ code: v.string(), title: v.string(), openedAt: v.number() }));
-/** A classroom that was opened in this browser. Its secret is kept by the console, not here. */
+const Recent = v.array(
+  v.object({ id: v.optional(v.string()), code: v.string(), title: v.string(), openedAt: v.number() }),
+);
+/** A classroom that was opened in this browser. Its secret is kept by the console, not here. Before release 0.9 it had no `id`. */
 type RecentClassroom = v.InferOutput<typeof Recent>[number];
 
 const NAME = 'recent';

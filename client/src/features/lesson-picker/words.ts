@@ -45,7 +45,7 @@ export const lessonsWords = {
       concepts: ['CP or AP', 'Cost of an anomaly'],
     },
   },
-  teachingPlan: 'Teaching plan',
+  teachingPlan: 'See the plan',
   revision: {
     title: 'Revision page',
     details: 'At home · prints on two sides',

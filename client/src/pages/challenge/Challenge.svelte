@@ -12,9 +12,9 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { check } from '../../ui/icons.ts';
-  import Logo from '../../ui/Logo.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
+  import SiteHeader from '../../ui/SiteHeader.svelte';
 
   /** The challenges. Without an `id`, the first that this browser has not passed. */
   const { id }: { readonly id: string | null } = $props();
@@ -45,7 +45,10 @@
         </Button>
       {/if}
     {/snippet}
-    <a href={pathOf({ name: 'home' })}><Logo /></a>
+    <SiteHeader hasNavigation
+      ><Button size="s" aria-haspopup="dialog" onclick={() => (isSharing = true)}>{words.setHomework}</Button
+      ></SiteHeader
+    >
     <nav aria-label={words.list}>
       {#each ladder as { challenge, draft } (challenge)}
         <a
@@ -58,9 +61,6 @@
         </a>
       {/each}
     </nav>
-    <Button size="s" tone="quiet" aria-haspopup="dialog" onclick={() => (isSharing = true)}
-      >{words.setHomework}</Button
-    >
   </Workbench>
   <Dialog title={words.setHomework} bind:open={isSharing}>
     <HomeworkLink
@@ -76,7 +76,7 @@
   nav {
     display: flex;
     gap: var(--space-1);
-    margin-inline-end: auto;
+    margin-bottom: var(--space-2);
     overflow-x: auto;
   }
   a {

@@ -6,7 +6,7 @@ export const editorWords = {
   title: 'Lesson editor',
   lead: 'Change a built-in lesson, or make one from a free-play run. Bots play your draft after each change and tell you how it turns out.',
   drafts: 'Your drafts',
-  help: 'Manual',
+  help: 'Writing a lesson',
   allDrafts: 'All drafts',
   noDrafts: 'You have no drafts in this browser yet.',
   untitled: 'Untitled lesson',

@@ -4,9 +4,9 @@
   import { pathOf } from '../../ui/router.ts';
   import { router } from '../../ui/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import Field from '../../ui/Field.svelte';
 
-  /** Students enter only the code here. The classroom's join page asks for their name. */
+  /** Students enter only the code here. The class's join page asks for their name. */
+  const id = $props.id();
   let code = $state('');
   let wrong = $state(false);
 
@@ -18,21 +18,58 @@
   }
 </script>
 
-<form onsubmit={submit} novalidate>
-  <Field
-    label={t('code')}
-    hint={t('codeHint')}
-    error={wrong ? t('badCode') : null}
+<form class="h-stack" onsubmit={submit} novalidate>
+  <input
+    aria-label={t('code')}
+    aria-invalid={wrong}
+    aria-describedby={wrong ? id : undefined}
+    placeholder={t('code')}
     bind:value={code}
     oninput={() => (wrong = false)}
-    mono
     autocomplete="off"
     autocapitalize="characters"
     spellcheck="false"
     enterkeyhint="go"
     maxlength={200}
-    placeholder="K7M-2QD"
-  >
-    {#snippet aside()}<Button type="submit">{t('join')}</Button>{/snippet}
-  </Field>
+  />
+  <Button type="submit">{t('join')}</Button>
+  {#if wrong}<p {id} class="callout tint-fail text-fail text-strong text-s" role="alert">
+      {t('badCode')}
+    </p>{/if}
 </form>
+
+<style>
+  form {
+    position: relative;
+  }
+  input {
+    width: 10.5rem;
+    min-height: var(--target);
+    padding-inline: var(--space-3);
+    border-radius: var(--radius-m);
+  }
+  input::placeholder {
+    color: var(--ink-faint);
+    opacity: 1;
+  }
+  [aria-invalid='true'] {
+    border-color: var(--fail);
+  }
+  p {
+    position: absolute;
+    inset: calc(100% + var(--space-1)) 0 auto;
+    z-index: 1;
+    box-shadow: var(--shadow);
+  }
+  /* Beside the logo if there is room, and else across the page. */
+  @media (max-width: 48rem) {
+    form,
+    input {
+      flex: 1;
+    }
+    input {
+      width: 7rem;
+      padding-inline: var(--space-2);
+    }
+  }
+</style>

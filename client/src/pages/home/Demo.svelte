@@ -1,24 +1,30 @@
 <script lang="ts">
   import Cable from '@lucide/svelte/icons/cable';
   import Scissors from '@lucide/svelte/icons/scissors';
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { prefersStillness } from '../../ui/stillness.ts';
+  import { provideLinkControls } from '../../diagrams/map/controls.ts';
   import PictureStage from '../../diagrams/stage/picture/PictureStage.svelte';
   import { headlineText } from '../../features/boards/canvas/headline-text.ts';
   import Button from '../../ui/Button.svelte';
   import { DemoCluster, PICTURE } from './demo-cluster.ts';
-  import { demoWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** Two groups paint during a partition, and the visitor heals it. */
   const TICK_MS = 150;
 
   let seed = 1;
-  let cluster = new DemoCluster(seed);
-  let view = $state.raw(cluster.view);
+  let cluster = $state.raw(new DemoCluster(seed));
+  let view = $state.raw(untrack(() => cluster.view));
   let timer: ReturnType<typeof setInterval> | undefined;
 
-  const headline = $derived(view.headline && headlineText(view.headline));
-  const { text, detail } = $derived(headline ?? (view.isHealed ? t.healing : t.painting));
+  const headline = $derived(
+    view.headline === null
+      ? t(view.isHealed ? 'demo.healing' : 'demo.painting')
+      : headlineText(view.headline).text,
+  );
+
+  provideLinkControls(() => (view.isHealed ? undefined : { tool: 'cut', ontap: proceed }));
 
   function play(): void {
     clearInterval(timer);
@@ -33,12 +39,15 @@
     if (view.headline !== null) clearInterval(timer);
   }
 
-  function press({ detail: clicks }: MouseEvent): void {
-    // A double click would clear the result before anybody has seen it.
-    if (clicks > 1) return;
+  function proceed(): void {
     if (view.isHealed) cluster = new DemoCluster(++seed);
     else cluster.heal();
     play();
+  }
+
+  function press({ detail: clicks }: MouseEvent): void {
+    // A double click would clear the result before anybody has seen it.
+    if (clicks <= 1) proceed();
   }
 
   onMount(() => {
@@ -47,51 +56,53 @@
   });
 </script>
 
-<div class="demo v-stack gap-3">
-  <p aria-live="polite" class={headline?.tone}><b>{text}</b> {detail}</p>
+<div class="demo v-stack">
+  <p class="headline" aria-live="polite">{headline}</p>
   <div class="pictures">
-    <div>
+    {#key cluster}
       <PictureStage
         simulation={view.simulation}
         revision={view}
+        feed={cluster.feed}
         picture={PICTURE}
         isRevealed={view.isRevealed}
       />
-    </div>
+    {/key}
   </div>
-  <Button onclick={press}>
-    {#snippet icon()}{#if view.isHealed}<Scissors size={22} />{:else}<Cable size={22} />{/if}{/snippet}
-    {view.isHealed ? t.cut : t.heal}
-  </Button>
+  <div class="caption h-stack">
+    <p class="text-s text-soft">{t('demo.bots')}</p>
+    <Button onclick={press}>
+      {#snippet icon()}{#if view.isHealed}<Scissors size={20} />{:else}<Cable size={20} />{/if}{/snippet}
+      {t(view.isHealed ? 'demo.again' : 'demo.heal')}
+    </Button>
+  </div>
 </div>
 
 <style>
   .demo {
-    grid-template: auto 1fr auto / minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100%;
   }
+  .headline {
+    font-size: var(--text-l);
+    font-weight: 750;
+    line-height: 1.25;
+    letter-spacing: -0.015em;
+  }
   .pictures {
-    container-type: inline-size;
+    font-size: clamp(11px, 2cqw, 14px);
   }
-  .pictures div {
-    height: 20em;
-    font-size: min(13px, 3.4cqw);
+  .caption p {
+    flex: 1;
   }
-  p {
-    /* The longest caption fits, so that the page below does not move. */
-    min-height: 4.6em;
-    font-size: var(--text-s);
-  }
-  b {
-    display: block;
-    font-size: var(--text-m);
-  }
-  .fail b {
-    color: var(--fail);
-  }
-  @media (max-width: 24rem) {
-    p {
-      min-height: 6.2em;
+  @container (max-width: 30rem) {
+    /* Two lines, so that the picture keeps its size. */
+    .headline {
+      min-height: 2lh;
+      font-size: var(--text-m);
+    }
+    .caption > :global(.button) {
+      font-size: var(--text-s);
     }
   }
 </style>

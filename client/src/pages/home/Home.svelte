@@ -1,89 +1,81 @@
 <script lang="ts">
-  import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
-  import { liveClassLink } from '../../features/lesson-picker/links.ts';
-  import { lessonsWords } from '../../features/lesson-picker/words.ts';
+  import { onMount } from 'svelte';
+  import { freePlayLink } from '../../features/lesson-picker/links.ts';
   import ReturningStudent from '../../features/shared-browser/ReturningStudent.svelte';
   import { t as common } from '../../text/messages.ts';
   import { PRODUCT_NAME } from '../../text/product.ts';
-  import { isStaticSite } from '../../ui/site.ts';
-  import Button from '../../ui/Button.svelte';
+  import LanguageChooser from '../../ui/LanguageChooser.svelte';
   import Page from '../../ui/Page.svelte';
   import { pathOf } from '../../ui/router.ts';
+  import { router } from '../../ui/router.svelte.ts';
+  import { isStaticSite } from '../../ui/site.ts';
   import ThemeSwitch from '../../ui/ThemeSwitch.svelte';
-  import CoursePath from './CoursePath.svelte';
-  import ForStudents from './ForStudents.svelte';
-  import LiveClass from './LiveClass.svelte';
+  import CodeForm from './CodeForm.svelte';
+  import Course from './Course.svelte';
+  import Introduction from './Introduction.svelte';
+  import { t } from './messages.ts';
   import Recent from './Recent.svelte';
-  import { demoWords, home as t } from './words.ts';
 
   /** The start page. The simulator loads after the rest, so that a student can type a code at once. */
   const demo = import('./Demo.svelte');
+
+  /** Earlier releases listed the lessons on this page. */
+  function followFormerAnchor(): void {
+    if (location.hash === '#lessons') router.go(pathOf({ name: 'lessons' }), 'replace');
+  }
+
+  onMount(followFormerAnchor);
 </script>
 
+<svelte:window onhashchange={followFormerAnchor} />
+
 <Page title={PRODUCT_NAME} wide>
-  <div class="home">
+  {#snippet links()}{#if !isStaticSite}<CodeForm />{/if}{/snippet}
+  <div class="home v-stack contained gap-3">
     {#if !isStaticSite}<ReturningStudent />{/if}
-    <div class="hero">
-      <div class="lead v-stack contained gap-3">
-        <h1>{t.lead}</h1>
-        <p class="text-soft">{t.text}</p>
-        {#if isStaticSite}
-          <Button tone="primary" size="l" href={liveClassLink()}>{t.playAlone}</Button>
-          <p class="text-s text-soft">{t.aloneText(LIVE_ROUNDS[0].minutesAlone)}</p>
-        {:else}
-          <LiveClass />
-        {/if}
-      </div>
-      <ForStudents />
-      <section class="card demo" aria-label={demoWords.title}>
+    <div class="hero v-stack contained">
+      <Introduction />
+      <section class="card demo" aria-label={t('demo.title')}>
         {#await demo}
           <p>{common('loading')}</p>
         {:then { default: Demo }}
           <Demo />
         {:catch}
-          <p>{demoWords.failed}</p>
+          <p>{t('demo.failed')}</p>
         {/await}
       </section>
-      <CoursePath />
     </div>
+    <Course />
     {#if !isStaticSite}<Recent />{/if}
-    <footer>
-      <nav aria-label={t.more}>
-        <a href={pathOf({ name: 'editor', id: null })}>{t.write}</a>
-        <a href={pathOf({ name: 'challenge', id: null })}>{t.challenges}</a>
-        <a href={pathOf({ name: 'interview', code: null })}>{lessonsWords.interview}</a>
-        <a href={pathOf({ name: 'replay', id: null })}>{t.replay}</a>
-        {#if !isStaticSite}<a href={pathOf({ name: 'check' })}>{t.check}</a>{/if}
+    <footer class="v-stack contained gap-3">
+      <nav aria-label={t('more')}>
+        <a href={freePlayLink()}>{t('freePlay')}</a>
+        <a href={pathOf({ name: 'revision' })}>{t('revision')}</a>
+        <a href={pathOf({ name: 'challenge', id: null })}>{t('challenges')}</a>
+        <a href={pathOf({ name: 'editor', id: null })}>{t('editor')}</a>
+        {#if !isStaticSite}<a href={pathOf({ name: 'check' })}>{common('connection.test')}</a>{/if}
       </nav>
-      <ThemeSwitch />
+      <div class="settings h-wrap gap-4"><LanguageChooser /><ThemeSwitch /></div>
     </footer>
   </div>
 </Page>
 
 <style>
-  .home,
-  .hero {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-5);
-  }
-  .lead {
-    align-content: start;
-  }
-  h1 {
-    font-size: var(--text-3xl);
-    font-weight: 820;
-    line-height: 1.05;
-    letter-spacing: -0.035em;
-  }
+  /* Its height is fixed, so that the page does not move when the simulator arrives. */
   .demo {
-    min-height: 23rem;
+    height: 27.5rem;
+    padding-bottom: var(--space-3);
+    container-type: inline-size;
   }
-  nav,
   footer {
+    margin-top: var(--space-5);
+    padding-top: var(--space-2);
+    border-top: 1px solid var(--line);
+  }
+  nav {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 var(--space-4);
+    gap: 0 var(--space-5);
   }
   nav a {
     display: inline-flex;
@@ -92,33 +84,18 @@
     font-size: var(--text-s);
     font-weight: 600;
   }
-  footer {
-    align-items: end;
+  .settings {
+    align-items: start;
     justify-content: space-between;
-    padding-top: var(--space-4);
-    border-top: 1px solid var(--line);
   }
-  /* Keeps the room code on a phone's first screen. The footer has these links too. */
-  @media (max-width: 40rem) {
-    nav .editor {
-      display: none;
-    }
-    .hero,
-    .lead {
-      gap: var(--space-2);
-    }
-    .lead > p {
-      font-size: var(--text-s);
-    }
+  .settings > :global(section) {
+    flex: 1 1 20rem;
   }
-  /* Every way in is on a laptop's first screen. */
   @media (min-width: 62rem) {
     .hero {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-      gap: var(--space-3) var(--space-5);
-    }
-    h1 {
-      font-size: var(--text-2xl);
+      grid-template-columns: minmax(0, 5fr) minmax(0, 8fr);
+      align-items: center;
+      gap: var(--space-7);
     }
   }
 </style>

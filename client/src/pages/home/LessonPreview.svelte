@@ -44,7 +44,6 @@
 </script>
 
 <Page title={lesson?.file.words.title ?? t.unknown} wide>
-  {#snippet links()}<a class="screen" href={pathOf({ name: 'home' })}>{t.all}</a>{/snippet}
   {#if lesson === undefined}
     <h1>{t.unknown}</h1>
     <p>{t.unknownText}</p>
@@ -200,7 +199,6 @@
       print-color-adjust: exact;
     }
     .preview .screen,
-    a.screen,
     details:not([open]) {
       display: none;
     }

@@ -1,41 +1,67 @@
 <script lang="ts">
   import LessonPicker from '../../features/lesson-picker/LessonPicker.svelte';
-  import { soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
+  import { freePlayLink, soloLink, type LessonSource } from '../../features/lesson-picker/links.ts';
   import { openClass } from '../../features/lesson-picker/open-class.ts';
+  import { t as common } from '../../text/messages.ts';
+  import { PRODUCT_NAME } from '../../text/product.ts';
   import Page from '../../ui/Page.svelte';
+  import { pathOf } from '../../ui/router.ts';
   import { isStaticSite } from '../../ui/site.ts';
+  import { t } from './messages.ts';
   import { openLiveRound } from './open-free-play.ts';
-  import { home as t } from './words.ts';
+  import OtherRounds from './OtherRounds.svelte';
+  import SetHomework from './SetHomework.svelte';
 
+  /** `/lessons`: everything that can be started, played alone or set as homework. */
   function playAlone(lesson: LessonSource): Promise<void> {
     location.assign(soloLink(lesson));
     return Promise.resolve();
   }
 </script>
 
-<Page title={t.lessonsAlone} wide
-  ><section class="v-stack contained" aria-labelledby="lessons">
-    <header>
-      <h2 id="lessons" tabindex="-1">{isStaticSite ? t.lessonsAlone : t.lessons}</h2>
-      <p>{t.lessonsText}</p>
-    </header>
-    <LessonPicker
-      hasLinks
-      canTeach={!isStaticSite}
-      start={isStaticSite ? playAlone : openClass}
-      startRound={isStaticSite ? undefined : openLiveRound}
-    />
-  </section></Page
->
+<Page title="{common('lessons')} · {PRODUCT_NAME}" wide>
+  <div class="heading h-wrap gap-3">
+    <div>
+      <h1>{common('lessons')}</h1>
+      <p class="text-soft">{t('lessonsText')}</p>
+    </div>
+    <div class="h-wrap">
+      <SetHomework />
+      {#if !isStaticSite}<OtherRounds />{/if}
+    </div>
+  </div>
+  <nav class="text-s text-strong" aria-label={t('more')}>
+    <a href={freePlayLink()}>{t('freePlay')}</a>
+    <a href={pathOf({ name: 'editor', id: null })}>{t('editor')}</a>
+    <a href={pathOf({ name: 'challenge', id: null })}>{t('challenges')}</a>
+    <a href={pathOf({ name: 'interview', code: null })}>{t('interview')}</a>
+  </nav>
+  <LessonPicker
+    hasLinks
+    canTeach={!isStaticSite}
+    start={isStaticSite ? playAlone : openClass}
+    startRound={isStaticSite ? undefined : openLiveRound}
+  />
+</Page>
 
 <style>
-  h2 {
-    scroll-margin-top: var(--space-4);
-    font-size: var(--text-2xl);
-    outline: none;
+  .heading {
+    align-items: center;
+    justify-content: space-between;
   }
-  header p {
-    margin-top: var(--space-1);
-    color: var(--ink-soft);
+  h1 {
+    margin-bottom: var(--space-1);
+    font-size: var(--text-2xl);
+  }
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-4);
+    margin-bottom: var(--space-2);
+  }
+  a {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--target);
   }
 </style>

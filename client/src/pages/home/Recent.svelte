@@ -1,14 +1,25 @@
 <script lang="ts">
   import { LOCALE } from '../../text/format.ts';
-  import { home as t } from './words.ts';
+  import { t } from './messages.ts';
+  import { fetchClass } from '../../net/classes.ts';
   import { pathOf } from '../../ui/router.ts';
   import { forgetClassroom, recentClassrooms } from '../../features/lesson-picker/recent.ts';
   import Icon from '../../ui/Icon.svelte';
   import { x } from '../../ui/icons.ts';
 
-  /** The classrooms that were opened here: the way back to a console. */
+  /** The classes that were opened here: the way back to a console. */
   let list = $state.raw(recentClassrooms());
   const dates = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'short' });
+
+  /** The name that the teacher gave the class. It is on the server, because any device can change it. */
+  async function nameOf(id: string | undefined): Promise<string | null> {
+    return id === undefined
+      ? null
+      : fetchClass(id, false).then(
+          ({ name }) => name,
+          () => null,
+        );
+  }
 
   function forget(code: string): void {
     forgetClassroom(code);
@@ -18,18 +29,24 @@
 
 {#if list.length > 0}
   <section aria-labelledby="recent-title">
-    <h2 class="eyebrow" id="recent-title">{t.recent}</h2>
+    <h2 class="text-l" id="recent-title">{t('recent')}</h2>
     <ul>
-      {#each list as { code, title, openedAt } (code)}
+      {#each list as { id, code, title, openedAt } (code)}
         <li>
           <a href={pathOf({ name: 'console', code })}>
-            <b translate="no" class="mono">{code}</b>
-            <span class="text-s text-soft">{title}, {t.recentOpened(dates.format(openedAt))}</span>
+            <b class="break-anywhere" dir="auto"
+              >{#await nameOf(id)}{title}{:then name}{name ?? title}{/await}</b
+            >
+            <span class="text-s text-soft">
+              <span translate="no" class="mono">{code}</span> · {t('opened', {
+                when: dates.format(openedAt),
+              })}
+            </span>
           </a>
           <button
             class="centered text-soft"
             type="button"
-            aria-label="{t.forget}: {code}"
+            aria-label={t('forget', { code })}
             onclick={() => forget(code)}
           >
             <Icon path={x} size={18} />
@@ -41,6 +58,9 @@
 {/if}
 
 <style>
+  section {
+    margin-top: var(--space-4);
+  }
   li {
     display: flex;
     align-items: center;

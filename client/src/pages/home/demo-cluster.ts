@@ -8,6 +8,7 @@ import type { Simulation } from '#shared/engine/api.ts';
 import type { Command } from '#shared/engine/command.ts';
 import { createSimulation } from '#shared/engine/engines.ts';
 import { compileScript } from '#shared/simulate/compile.ts';
+import type { EventFeed } from '../../diagrams/cluster/motion/message-sampler.ts';
 
 export type DemoView = {
   readonly simulation: Simulation;
@@ -17,9 +18,10 @@ export type DemoView = {
   readonly headline: CanvasHeadline | null;
 };
 
-export const PICTURE: Picture = { number: 1, size: 7 };
+export const PICTURE: Picture = { number: 1, size: 9 };
 
-const GROUPS = { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6'] };
+const NODES = Array.from({ length: 16 }, (_, i) => `n${i + 1}`);
+const GROUPS = { A: NODES.slice(0, 7), B: NODES.slice(7) };
 /** In milliseconds. The animation starts by itself, so it must stop within five seconds. */
 const CUT_AT = 500;
 const PAINTING = { from: 1200, length: 3000 };
@@ -31,6 +33,7 @@ type Step = { readonly at: number; readonly command: Command };
 export class DemoCluster {
   readonly #simulation: Simulation;
   #steps: Step[];
+  readonly #observers = new Set<Parameters<EventFeed>[0]>();
   #busyUntil = 0;
   #isHealed = false;
 
@@ -39,18 +42,24 @@ export class DemoCluster {
       seed,
       system: 'last-write-wins',
       workload: 'canvas',
-      nodes: 6,
+      nodes: NODES.length,
       groups: GROUPS,
       steps: [],
       until: 0,
     };
     this.#simulation = createSimulation(compileScript(script).header);
+    this.#simulation.world.observe = (event) => this.#observers.forEach((observe) => observe(event));
     const cut: Step = {
       at: CUT_AT,
       command: { kind: 'cut', from: { group: 'A' }, to: { group: 'B' }, oneWay: false },
     };
     this.#steps = [cut, ...strokesOf('A', seed), ...strokesOf('B', seed)].sort((a, b) => a.at - b.at);
   }
+
+  readonly feed: EventFeed = (observer) => {
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
+  };
 
   /** Whether the picture will change without another action. */
   get isBusy(): boolean {

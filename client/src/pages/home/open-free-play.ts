@@ -15,7 +15,7 @@ export async function openFreePlay(
 ): Promise<string | null> {
   try {
     const opened = await openClassroom(form);
-    saveRecentClassroom({ code: opened.code, title, openedAt: Date.now() });
+    saveRecentClassroom({ id: opened.id, code: opened.code, title, openedAt: Date.now() });
     goToConsole(opened);
     return null;
   } catch (error) {

@@ -1,72 +1,7 @@
 import { counted } from '../../text/format.ts';
 
-/** Words of the start page. */
-export const home = {
-  lead: 'A class becomes a cluster.',
-  text: 'Teach the CAP theorem by acting it out. Every student’s phone is one node of a database. The class paints one picture, and you cut the network.',
-  start: 'Start the live class',
-  startText: (minutes: number, alone: number): string =>
-    `${minutes} minutes with a class, or ${alone} alone with bots. No accounts.`,
-  playAlone: 'Play alone',
-  aloneText: (minutes: number): string => `It takes ${minutes} minutes, and bots are your classmates.`,
-  pages: 'Pages',
-  guide: 'Manual',
-  editor: 'Lesson editor',
-  challenges: 'Coding challenges',
-  joinLink: 'Join a class',
-  course: 'The course: three classes of 50 minutes',
-  classes: [
-    'Students paint one picture while you cut the network.',
-    'They read from their own copy or a majority, and build quorums.',
-    'They design a shop, run it, and see what each choice costs.',
-  ],
-  regions: 'Then they choose the cuts themselves, and crown two leaders.',
-  startClass: 'Start',
-  playRound: 'Play alone',
-  choose: 'See the lessons',
-  homework: 'Set homework',
-  homeworkText: 'At home, students play the live rounds with bots. To set a single lesson, open its preview.',
-  homeworkChoice: 'What to set',
-  wholeCourse: 'The whole course',
-  missedClass: (number: number, round: string): string =>
-    `For a student who missed class ${number}: ${round}`,
-  alone: 'On your own',
-  revision: 'Revision page',
-  aloneFree: 'Free play',
-  noServer: 'Joining and teaching need a server',
-  noServerText:
-    'This site is a static copy of Quorum Call, so it cannot host a live class. To join one, use the address that your teacher shows. Everything else works here.',
-  open: 'Open a class',
-  rounds: 'Live rounds',
-  custom: 'Or choose any system and workload',
-  lessons: 'Start a lesson',
-  lessonsAlone: 'Lessons',
-  lessonsText: 'Students predict, run the experiment on their phones, and see who was right.',
-  free: 'Other rounds and systems',
-  recent: 'Your recent classes',
-  recentOpened: (when: string) => `opened ${when}`,
-  forget: 'Forget this class on this device',
-  more: 'More',
-  write: 'Write a lesson',
-  recordings: 'Recordings',
-  replay: 'Replay a file',
-  check: 'Test my connection',
-} as const;
-
-export const demoWords = {
-  title: 'A round of the live class, played by bots',
-  failed: 'Couldn’t load the demonstration. Reload the page to try again.',
-  cut: 'Cut it again',
-  heal: 'Heal the partition',
-  painting: {
-    text: 'The first to paint a cell keeps it.',
-    detail: 'But the network is cut, and each side paints its own copy.',
-  },
-  healing: { text: 'The network is back.', detail: 'The nodes compare their copies. The later stroke wins.' },
-} as const;
-
+/** Words of a lesson's preview. */
 export const previewWords = {
-  all: 'All lessons',
   unknown: 'There is no such lesson',
   unknownText: 'Check the address, or choose a lesson from the list.',
   position: (unit: string, position: number, count: number): string =>

@@ -2,6 +2,7 @@
   import SlideView from '../../features/slides/SlideView.svelte';
   import Notes from '../console/presenter/Notes.svelte';
   import type { LessonProps } from '../console/presenter/props.ts';
+  import { t as soloText } from './messages.ts';
   import { soloWords as t } from './words.ts';
 
   /** The wall, and below it the teacher's notes. */
@@ -18,7 +19,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="stage" bind:this={stage} tabindex="0" data-scrolls>
-  <section class="wall" aria-label={t.wall} data-slide={slide.index} data-kind={slide.content.kind}>
+  <section class="wall" aria-label={soloText('wall')} data-slide={slide.index} data-kind={slide.content.kind}>
     {#if slide.content.kind === 'lobby'}
       <div class="cover v-stack gap-3">
         <h2 dir="auto">{slide.lesson.title}</h2>

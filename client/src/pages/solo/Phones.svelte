@@ -1,7 +1,7 @@
 <script lang="ts">
   import { paneUrl } from './pane-host.ts';
   import type { PhoneRack } from './phone-rack.svelte.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A frame for every phone. Moving a frame in the DOM would reload it, so only their grid columns change. */
   let { rack }: { readonly rack: PhoneRack } = $props();
@@ -13,7 +13,7 @@
     {#if rack.mayLoad(index)}<iframe
         class={{ hidden: place < 0, 'waited-for': rack.isWaitedFor(index) }}
         style:grid-column={Math.max(0, place) + 1}
-        title={t.phoneTitle(index + 1)}
+        title={t('phoneTitle', { number: index + 1 })}
         src={paneUrl({ kind: 'phone', index })}
       ></iframe>{/if}
   {/each}

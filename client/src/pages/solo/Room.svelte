@@ -6,18 +6,22 @@
   import StorageNotice from './homework/StorageNotice.svelte';
   import { closeOnBack } from '../../ui/back-button.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import { language } from '../../ui/language.svelte.ts';
   import { pathOf } from '../../ui/router.ts';
   import { serverPath } from '../../ui/server-path.ts';
+  import FreePlayControls from './free-play/FreePlayControls.svelte';
+  import LanguageButton from './LanguageButton.svelte';
   import LessonStage from './LessonStage.svelte';
   import Phones from './Phones.svelte';
   import RoomHeader from './RoomHeader.svelte';
   import Steps from './Steps.svelte';
   import Switcher from './Switcher.svelte';
+  import WallFrame from './WallFrame.svelte';
   import type { ClassViewProps } from './class-view.ts';
   import { offerPaneHost, paneUrl, type PaneTarget } from './pane-host.ts';
   import { PhoneRack } from './phone-rack.svelte.ts';
   import { connectPresenter } from './presenter.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
 
   /** A teacher's rehearsal or free play: all screens of a class side by side, or one at a time where there is no room. */
   const props: ClassViewProps = $props();
@@ -31,14 +35,24 @@
   const narrow = new MediaQuery('max-width: 50rem');
   const wide = new MediaQuery('min-width: 80rem');
 
-  /** A screen that was opened on top of the lesson or the console. */
+  /** A screen that was opened on top of the wall or the console. */
   let opened = $state.raw<PaneTarget | null>(null);
   let wantsPhone = $state(false);
   const isPhoneView = $derived(narrow.current && wantsPhone);
   const consolePage: PaneTarget = { kind: 'page', path: serverPath(`/console/${code}`) };
   const isKnown = $derived(classroom.summary !== null || classroom.connection.status.kind === 'refused');
-  const page = $derived(opened ?? (isKnown && lesson === null ? consolePage : null));
-  const title = $derived(lesson?.slide.lesson.title ?? (isKnown ? t.freePlay : ''));
+  const isFreePlay = $derived(isKnown && lesson === null);
+  /** A ready round that was chosen under “All controls”, and a class that has ended, need the whole console. */
+  const needsConsole = $derived(
+    isFreePlay && (classroom.roundMode !== 'plain' || classroom.summary?.ended !== false),
+  );
+  const page = $derived(opened ?? (needsConsole ? consolePage : null));
+  const title = $derived(lesson?.slide.lesson.title ?? (isKnown ? t('freePlay') : ''));
+  const backLabel = $derived.by(() => {
+    if (lesson !== null) return t('backToLesson');
+    return t(needsConsole ? 'backToConsole' : 'backToWall');
+  });
+  let freePlayControls = $state<FreePlayControls>();
 
   offerPaneHost({
     keys,
@@ -48,11 +62,15 @@
       wantsPhone = false;
     },
     report: (phone, status) => untrack(() => rack.report(phone, status)),
+    links: { tool: 'cut', ontap: (link, tool) => freePlayControls?.tapLink(link, tool) },
   });
   onDestroy(() => {
     offerPaneHost(undefined);
     presenter.close();
   });
+
+  const hasLesson = $derived(lesson !== null);
+  $effect(() => (hasLesson ? language.keepEnglish() : undefined));
 
   const places = $derived(wide.current ? 2 : 1);
   $effect(() => {
@@ -88,8 +106,13 @@
   $effect(() => {
     if (classroom.overlay !== 'lessons') return;
     classroom.overlay = null;
-    location.assign(`${pathOf({ name: 'home' })}#lessons`);
+    location.assign(pathOf({ name: 'lessons' }));
   });
+
+  function openConsole(): void {
+    opened = consolePage;
+    wantsPhone = false;
+  }
 
   function onkeydown(event: KeyboardEvent): void {
     if (lesson !== null && page === null) pressClickerKey(event, controls, false);
@@ -102,36 +125,32 @@
 <div class={['room', { narrow: narrow.current, 'phone-view': isPhoneView }]}>
   <RoomHeader {title} onstartover={props.onstartover}>
     {#if opened !== null}
-      <Button size="s" tone="primary" onclick={() => (opened = null)}
-        >{lesson === null ? t.backToConsole : t.backToLesson}</Button
-      >
+      <Button size="s" tone="primary" onclick={() => (opened = null)}>{backLabel}</Button>
     {:else if lesson !== null}
-      <span class="wide"
-        ><Button size="s" tone="quiet" onclick={() => (opened = consolePage)}>{t.allControls}</Button></span
+      <span class="wide"><Button size="s" tone="quiet" onclick={openConsole}>{t('allControls')}</Button></span
       >
+    {:else}
+      <LanguageButton />
     {/if}
   </RoomHeader>
   <div class="notice">
     <StorageNotice storage={props.storage} isHomework={false} />
-    {#if lesson === null && classroom.summary?.act === 1 && !classroom.summary.ended && opened === null}<p
-        class="hint tint-accent text-s"
-      >
-        {t.freePlayHint}
-      </p>{/if}
   </div>
   <div class="switcher">
-    <Switcher {rack} stage={narrow.current ? (page === null ? t.wall : t.console) : null} bind:wantsPhone />
+    <Switcher {rack} stage={narrow.current ? t(page === null ? 'wall' : 'console') : null} bind:wantsPhone />
   </div>
   <main>
     {#if page !== null}
       {#key paneUrl(page)}
-        <iframe title={t.console} src={paneUrl(page)}></iframe>
+        <iframe title={t('console')} src={paneUrl(page)}></iframe>
       {/key}
     {:else if lesson !== null}
       <LessonStage {classroom} {...lesson} />
+    {:else if isFreePlay}
+      <div class="wall"><WallFrame {code} isElastic /></div>
     {/if}
   </main>
-  <aside aria-label={t.phones}><Phones {rack} /></aside>
+  <aside aria-label={t('phones')}><Phones {rack} /></aside>
   {#if lesson !== null && page === null}
     <footer>
       <Steps
@@ -140,6 +159,10 @@
         task={rack.task}
         onphone={narrow.current && !wantsPhone ? () => (wantsPhone = true) : null}
       />
+    </footer>
+  {:else if isFreePlay && page === null}
+    <footer>
+      <FreePlayControls bind:this={freePlayControls} {keys} onallcontrols={openConsole} />
     </footer>
   {/if}
 </div>
@@ -169,8 +192,13 @@
   .notice {
     grid-area: notice;
   }
-  .hint {
-    padding: var(--space-1) var(--space-3);
+  .room > :global(header) {
+    grid-area: header;
+  }
+  .wall {
+    display: grid;
+    height: 100%;
+    background: var(--ground);
   }
   .switcher,
   aside {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { LessonLinkError } from '../../features/lesson-picker/links.ts';
   import { t as common } from '../../text/messages.ts';
+  import { language } from '../../ui/language.svelte.ts';
   import LiveRegion from '../../ui/LiveRegion.svelte';
   import Toasts from '../../ui/Toasts.svelte';
   import { router } from '../../ui/router.svelte.ts';
@@ -77,7 +78,7 @@
     <Problem title={t.problem.failed} text={common('loadFailed')} />
   {/await}
 {:else if address.kind === 'free'}
-  <ClassPage spec={FREE_PLAY_CLASS} />
+  {#await language.enter('reader') then}<ClassPage spec={FREE_PLAY_CLASS} />{/await}
 {:else if address.kind === 'course' || address.kind === 'homework'}
   <Homework {address} />
 {:else if address.kind === 'play'}

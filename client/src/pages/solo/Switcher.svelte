@@ -1,6 +1,8 @@
 <script lang="ts">
+  import Smartphone from '@lucide/svelte/icons/smartphone';
   import type { PhoneRack } from './phone-rack.svelte.ts';
-  import { soloWords as t } from './words.ts';
+  import { t } from './messages.ts';
+  import { soloWords } from './words.ts';
 
   /** Chooses the phones in view, and on a narrow screen between them and the stage. */
   type Props = {
@@ -23,9 +25,9 @@
   }
 </script>
 
-<nav class="h-stack gap-1" aria-label={t.screens}>
+<nav class="h-stack gap-1" aria-label={t('screens')}>
   {#if stage === null}
-    <span class="eyebrow">{t.phones}</span>
+    <span class="eyebrow">{t('phones')}</span>
   {:else}
     <button
       class="h-stack gap-1 text-s text-strong"
@@ -41,7 +43,8 @@
       aria-pressed={(stage === null || wantsPhone) && rack.shown.includes(phone)}
       onclick={() => show(phone)}
     >
-      {#if rack.isWaitedFor(phone)}<i role="img" aria-label={t.waitedFor}></i>{/if}
+      {#if rack.isWaitedFor(phone)}<i role="img" aria-label={soloWords.waitedFor}></i>{/if}
+      {#if stage !== null}<Smartphone size={16} aria-hidden="true" />{/if}
       <bdi>{label}</bdi>
     </button>
   {/each}

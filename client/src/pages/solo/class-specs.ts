@@ -5,8 +5,8 @@ import { HOMEWORK_KEYS } from '../../features/browser-data/homework-data.ts';
 import type { LessonSource } from '../../features/lesson-picker/links.ts';
 import type { ClassSpec } from './solo-class.svelte.ts';
 
-/** Both sides of a partition accept writes, so the first cut shows a split brain. */
-const FREE_PLAY = { system: 'last-write-wins', workload: 'key-value', nodes: 4, groups: 2 };
+/** Both sides of a partition accept writes, so the first cut shows a split brain. Fewer nodes would be drawn as in a lesson. */
+const FREE_PLAY = { system: 'last-write-wins', workload: 'key-value', nodes: 10, groups: 2 };
 
 /** Identifies a lesson in the browser's storage. An edited lesson file is another lesson. */
 export function lessonKey(lesson: LessonSource): string {

@@ -1,7 +1,19 @@
 import { defineMessages } from '../../text/define-messages.ts';
 
-/** The header of a class that runs in one tab. */
+/** The frame of a class that runs in one tab. */
 export const t = defineMessages({
+  home: 'Start page',
+  freePlay: 'Free play',
+  screens: 'Screens',
+  wall: 'Wall',
+  console: 'Console',
+  phones: 'Phones',
+  phoneTitle: 'Phone {number, number}',
+  controls: 'Controls',
+  allControls: 'All controls',
+  backToLesson: 'Back to the lesson',
+  backToWall: 'Back to the wall',
+  backToConsole: 'Back to the console',
   myResults: 'My results',
   startOver: 'Start over',
   startOverTitle: 'Start over?',

@@ -3,20 +3,9 @@ import { counted } from '../../text/format.ts';
 /** Words of the page that runs a class in one tab. */
 export const soloWords = {
   starting: 'Starting…',
-  freePlay: 'Free play',
-  freePlayHint:
-    'Press Cut the network, write a different colour on each phone, and then press Heal the network.',
   about: (minutes: number): string => `About ${counted(minutes, { one: 'minute', other: 'minutes' })}`,
-  screens: 'Screens',
-  wall: 'Wall',
-  console: 'Console',
   notes: 'Teaching notes',
-  phones: 'Phones',
-  phoneTitle: (number: number): string => `Phone ${number}`,
   waitedFor: 'Waiting for',
-  allControls: 'All controls',
-  backToLesson: 'Back to the lesson',
-  backToConsole: 'Back to the console',
   steps: {
     label: 'Lesson controls',
     back: 'Back',

@@ -3,6 +3,7 @@ import { catchUpState } from '#shared/boards/plain/catch-up.ts';
 import { sacrificeOf } from '#shared/boards/plain/verdict.ts';
 import { isRevealed } from '#shared/round/phases.ts';
 import type { RoundView } from '#shared/wire/round.ts';
+import { isSolo } from '../../../ui/site.ts';
 import { CONTROL } from '../controls/controls.ts';
 import { t as dashboardText } from '../dashboard/messages.ts';
 import { endMerge, mergeableKey, mergeOptionsOf, startMerge } from '../guidance/merge-moves.ts';
@@ -73,9 +74,9 @@ function suggestedStep(clusterConsole: ClusterConsole, next: NextStep | null): R
     const step = revealStep(clusterConsole, catchUpStep(state, reveal), t('reveal'));
     return { ...step, ...(state !== 'done' && hint !== '' && { hint }), options: [...merging, cut] };
   }
-  // A drawer covers the question's text.
+  // A drawer covers the question's text, and one person needs no vote.
   const vote =
-    askedIn(clusterConsole) === null && classroom.drawer.panel === null
+    !isSolo && askedIn(clusterConsole) === null && classroom.drawer.panel === null
       ? questionMoveOf(clusterConsole)
       : null;
   const isFresh = vote !== null && !simulation.class.held && next?.button === undefined;

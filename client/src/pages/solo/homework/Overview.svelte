@@ -5,7 +5,7 @@
   import DeleteProgress from './DeleteProgress.svelte';
   import HandIn from './HandIn.svelte';
   import StorageNotice from './StorageNotice.svelte';
-  import type { AssignedLesson, Assignment } from './assignment.ts';
+  import { minutesOf, sectionsOf, unitOf, type AssignedLesson, type Assignment } from './assignment.ts';
   import { BrowserProgress } from './browser-progress.svelte.ts';
   import { scoreOf } from './result-file.ts';
   import type { ScormProgress } from './scorm/scorm-progress.svelte.ts';
@@ -30,30 +30,43 @@
     <div>
       <p class="eyebrow">{t.homework}</p>
       <h1 dir="auto">{assignment.title}</h1>
-      <p class="soft">{t.finished(lessons.length - unfinished.length, lessons.length)}</p>
+      <p class="totals soft">
+        <span>{t.finished(lessons.length - unfinished.length, lessons.length, unitOf(assignment))}</span
+        >{#if lessons.length > 1}<span>{t.total(minutesOf(lessons))}</span>{/if}
+      </p>
     </div>
     <StorageNotice storage="saved" warning={progress.warning} isHomework />
-    <ol class="v-stack contained gap-3 break-anywhere">
-      {#each lessons as lesson (lesson.key)}
-        {@const result = progress.results[lesson.key]}
-        {@const action = result === undefined ? t.start : result.isFinished ? t.review : t.resume}
-        <li class="card v-stack gap-3">
-          <div>
-            <h2 dir="auto">{lesson.title}</h2>
-            <p class={result?.isFinished ? 'done' : 'soft'}>
-              {#if result === undefined}{t.notStarted(lesson.minutes)}
-              {:else if result.isFinished}{t.score(scoreOf([result]))}
-              {:else}{t.inProgress}{/if}
-            </p>
-          </div>
-          <Button
-            tone={lesson === unfinished[0] ? 'primary' : 'plain'}
-            aria-label="{action}: {lesson.title}"
-            onclick={() => onplay(lesson)}>{action}</Button
-          >
-        </li>
-      {/each}
-    </ol>
+    {#each sectionsOf(assignment) as section (section.title)}
+      {#if section.title !== null}
+        <div class="totals class">
+          <h2 class="text-m">{section.title}</h2>
+          <span class="soft">{t.notStarted(minutesOf(section.lessons))}</span>
+        </div>
+      {/if}
+      <ol class="v-stack contained gap-3 break-anywhere">
+        {#each section.lessons as lesson (lesson.key)}
+          {@const result = progress.results[lesson.key]}
+          {@const action = result === undefined ? t.start : result.isFinished ? t.review : t.resume}
+          <li class="card v-stack gap-3">
+            <div>
+              <svelte:element this={section.title === null ? 'h2' : 'h3'} class="title" dir="auto"
+                >{lesson.title}</svelte:element
+              >
+              <p class={result?.isFinished ? 'done' : 'soft'}>
+                {#if result === undefined}{t.notStarted(lesson.minutes)}
+                {:else if result.isFinished}{t.score(scoreOf([result]))}
+                {:else}{t.inProgress}{/if}
+              </p>
+            </div>
+            <Button
+              tone={lesson === unfinished[0] ? 'primary' : 'plain'}
+              aria-label="{action}: {lesson.title}"
+              onclick={() => onplay(lesson)}>{action}</Button
+            >
+          </li>
+        {/each}
+      </ol>
+    {/each}
     {#if progress instanceof BrowserProgress}
       {#if hasStarted}
         <HandIn {assignment} {progress} unfinished={unfinished.length} />
@@ -78,7 +91,17 @@
     margin-block: var(--space-1);
     font-size: var(--text-xl);
   }
-  h2 {
+  .totals {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 var(--space-3);
+  }
+  .class {
+    margin-top: var(--space-3);
+  }
+  .title {
     font-size: var(--text-m);
     text-wrap: wrap;
   }

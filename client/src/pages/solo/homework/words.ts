@@ -1,7 +1,6 @@
 import { counted } from '../../../text/format.ts';
 import { formatList } from '../../../text/lists.ts';
 
-const lessons = (count: number): string => counted(count, { one: 'lesson', other: 'lessons' });
 const files = (count: number): string => counted(count, { one: 'file', other: 'files' });
 const versionName = (version: string | undefined): string => `version ${version ?? 'unknown'}`;
 
@@ -47,7 +46,9 @@ export const homeworkWords = {
   },
   overview: {
     homework: 'Homework',
-    finished: (count: number, of: number): string => `${count} of ${lessons(of)} finished`,
+    finished: (count: number, of: number, unit: string): string =>
+      `${count} of ${counted(of, { one: unit, other: `${unit}s` })} finished`,
+    total: (minutes: number): string => `About ${minutes} min in all`,
     how: 'Work at your own pace. Your progress is saved in this browser. At the end, save a result file to hand in.',
     start: 'Start',
     resume: 'Continue',
@@ -67,8 +68,7 @@ export const homeworkWords = {
     copied: 'Copied. Paste it where you hand in your homework.',
     uncopied: 'Copy the text below, and paste it where you hand in your homework.',
     resultText: 'My result',
-    unfinished: (count: number): string =>
-      count === 0 ? '' : ` You still have ${lessons(count)} to finish.`,
+    unfinished: (count: number): string => (count === 0 ? '' : ` You still have ${count} to finish.`),
     reported: (score: number): string => `The course site has your score: ${score} out of 100.`,
     resuming:
       'If you leave halfway, open this activity again to continue, even if the course site shows 0% or says that you have no attempts left.',
@@ -109,6 +109,7 @@ export const homeworkWords = {
     label: 'Results by student',
     name: 'Name',
     finished: 'Lessons finished',
+    finishedCount: 'Finished',
     finishedPart: (title: string): string => `Finished: ${title}`,
     isFinished: 'Finished',
     isStarted: 'Started',

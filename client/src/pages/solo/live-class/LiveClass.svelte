@@ -1,29 +1,27 @@
 <script lang="ts">
-  import Languages from '@lucide/svelte/icons/languages';
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { roundTitle } from '../../../features/round/round-title.ts';
   import { pressClickerKey } from '../../../features/slides/clicker-keys.ts';
   import { fetchQuestions } from '../../../net/questions.ts';
-  import { t as common } from '../../../text/messages.ts';
   import { PRODUCT_NAME } from '../../../text/product.ts';
   import { closeOnBack } from '../../../ui/back-button.svelte.ts';
   import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
   import { whenShown } from '../../../ui/frame.ts';
   import { language } from '../../../ui/language.svelte.ts';
-  import LanguageChooser from '../../../ui/LanguageChooser.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import type { ClassViewProps } from '../class-view.ts';
   import { liveRoundResultOf } from '../homework/lesson-result.ts';
   import StorageNotice from '../homework/StorageNotice.svelte';
+  import LanguageButton from '../LanguageButton.svelte';
+  import { t as soloText } from '../messages.ts';
   import { offerPaneHost, paneUrl, type PaneTarget } from '../pane-host.ts';
   import RoomHeader from '../RoomHeader.svelte';
   import Guide from './Guide.svelte';
   import { GUIDES } from './guides.ts';
   import { LiveClassDriver } from './live-class-driver.svelte.ts';
   import { t } from './messages.ts';
-  import WallFrame from './WallFrame.svelte';
+  import WallFrame from '../WallFrame.svelte';
 
   /** A live round for one person: the wall and their phone, side by side or one at a time, and a guide. */
   const props: ClassViewProps = $props();
@@ -32,7 +30,6 @@
   const driver = new LiveClassDriver(keys);
   const narrow = new MediaQuery('(max-width: 50rem), (max-height: 30rem)');
   let wantsWall = $state(false);
-  let isChoosingLanguage = $state(false);
   /** The frames wait for it, because they take their language from this page. */
   let hasLanguage = $state(false);
   let hasWall = $state(false);
@@ -105,14 +102,7 @@
     {#if opened !== null}
       <Button size="s" tone="primary" onclick={() => (opened = null)}>{t('back')}</Button>
     {:else}
-      <Button
-        size="s"
-        tone="quiet"
-        aria-label={common('language')}
-        onclick={() => (isChoosingLanguage = true)}
-      >
-        {#snippet icon()}<Languages size={20} aria-hidden="true" />{/snippet}
-      </Button>
+      <LanguageButton />
     {/if}
   </RoomHeader>
   <div class="notice">
@@ -141,14 +131,13 @@
     <footer>
       <Guide {driver} isReady={hasPhone && (hasWall || narrow.current)} onresults={homework && showResults}>
         {#if narrow.current}
-          <Button onclick={() => (wantsWall = !wantsWall)}>{t(wantsWall ? 'phone' : 'wall')}</Button>
+          <Button onclick={() => (wantsWall = !wantsWall)}>{wantsWall ? t('phone') : soloText('wall')}</Button
+          >
         {/if}
       </Guide>
     </footer>
   {/if}
 </div>
-
-<Dialog title={common('language')} bind:open={isChoosingLanguage}><LanguageChooser /></Dialog>
 
 <style>
   .live-class {
@@ -162,6 +151,9 @@
     height: 100dvh;
     overflow: hidden;
     background: var(--sunken);
+  }
+  .live-class > :global(header) {
+    grid-area: header;
   }
   .notice {
     grid-area: notice;
@@ -231,9 +223,6 @@
     }
   }
   @media (orientation: landscape) {
-    .narrow > :global(header) {
-      flex-wrap: wrap;
-    }
     .narrow {
       grid-template:
         'screen header' auto 'screen notice' auto 'screen guide' minmax(0, 1fr) / minmax(0, 1fr)

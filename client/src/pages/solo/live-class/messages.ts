@@ -4,7 +4,6 @@ import { defineMessages } from '../../../text/define-messages.ts';
 export const t = defineMessages({
   title: 'The live class',
   you: 'You',
-  wall: 'Wall',
   phone: 'Phone',
   wallCaption: 'The wall: what a class sees on the projector',
   phoneCaption: 'Your phone: node <name>{node}</name>',

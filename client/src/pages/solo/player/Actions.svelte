@@ -84,7 +84,7 @@
         </Button>
       {/if}
       {#if play.next === 'end' && onfinish === null}
-        <Button tone="primary" wide href="{pathOf({ name: 'home' })}#lessons">{t.moreLessons}</Button>
+        <Button tone="primary" wide href={pathOf({ name: 'lessons' })}>{t.moreLessons}</Button>
       {:else}
         <Button
           tone={primary.press === null ? 'plain' : 'primary'}

@@ -55,15 +55,23 @@
 
 <SystemBanner connection={student.connection} />
 <Workbench {workspace} ontest={(source) => void entry.enter(round, source)}>
-  <p role="status" class={['callout tint-accent text-s break-anywhere', { problem: entry.problem !== null }]}>
-    <b>{words.classRun}</b>
-    {plotWords.partition(round)}
-    {status}
-  </p>
-  <NotMeButton name={student.seat.summary?.name} release={() => student.leave({ keepMarks: true })} />
+  <header class="h-stack h-wrap">
+    <p
+      role="status"
+      class={['callout tint-accent text-s break-anywhere', { problem: entry.problem !== null }]}
+    >
+      <b>{words.classRun}</b>
+      {plotWords.partition(round)}
+      {status}
+    </p>
+    <NotMeButton name={student.seat.summary?.name} release={() => student.leave({ keepMarks: true })} />
+  </header>
 </Workbench>
 
 <style>
+  header {
+    margin-bottom: var(--space-2);
+  }
   p {
     flex: 1;
   }

@@ -7,6 +7,7 @@
   import { PRODUCT_NAME } from '../../../../text/product.ts';
   import Button from '../../../../ui/Button.svelte';
   import Dialog from '../../../../ui/Dialog.svelte';
+  import SiteHeader from '../../../../ui/SiteHeader.svelte';
   import { BrowserProgress } from '../browser-progress.svelte.ts';
   import DeleteProgress from '../DeleteProgress.svelte';
   import HandIn from '../HandIn.svelte';
@@ -38,13 +39,15 @@
 <!-- A new editor, because Undo would bring a deleted program back. -->
 {#key workspace}
   <Workbench {workspace}>
-    <p class="how"><b>{t.homework}.</b> {words.how}</p>
-    <Button
-      size="s"
-      tone={verdict === 'passes' ? 'primary' : 'plain'}
-      aria-haspopup="dialog"
-      onclick={() => (isHandingIn = true)}>{t.handIn}</Button
-    >
+    <SiteHeader hasNavigation>
+      <p class="how"><b>{t.homework}.</b> {words.how}</p>
+      <Button
+        size="s"
+        tone={verdict === 'passes' ? 'primary' : 'plain'}
+        aria-haspopup="dialog"
+        onclick={() => (isHandingIn = true)}>{t.handIn}</Button
+      >
+    </SiteHeader>
   </Workbench>
 {/key}
 <footer><DeleteProgress {progress} ondelete={() => (workspace = openWorkspace())} /></footer>

@@ -35,6 +35,13 @@
     table.columns.filter((column) => fits || rows.some(({ marks }) => marks.has(column))),
   );
 
+  /** Most live rounds only have to be finished. */
+  const hasScores = $derived(table.rows.some(({ of }) => of > 0));
+
+  function scoreText({ right, of }: { readonly right: number; readonly of: number }): string {
+    return of === 0 ? '' : t.share(right, of);
+  }
+
   function verdictOf({ isRight, answer }: Mark): string {
     if (isRight === null) return t.ungraded;
     if (answer === null) return isRight ? t.reached : t.missed;
@@ -63,8 +70,8 @@
     <thead>
       <tr>
         <th scope="col">{t.name}</th>
-        <th scope="col">{t.finished}</th>
-        <th scope="col">{t.right}</th>
+        <th scope="col">{t.finishedCount}</th>
+        {#if hasScores}<th scope="col">{t.right}</th>{/if}
         {#each parts as part (part)}<th scope="col" class="part"><bdi>{part.title}</bdi></th>{/each}
         {#each columns as { title, text }, index (index)}
           <th scope="col" class="question"
@@ -82,7 +89,7 @@
             {#each row.notes as note, i (i)}<small class="note">{note}</small>{/each}
           </th>
           <td>{row.finished}</td>
-          <td class="whole">{t.share(row.right, row.of)}</td>
+          {#if hasScores}<td class="whole">{scoreText(row)}</td>{/if}
           {#each parts as part (part)}
             {@const isFinished = row.progress.get(part)}
             <td class={{ right: isFinished }}>
@@ -104,13 +111,13 @@
         </tr>
       {/each}
     </tbody>
-    <tfoot>
-      <tr>
-        <th scope="row" colspan={3 + parts.length}>{t.classRight}</th>
-        {#each columns as column (column)}<td>{t.share(column.right, column.of)}</td>{/each}
-        <td></td>
-      </tr>
-    </tfoot>
+    {#if hasScores}<tfoot>
+        <tr>
+          <th scope="row" colspan={3 + parts.length}>{t.classRight}</th>
+          {#each columns as column (column)}<td>{scoreText(column)}</td>{/each}
+          <td></td>
+        </tr>
+      </tfoot>{/if}
   </table>
 </section>
 

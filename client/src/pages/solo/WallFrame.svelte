@@ -1,18 +1,29 @@
 <script lang="ts">
-  import { whenShown } from '../../../ui/frame.ts';
-  import { language } from '../../../ui/language.svelte.ts';
-  import { serverPath } from '../../../ui/server-path.ts';
-  import { paneUrl } from '../pane-host.ts';
+  import { whenShown } from '../../ui/frame.ts';
+  import { language } from '../../ui/language.svelte.ts';
+  import { serverPath } from '../../ui/server-path.ts';
+  import { paneUrl } from './pane-host.ts';
   import { t } from './messages.ts';
 
   /** The wall at a projector's size, scaled to fit. In an upright box it is upright too. */
-  const { code, onshown }: { readonly code: string; readonly onshown: () => void } = $props();
+  type Props = {
+    readonly code: string;
+    /** Also uses the upright wall, whose text is larger, in a nearly square box, and stretches it to the box's height. */
+    readonly isElastic?: boolean;
+    readonly onshown?: () => void;
+  };
+  const { code, isElastic = false, onshown = () => undefined }: Props = $props();
 
   const PROJECTOR = { width: 1280, height: 720 };
   const UPRIGHT = { width: 720, height: 860 };
+  const ELASTIC_RATIO_MAX = 1.3;
   let width = $state(0);
   let height = $state(0);
-  const size = $derived(height > width ? UPRIGHT : PROJECTOR);
+  const size = $derived.by(() => {
+    if (!isElastic || width >= ELASTIC_RATIO_MAX * height) return height > width ? UPRIGHT : PROJECTOR;
+    const fitted = Math.round((UPRIGHT.width * height) / Math.max(1, width));
+    return { width: UPRIGHT.width, height: Math.max(UPRIGHT.width, fitted) };
+  });
 </script>
 
 <div bind:clientWidth={width} bind:clientHeight={height}>

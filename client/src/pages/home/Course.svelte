@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { OPENING_ROUNDS } from '#shared/lessons/courses.ts';
+  import BoardThumbnail from '../../features/lesson-picker/BoardThumbnail.svelte';
+  import { planLink, soloLink } from '../../features/lesson-picker/links.ts';
+  import { pathOf } from '../../ui/router.ts';
+  import { isStaticSite } from '../../ui/site.ts';
+  import { t } from './messages.ts';
+  import { RoundStarter } from './round-starter.svelte.ts';
+
+  /** The three classes of the core course. The list of lessons has their parts. */
+  const starter = new RoundStarter();
+</script>
+
+<section class="v-stack contained gap-1" aria-labelledby="course">
+  <div class="heading">
+    <h2 id="course" class="text-l">{t('course')}</h2>
+    <a href={pathOf({ name: 'lessons' })}>{t('allLessons')}</a>
+  </div>
+  {#if starter.failure !== null}
+    <p class="text-fail text-strong break-anywhere" role="alert">{starter.failure}</p>
+  {/if}
+  <ol class="v-stack gap-4">
+    {#each OPENING_ROUNDS as round, index (round.id)}
+      {@const title = t(`title.${round.id}`)}
+      <li class="card">
+        <div class="board"><BoardThumbnail board={round.board} /></div>
+        <div class="about">
+          <p class="text-s text-strong text-soft">{t('classNumber', { number: index + 1 })}</p>
+          <h3 class="text-m">{title}</h3>
+          <p class="text-s text-soft">{t(`about.${round.id}`)}</p>
+          <div class="actions">
+            {#if isStaticSite}
+              <a href={soloLink(round.id)} aria-label={t('action', { title, action: t('playAlone') })}>
+                {t('playAlone')}
+              </a>
+            {:else}
+              <button
+                type="button"
+                aria-label={t('action', { title, action: t('start') })}
+                aria-disabled={starter.isOpening}
+                onclick={() => void starter.start(round)}>{t('start')}</button
+              >
+            {/if}
+            <a href={planLink(round)} aria-label={t('action', { title, action: t('plan') })}>{t('plan')}</a>
+          </div>
+        </div>
+      </li>
+    {/each}
+  </ol>
+</section>
+
+<style>
+  .heading,
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-4);
+  }
+  .heading {
+    justify-content: space-between;
+  }
+  ol {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-4);
+    padding-block: var(--space-3);
+  }
+  .board {
+    flex: 0 0 32%;
+    max-width: 7.5rem;
+  }
+  .about {
+    display: flex;
+    flex-direction: column;
+    align-self: stretch;
+    min-width: 0;
+  }
+  .actions {
+    margin-block: auto calc(-1 * var(--space-2));
+  }
+  a,
+  button {
+    display: inline-flex;
+    align-items: center;
+    min-width: var(--target);
+    min-height: var(--target);
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font-size: var(--text-s);
+    font-weight: 650;
+    text-decoration: none;
+  }
+  a:hover,
+  button:hover {
+    text-decoration: underline;
+  }
+</style>

@@ -1,0 +1,78 @@
+<script lang="ts">
+  import CirclePlay from '@lucide/svelte/icons/circle-play';
+  import { SAMPLE_CLASS } from '#shared/classroom/recording-id.ts';
+  import { LIVE_ROUNDS } from '#shared/lessons/courses.ts';
+  import { liveClassLink, teachFragment } from '../../features/lesson-picker/links.ts';
+  import Button from '../../ui/Button.svelte';
+  import { pathOf } from '../../ui/router.ts';
+  import { isStaticSite } from '../../ui/site.ts';
+  import { t } from './messages.ts';
+  import { RoundStarter } from './round-starter.svelte.ts';
+
+  /** What the product is for, and the ways to try it. */
+  const [liveClass] = LIVE_ROUNDS;
+  const { minutes, minutesAlone: alone } = liveClass;
+  const starter = new RoundStarter();
+
+  const linked = LIVE_ROUNDS.find((round) => teachFragment(round) === location.hash);
+  // The fragment goes first, so that Back does not open a second class.
+  if (linked !== undefined && !isStaticSite) {
+    history.replaceState(history.state, '', location.pathname + location.search);
+    void starter.start(linked);
+  }
+</script>
+
+<div class="v-stack contained gap-4">
+  <h1>{t('lead')}</h1>
+  <p class="purpose text-soft">{t('text')}</p>
+  <div class="buttons h-wrap gap-3">
+    {#if !isStaticSite}
+      <Button
+        tone="primary"
+        size="l"
+        aria-label={t('action', { title: t('liveClass'), action: t('start') })}
+        aria-disabled={starter.isOpening}
+        onclick={() => void starter.start(liveClass)}>{t('start')}</Button
+      >
+    {/if}
+    <Button tone={isStaticSite ? 'primary' : 'plain'} size="l" href={liveClassLink()}>{t('playAlone')}</Button
+    >
+  </div>
+  {#if starter.failure !== null}
+    <p class="text-fail text-strong break-anywhere" role="alert">{starter.failure}</p>
+  {/if}
+  <div class="text-s">
+    <p class="text-soft">
+      {isStaticSite ? `${t('durationAlone', { alone })} ${t('noServer')}` : t('duration', { minutes, alone })}
+    </p>
+    <a class="text-strong" href={pathOf({ name: 'replay', id: SAMPLE_CLASS })}>
+      <CirclePlay size={20} aria-hidden="true" />{t('sample')}
+    </a>
+  </div>
+</div>
+
+<style>
+  h1 {
+    font-size: var(--text-3xl);
+    font-weight: 820;
+    line-height: 1.05;
+    letter-spacing: -0.035em;
+  }
+  .purpose {
+    text-wrap: pretty;
+  }
+  .buttons > :global(.button) {
+    flex: 1 1 8rem;
+  }
+  a {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: var(--target);
+  }
+  @media (min-width: 62rem) {
+    .purpose {
+      font-size: var(--text-l);
+    }
+  }
+</style>

@@ -1,0 +1,58 @@
+import { defineMessages } from '../../text/define-messages.ts';
+
+/** The start page, and the head of the list of lessons. */
+export const t = defineMessages({
+  lead: 'Your class is the database.',
+  text: 'Every student’s phone is one node. You cut the network, and they live through the CAP theorem: quorum loss, split brain and a merge.',
+  start: 'Start',
+  playAlone: 'Play alone',
+  liveClass: 'The live class',
+  action: '{title}: {action}',
+  duration: '{minutes, number} minutes with a class, or {alone, number} alone. No accounts.',
+  durationAlone: 'It takes {alone, number} minutes, and bots are your classmates.',
+  noServer:
+    'This site has no server, so it can’t host a class. To join one, use the address that your teacher shows.',
+  sample: 'Watch a sample class',
+
+  course: 'A course of three classes',
+  allLessons: 'All lessons and homework',
+  classNumber: 'Class {number, number}',
+  'title.live-class': 'The CAP theorem',
+  'title.live-reads': 'Consistency and its cost',
+  'title.live-shop': 'Choosing CP or AP',
+  'about.live-class': 'Paint one picture, and choose the cuts.',
+  'about.live-reads': 'Ask your own copy, or a majority.',
+  'about.live-shop': 'Design a shop, and run it.',
+  plan: 'See the plan',
+
+  recent: 'Your recent classes',
+  opened: 'opened {when}',
+  forget: 'Forget {code} on this device',
+
+  more: 'More',
+  freePlay: 'Free play',
+  editor: 'Lesson editor',
+  challenges: 'Coding challenges',
+  revision: 'Revision page',
+  interview: 'Interview questions',
+
+  'demo.title': 'A round of the live class, played by bots',
+  'demo.failed': 'Couldn’t load the demonstration. Reload the page to try again.',
+  'demo.bots': 'Bots are playing a real round.',
+  'demo.painting': 'The network is cut, and both sides paint.',
+  'demo.healing': 'The nodes compare their copies.',
+  'demo.heal': 'Heal the network',
+  'demo.again': 'Cut it again',
+
+  lessonsText: 'Students predict, run the experiment on their phones, and see who was right.',
+  otherRounds: 'Other rounds and systems',
+  rounds: 'Live rounds',
+  custom: 'Or choose any system and workload',
+  'homework.title': 'Set homework',
+  'homework.text':
+    'At home, students play the live rounds with bots. To set a single lesson, open its preview.',
+  'homework.choice': 'What to set',
+  'homework.course': 'The course',
+  'homework.round': 'Only a live round',
+  'homework.option': '{title} · {parts, plural, one {} other {# parts, }}{minutes, number} min',
+});

@@ -1,0 +1,15 @@
+<script lang="ts">
+  import Languages from '@lucide/svelte/icons/languages';
+  import { t as common } from '../../text/messages.ts';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import LanguageChooser from '../../ui/LanguageChooser.svelte';
+
+  let isChoosing = $state(false);
+</script>
+
+<Button size="s" tone="quiet" aria-label={common('language')} onclick={() => (isChoosing = true)}>
+  {#snippet icon()}<Languages size={20} aria-hidden="true" />{/snippet}
+</Button>
+
+<Dialog title={common('language')} bind:open={isChoosing}><LanguageChooser /></Dialog>

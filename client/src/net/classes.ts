@@ -43,6 +43,11 @@ export function fetchClass(id: string, secret?: string): Promise<ClassSummary> {
   return readReply(request, ClassSummary);
 }
 
+/** As `fetchClass`, but never shows the sign-in form. */
+export function fetchClassQuietly(id: string): Promise<ClassSummary> {
+  return readReply(fetchClassResource(id, urlOf(id), false), ClassSummary);
+}
+
 /** The round whose picture stands for a class; null if it has none to show. */
 export async function fetchCover(id: string): Promise<Round | null> {
   const request = isSample(id)

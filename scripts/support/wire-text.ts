@@ -101,7 +101,7 @@ const REASONS =
 const LATE_PRESSES =
   `The payloads of ${list(PRESS_EVENTS)} may also have \`seen\`. The request is then refused as \`stale-press\` ` +
   'if another act has begun, or if another console has changed the same thing since press number `noticed`. ' +
-  'Slides, rounds, questions, merges and faults count as one thing, and each setting or seat as its own. ' +
+  'Slides, rounds, questions, merges, slow motions and faults count as one thing, and each setting or seat as its own. ' +
   'Students and bots never make a press stale. A retry gets the reply of the first attempt.\n\n' +
   'Choose one random `console` ID, number your presses in `press`, and copy the latest `revision` event. ' +
   'A program sets `noticed` to `revision.presses`; the console lets it lag by about a second.';

@@ -113,6 +113,17 @@ describe('a teacher’s own presses', () => {
     expect(recorded).toEqual([CUT.kind, 'operate', 'operate', 'heal', CUT.kind]);
   });
 
+  test('count like another teacher’s once they arrive late, because the button changes unexpectedly', async () => {
+    const { room, tablet, recorded } = await twoConsoles();
+    tablet.line.stall(4000);
+    await room.settle(send(tablet, CUT));
+    expect(await room.settle(send(tablet, HEAL))).toBe(false);
+    await room.pass(CHANGE_GUARD_MS);
+    expect(await room.settle(send(tablet, HEAL))).toBe(true);
+    expect(await room.settle(send(tablet, CUT))).toBe(true);
+    expect(recorded).toEqual([CUT.kind, 'heal', CUT.kind]);
+  });
+
   test('are finished if they take several commands', async () => {
     const { room, tablet, recorded } = await twoConsoles();
     const presses = [send(tablet, CUT, HEAL), send(tablet, CRASH)];

@@ -1,10 +1,12 @@
 import { render } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
 import { expect, test, vi } from 'vitest';
 import { openConnection, type Connection } from '#client/src/net/connection.ts';
 import { newRequestId } from '#client/src/net/request-id.ts';
 import { sendWithRetry } from '#client/src/net/send-with-retry.ts';
 import MainButton from '#client/src/pages/console/dashboard/MainButton.svelte';
 import { modeOf } from '#client/src/pages/console/modes/modes.ts';
+import { withSlowMotion } from '#client/src/pages/console/slow-motion/slow-motion-step.ts';
 import { randomAt, randomBelow } from '#shared/base/random.ts';
 import { setupForm, setupOf } from '#shared/boards/setups.ts';
 import { WIRE_VERSION } from '#shared/wire/event.ts';
@@ -12,11 +14,6 @@ import { STUDENT_EVENTS } from '#shared/wire/student.ts';
 import { sweepSeeds } from '../support/sweep.ts';
 import type { SlowLine } from './slow-network.ts';
 import { SlowRoom, STEP_MS } from './slow-room.ts';
-
-// These teachers go on without a slow motion. When its replay ends varies, so a seed would not repeat its run.
-vi.mock('#client/src/pages/console/slow-motion/slow-motion-step.ts', () => ({
-  withSlowMotion: (step) => step,
-}));
 
 const SEEDS = sweepSeeds(20, 2);
 const NAMES = ['Sam', 'Sam', 'sam', 'Kim', 'Kim', 'Ana', 'Ben', 'Eva'];
@@ -30,6 +27,9 @@ const STEPS = [
   ...['Next: Merging a conflict', ...ROUND],
 ];
 
+/** These teachers let a slow motion play by itself. */
+const SLOW_MOTION = ['Watch one in slow motion', 'Back to the result'];
+
 /** A seeded whole number below `count`. */
 type Draw = (count: number) => number;
 
@@ -37,6 +37,8 @@ type Draw = (count: number) => number;
 class Teacher {
   /** The label that each request was meant for, by its ID. */
   readonly intents = new Map<string, string>();
+  /** It stays mounted, because it remembers an unanswered press. */
+  #button = null;
   #label = '';
   #lookAt = 0;
   #tap: { at: number; label: string } | null = null;
@@ -52,9 +54,9 @@ class Teacher {
     const { clusterConsole } = this.device.connected;
     const mode = modeOf(clusterConsole);
     if (mode === null || mode === 'failed') return;
-    const { label } = mode.stepOf(clusterConsole);
+    const { label } = withSlowMotion(mode.stepOf(clusterConsole), this.device.classroom);
     if (label !== this.#label) [this.#label, this.#lookAt] = [label, now + 6000 + this.draw(600)];
-    if (this.#tap === null && now >= this.#lookAt && STEPS.includes(label)) {
+    if (this.#tap === null && now >= this.#lookAt && [...STEPS, ...SLOW_MOTION].includes(label)) {
       this.#tap = { at: now + this.draw(800), label };
       this.#lookAt = now + 3000;
     }
@@ -64,9 +66,10 @@ class Teacher {
     const { line } = this.device;
     if (this.draw(5) === 0) line.stall(this.draw(14_000));
     line.onSend = ({ ref }) => this.intents.has(ref) || this.intents.set(ref, intent);
-    const { container, unmount } = render(MainButton, { clusterConsole, mode });
-    container.querySelector('button').click();
-    unmount();
+    this.#button ??= render(MainButton, { clusterConsole, mode });
+    void this.#button.rerender({ clusterConsole, mode });
+    flushSync();
+    this.#button.container.querySelector('button').click();
   }
 }
 
@@ -174,7 +177,9 @@ test.each(SEEDS)(
     // Whatever is still held back arrives now.
     await room.pass(30_000);
 
-    expect([...steps.values()]).toEqual(STEPS);
+    expect([...steps.values()]).toEqual(
+      STEPS.flatMap((step) => (/^Next: [A-Z]/.test(step) ? [...SLOW_MOTION, step] : step)),
+    );
     expect(wall.faults).toEqual(['cut', 'heal', 'cut', 'heal', 'cut', 'heal']);
     const phases = [1, 2, 3].flatMap((act) =>
       ['predict', 'paint', 'catch-up', 'reveal'].map((one) => `${act} ${one}`),

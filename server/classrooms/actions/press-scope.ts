@@ -71,9 +71,6 @@ function scopeOfCue(cue: Cue): PressScope {
       return changing(cue.kind);
     case 'extra-time':
       return changing(`extra-time ${cue.person}`);
-    case 'slow-motion':
-    case 'slow-motion-step':
-      return { changes: 'slow-motion', reliesOn: ['slow-motion', STEP] };
     case 'skip-decisions':
       return REPEATABLE_STEP;
     default: {

@@ -58,7 +58,9 @@ export class ControlStatuses {
     const number = ++this.#count;
     this.#set(control, { kind: 'asked', number });
     this.#presses.dismissNotice();
+    const pressedAt = Date.now();
     const reply = await send(this.#presses.stamp());
+    if (reply.ok) this.#presses.reportAccepted(Date.now() - pressedAt);
     const isStale = !reply.ok && 'reason' in reply && reply.reason === 'stale-press';
     if (isStale) this.#presses.reportStale();
     const status = this.#statuses[control];

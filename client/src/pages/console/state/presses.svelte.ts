@@ -4,6 +4,8 @@ import { newRequestId } from '../../../net/request-id.ts';
 import { CHANGE_GUARD_MS } from '../../../ui/tap-guard.ts';
 
 const NOTICE_MS = 6000;
+/** After this long without an effect, a teacher may press again. */
+const PATIENCE_MS = 1000;
 
 /** The field that a press adds to its requests. It is empty until the server has sent a revision. */
 export type PressStamp = { readonly seen?: Seen };
@@ -11,12 +13,12 @@ export type PressStamp = { readonly seen?: Seen };
 /**
  * Tells the server what the teacher had seen at each press. A change counts as seen only once it has been on the screen
  * for a moment, so a tap that was already on its way is refused like a late one. The server does not hold a console's own
- * earlier presses against it.
+ * earlier presses against it, unless they took so long that their effect comes as a surprise too.
  */
 export class Presses {
   /** Whether to tell the teacher that a press came too late. The control itself may be gone by then. */
   wasStale = $state(false);
-  readonly #console = newRequestId();
+  #console = newRequestId();
   #revision: Revision | null = null;
   #count = 0;
   #noticed = 0;
@@ -31,6 +33,11 @@ export class Presses {
     const revision = this.#revision;
     if (revision === null) return {};
     return { seen: { console: this.#console, press: ++this.#count, revision, noticed: this.#noticed } };
+  }
+
+  /** Call it when a press has taken effect. Under a new ID, the server counts that press as another console's. */
+  reportAccepted(tookMs: number): void {
+    if (tookMs > PATIENCE_MS) this.#console = newRequestId();
   }
 
   reportStale(): void {

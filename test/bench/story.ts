@@ -71,7 +71,7 @@ async function openAndSave(browser: Browser, { url, id, code, tokens }: SaveOrde
   await page.addInitScript(`localStorage.setItem('quorum-call:seat:${code}', '${tokens[0]}')`);
   const began = monotonicMs();
   await page.goto(`${url}/replay/${id}`);
-  await page.getByText('You were in').waitFor();
+  await page.locator('main[data-step]').waitFor();
   const shownMs = monotonicMs() - began;
   await page.getByRole('combobox', { name: 'Chapters' }).selectOption('end');
   const [download] = await Promise.all([
@@ -80,7 +80,7 @@ async function openAndSave(browser: Browser, { url, id, code, tokens }: SaveOrde
   ]);
   const { size } = await stat(await download.path());
   return [
-    row("a student sees the first round's picture after", shownMs, 'ms', 'with empty caches'),
+    row('a student sees the first round after', shownMs, 'ms', 'with empty caches'),
     row('  the saved file has', size / 1000, 'kB'),
   ];
 }

@@ -86,11 +86,11 @@ test('after a lobby, two systems and a merge, the wall, phone, replay and report
   const links = teacher.getByRole('list', { name: 'Chapters' }).getByRole('link');
   await expect.poll(() => links.allInnerTexts()).toEqual(TITLES);
   await teacher.goto(opened.origin + (await links.last().getAttribute('href')));
-  await teacher.getByRole('heading', { level: 1, name: /^Shopping cart/ }).waitFor();
-  await teacher.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: TITLES[1] });
-  await teacher.getByRole('link', { name: 'Analyse' }).click();
-  await teacher.getByRole('heading', { name: TITLES[1], exact: true }).waitFor();
-  await teacher.getByRole('radio', { name: 'Report' }).check();
+  const chapters = teacher.getByRole('navigation', { name: 'Chapters' });
+  await expectNow(chapters.locator('[aria-current]').innerText()).toBe(TITLES[2]);
+  await chapters.getByRole('button', { name: TITLES[1] }).click();
+  await teacher.getByRole('button', { name: 'Inspect' }).click();
+  await teacher.getByRole('radio', { name: 'Files' }).check();
   const save = teacher.getByRole('button', { name: 'Report (HTML)' });
   const [download] = await Promise.all([teacher.waitForEvent('download'), save.click()]);
   const file = `${await download.path()}.html`;

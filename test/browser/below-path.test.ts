@@ -36,9 +36,9 @@ describe('below a path of another server', () => {
     await latestOperation(ana, /OK/);
 
     const home = await opened.page('/recordings', { viewport: { width: 1280, height: 800 } });
-    await home.locator(`a[href="/quorum/replay/${room.id}"]`).click();
-    await home.waitForURL(`${url}/replay/${room.id}`);
-    await home.getByRole('link', { name: 'Analyse' }).click();
+    await home.locator(`a[href="/quorum/replay/${room.id}"]`).first().click();
+    await home.waitForURL(`${url}/replay/${room.id}*`);
+    await home.getByRole('button', { name: 'Inspect' }).click();
     await home.getByText('As seen by').waitFor();
     // This proxy carries no WebSockets, so the pages poll.
     expect(stage.networkErrors.filter((error) => !error.includes('WebSocket connection'))).toEqual([]);

@@ -28,9 +28,10 @@ describe('the judge', () => {
       buffer: readFileSync(`test/fixtures/golden/${system}-1.jsonl`),
     });
     await page.getByRole('slider').first().waitFor();
-    await page.keyboard.press('End');
-    await page.getByRole('radio', { name: 'Judge' }).check();
+    await page.getByRole('button', { name: 'Inspect' }).click();
+    await page.getByRole('radio', { name: 'Verdicts' }).check();
     await line(page, /^\s*Linearizable/).waitFor();
+    await page.getByRole('slider', { name: 'Time' }).press('End');
     return page;
   }
 
@@ -113,18 +114,12 @@ describe('the judge', () => {
   test('what if nobody had cut; and the same class under every system', async () => {
     const page = await open('last-write-wins');
     await page.getByRole('radio', { name: 'What if' }).check();
-    const again = panel(page).getByRole('button', { name: 'Run it again' });
-    await again.click();
-    await page.getByText('With this change, the same writes would have been confirmed').waitFor();
     await panel(page).getByRole('checkbox', { name: /^Cut / }).first().check();
-    await again.click();
-    await page.getByText(/^With this change, (?!the same)/).waitFor();
-    await expect.poll(() => page.getByRole('figure').locator('[data-stage]').count()).toBe(2);
+    await page.getByRole('heading', { name: /^Your version (loses|gives) 0 .* instead of [1-9]/ }).waitFor();
     await expectAccessible(page);
     await panel(page).getByText('Figures and verdicts').click();
     await page.getByText(/The runs diverge at 0:03\.0/).waitFor();
     await page.getByRole('row', { name: /^Linearizable violated.*holds$/ }).waitFor();
-    await page.getByRole('radio', { name: 'Compare systems' }).check();
     await panel(page).getByRole('button', { name: 'Compare systems' }).click();
     const systems = page.getByRole('group', { name: 'Compare systems' });
     await systems.getByRole('row', { name: /^Voldemort/ }).waitFor();
@@ -162,7 +157,7 @@ describe('the judge', () => {
       .getByText('met', { exact: true })
       .waitFor();
     await panel(page).getByText('Maximum staleness (ms)').locator('..').getByText('violated').waitFor();
-    await page.getByRole('radio', { name: 'Report' }).check();
+    await page.getByRole('radio', { name: 'Files' }).check();
     const download = page.waitForEvent('download');
     await panel(page).getByRole('button', { name: 'Operations (CSV)' }).click();
     const csv = readFileSync(await (await download).path(), 'utf8').split('\r\n');

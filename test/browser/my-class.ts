@@ -88,13 +88,13 @@ export async function saveBeforeTheEnd({ phone, stage }: LiveClass): Promise<voi
   expect(Math.max(...(await pictures()))).toBeLessThan(400);
 }
 
-/** Presses the large button to the end of a story, and returns each step's heading. */
+/** Presses Next to the end of a story, and returns each step's heading. */
 async function readStory(page: Page, atStep: (step: string) => Promise<void>): Promise<string[]> {
   const headings: string[] = [];
   for (;;) {
     const step = await page.locator('main[data-step]').getAttribute('data-step');
-    headings.push(await page.getByRole('heading', { level: 2 }).innerText());
-    const next = page.getByRole('contentinfo').getByRole('button').last();
+    headings.push(await page.getByRole('main').getByRole('heading').first().innerText());
+    const next = page.getByRole('contentinfo').getByRole('button').nth(2);
     const box = await next.boundingBox();
     expect(box.y + box.height).toBeLessThanOrEqual(page.viewportSize().height);
     await atStep(step);
@@ -129,21 +129,21 @@ export async function replayAfterClass(
   expect(everybody).toHaveLength(own.length);
   expect(everybody.join()).toMatch(/No cell was promised twice.*confirmed, then lost.*versions were kept/);
 
-  // The tools open at the step's moment, on the picture that the class was painting then.
+  // Inspect opens at the step's moment, on the picture that the class was painting then.
   await switchLanguage(phone, 'en');
   await phone.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: ROUNDS[1] });
-  await phone.getByRole('link', { name: 'Analyse' }).click();
-  await phone.getByRole('heading', { name: ROUNDS[1] }).waitFor();
+  await phone.getByRole('button', { name: 'Next moment' }).click();
+  await phone.getByRole('button', { name: 'Inspect' }).click();
   await phone.getByRole('img', { name: /^A’s copy of the picture: [1-9]/ }).waitFor();
   const play = await phone.getByRole('button', { name: 'Play', exact: true }).boundingBox();
   expect(play.y + play.height).toBeLessThan(phone.viewportSize().height);
   const seenBy = phone.getByRole('combobox', { name: 'As seen by' });
   await seenBy.selectOption({ label: await seenBy.getByRole('option', { name: '(you)' }).textContent() });
-  await phone.getByRole('radio', { name: 'Judge' }).check();
+  await phone.getByRole('radio', { name: 'Verdicts' }).check();
   const judge = phone.getByRole('region', { name: 'Judge' });
   await judge.getByText('Double booking').first().waitFor();
   await expectNow(judge.textContent()).toMatch(/row \d+ column \d+/);
   await expectNow(phone.getByRole('main').textContent()).not.toMatch(/pic\d|\b[AB] p\d/);
-  await phone.getByRole('link', { name: /Back to the class/ }).click();
+  await phone.getByRole('button', { name: 'Inspect' }).click();
   await phone.locator('main[data-step=cut]').waitFor();
 }

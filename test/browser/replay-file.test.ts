@@ -13,6 +13,7 @@ describe('a recording file in a browser', () => {
     await page
       .locator('input[type=file]')
       .setInputFiles({ name, mimeType: 'application/x-ndjson', buffer: content });
+    await page.getByRole('button', { name: 'Inspect' }).click();
     return page;
   }
 
@@ -24,7 +25,7 @@ describe('a recording file in a browser', () => {
   test('one that an editor saved again is played, and says so', async () => {
     const whole = readFileSync('test/fixtures/golden/etcd-1.jsonl', 'utf8');
     const saved = await open('saved.jsonl', Buffer.from(`\uFEFF${whole.replaceAll('\n', '\r\n')}\r\n`));
-    await saved.getByText('re-saved with different line endings and blank lines').waitFor();
+    await saved.getByText('saved again with different line endings and blank lines').waitFor();
     await saved.getByText('All recorded digests match.').waitFor();
   });
 

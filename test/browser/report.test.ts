@@ -18,7 +18,8 @@ describe('a saved report', () => {
     await page
       .locator('input[type=file]')
       .setInputFiles({ name: 'etcd.jsonl', mimeType: 'application/x-ndjson', buffer });
-    await page.getByRole('radio', { name: 'Report' }).check();
+    await page.getByRole('button', { name: 'Inspect' }).click();
+    await page.getByRole('radio', { name: 'Files' }).check();
     await addForeignStylesheet(stage, page);
     const save = page.getByRole('button', { name: 'Report (HTML)' });
     const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
@@ -45,6 +46,7 @@ describe('a saved report', () => {
     await report.keyboard.press('ArrowRight');
     await report.keyboard.press('ArrowRight');
     await expect.poll(() => scrubber.getAttribute('aria-valuetext')).not.toBe(before);
+    await report.getByRole('button', { name: 'Inspect' }).click();
     await report.getByRole('radio', { name: 'Diagram' }).check();
     await report.getByRole('application', { name: 'Space-time diagram' }).waitFor();
     await report.getByText('All recorded digests match.').waitFor();

@@ -91,7 +91,7 @@ test('a link takes the story out of a browser that drops downloads, and leaves n
   expect(html).toMatch(/<style>.*--ink:.*<bdi>Ada<.*Never.*Your answer/s);
   expect([html, other.url(), ...sent].join()).not.toContain(key);
   await expectNow(storageOf(other)).toBe('[{},{}]');
-  await expectNow(other.getByText(/Analyse|Get a link/).count()).toBe(0);
+  await expectNow(other.getByText(/Inspect|Copy link|Change the past|Get a link/).count()).toBe(0);
 
   await request(
     opened.origin,

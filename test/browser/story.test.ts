@@ -46,12 +46,14 @@ test('the closing wall, the replay and the report tell the same story', async ()
   await replay.getByRole('img', { name: /bread.*cheese/s }).waitFor();
   await expectAccessible(replay);
 
-  await replay.getByRole('radio', { name: 'What if…' }).check();
+  await replay.getByRole('radio', { name: 'What if' }).check();
   await replay.getByRole('combobox', { name: /^System/ }).selectOption('etcd');
-  await replay.getByRole('button', { name: 'Run it again' }).click();
-  await replay.getByText('On etcd (Raft), “bread” would not have been saved.').waitFor();
+  await replay
+    .getByRole('heading', { name: /^Switching to “etcd” causes 0 conflicts instead of 1/ })
+    .waitFor();
+  await replay.getByText('In return: 1 error instead of 0.').waitFor();
 
-  await replay.getByRole('radio', { name: 'Report' }).check();
+  await replay.getByRole('radio', { name: 'Files' }).check();
   const save = replay.getByRole('button', { name: 'Report (HTML)' });
   const [download] = await Promise.all([replay.waitForEvent('download'), save.click()]);
   const file = path.join(tmpdir(), `quorum-call-story-${process.pid}.html`);

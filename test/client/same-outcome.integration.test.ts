@@ -13,11 +13,11 @@ import Reveal from '#client/src/features/analysis/Reveal.svelte';
 import { operationTable } from '#client/src/features/report/tables.ts';
 import Evidence from '#client/src/features/slides/Evidence.svelte';
 import OperationList from '#client/src/pages/console/operations/OperationList.svelte';
-import OperationTable from '#client/src/pages/replay/OperationTable.svelte';
+import RequestTable from '#client/src/pages/replay/inspect/RequestTable.svelte';
 import RequestOutcome from '#client/src/pages/student/node/RequestOutcome.svelte';
 import { canvasNamer } from '#client/src/text/canvas-names.ts';
 import { decidingRequestText } from '#client/src/text/questions.ts';
-import type { OutcomeKind } from '#shared/describe/outcome.ts';
+import { isCorrectRefusal, type OutcomeKind } from '#shared/describe/outcome.ts';
 import type { Simulation } from '#shared/engine/api.ts';
 import { addEngine, missingEngine } from '#shared/engine/engines.ts';
 import { adopt, RELEASED, type Released } from '#shared/engine/released.ts';
@@ -75,6 +75,11 @@ function show<Props extends Record<string, unknown>>(
   return { text, mark: mark ?? 'none' };
 }
 
+function showInInspect(record: OperationRecord): Shown {
+  const view = { simulation: { world: { operations: [record] } } };
+  return show(RequestTable, { view, node: null }, '.mark', '.mark');
+}
+
 /** A proxy, because simulations and worlds have private fields. */
 function withField<T extends object>(target: T, name: keyof T, value: unknown): T {
   return new Proxy(target, {
@@ -107,7 +112,7 @@ const SCREENS: Record<string, (sample: Sample) => Shown | null> = {
   'evidence on a slide': ({ record }) =>
     show(Evidence, { lines: [evidenceLine(lessonPlan, 'main', record)] }, 'bdi + b', 'svg'),
   console: ({ record }) => show(OperationList, { operations: [record] }, 'td.outcome', 'svg'),
-  replay: ({ record }) => show(OperationTable, { operations: [record], node: null }, '.mark', '.mark'),
+  replay: ({ record }) => (isCorrectRefusal(record) ? null : showInInspect(record)),
   'student’s replay': ({ record, simulation }) => {
     const revealed = revealFor(record.node, [record], NO_FINDINGS, simulation.plan.system);
     const props = { node: record.node, revealed, name: canvasNamer([record], null), onseek: () => undefined };
@@ -212,5 +217,12 @@ test('the CSV export keeps its released names for outcomes', () => {
   const [, ...rows] = operationRows(operations, NO_FINDINGS, null);
   expect(rows.map((row) => row[3]?.split(' ')[0])).toEqual(
     operations.map((record) => (record.returned === null ? 'pending' : record.class)),
+  );
+});
+
+test('Inspect does not call a correct refusal, such as “taken”, a failure', () => {
+  const refusals = samples.map(({ record }) => record).filter(isCorrectRefusal);
+  expect(new Set(refusals.map((record) => JSON.stringify(showInInspect(record))))).toEqual(
+    new Set([JSON.stringify({ text: 'answered', mark: 'ok' })]),
   );
 });

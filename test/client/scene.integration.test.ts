@@ -1,8 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
-import { tick } from 'svelte';
 import { expect, test, vi } from 'vitest';
-import Player from '#client/src/pages/replay/Player.svelte';
-import { ReplayRun } from '#client/src/pages/replay/replay-run.svelte.ts';
+import Embedded from '#client/src/entries/Embedded.svelte';
+import { openRecording } from '#client/src/pages/replay/run/open.ts';
 import Stage from '#client/src/diagrams/stage/Stage.svelte';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { golden } from '../support/golden.ts';
@@ -63,19 +62,17 @@ test('vector clocks are drawn as a table, and read out', () => {
 test('the replay shows the chosen view at the moment it stands at', async () => {
   const { header, ...released } = golden('etcd-6.jsonl');
   const recording = { ...released, header: { ...header, engine: ENGINE_NUMBER }, checkpoints: [] };
-  const replay = new ReplayRun(recording);
-  const { container } = render(Player, { run: replay });
+  const { container } = render(Embedded, { opened: openRecording(recording, null), hiddenPictures: [] });
   const picture = () => container.querySelector('[data-stage] [role=img]')?.getAttribute('aria-label');
-  expect(picture()).toContain('n1');
-  const menu = screen.getByLabelText<HTMLSelectElement>('Show');
+  await expect.poll(picture, { timeout: 60_000 }).toContain('n1');
+  await fireEvent.click(screen.getByRole('button', { name: 'Inspect' }));
+  const menu = await screen.findByLabelText<HTMLSelectElement>('Show');
   const option = screen.getByRole('option', { name: 'Availability' });
   // The test DOM does not match `:checked` on options, which is how Svelte reads the choice.
   vi.spyOn(menu, 'querySelector').mockReturnValue(option);
   await fireEvent.change(menu);
-  replay.seek(0);
-  await tick();
+  await fireEvent.keyDown(window, { key: 'Home' });
   expect(picture()).toContain('No requests yet');
-  replay.seek(replay.end);
-  await tick();
+  await fireEvent.keyDown(window, { key: 'End' });
   expect(picture()).toMatch(/% OK \(\d+ of \d+ requests\)/);
 });

@@ -7,6 +7,7 @@ import { ServedClass } from '../story/served-class.ts';
 import { temporaryFolder } from '../support/app.ts';
 import { KEEP_DOWNLOAD, WebKit } from './webkit.ts';
 
+const NEXT = /^Next moment$/;
 const RESULT = 'You were promised 2 cells. You lost 2.';
 
 test('a student replays their class and saves it, and the file opens', async () => {
@@ -24,13 +25,14 @@ test('a student replays their class and saves it, and the file opens', async () 
   );
 
   await phone.open(`${url}/replay/${id}`);
+  await phone.press(NEXT);
   await phone.waitFor(
     `return document.querySelectorAll('[data-moving=false] [data-own=yours]').length === 2`,
   );
-  await phone.press(/^Next: the heal$/);
+  await phone.press(NEXT);
   await phone.waitForText(RESULT);
-  await phone.press(/^Next: the prediction$/);
-  await phone.press(/^Next$/);
+  await phone.press(NEXT);
+  await phone.press(NEXT);
   await phone.evaluate(KEEP_DOWNLOAD);
   await phone.press(/^Save my class$/);
   const file = path.join(await temporaryFolder(), 'my-class.html');

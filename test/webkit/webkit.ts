@@ -22,7 +22,7 @@ const COLLECT_ERRORS = `
 const FIND_BUTTON = `
   const name = new RegExp(arguments[0]);
   return [...document.querySelectorAll('button')].find((button) =>
-    name.test(button.innerText.trim()) && !button.disabled && button.getAttribute('aria-disabled') !== 'true') ?? null;`;
+    name.test(button.innerText.trim() || button.getAttribute('aria-label')) && !button.disabled && button.getAttribute('aria-disabled') !== 'true') ?? null;`;
 
 /** The driver has no downloads, so the page keeps the file that it would save. */
 export const KEEP_DOWNLOAD = `

@@ -12,7 +12,7 @@ import { operationText } from '../text/operations.ts';
 import { factText } from '../text/narrative/fact-text.ts';
 import { verdictOf } from '#shared/analysis/narrative/verdict.ts';
 
-/** How a key moment is marked on the scrubber. Null: listed, but not marked. */
+/** The symbol beside a key moment. Null for none. */
 export type KeyMomentSign =
   | 'cut'
   | 'heal'
@@ -36,9 +36,6 @@ export type KeyMoment = {
   readonly node: NodeId | null;
   readonly text: string;
 };
-
-/** A time during which a student's real browser was lost. */
-export type Absence = { readonly node: NodeId; readonly from: number; readonly until: number };
 
 /** As replicas append them to their marks: ` (n4:1 n6:1 | n6:2)` or `: n4:1 | n6:2`. */
 const VERSION_VECTORS = / \(\w+:\d[\w:| ]*\)|: \w+:\d[\w:| ]*$/;
@@ -161,24 +158,6 @@ function named(node: NodeId, text: string): string {
 
 export function inOrder<T extends { readonly at: number }>(moments: readonly T[]): T[] {
   return [...moments].sort((a, b) => a.at - b.at);
-}
-
-/** When real browsers were lost: real disconnections are shown apart from everything simulated. */
-export function absencesOf(entries: readonly Entry[], end: number): Absence[] {
-  const open = new Map<NodeId, number>();
-  const absences: Absence[] = [];
-  for (const { at, command } of entries) {
-    if (command.kind !== 'presence' && command.kind !== 'seat') continue;
-    const from = open.get(command.node);
-    const isAway = command.kind === 'presence' && command.is === 'away';
-    if (isAway && from === undefined) open.set(command.node, at);
-    if (!isAway && from !== undefined) {
-      absences.push({ node: command.node, from, until: at });
-      open.delete(command.node);
-    }
-  }
-  for (const [node, from] of open) absences.push({ node, from, until: end });
-  return absences;
 }
 
 function nodeOf(command: Entry['command']): NodeId | null {

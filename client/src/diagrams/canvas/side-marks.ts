@@ -56,14 +56,21 @@ export function sideMarksOf(
   }
   // While cells are merged, these show who has paid so far.
   const mergedAway = harm.kind === 'disputed' ? strokes.filter((stroke) => statusOf(stroke) === 'lost') : [];
-  // The reveal's counter keeps its place when the other totals appear.
-  const rank = (total: Total): number => (HARMFUL.includes(total.kind) ? 0 : 1);
   return {
     marks: [...mergedAway.map(({ cell, group }): Mark => ({ cell, group, kind: 'lost' })), ...marks],
-    totals: totalsOf(pictures, panel, twice).sort(
-      (a, b) => Number(b.kind === kind) - Number(a.kind === kind) || rank(a) - rank(b),
-    ),
+    totals: harmFirst(totalsOf(pictures, panel, twice), kind),
   };
+}
+
+/** The reveal's counter keeps its place when the other totals appear. */
+export function harmFirst(totals: readonly Total[], counted: Status | undefined): Total[] {
+  const rank = ({ kind }: Total): number => (kind === counted ? 0 : HARMFUL.includes(kind) ? 1 : 2);
+  return [...totals].sort((a, b) => rank(a) - rank(b));
+}
+
+/** “Taken” is the correct answer with or without a partition, so it says nothing about the round. */
+export function isOnWall({ kind }: Total): boolean {
+  return kind !== 'taken';
 }
 
 function marksWhilePainting(
@@ -97,8 +104,7 @@ function totalsOf(
     strokes.filter((stroke) => stroke.answer !== 'waiting' || isDelayed(stroke, now)),
     ownTwice.length,
   );
-  // “Taken” is the correct answer with or without a partition, so it says nothing about the round.
-  return totals.filter(({ kind }) => kind !== 'taken');
+  return totals.filter(isOnWall);
 }
 
 /** The figures for one side's strokes. A stroke that waited counts there, and also under its answer. */

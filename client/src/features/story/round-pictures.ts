@@ -3,7 +3,13 @@ import type { Cells } from '#shared/boards/canvas/picture.ts';
 import { hasError, hasWaited, type Answer } from '#shared/boards/canvas/strokes.ts';
 import type { OwnPart, Round } from '#shared/story/model.ts';
 import { byStatus, statusOf, type Mark, type Status } from '../../diagrams/canvas/marks.ts';
-import { HARM_MARKS } from '../../diagrams/canvas/side-marks.ts';
+import {
+  countStrokes,
+  HARM_MARKS,
+  harmFirst,
+  isOnWall,
+  type Total,
+} from '../../diagrams/canvas/side-marks.ts';
 
 type Stroke = {
   readonly cell: number;
@@ -75,9 +81,9 @@ export function duringCut(
 
 /** The picture at the reveal, with the harm that the wall counted. */
 export function afterHeal(round: Round, own: OwnPart | null): GridContent {
-  const { verdict, colours } = round;
+  const { colours } = round;
   const strokes = strokesOf(round);
-  const harm: Status | undefined = (HARM_MARKS as Partial<Record<string, Status>>)[verdict.kind];
+  const harm = harmOf(round);
   const toMark = (stroke: Stroke): Mark => ({
     cell: stroke.cell,
     group: stroke.group,
@@ -114,6 +120,19 @@ export function totalsOf(round: Round): GroupTotals[] {
     const totals = byStatus(own).map(({ status, strokes: alike }) => ({ kind: status, count: alike.length }));
     return own.length === 0 ? [] : { group, count: own.length, totals };
   });
+}
+
+/** Each group's figures as the wall revealed them. */
+export function revealedTotalsOf(round: Round): { readonly group: string; readonly totals: Total[] }[] {
+  const strokes = strokesOf(round);
+  return round.groups.map((group) => {
+    const own = strokes.filter((stroke) => stroke.group === group);
+    return { group, totals: harmFirst(countStrokes(own, 0).filter(isOnWall), harmOf(round)) };
+  });
+}
+
+function harmOf({ verdict }: Round): Status | undefined {
+  return (HARM_MARKS as Partial<Record<string, Status>>)[verdict.kind];
 }
 
 function ownStrokes(strokes: readonly Stroke[], own: OwnPart | null): Stroke[] {

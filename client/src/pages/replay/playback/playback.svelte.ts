@@ -200,8 +200,10 @@ export class Playback {
     const pause = track.pauseAfter(place);
     // Somebody who slows the replay down wants to see even heartbeats.
     const from = this.speed < 1 ? run.reached : track.nextActive(run.reached);
-    const canGoOn = from < pause.at && run.play({ from, until: Math.min(pause.at, from + ms) }, isOutOfTime);
-    if (!canGoOn) return this.#playOn(pause.place);
+    if (from >= pause.at) return this.#playOn(pause.place);
+    const isIntact = run.play({ from, until: Math.min(pause.at, from + ms) }, isOutOfTime);
+    // Stored results do not depend on the damaged part.
+    if (!isIntact) return pause.place === null ? this.seek(run.reached) : this.#playOn(pause.place);
     run.publishIfDue(realNow, clock);
     if (run.at !== track.timeOf(place)) this.#goToPlace({ at: run.at });
   }

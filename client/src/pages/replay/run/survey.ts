@@ -7,7 +7,7 @@ import { sampleTimes } from '#shared/recording/sample-times.ts';
 import { momentOfMark, momentsOfStory, type KeyMoment } from '../../../moments/key-moments.ts';
 
 const SLICE = 50;
-/** A run of a bad hour has thousands of conflicts; a scrubber shows them long before. */
+/** A run of a bad hour has thousands of conflicts, which nobody would read. */
 const FOUND_MAX = 2000;
 
 /**

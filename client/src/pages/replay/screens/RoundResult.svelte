@@ -10,7 +10,7 @@
   import Counts from '../../../diagrams/cluster/Counts.svelte';
   import ResultView from '../../../diagrams/cluster/ResultView.svelte';
   import { t as storyText } from '../../../features/story/messages.ts';
-  import { afterHeal, afterMerge, totalsOf } from '../../../features/story/round-pictures.ts';
+  import { afterHeal, afterMerge, revealedTotalsOf } from '../../../features/story/round-pictures.ts';
   import type { Question } from '../../../features/story/step.ts';
   import PredictionResult from '../../../features/wall/canvas/prediction/PredictionResult.svelte';
 
@@ -28,8 +28,10 @@
   const isMerge = $derived(kind === 'merge');
   const grid = $derived((isMerge ? afterMerge : afterHeal)(round, own));
   const label = $derived(storyText(isMerge ? 'merge.picture' : 'result.picture'));
-  const sides = $derived(isMerge ? [] : totalsOf(round));
-  const prediction = $derived(questions.findLast((one) => one.prediction !== undefined && one.votes !== null));
+  const sides = $derived(isMerge ? [] : revealedTotalsOf(round));
+  const prediction = $derived(
+    questions.findLast((one) => one.prediction !== undefined && one.votes !== null),
+  );
 </script>
 
 {#snippet counts(index: number)}
@@ -51,7 +53,10 @@
 
 {#snippet votes()}
   {#if prediction !== undefined}
-    <PredictionResult question={{ ...prediction, counts: prediction.votes?.map((one) => one.counts) ?? null }} isAnswerShown />
+    <PredictionResult
+      question={{ ...prediction, counts: prediction.votes?.map((one) => one.counts) ?? null }}
+      isAnswerShown
+    />
   {/if}
 {/snippet}
 

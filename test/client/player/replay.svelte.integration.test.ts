@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import { openFile, openText } from '#client/src/pages/replay/open.ts';
-import { ReplayRun } from '#client/src/pages/replay/replay-run.svelte.ts';
+import { plainChapter } from '#client/src/pages/replay/playback/chapters.ts';
+import { Playback } from '#client/src/pages/replay/playback/playback.svelte.ts';
+import { sourceOf } from '#client/src/pages/replay/playback/stored-recordings.svelte.ts';
+import { openFile, openText } from '#client/src/pages/replay/run/open.ts';
+import { problemText } from '#client/src/pages/replay/run/problem-text.ts';
+import { ReplayRun } from '#client/src/pages/replay/run/replay-run.svelte.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { CHAIN_START, encodeLine, type Line } from '#shared/recording/codec.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
@@ -82,135 +86,144 @@ function digestAt(at: number): string {
   return simulation.digest();
 }
 
-test('it opens at the beginning, with everything that will happen already on the scrubber', () => {
-  const run = new ReplayRun(RECORDING);
-  expect(run.history).toBeNull();
-  run.tick(0, () => 0);
-  expect(run.at).toBe(0);
-  expect(run.end).toBe(40_000);
-  const signs = run.moments.map(({ sign }) => sign);
-  expect(signs).toContain('cut');
-  expect(signs).toContain('heal');
-  expect(signs).toContain('leader');
-  expect(run.absences).toEqual([{ node: 'n4', from: 12_000, until: 15_000 }]);
+/** A player on a recording, and a function that lets real time pass for it. */
+function playerOf(recording: Recording) {
+  const run = new ReplayRun(recording);
+  const chapters = [plainChapter(recording.header.id, 'Run')];
+  const playback = new Playback(() => chapters, sourceOf({ run, problem: null }), { step: '' });
+  let now = 0;
+  function pass(ms: number): void {
+    for (const end = now + ms; now < end;) {
+      playback.tick((now += 20), () => 0);
+      playback.sync(false);
+    }
+  }
+  pass(20);
+  return { run, playback, pass };
+}
+
+function surveyed(recording: Recording): ReplayRun {
+  const run = new ReplayRun(recording);
+  run.startSurvey();
+  while (run.surveyed < 1) run.workInBackground(() => false);
+  return run;
+}
+
+test('Inspect lists the faults, the elections and the phones that were lost', () => {
+  const { moments } = surveyed(RECORDING);
+  expect(moments.map(({ sign }) => sign)).toEqual(expect.arrayContaining(['cut', 'heal', 'leader']));
+  expect(moments.filter(({ node }) => node === 'n4').map(({ at }) => at)).toEqual(
+    expect.arrayContaining([12_000, 15_000]),
+  );
 });
 
 test('any moment shows the same, whichever way it was reached', () => {
   const run = new ReplayRun(RECORDING);
-  for (const at of [24_999, 5000, 25_000, 0]) {
-    run.seek(at);
-    expect(run.simulation.digest(), `at ${at}`).toBe(digestAt(at));
+  for (const at of [24_999, 5000, 25_000, 0, 12_000, 12_500, 12_300]) {
+    run.show(at);
+    expect(run.view.simulation.digest(), `at ${at}`).toBe(digestAt(at));
   }
-  run.seek(12_000);
-  for (let i = 0; i < 5; i++) run.stepBy(100);
-  run.stepBy(-200);
-  expect(run.simulation.digest()).toBe(digestAt(12_300));
 });
 
 test('a moment beyond either end is that end', () => {
-  const run = new ReplayRun(RECORDING);
-  run.seek(1e9);
+  const { run, playback, pass } = playerOf(RECORDING);
+  playback.seek(1e9);
+  pass(20);
   expect(run.at).toBe(40_000);
-  run.seek(-5);
+  playback.seek(-5);
+  pass(20);
   expect(run.at).toBe(0);
 });
 
 test('playing goes with real time and the chosen speed, skips idle time, and stops at the end', () => {
-  const run = new ReplayRun(RECORDING);
-  const play = (ms: number, from: number): void => {
-    for (let now = from; now <= from + ms; now += 20) run.tick(now, () => 0);
-  };
-  run.seek(3000);
-  run.toggle();
-  play(2000, 0);
-  expect(run.simulation.now).toBe(5000);
-  run.seek(16_000);
-  run.pace = 0.5;
-  play(1000, 2000);
-  expect(run.simulation.now).toBe(16_500);
-  run.pace = 1;
-  play(1000, 3000);
-  expect(run.simulation.now).toBeGreaterThan(24_000);
-  run.pace = 10;
-  play(4000, 4000);
-  expect(run.at).toBe(40_000);
-  expect(run.playing).toBe(false);
-  run.toggle();
-  expect(run.at).toBe(0);
+  const { run, playback, pass } = playerOf(RECORDING);
+  function playFrom(at: number, speed: number, ms: number): void {
+    playback.seek(at);
+    playback.setSpeed(speed);
+    playback.toggle();
+    pass(ms);
+  }
+  playFrom(3000, 1, 2000);
+  expect(run.reached).toBe(5000);
+  playFrom(16_000, 0.5, 1000);
+  expect(run.reached).toBe(16_500);
+  playFrom(16_500, 1, 1000);
+  expect(run.reached).toBeGreaterThan(24_000);
+  playFrom(24_000, 10, 4000);
+  expect([run.at, playback.isPlaying, playback.offset]).toEqual([40_000, false, playback.track.length]);
+  playback.toggle();
+  pass(20);
+  expect(run.reached).toBeLessThan(3000);
 });
 
 test('a step goes to the next instant at which something happens', () => {
   const run = new ReplayRun(RECORDING);
-  run.seek(5000);
-  const { events } = run.simulation.world.counts;
-  run.stepEvent();
-  expect(run.simulation.world.counts.events).toBeGreaterThan(events);
-  expect(run.at).toBeLessThan(5200);
+  run.show(5000);
+  const { events } = run.view.simulation.world.counts;
+  expect(run.stepToEvent(5000)).toBeLessThan(5200);
+  expect(run.view.simulation.world.counts.events).toBeGreaterThan(events);
 });
 
 test('what a node knows is its own replica and whom it heard from, never a cut', () => {
   const run = new ReplayRun(RECORDING);
-  run.seenBy = 'n4';
-  run.seek(20_000);
-  expect(run.situation?.sides).toHaveLength(2);
-  const knowledge = run.knowledge;
+  run.seeAs('n4');
+  run.show(20_000);
+  const { situation, knowledge } = run.view;
+  expect(situation.sides).toHaveLength(2);
   expect(knowledge?.scene.links).toEqual([]);
   const heard = new Map(knowledge?.heard.map(({ node, ago }) => [node, ago]));
   expect(heard.get('n5')).toBeLessThan(5000);
   expect(heard.get('n1')).toBeNull();
   expect(knowledge?.view.data['colour']?.values).toEqual(['red']);
-  run.seenBy = null;
-  expect(run.knowledge).toBeNull();
+  run.seeAs(null);
+  expect(run.view.knowledge).toBeNull();
 });
 
 test('the survey compares every digest: an honest recording passes, another one is told', () => {
-  const finish = (run: ReplayRun): void => {
-    for (let now = 0; run.surveyed < 1 && now < 1e5; now += 20) run.tick(now, () => 0);
-  };
-  const honest = new ReplayRun(RECORDING);
-  finish(honest);
-  expect(honest.disagreement).toBeNull();
-  const recording = RECORDING;
-  const checkpoints = recording.checkpoints.map((checkpoint, index) =>
+  expect(surveyed(RECORDING).disagreement).toBeNull();
+  const checkpoints = RECORDING.checkpoints.map((checkpoint, index) =>
     index === 1 ? { ...checkpoint, digest: '0123456789abcdef' } : checkpoint,
   );
-  const forged = new ReplayRun({ ...recording, checkpoints });
-  finish(forged);
-  expect(forged.disagreement?.at).toBe(20_000);
+  const run = surveyed({ ...RECORDING, checkpoints });
+  expect(problemText({ run, problem: null })).toBe(
+    'From 0:20.0 on, this replay differs from what was recorded.',
+  );
 });
 
 test('an entry that cannot be carried out is where the replay stops, and it says so', () => {
   const restart = { seq: 4, at: 12_000, command: { kind: 'restart', node: 'n1' }, ref: null } as const;
   const entries = RECORDING.entries.map((entry) => (entry.seq === 4 ? restart : entry));
-  const run = new ReplayRun({ ...RECORDING, entries });
-  run.playing = true;
-  for (let now = 0; run.playing && now < 1e5; now += 100) run.tick(now, () => now);
-  expect(run.at).toBe(12_000);
+  const { run, playback, pass } = playerOf({ ...RECORDING, entries });
+  playback.setSpeed(10);
+  playback.toggle();
+  pass(3000);
+  expect([run.at, playback.isPlaying]).toEqual([12_000, false]);
   expect(run.disagreement).toMatchObject({ at: 12_000, seq: 4 });
   expect(run.disagreement?.message).toContain('the command was rejected');
-  run.seek(15_000);
+  playback.seek(15_000);
+  pass(20);
   expect(run.at).toBe(12_000);
 });
 
 test('a file is played as far as it is whole, and what is wrong is said in words', async () => {
   const text = asText(RECORDING);
-  expect(await openText(text)).toMatchObject({ errorMessage: null });
+  expect(problemText(await openText(text))).toBeNull();
   const torn = await openText(text.slice(0, -20));
   expect(torn.run?.recording.entries).toHaveLength(6);
-  expect(torn.errorMessage).toMatch(/Line \d+.*6 entries before it/);
+  expect(problemText(torn)).toMatch(/It plays up to the damage, at 0:30.0. Its last line is incomplete/);
+  const edited = await openText(text.replace('"heal"', '"hail"'));
+  expect(problemText(edited)).toMatch(/It plays up to the damage, at 0:20.0. Line \d+: /);
 });
 
 test('a folder is refused in words, and a file that was saved again is played with a word about it', async () => {
   const folder = { name: 'recordings', size: 4096, arrayBuffer: () => Promise.reject(new Error('gone')) };
-  expect(await openFile(folder as unknown as File)).toEqual({
-    run: null,
-    errorMessage: 'recordings cannot be read: it is a folder or no longer exists.',
-  });
+  const refused = await openFile(folder as unknown as File);
+  expect([refused.run, problemText(refused)]).toEqual([
+    null,
+    'recordings cannot be read: it is a folder or no longer exists.',
+  ]);
   const saved = await openFile(new File([asText(RECORDING).replaceAll('\n', '\r\n')], 'a.jsonl'));
-  expect(saved).toMatchObject({
-    errorMessage: null,
-    note: expect.stringContaining('line endings') as string,
-  });
+  expect(saved).toMatchObject({ problem: null, repairs: [expect.stringContaining('line endings')] });
   expect(saved.run?.recording.entries).toHaveLength(7);
 });
 
@@ -226,11 +239,9 @@ test('files that are no recordings are refused in words', async () => {
   ]) {
     const opened = await openText(text);
     expect(opened.run, text.slice(0, 20)).toBeNull();
-    expect(opened.errorMessage).not.toBe('');
+    expect(problemText(opened)).toContain('is not a recording');
   }
   const strange = encodeLine(headerLine({ ...HEADER, system: 'no-such-system' }), CHAIN_START).text;
-  expect(await openText(`${strange}\n`)).toMatchObject({
-    run: null,
-    errorMessage: expect.stringContaining('no-such-system') as string,
-  });
+  const opened = await openText(`${strange}\n`);
+  expect([opened.run, problemText(opened)]).toEqual([null, expect.stringContaining('no-such-system')]);
 });

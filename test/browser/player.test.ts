@@ -1,0 +1,69 @@
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { expectAccessible } from '../support/axe.ts';
+import { expectNow } from '../support/browser-now.ts';
+import { PHONE, Stage } from '../support/browser.ts';
+
+const stage = new Stage();
+const ROUND = 'Round 2: Split brain';
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function open(path: string, options = { viewport: { width: 1280, height: 720 } }): Promise<Page> {
+  const page = await stage.newPage(options);
+  await page.goto(`http://127.0.0.1:${stage.server.port}${path}`);
+  return page;
+}
+
+test('on a phone, a visitor finds out why a stroke was lost, heals earlier, and shares the result', async () => {
+  const page = await open('/replay/sample', PHONE);
+  await page.getByRole('combobox', { name: 'Chapters' }).selectOption({ label: ROUND });
+  for (const step of ['cut', 'result']) {
+    await page.keyboard.press('PageDown');
+    await page.locator(`main[data-step=${step}]`).waitFor();
+  }
+  const lost = parseInt(await page.getByRole('heading', { name: /confirmed, then lost/ }).innerText());
+  await expectAccessible(page);
+
+  await button(page, 'Slow motion').click();
+  await page.locator('main[data-step=slow-motion]').getByRole('button', { name: 'Next' }).click();
+  await button(page, 'Back to the class').click();
+
+  await button(page, 'Change the past').click();
+  await button(page, 'Heal now').dblclick();
+  const outcome = page.getByRole('heading', { name: /^Healing \d+ s earlier loses/ });
+  const headline = await outcome.innerText();
+  const [, now, before] = /loses (\d+) strokes? instead of (\d+)/.exec(headline).map(Number);
+  expect([now < before, before]).toEqual([true, lost]);
+  await expectAccessible(page);
+
+  await page.waitForURL(/change=/);
+  await page.reload();
+  await expectNow(outcome.innerText()).toBe(headline);
+  await button(page, 'Undo').click();
+  await page.waitForURL((url) => !url.searchParams.has('change'));
+
+  await page.goto(`${page.url()}&change=nonsense`);
+  await page.getByText('The change in this link is not valid.').waitFor();
+});
+
+test('every chapter of the sample plays its recording, and the address follows', async () => {
+  const page = await open('/replay/sample');
+  const chapters = page.getByRole('navigation', { name: 'Chapters' }).getByRole('button');
+  await chapters.first().waitFor();
+  const played = [];
+  for (const chapter of await chapters.all()) {
+    await chapter.click();
+    if (await button(page, 'Inspect').isDisabled()) continue;
+    await button(page, 'Inspect').click();
+    await page.getByRole('button', { name: '+0.1 s' }).click();
+    await button(page, 'Inspect').click();
+    const from = await page.locator('main[data-step=run][data-at]').getAttribute('data-at');
+    await page.waitForURL(`**?at=${from}`);
+    await button(page, 'Play').click();
+    await page.locator(`main[data-at="${from}"]`).waitFor({ state: 'detached' });
+    await button(page, 'Pause').click();
+    played.push(await chapter.getAttribute('title'));
+  }
+  expect(played).toContain(ROUND);
+  expect(played.length).toBeGreaterThan(2);
+});

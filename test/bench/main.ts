@@ -16,6 +16,7 @@ import { longRuns } from './long-runs.ts';
 import { onRedis } from './on-redis.ts';
 import { pages } from './pages.ts';
 import { picture } from './picture.ts';
+import { player } from './player.ts';
 import { recording } from './recording.ts';
 import { machine, table, type Bench, type Measured } from './report.ts';
 import { restart, restartMany } from './restart.ts';
@@ -34,6 +35,7 @@ const BENCHES: readonly Bench[] = [
   shop,
   slowMotion,
   story,
+  player,
   boxOffice,
   kernel,
   longRuns,

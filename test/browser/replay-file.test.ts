@@ -32,7 +32,7 @@ describe('a recording file in a browser', () => {
   test('a folder that is dropped is named, and the place to drop stays', async () => {
     const page = await stage.newPage();
     await page.goto(`http://127.0.0.1:${stage.server.port}/replay`);
-    const place = await page.getByText('Drop a recording file here').boundingBox();
+    const place = await page.getByText('Open a recording file').boundingBox();
     const session = await page.context().newCDPSession(page);
     const data = { items: [], files: [path.resolve('test/fixtures/golden')], dragOperationsMask: 1 };
     for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
@@ -44,6 +44,6 @@ describe('a recording file in a browser', () => {
       });
     }
     await page.getByText('golden cannot be read: it is a folder or no longer exists.').waitFor();
-    await expect.poll(() => page.getByText('Drop a recording file here').isVisible()).toBe(true);
+    await expect.poll(() => page.getByText('Open a recording file').isVisible()).toBe(true);
   });
 });

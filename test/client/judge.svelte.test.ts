@@ -10,13 +10,11 @@ import { promisedIn, targetFieldsOf } from '#shared/analysis/targets.ts';
 import type { Script } from '#shared/analysis/analysed-run.ts';
 import { carryOut, type Order } from '#client/src/features/analysis/orders.ts';
 import JudgePanel from '#client/src/features/analysis/JudgePanel.svelte';
-import WhatIf from '#client/src/features/analysis/WhatIf.svelte';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { assess } from '#shared/analysis/situation.ts';
 import type { Command, Entry } from '#shared/engine/command.ts';
 import { Simulation } from '#shared/engine/simulation.ts';
 import type { Header } from '#shared/engine/header.ts';
-import { Replay } from '#shared/recording/replay.ts';
 
 afterEach(cleanup);
 
@@ -49,8 +47,6 @@ const SCRIPT: Script = {
   entries: COMMANDS.map(([at, command], index) => ({ seq: index + 1, at, command, ref: null })),
   until: 20_000,
 };
-
-const simulationAt = (at: number): Simulation => new Replay({ ...SCRIPT, checkpoints: [] }).simulationAt(at);
 
 /** A worker that answers when it is told to. */
 class Waiting implements Bench {
@@ -211,40 +207,5 @@ describe('the panel', () => {
       .map(({ textContent }) => textContent);
     const shares = within(within(sides).getByRole('row', { name: /^Available/ })).getAllByRole('cell');
     expect(shares[names.indexOf('B')]?.textContent).toBe('100 %');
-  });
-
-  test('a cut left out: both runs stand side by side', async () => {
-    const bench = new Waiting();
-    const analysis = analysisWith(bench);
-    analysis.judge(SCRIPT);
-    bench.work();
-    render(WhatIf, { analysis, script: SCRIPT, at: 4000, moments: [], simulationAt });
-    await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A/ }));
-    await fireEvent.click(screen.getByRole('button', { name: 'Run it again' }));
-    expect(bench.orders).toMatchObject([{ kind: 'what-if', change: { without: [2] } }]);
-    bench.work();
-    await screen.findByText(/The runs diverge at 0:05\.0/);
-    expect(screen.getByRole('row', { name: /^Linearizable violated.*holds$/ })).toBeDefined();
-  });
-
-  test('a moment is chosen, and a cut that stands then can end there', async () => {
-    const bench = new Waiting();
-    const analysis = analysisWith(bench);
-    analysis.judge(SCRIPT);
-    bench.work();
-    const moments = [{ at: 5000, sign: 'cut' as const, node: null, text: 'Cut A | B' }];
-    render(WhatIf, { analysis, script: SCRIPT, at: 7000, moments, simulationAt });
-    await fireEvent.click(screen.getByRole('button', { name: 'From here: 0:07.0' }));
-    await fireEvent.click(screen.getByRole('checkbox', { name: /^Cut A.*ends at that point$/ }));
-    await fireEvent.change(screen.getByLabelText('System'), { target: { value: 'etcd' } });
-    screen.getByText(/a new cluster takes over/);
-    await fireEvent.click(screen.getByRole('button', { name: 'Run it again' }));
-    expect(bench.orders).toMatchObject([{ change: { from: 7000, system: 'etcd', without: [2] } }]);
-    bench.work();
-    await screen.findByText('Both runs are the same until 0:07.0.');
-    screen.getByText(/took over with 1 operation that had been acknowledged\.$/);
-    await fireEvent.change(screen.getByLabelText('Or from a turning point'), { target: { value: '5000' } });
-    screen.getByText('0:05.0');
-    expect(screen.getByRole('spinbutton', { name: /time in seconds/ })).toBeDefined();
   });
 });

@@ -15,8 +15,11 @@ export function keyName(key: string): string {
   return t('cell', { row: row + 1, column: column + 1 });
 }
 
+/** To the engine, a stroke is a request to reserve a key. The sentences that say so are in English. */
+const RESERVE_CELL = new RegExp(`Reserve (?=${KEY_IN_TEXT.source})`, 'g');
+
 export function nameCells(text: string): string {
-  return text.replace(KEY_IN_TEXT, keyName);
+  return text.replace(RESERVE_CELL, 'Paint ').replace(KEY_IN_TEXT, keyName);
 }
 
 /**

@@ -21,13 +21,18 @@ import type { ActResult } from '../wire/act-result.ts';
 import type { LearnedLesson } from '../wire/ending.ts';
 import type { OwnStroke } from '../wire/painting.ts';
 import type { PastQuestion } from '../wire/past-question.ts';
+import type { RoundScope } from './round-scope.ts';
 
 /* Times are virtual milliseconds of a chapter's recording. */
 
-/** What a class did, chapter by chapter. It is the same for every reader, and has nobody's name or answers. */
+/** What a class did, chapter by chapter. It has no student's name or answers. */
 export type Story = {
   /** The class's ID. */
   readonly id: string;
+  /** The name that the teacher gave the class, if any. A story link does not get it. */
+  readonly name?: string;
+  /** How many students have taken part. Missing in the stories of release 0.8.0 and earlier. */
+  readonly students?: number;
   /** When the class was opened, in ISO 8601. */
   readonly opened: string | null;
   readonly isOver: boolean;
@@ -149,7 +154,7 @@ export type FreePlayChapter = ChapterBase & {
 
 export type ComparisonChapter = ChapterBase & {
   readonly kind: 'comparison';
-  /** A hidden one has only its costs. */
+  /** A hidden one has no colours, and all its strokes are in cell 0. */
   readonly comparison: Comparison;
   readonly isHidden: boolean;
   readonly choices: readonly SystemChoice[];
@@ -161,6 +166,7 @@ export type BoardChapter<B extends RoundBoardId = RoundBoardId> = ChapterBase & 
   readonly board: B;
   readonly setup: SetupId | null;
   readonly content: Boards[B]['chapter'];
+  readonly scope: RoundScope | null;
 };
 
 /** One student's part in a story. Only their seat token or their link gets it. */

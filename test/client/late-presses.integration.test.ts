@@ -9,7 +9,7 @@ const CRASH = { kind: 'crash', node: 'n1', disk: 'kept' };
 const WRITE = { kind: 'operate', node: 'n1', operation: { kind: 'write', key: 'colour', value: 'red' } };
 
 type Teacher = Awaited<ReturnType<SlowRoom['openConsole']>>;
-const send = ({ connected }: Teacher, ...commands) =>
+const send = ({ connected }: Starter, ...commands) =>
   connected.clusterConsole.commands.send('test', ...commands);
 
 async function twoConsoles(opening: object = FREE_PLAY) {
@@ -43,7 +43,7 @@ test('a tap on a stalled tablet does not cut a network that the laptop has cut a
   expect(tablet.classroom.presses.wasStale).toBe(false);
 });
 
-const CONTROLS: Record<string, (teacher: Teacher) => Promise<boolean>> = {
+const CONTROLS: Record<string, (teacher: Starter) => Promise<boolean>> = {
   'a crash': (teacher) => send(teacher, CRASH),
   'a heal in every cluster': ({ connected }) => connected.clusterConsole.commands.healAll('test'),
   'a poll': ({ classroom }) => classroom.cues.ask(POLL),
@@ -111,6 +111,17 @@ describe('a teacher’s own presses', () => {
     const presses = [CUT, CUT, WRITE, WRITE, HEAL, CUT].map((command) => send(tablet, command));
     expect(await room.settle(Promise.all(presses))).not.toContain(false);
     expect(recorded).toEqual([CUT.kind, 'operate', 'operate', 'heal', CUT.kind]);
+  });
+
+  test('count like another teacher’s once they arrive late, because the button changes unexpectedly', async () => {
+    const { room, tablet, recorded } = await twoConsoles();
+    tablet.line.stall(4000);
+    await room.settle(send(tablet, CUT));
+    expect(await room.settle(send(tablet, HEAL))).toBe(false);
+    await room.pass(CHANGE_GUARD_MS);
+    expect(await room.settle(send(tablet, HEAL))).toBe(true);
+    expect(await room.settle(send(tablet, CUT))).toBe(true);
+    expect(recorded).toEqual([CUT.kind, 'heal', CUT.kind]);
   });
 
   test('are finished if they take several commands', async () => {

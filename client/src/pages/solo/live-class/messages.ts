@@ -4,7 +4,6 @@ import { defineMessages } from '../../../text/define-messages.ts';
 export const t = defineMessages({
   title: 'The live class',
   you: 'You',
-  wall: 'Wall',
   phone: 'Phone',
   wallCaption: 'The wall: what a class sees on the projector',
   phoneCaption: 'Your phone: node <name>{node}</name>',
@@ -23,6 +22,6 @@ export const t = defineMessages({
   reveal: 'Reveal',
   yourTurn: 'Your turn, on the phone',
   wait: 'One moment…',
-  teach: 'Teach this to a class',
+  teach: 'Start a class',
   next: 'Next: {title}',
 });

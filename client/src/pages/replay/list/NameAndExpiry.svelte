@@ -1,0 +1,71 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { CLASS_NAME_MAX, type ClassSummary } from '#shared/wire/class-list.ts';
+  import { problemOf } from '../../../features/sign-in/problem.ts';
+  import { changeClass } from '../../../net/classes.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import { toasts } from '../../../ui/toast-list.svelte.ts';
+  import { t } from './messages.ts';
+
+  /** The form for a class's name and for how long it is kept. */
+  type Props = {
+    readonly summary: ClassSummary;
+    readonly secret: string;
+    readonly onchanged: (summary: ClassSummary) => void;
+  };
+  let { summary, secret, onchanged }: Props = $props();
+
+  const USUAL_DAYS = [30, 60, 90, 180];
+  const id = $props.id();
+  let name = $state(untrack(() => summary.name ?? ''));
+  let keepDays = $state(untrack(() => summary.keepDays));
+  const choices = $derived.by(() => {
+    const { keepDaysMin: min, keepDaysMax: max } = summary;
+    return [min, summary.keepDays, ...USUAL_DAYS, max]
+      .filter((days, i, all) => days >= min && days <= max && all.indexOf(days) === i)
+      .sort((a, b) => a - b);
+  });
+
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    try {
+      onchanged(await changeClass(summary.id, secret, { name, keepDays }));
+      toasts.show(t('settings.saved'), 'ok');
+    } catch (error) {
+      toasts.show(problemOf(error), 'fail');
+    }
+  }
+</script>
+
+<form class="card v-stack gap-3" onsubmit={save}>
+  <h2 class="text-l">{t('settings.title')}</h2>
+  <Field
+    label={t('settings.name')}
+    hint={t('settings.nameHint')}
+    maxlength={CLASS_NAME_MAX}
+    dir="auto"
+    bind:value={name}
+  />
+  <div class="v-stack gap-1">
+    <label class="text-strong" for={id}>{t('settings.keep')}</label>
+    <select {id} aria-describedby="{id}-hint" disabled={choices.length === 1} bind:value={keepDays}>
+      {#each choices as days (days)}<option value={days}>{t('settings.days', { days })}</option>{/each}
+    </select>
+    <p class="text-s text-soft" id="{id}-hint">
+      {choices.length === 1 ? t('settings.keepFixed') : t('settings.keepHint')}
+    </p>
+  </div>
+  <div><Button type="submit" tone="primary">{t('settings.save')}</Button></div>
+</form>
+
+<style>
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    border: 1.5px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--ink);
+  }
+</style>

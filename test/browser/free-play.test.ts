@@ -156,7 +156,8 @@ test('on plain http the private link is copied, and Cut, Heal and Undo do what t
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
 
   await page.goto(`${opened.origin}/replay/${opened.room.id}?tools`);
-  await page.getByRole('radio', { name: 'Report' }).check();
+  await page.getByRole('radio', { name: 'Files' }).check();
+  await page.getByRole('button', { name: 'Make this a lesson' }).waitFor();
   await expectAccessible(page);
 });
 

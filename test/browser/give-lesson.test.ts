@@ -126,7 +126,7 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await expectAccessible(interview);
   await button(consolePage, 'All controls').click();
   await openTab(consolePage, 'Judge');
-  await button(consolePage, 'Questions (CSV)').waitFor();
+  await consolePage.getByRole('link', { name: 'The class’s marks and downloads' }).waitFor();
   await expectAccessible(consolePage);
   await fromMenu(consolePage, 'Another lesson');
   await consolePage.getByRole('dialog').getByText('· given').waitFor();
@@ -140,28 +140,31 @@ test('a whole lesson, from the list of lessons to the grades, with a teacher who
   await ana.reload();
   await ana.getByText('2 of 2 right').waitFor();
 
-  const saved = consolePage.waitForEvent('download');
-  await button(consolePage.getByRole('region', { name: 'Podium' }), 'Gradebook (CSV)').click();
+  const [replay] = await Promise.all([
+    consolePage.context().waitForEvent('page'),
+    consolePage.getByRole('region', { name: 'Podium' }).getByRole('link', { name: 'Marks' }).click(),
+  ]);
+  const saved = replay.waitForEvent('download');
+  await button(replay, 'Gradebook (CSV)').click();
   const gradebook = readFileSync(await (await saved).path(), 'utf8').replaceAll('"', '');
   expect(gradebook).toContain('Ana,2,2,1,2,1,1\r\nBen,2,2,1,1,0,1\r\n');
 
-  const replay = await opened.page('/recordings', LAPTOP);
-  await replay.locator('li', { hasText: words.title }).getByRole('link', { name: 'Details' }).first().click();
-  await replay
-    .locator('.row', { hasText: `1. ${words.title}` })
-    .getByRole('link', { name: 'Replay' })
-    .click();
-  await replay.getByRole('heading', { name: words.title }).waitFor();
-  const steps = replay.getByRole('region', { name: 'Lesson steps' });
-  const slides = Object.values(words.slides ?? {});
-  await steps.getByText(slides.find(({ caption }) => caption)?.caption ?? '?').waitFor();
-  const [, first, last] = /^Step (\d+) of (\d+)/.exec(await steps.innerText()) ?? [];
-  for (let step = Number(first) + 1; step <= Number(last); step++) {
-    await button(steps, 'Next step').click();
-    await expect.poll(() => steps.innerText()).toContain(`Step ${step} of`);
+  await replay.goto(`${opened.origin}/recordings`);
+  await replay.locator('li', { hasText: words.title }).getByRole('heading').getByRole('link').first().click();
+  await replay.waitForURL(/class=/);
+  await replay.getByRole('heading', { level: 2 }).getByRole('link', { name: words.title }).first().click();
+  const player = replay.locator('main[data-step]');
+  const shown: string[] = [];
+  for (let step = ''; step !== 'takeaway';) {
+    await button(replay, 'Next moment').click();
+    await expect.poll(() => player.getAttribute('data-step')).not.toBe(step);
+    step = await player.getAttribute('data-step');
+    shown.push(await player.innerText());
   }
-  await expect.poll(() => steps.innerText()).toMatch(/^Step (\d) of \1/);
-  await button(steps, 'Previous step').click();
+  const captions = Object.values(words.slides).flatMap(({ caption }) => caption ?? []);
+  for (const text of [...captions, words.headline]) expect(shown.join()).toContain(text);
+  await button(replay, 'Previous moment').click();
+  await expect.poll(() => player.getAttribute('data-step')).not.toBe('takeaway');
   await expectAccessible(replay);
 });
 

@@ -130,7 +130,7 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   const player = page.frameLocator('iframe[title="Your story"]');
   for (const step of ['result', 'prediction']) {
     await player.locator(`main[data-step=${step}]`).waitFor();
-    await player.getByRole('contentinfo').getByRole('button').last().click();
+    await player.getByRole('button', { name: 'Next moment' }).click();
   }
   expect(await visitor.watchSlowMotion(player)).toBe(inClass);
   await page.getByRole('button', { name: 'Back', exact: true }).click();

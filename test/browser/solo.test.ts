@@ -147,7 +147,7 @@ test('free play on the product’s server shows a split brain and its replay, an
 
   await controls.getByRole('button', { name: 'All controls' }).click();
   await fromMenu(screen, 'Replay');
-  await screen.getByRole('link', { name: 'Analyse' }).click();
+  await screen.getByRole('button', { name: 'Inspect' }).click();
   await screen.getByRole('region', { name: 'Turning points' }).waitFor();
   await page.getByRole('button', { name: 'Back to the wall' }).click();
   await controls.getByRole('button', { name: 'All controls' }).click();

@@ -23,6 +23,13 @@ test('a visitor on a small phone sees a split brain, finds a lesson and previews
   await expectAccessible(page);
   await expect.poll(width).toBe(320);
 
+  await page.evaluate('scrollTo(0, 0)');
+  const sample = page.getByRole('link', { name: 'Watch a sample class' });
+  await expectNow(sample.boundingBox().then(({ y, height }) => y + height)).toBeLessThanOrEqual(568);
+  await sample.click();
+  await page.getByRole('button', { name: 'Next moment' }).waitFor();
+  await page.goBack();
+
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByLabel('Search lessons').fill('split brain last write');
   await page.getByRole('button', { name: /^Leaders and network partitions/ }).waitFor({ state: 'detached' });

@@ -27,7 +27,7 @@ export const lessonsWords = {
     semester: COURSE_TITLES['ten-weeks'],
   },
   unlisted: 'Older lessons',
-  aboutCore: 'The core course takes three classes. Give its parts in this order.',
+  aboutCore: 'The core course takes three classes. Teach its parts in this order.',
   coreClass: (number: number, title: string): string => `Class ${number}: ${title}`,
   classMinutes: (minutes: number): string => `${counted(minutes, MINUTES)}, including time to join`,
   rounds: {

@@ -22,7 +22,7 @@
   }
 </script>
 
-<div class="v-stack contained gap-4">
+<div class="v-stack contained gap-3">
   <h1>{t('lead')}</h1>
   <p class="purpose text-soft">{t('text')}</p>
   <div class="buttons h-wrap gap-3">
@@ -41,14 +41,12 @@
   {#if starter.failure !== null}
     <p class="text-fail text-strong break-anywhere" role="alert">{starter.failure}</p>
   {/if}
-  <div class="text-s">
-    <p class="text-soft">
-      {isStaticSite ? `${t('durationAlone', { alone })} ${t('noServer')}` : t('duration', { minutes, alone })}
-    </p>
-    <a class="text-strong" href={pathOf({ name: 'replay', id: SAMPLE_CLASS })}>
-      <CirclePlay size={20} aria-hidden="true" />{t('sample')}
-    </a>
-  </div>
+  <p class="text-s text-soft">
+    {isStaticSite ? `${t('durationAlone', { alone })} ${t('noServer')}` : t('duration', { minutes, alone })}
+  </p>
+  <a class="callout tint-accent h-stack text-strong" href={pathOf({ name: 'replay', id: SAMPLE_CLASS })}>
+    <CirclePlay size={28} aria-hidden="true" />{t('sample')}
+  </a>
 </div>
 
 <style>
@@ -65,10 +63,12 @@
     flex: 1 1 8rem;
   }
   a {
-    display: inline-flex;
-    align-items: center;
-    gap: var(--space-2);
+    justify-content: center;
     min-height: var(--target);
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
   }
   @media (min-width: 62rem) {
     .purpose {

@@ -30,24 +30,25 @@
       {#if !isStaticSite}<OtherRounds />{/if}
     </div>
   </div>
-  <nav class="text-s text-strong" aria-label={t('more')}>
-    <a href={freePlayLink()}>{t('freePlay')}</a>
-    <a href={pathOf({ name: 'editor', id: null })}>{t('editor')}</a>
-    <a href={pathOf({ name: 'challenge', id: null })}>{t('challenges')}</a>
-    <a href={pathOf({ name: 'interview', code: null })}>{t('interview')}</a>
-  </nav>
   <LessonPicker
     hasLinks
     canTeach={!isStaticSite}
     start={isStaticSite ? playAlone : openClass}
     startRound={isStaticSite ? undefined : openLiveRound}
   />
+  <nav class="text-s text-strong" aria-label={t('more')}>
+    <a href={freePlayLink()}>{t('freePlay')}</a>
+    <a href={pathOf({ name: 'editor', id: null })}>{t('editor')}</a>
+    <a href={pathOf({ name: 'challenge', id: null })}>{t('challenges')}</a>
+    <a href={pathOf({ name: 'interview', code: null })}>{t('interview')}</a>
+  </nav>
 </Page>
 
 <style>
   .heading {
     align-items: center;
     justify-content: space-between;
+    margin-bottom: var(--space-4);
   }
   h1 {
     margin-bottom: var(--space-1);
@@ -57,7 +58,8 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0 var(--space-4);
-    margin-bottom: var(--space-2);
+    margin-top: var(--space-5);
+    border-top: 1px solid var(--line);
   }
   a {
     display: inline-flex;

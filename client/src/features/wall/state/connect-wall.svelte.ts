@@ -1,5 +1,6 @@
 import { untrack } from 'svelte';
 import { openConnection } from '../../../net/connection.ts';
+import { isSolo } from '../../../ui/site.ts';
 import { theme } from '../../../ui/theme.svelte.ts';
 import { ScreenWakeLock } from '../../../ui/wake-lock.svelte.ts';
 import type { PageReplay } from './sight.svelte.ts';
@@ -28,8 +29,8 @@ export function connectWall(
     };
   });
   $effect(() => {
-    // A projector washes dark pages out, so the wall is light unless somebody has chosen otherwise.
-    if (code === null || theme.choice !== 'auto') return;
+    // A projector washes dark pages out, so a class's wall is light unless somebody has chosen otherwise.
+    if (code === null || isSolo || theme.choice !== 'auto') return;
     document.documentElement.dataset.theme = 'light';
     return () => (document.documentElement.dataset.theme = theme.shown);
   });

@@ -18,6 +18,15 @@ test('the bitmap redraws only the cells that have changed', () => {
   expect(context.setTransform.mock.calls).toEqual([[5, 0, 0, 5, 75, 25]]);
 });
 
+test('the bitmap has exactly the screen’s pixels, and its cells end at whole ones', () => {
+  vi.stubGlobal('Path2D', Object);
+  const context = { setTransform: vi.fn(), clearRect: vi.fn() };
+  const canvas = Object.assign(document.createElement('canvas'), { getContext: () => context });
+  new CellBitmap(canvas).draw([[], [], []].map(paintArt), 3, 100);
+  const edges = context.setTransform.mock.calls.map(([scale, , , , x]) => [x - 5 * scale, x + 5 * scale]);
+  expect([canvas.width, ...edges.flat()]).toEqual([100, 0, 33, 33, 67, 67, 100]);
+});
+
 test('a mark follows the paint under it', () => {
   const mark = { cell: 1, group: 'A', kind: 'waiting' } as const;
   const artOf = pictureArt([mark], false);

@@ -16,21 +16,29 @@
   };
   const { size, readCells, marks, isDimmed }: Props = $props();
 
-  /** The bitmap grows in such steps and never shrinks, so that a gliding picture is not redrawn all the way. */
-  const PIXEL_STEP = 64;
+  /** A gliding picture is stretched until its size has rested this long. Real milliseconds. */
+  const SETTLE_MS = 200;
+  const PIXELS_MIN = 64;
 
   let paintCanvas = $state<HTMLCanvasElement>();
   let markCanvas = $state<HTMLCanvasElement>();
   let clientWidth = $state(0);
+  let pixels = $state(PIXELS_MIN);
 
+  const screenPixels = $derived(Math.max(PIXELS_MIN, Math.round(clientWidth * devicePixelRatio)));
   const artOf = $derived(pictureArt(marks, isDimmed));
+
+  $effect(() => {
+    if (pixels === PIXELS_MIN) pixels = screenPixels;
+    if (pixels === screenPixels) return;
+    const timer = setTimeout(() => (pixels = screenPixels), SETTLE_MS);
+    return () => clearTimeout(timer);
+  });
 
   $effect(() => {
     if (paintCanvas === undefined || markCanvas === undefined) return;
     const bitmaps = { paint: new CellBitmap(paintCanvas), marks: new CellBitmap(markCanvas) };
-    let pixels = PIXEL_STEP;
     return everyFrame((realNow) => {
-      pixels = Math.max(pixels, PIXEL_STEP * Math.ceil((clientWidth * devicePixelRatio) / PIXEL_STEP));
       const art = artOf(readCells(realNow));
       bitmaps.paint.draw(art.paint, size, pixels);
       bitmaps.marks.draw(art.marks, size, pixels);
@@ -38,10 +46,11 @@
   });
 </script>
 
-<div bind:clientWidth aria-hidden="true">
+<div class={{ exact: pixels === screenPixels }} bind:clientWidth aria-hidden="true">
   <svg viewBox="0 0 {10 * size} {10 * size}"><path d={gridLines(size)} /></svg>
   <canvas bind:this={paintCanvas} data-layer="paint" style:opacity={isDimmed ? DIMMED_OPACITY : 1}></canvas>
-  <canvas bind:this={markCanvas} data-layer="marks"></canvas>
+  <canvas bind:this={markCanvas} data-layer="marks" style:display={marks.length === 0 ? 'none' : null}
+  ></canvas>
 </div>
 
 <style>
@@ -65,5 +74,9 @@
   }
   canvas {
     transition: opacity calc(3 * var(--glide, 0s));
+  }
+  /* Without a graphics card, smoothing a bitmap under the moving messages takes most of a frame. */
+  .exact canvas {
+    image-rendering: pixelated;
   }
 </style>

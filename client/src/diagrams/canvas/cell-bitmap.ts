@@ -16,25 +16,26 @@ export class CellBitmap {
     this.#context = canvas.getContext('2d');
   }
 
-  /** `pixels`: the least width of the bitmap. */
+  /** `pixels`: the width of the bitmap. */
   draw(cells: readonly Art[], size: number, pixels: number): void {
     const context = this.#context;
     if (context === null) return;
-    const cellPixels = Math.ceil(pixels / size);
-    const format = `${size} ${cellPixels} ${document.documentElement.dataset['theme']}`;
+    const format = `${size} ${pixels} ${document.documentElement.dataset['theme']}`;
     if (format !== this.#format) {
       this.#format = format;
       this.#drawn = [];
       this.#colours.clear();
-      this.#canvas.width = this.#canvas.height = cellPixels * size;
+      this.#canvas.width = this.#canvas.height = pixels;
       context.lineCap = context.lineJoin = 'round';
     }
     if (cells === this.#drawn) return;
-    const scale = cellPixels / 10;
+    // Cells end at whole pixels, so that clearing one leaves its neighbours intact.
+    const edge = (index: number): number => Math.round((index * pixels) / size);
     for (const [cell, art] of cells.entries()) {
       if (art === this.#drawn[cell]) continue;
       const { row, column } = positionOf(cell, size);
-      context.setTransform(scale, 0, 0, scale, (column + 0.5) * cellPixels, (row + 0.5) * cellPixels);
+      const [width, height] = [edge(column + 1) - edge(column), edge(row + 1) - edge(row)];
+      context.setTransform(width / 10, 0, 0, height / 10, edge(column) + width / 2, edge(row) + height / 2);
       context.clearRect(-5, -5, 10, 10);
       this.#drawCell(context, art);
     }

@@ -67,4 +67,8 @@
     height: 100%;
     pointer-events: none;
   }
+  /* It has the screen's resolution, and smoothing it at a fractional position is slow without a graphics card. */
+  canvas {
+    image-rendering: pixelated;
+  }
 </style>

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { LiveCluster } from '#client/src/live/live-cluster.svelte.ts';
+import { LiveSimulation } from '#client/src/live/live-simulation.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import type { Entry, Command } from '#shared/engine/command.ts';
 import { Simulation } from '#shared/engine/simulation.ts';
@@ -217,6 +218,21 @@ test('a digest that agrees changes nothing; one that differs asks for the record
   live.takeClock({ now: 1000, digest: '0123456789abcdef' });
   run(2016, 9000);
   expect(asked()).toBe(1);
+});
+
+test('a large class is spared most digests while it sends requests, and none once it is quiet', () => {
+  const nodes = Array.from({ length: 60 }, (_, i) => `n${i + 1}`);
+  const header = { ...HEADER, system: 'last-write-wins', nodes, groups: {} };
+  const live = new LiveSimulation({ run: 'r1', header, state: null, entries: [], now: 0 });
+  const digest = vi.spyOn(live.simulation, 'digest');
+  const read: Command = { kind: 'operate', node: 'n1', operation: { kind: 'read', key: 'colour' } };
+  for (let seq = 1; seq <= 26; seq++) {
+    if (seq <= 24) live.add([entry(seq, 5000 * seq - 100, read)]);
+    live.raiseCeiling(5000 * seq, '0123456789abcdef');
+    live.advance(5000 * seq, () => false);
+    if (seq === 24) expect(digest).toHaveBeenCalledTimes(2);
+  }
+  expect(digest).toHaveBeenCalledTimes(4);
 });
 
 test('a digest is compared before entries that came after it, even at its very time', () => {

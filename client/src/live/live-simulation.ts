@@ -12,6 +12,11 @@ type DigestCheck = { readonly now: number; readonly seq: number; readonly digest
 const SLICE_MS = 20;
 /** The view jumps ahead to a new command if it lags by no more than this. Real milliseconds. */
 const JUMP_MAX_MS = 1000;
+/**
+ * A digest of a large cluster freezes the picture for a tenth of a second or more. While its students have sent a request
+ * within `quietMs` of virtual time, only every `checkEvery`th one is checked.
+ */
+const BUSY = { nodesMin: 50, quietMs: 3000, checkEvery: 12 };
 
 /** Replays a recording that is still being written, as its entries and clock updates arrive. */
 export class LiveSimulation {
@@ -24,6 +29,7 @@ export class LiveSimulation {
   /** How many of `entries` are applied. */
   #applied = 0;
   #checks: DigestCheck[] = [];
+  #skippedChecks = 0;
 
   /** Throws HeaderError for an unsupported header, and RangeError for a state that does not match the header. */
   constructor({ header, state, entries, now }: ServerPayload<'recording'>) {
@@ -53,7 +59,16 @@ export class LiveSimulation {
   raiseCeiling(now: number, digest: string | null): void {
     this.#ceiling = Math.max(this.#ceiling, now);
     const seq = this.entries.at(-1)?.seq ?? this.simulation.seq;
-    if (digest !== null && now >= this.simulation.now) this.#checks.push({ now, seq, digest });
+    if (digest === null || now < this.simulation.now) return;
+    if (this.#isBusy(now) && ++this.#skippedChecks < BUSY.checkEvery) return;
+    this.#skippedChecks = 0;
+    this.#checks.push({ now, seq, digest });
+  }
+
+  #isBusy(now: number): boolean {
+    if (this.simulation.header.nodes.length < BUSY.nodesMin) return false;
+    const request = this.entries.findLast(({ command }) => command.kind === 'operate');
+    return request !== undefined && now - request.at < BUSY.quietMs;
   }
 
   /** The time of the latest command that should show at once; 0 when there is none. */
